@@ -35,7 +35,7 @@ var nodeNames = []string{"n1", "n2", "n3"}
 // deployments contains at most one deployment, which is replaced after a failed test.
 var deployments harness.Pool[*deployment]
 
-// deployment runs the programs of the demo in containers as local processes: three nodes with the sample school, nginx,
+// deployment runs the services of the containerized demo as local processes: three nodes with the sample school, nginx,
 // Redis and MariaDB. The clients of its demo call nginx.
 type deployment struct {
 	*demo

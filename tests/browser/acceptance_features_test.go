@@ -156,7 +156,7 @@ func TestAcceptanceRepeatedCheckInIsDetectedAndRejected(t *testing.T) {
 
 func TestAcceptanceAdministratorSeesAllRecords(t *testing.T) {
 	d := sharedDeployment(t)
-	d.arrive(t, d.nginx.URL) // The page has its figure after the first arrival.
+	d.arrive(t, d.nginx.URL) // The page shows its count after the first arrival.
 	d.heal(t)                // Every node must count that arrival.
 	p := d.adminPage(t, d.nginx.URL, "/admin")
 	p.forbidReload()

@@ -17,7 +17,7 @@ const receiptState = "document.querySelector('#receipt').dataset.look"
 // checkInButton is the button to check in.
 const checkInButton = "[data-kind=in] button"
 
-// awaitScript waits until the script of the page has started.
+// awaitScript waits until the page's JavaScript has started.
 func (p *tab) awaitScript() {
 	p.t.Helper()
 	p.await("document.querySelector('.clock small')?.innerText")

@@ -87,7 +87,7 @@ func TestDashboardIgnoresANodeThatIsBehind(t *testing.T) {
 func TestOverviewFitsThirtyClassesOnADesktop(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
-	demo.checkIn(t, demo.student(t), "in") // so that the page has its large figure
+	demo.checkIn(t, demo.student(t), "in") // so that the page shows its large count
 	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1366, Height: 768}), demo.Client.Base)
 	p.signIn(demo.account(t, "admin"))
 	p.open("/dashboard")

@@ -19,7 +19,7 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// These expressions read the page of the servers.
+// These expressions read the Servers page.
 const (
 	verdict    = "document.querySelector('.stage').dataset.verdict"
 	isAmber    = "'waiting' in document.querySelector('.stage').dataset"
@@ -27,7 +27,7 @@ const (
 	downNodes  = "[...document.querySelectorAll('.machine[data-role=down]')].map((card) => card.dataset.end)"
 )
 
-// watchVerdicts makes the page record every verdict.
+// watchVerdicts makes the page record every cluster status that it shows.
 const watchVerdicts = `(() => {
 	const at = document.querySelector(".stage");
 	window.verdicts = [at.dataset.verdict];
@@ -43,8 +43,8 @@ func (p *tab) press(name string) {
 		(b.getAttribute("aria-label") ?? b.innerText.trim()) === %q && (b.click(), true))`, name))
 }
 
-// A school has no front, so its page has the view of one node. It must show that another node is down, and never that
-// all are.
+// A school has no load balancer, so its page shows the view of one node. It must show that another node is down, and
+// never that all are.
 func TestClusterPageShowsDeadNode(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
@@ -141,8 +141,8 @@ func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
 	p.awaitText("[data-end^=sqlite]", "up to date")
 }
 
-// A school has neither the demo's faults nor a front. Its page must tell a failover from the nodes' views alone, also
-// to someone who opens it afterwards.
+// A school has neither the demo's faults nor a load balancer. Its page must recognize a failover from the nodes' views
+// alone, also to someone who opens it afterwards.
 func TestPageAtANodeTellsARealFailover(t *testing.T) {
 	longtest.Only(t)
 	demo := startWatched(t)

@@ -156,7 +156,7 @@ func TestFrontDeskLinksTheCardThatTheKioskDidNotKnow(t *testing.T) {
 	}
 }
 
-// The program in gate measures this at the pace of a gate.
+// The command in tests/browser/gate measures this at the pace of a gate.
 func TestFortyCardsWithTheLeaderKilledAreFortyRecords(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)

@@ -92,7 +92,7 @@ func suggestion(subject string) string {
 	return fmt.Sprintf("#teaching a[href*='subject=%s']", subject)
 }
 
-// write types into a field once the script has taken over the form.
+// write types into a field once JavaScript has taken over the form.
 func (d lessonDay) write(t *testing.T, field, text string) {
 	t.Helper()
 	d.p.await(fmt.Sprintf("document.querySelector(%q)", lessonStatus))

@@ -55,7 +55,7 @@ func run(m *testing.M) (code int, err error) {
 	return m.Run(), nil
 }
 
-// uiDir is the directory in which Node builds the scripts of the pages.
+// uiDir is the directory in which Node builds the pages' JavaScript.
 var uiDir = filepath.Join("..", "..", "ui")
 
 // requirements returns an error if the tests cannot run.

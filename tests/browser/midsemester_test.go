@@ -21,7 +21,7 @@ import (
 	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
-// registerRow is what really happened to a pupil, with one letter for each school day: H, S, I or A.
+// registerRow is what really happened to a pupil, with one attendance code for each school day: H, S, I or A.
 type registerRow struct {
 	name, class, nisn string
 	onPaper, inHadir  string // the three weeks before the school starts with hadir, and its first two days
@@ -279,7 +279,7 @@ func (s *lateSchool) copyPaperRegister() {
 }
 
 // wantPrinted prints the open report card, and returns its text. The card must contain a note, and for each pupil the
-// numbers of the letters that days returns.
+// counts of the attendance codes that days returns.
 func (s *lateSchool) wantPrinted(days func(registerRow) string, note string) string {
 	s.t.Helper()
 	pdf, err := s.PDF()

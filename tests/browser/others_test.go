@@ -45,7 +45,7 @@ func beginMorning(t *testing.T, w window) morning {
 	return m
 }
 
-// withOutages saves a roll, a lesson, a check-in and two cards, each while the node is dead.
+// withOutages saves a roll call, a lesson, a check-in and two cards, each while the node is dead.
 func (m morning) withOutages() {
 	t := m.t
 	m.signIn(m.account(t, "admin"))
@@ -102,7 +102,8 @@ func (m morning) withOutages() {
 	}
 }
 
-// enterRoll ticks all but one pupil, who is sick. The roll is yesterday's: today they have passed the gate.
+// enterRoll marks all pupils present except one, who is sick. It uses yesterday's roll call, because today the pupils
+// have passed the gate.
 func (m morning) enterRoll() {
 	m.open(fmt.Sprintf("/groups/%d/roll-call?date=%s", m.class, m.yesterday))
 	m.awaitText(".roll .unsent", "")

@@ -19,7 +19,7 @@ import (
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
-// readAxe returns the script of axe-core.
+// readAxe returns the JavaScript source of axe-core.
 func readAxe() (string, error) {
 	script, err := os.ReadFile(filepath.Join(uiDir, "node_modules", "axe-core", "axe.min.js"))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -28,7 +28,7 @@ func readAxe() (string, error) {
 	return string(script), err
 }
 
-// requireAxe returns the script of axe-core, or skips the test.
+// requireAxe returns the JavaScript source of axe-core, or skips the test.
 func requireAxe(t *testing.T) string {
 	t.Helper()
 	script, err := readAxe()
@@ -51,7 +51,7 @@ const removeSimilar = `document.querySelectorAll("article:nth-of-type(n+4)").for
 const runAxe = `axe.run({ resultTypes: ["violations"]%s }).then(({ violations }) => violations.map(({ id, impact, help, nodes }) => ({
 	id, impact: impact ?? "", help, where: nodes.slice(0, 3).map((n) => n.target.join(" ") + ": " + n.html.slice(0, 160) + " " + (n.any[0]?.message ?? "")) })))`
 
-// wholePageTimeout only ends a script that hangs. axe computes the contrast of a recap's thousands of cells, and a
+// wholePageTimeout only ends JavaScript that hangs. axe computes the contrast of a recap's thousands of cells, and a
 // change of the text size lays out the whole API documentation anew. Both share the cores with other tests.
 const wholePageTimeout = 3 * time.Minute
 
@@ -218,7 +218,7 @@ func checkAllPages(t *testing.T, language string) {
 
 		must(t, tour.Walk(p.Page, p.base, func(s tour.Page) error {
 			seen = append(seen, strings.TrimPrefix(role+":"+s.Name, ":"))
-			p.await("!document.querySelector('[x-cloak]')") // its script has started
+			p.await("!document.querySelector('[x-cloak]')") // its JavaScript has started
 			value[any](p, "document.querySelectorAll('details:nth-of-type(-n+3)').forEach((d) => (d.open = true))")
 			name := fmt.Sprintf("%s for %q", s.Path, role)
 			p.checkWidth(name)
@@ -279,7 +279,7 @@ func TestPrintIsBlackAndHasNoControls(t *testing.T) {
 	}
 }
 
-// TestPagesStayWithinSizeLimits checks the compressed size of the scripts and styles of a page.
+// TestPagesStayWithinSizeLimits checks the compressed size of a page's JavaScript and CSS.
 func TestPagesStayWithinSizeLimits(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// printout is a page that offers a print, and what the paper must have.
+// printout is a printable page, with the content that the paper must show.
 type printout struct {
 	name, path string
 	maxPages   int

@@ -44,7 +44,7 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	// The closed month prints itself after its load, which must not overlap the print of this test.
 	must(t, p.BeforeScripts("window.print = () => { window.hasPrinted = true }"))
 	p.open("/month-end/" + month + "?lang=en")
-	p.click("#close summary") // No roll was taken in that month.
+	p.click("#close summary") // No roll call was taken in that month.
 	p.checkAccessibility(requireAxe(t), "the month's end")
 	p.click("#close button")
 	p.awaitText(".of-school", "Revision 1")

@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
-// refusals are scripts that take the optional parts from a browser. A part throws as soon as a page names it, as the
-// storage does where cookies are blocked. Or it exists, and refuses each use.
+// refusals contains JavaScript that disables a browser's optional features. A feature throws as soon as a page names
+// it, as the storage does where cookies are blocked. Or it exists, and refuses each use.
 var refusals = map[string]string{
 	"named": `{
 		const refuse = () => { throw new DOMException("The operation is insecure.", "SecurityError"); };

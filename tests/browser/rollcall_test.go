@@ -58,7 +58,7 @@ func TestRollOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
 	}
 }
 
-// clickWhenLoaded clicks once the page has its styles. Before that the rows move, and a click could tick one of them.
+// clickWhenLoaded clicks once the page has its styles. Before that the rows move, and a click could check one of them.
 func (p *tab) clickWhenLoaded(selector string) {
 	p.t.Helper()
 	p.await(fmt.Sprintf(`document.readyState === "complete" && document.querySelector(%q)`, selector))

@@ -5,8 +5,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// observations covers those of a roll and of a lesson: they are added, replaced, and deleted with their lesson. In a
-// closed month they stay as they are.
+// observations covers the observations of a roll call and of a lesson: they are added, replaced, and deleted with their
+// lesson. In a closed month they stay as they are.
 func (w *writer) observations() {
 	var pupils []uint64
 	for _, name := range []string{"Kiki", "Lina"} {

@@ -2,8 +2,8 @@ package compat_test
 
 import "github.com/hadir-school/hadir/attendance"
 
-// rolls covers the roll of an earlier day, one that is outdated, and the mending of a mistake under the same key.
-// Its class is then promoted twice.
+// rolls covers a roll call for an earlier day, an outdated roll call, and a mistake that is fixed under the same key.
+// The class is then promoted twice.
 func (w *writer) rolls() {
 	var pupils []uint64
 	for _, name := range []string{"Fajar", "Gita"} {

@@ -808,7 +808,8 @@ func (w *writer) machines() {
 	w.mustDo(admin, "", add)
 }
 
-// wrongClock covers a request for the memory, a PIN with zeros, a shift, and a discarded line from the future.
+// wrongClock covers a request for the memory, a PIN with zeros, a time correction, and a discarded line from the
+// future.
 func (w *writer) wrongClock() {
 	hash := attendance.MachineHash("CKJF2")
 	add := attendance.PutToken{Name: "Mesin", Hash: hash[:], Scope: attendance.MachineScope, Serial: "CKJF2"}

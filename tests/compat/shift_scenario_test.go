@@ -6,8 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// stretches covers a clock that has stood still: a start, a roll and a note on the wrong day, a step, a card by the old
-// clock, and their shift.
+// stretches covers a clock that has stood still. A node starts, and stores a roll call and a note on the wrong day. The
+// clock then steps, a card arrives that was dated by the old clock, and a time correction moves them all.
 func (w *writer) stretches() {
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Fajar", Role: attendance.Student, Active: new(true)}).ID
 	group := attendance.PutGroup{Name: "Baterai", Kind: attendance.Class, AddMembers: []uint64{pupil}}
@@ -35,7 +35,7 @@ func (w *writer) stretches() {
 }
 
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,
-// a duplicate and an unknown card, and a shift that is offered and carried out.
+// a duplicate and an unknown card, and a time correction that is proposed and carried out.
 func (w *writer) shifts() {
 	w.mustDo(system, "", attendance.SetLevel{Level: attendance.ClockLevel})
 	w.level = attendance.ClockLevel
@@ -61,7 +61,7 @@ func (w *writer) shifts() {
 	for _, s.State = range []attendance.ShiftState{attendance.ShiftOffered, attendance.ShiftRunning} {
 		w.mustDo(admin, "", attendance.PutShift{Shift: s})
 	}
-	s.State = attendance.ShiftOffered // This offer stays.
+	s.State = attendance.ShiftOffered // This proposed correction stays open.
 	w.mustDo(system, "", attendance.PutShift{Shift: s})
 	w.propose(user(pupil), "right", arrival, attendance.AcceptedStatus, attendance.NoReason)
 }

@@ -28,11 +28,11 @@ const (
 	unwritten = "?"
 )
 
-// A list is a table of the manual. The program gives its rows and their first cells, and a person writes the others.
-// The first cell identifies a row.
+// A list is a table of the manual. Its rows and their first cells are generated from the code, and a person writes the
+// other cells. The first cell identifies a row.
 type list struct {
 	page   string
-	titles string // the beginning of the table, with the titles of the program's columns
+	titles string // the beginning of the table, with the titles of the generated columns
 	rows   [][]string
 }
 
@@ -177,7 +177,7 @@ func goCommand(t *testing.T, args ...string) *json.Decoder {
 	return json.NewDecoder(strings.NewReader(string(out)))
 }
 
-// programPackages returns all packages that the program is built from.
+// programPackages returns all packages that the binary is built from.
 func programPackages(t *testing.T) (all []goPackage) {
 	t.Helper()
 	for out := goCommand(t, "list", "-deps", "-json=ImportPath,Module", "./cmd/hadir"); out.More(); {
@@ -193,7 +193,7 @@ func programPackages(t *testing.T) (all []goPackage) {
 // jobKind matches the constant with which a package names a kind of job.
 var jobKind = regexp.MustCompile(`(?m)^(?:const |\t)\w*JobKind += "(\w+)"`)
 
-// jobRows returns the kinds of job. The program has no list of them, so they are read from its source.
+// jobRows returns the kinds of job. The code has no list of them, so they are found by parsing the source.
 func jobRows(t *testing.T, packages []goPackage) (rows [][]string) {
 	t.Helper()
 	for _, p := range packages {
@@ -209,7 +209,7 @@ func jobRows(t *testing.T, packages []goPackage) (rows [][]string) {
 	return rows
 }
 
-// moduleRows returns the modules that our code imports: first those in the program, then those of the tests alone.
+// moduleRows returns the modules that our code imports: first those in the binary, then those of the tests alone.
 func moduleRows(t *testing.T, packages []goPackage) [][]string {
 	t.Helper()
 	read(t, "go.mod") // The cache of go test knows only the files that the test itself opens.
@@ -239,7 +239,7 @@ func moduleRows(t *testing.T, packages []goPackage) [][]string {
 	return slices.Concat(program, tests)
 }
 
-// npmRows returns the packages of the pages: first those in their scripts, then those that build and test them.
+// npmRows returns the packages of the pages: first those in their JavaScript, then those that build and test them.
 func npmRows(t *testing.T) (rows [][]string) {
 	t.Helper()
 	var file struct{ Dependencies, DevDependencies map[string]string }

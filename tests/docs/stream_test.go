@@ -46,8 +46,8 @@ func topicFrames() []string {
 // topicFrame, as the field T, and in a constant with the beginning of its JSON.
 var frameLiteral = regexp.MustCompile("(?:\\b(?:numbered|topicFrame)\\(|\\bT: +|= `\\{\"t\":)\"([a-z_]+)\"")
 
-// positionFrames returns the types of all other frames. The program has no list of them, so they are read from the
-// source of the two packages that write frames.
+// positionFrames returns the types of all other frames. The code has no list of them, so they are read from the source
+// of the two packages that write frames.
 func positionFrames(t *testing.T) []string {
 	t.Helper()
 	var names []string

@@ -32,7 +32,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// exporterEnv makes this program an exporter. Its value is state directory, term and URL.
+// exporterEnv makes the test binary an exporter. Its value is state directory, term and URL.
 const exporterEnv = "HADIRTEST_EXPORTER"
 
 func TestMain(m *testing.M) {

@@ -9,8 +9,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// process is this program as an exporter. It ends when its standard input does, so it never
-// outlives the tests.
+// process is the test binary, run as an exporter. It ends when its standard input does, so it never outlives the tests.
 type process struct {
 	*exec.Cmd
 	in  io.Closer

@@ -73,7 +73,7 @@ func TestOwnerOfAGuessablePasswordIsAskedToChangeIt(t *testing.T) {
 	t.Parallel()
 	w := newWorldWithNIP(t)
 	w.storePassword(teacherID, teacherNIP)
-	out := w.outside(forMembers) // The school has not turned the guard on.
+	out := w.outside(forMembers) // The school has not turned on GuardPasswords.
 
 	signedIn := out.signIn(teacherNIP, teacherNIP)
 	out.wantPage(signedIn, http.StatusOK, `"must_change_password":true`)

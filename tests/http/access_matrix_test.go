@@ -473,7 +473,7 @@ var probes = map[string]probe{
 	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},
 	"GET /groups/{id}/practice":   {path: "/groups/{group}/practice", noOwn: true},
 	"POST /groups/{id}/practice":  {path: "/groups/{group}/practice", body: "all=1", media: formMedia, noOwn: true},
-	"POST /groups/{id}/roll-call": { // The matrix has no school day, which only a caller with the right is told.
+	"POST /groups/{id}/roll-call": { // The matrix has no school day; only a permitted caller is told that.
 		path: "/groups/{group}/roll-call", body: "session=1&date=" + monday, media: formMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
 	},
@@ -508,7 +508,7 @@ var probes = map[string]probe{
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
 	"POST /admin/clock": button("", "now=2026-11-23T07:00&confirmed=yes"),
-	// No check-in has a time in the span, and no shift is on offer.
+	// No check-in has a time in the span, and no time correction is proposed.
 	"POST /admin/clock/suggest": {
 		media: formMedia, body: "dated_from=2026-11-20T07:00&dated_until=2026-11-20T08:00", want: []int{400},
 	},
@@ -727,7 +727,7 @@ func (m *matrix) request(route routeInfo, p probe, who, subject int) reply {
 	return m.do(who, route.Method, m.fill(path, subject), m.fill(p.body, subject), header...)
 }
 
-// refused reports whether a response is the one for callers without the right.
+// refused reports whether a response is the one for callers without permission.
 func refused(route routeInfo, kind string, r reply) bool {
 	if route.IsFamily() {
 		return r.StatusCode == http.StatusNotFound

@@ -36,7 +36,7 @@ func (w *world) decidedElsewhere(body attendance.Body) {
 	w.node.set(func(n *fakeNode) { n.lag.onLeader = func() { n.setUp(w.t, body) } })
 }
 
-// revocation is a way in which the administrator loses the rights, with the status of later requests.
+// revocation is a way in which the administrator loses the permissions, with the status of later requests.
 type revocation struct {
 	body   func(*world) attendance.Body
 	status int

@@ -157,7 +157,7 @@ func TestOfferFollowsThePupilsOfAFormerTeacher(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin/people/2"), "/groups/2/links/replace-all")
 }
 
-// A script of an earlier release may sign in once, and take its backup much later.
+// An API client written for an earlier release may sign in once, and take its backup much later.
 func TestUnencryptedBackupWorksWithAnOlderSession(t *testing.T) {
 	t.Parallel()
 	w, _ := withArchive(t)

@@ -53,7 +53,7 @@ func (s school) nameBayu(who int, fields string) reply {
 	return s.send(who, "POST /duties", `{"user_id":8,"kind":"stand_in","group_id":1,`+fields+`}`)
 }
 
-// isDone reports whether a request has succeeded. A failure must be for lack of rights, or for a closed month.
+// isDone reports whether a request has succeeded. A failure must be for lack of permissions, or for a closed month.
 func (s school) isDone(r reply) bool {
 	s.t.Helper()
 	if r.StatusCode >= 400 && r.StatusCode != http.StatusForbidden && r.StatusCode != http.StatusConflict {
@@ -127,7 +127,7 @@ func TestHeadOfAClubRepairsSevenDaysAndNoSignedLetter(t *testing.T) {
 		}
 	}
 
-	// The club's roll has ticked Ani, and her class has signed that.
+	// The club's roll call has marked Ani present, and her class has signed that.
 	s.must(adminID, "POST /roll-calls", `{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
 	s.must(adminID, "POST /closings", `{"month":"2026-12","group_id":1}`)
 	signed := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)

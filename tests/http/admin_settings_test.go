@@ -36,7 +36,7 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 		wantParts(t, page, `name="`+setting.Name+`"`)
 	}
 
-	// The form turns the gate off and the rights on. Meanwhile, another page ends the check-out.
+	// The form turns the gate off and the wider permissions on. Meanwhile, another page ends the check-out.
 	typed := s.settingsForm() + "&was.gate=yes&was.check_out=yes&check_out=on&was.wider_rights=no&wider_rights=on"
 	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
 	want := s.switches()

@@ -18,8 +18,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// maxAllocations bounds what the handlers allocate for one check-in. Under load, a fifth of the
-// processor time goes into allocations and their collection.
+// maxAllocations bounds what the handlers allocate for one check-in. Under load, a fifth of the CPU time goes into
+// allocations and their collection.
 const maxAllocations = 70
 
 func TestCheckInAllocatesLittle(t *testing.T) {

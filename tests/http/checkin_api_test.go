@@ -136,7 +136,7 @@ func TestCheckInReview(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
-	// Records before this floor may be pruned, so the check for duplicates is impossible.
+	// Records before the retention limit may be pruned, so the check for duplicates is impossible.
 	params := attendance.DefaultParams()
 	params.Window, params.Deferral, params.KeyRetention = 1000, 1000, 10_000
 	w.node.setUp(t, attendance.SetParams{Params: params})

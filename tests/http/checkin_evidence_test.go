@@ -83,7 +83,7 @@ func TestDoubtsListTodaysCheckInsOutsideAndPupilsWhoAreNotInClass(t *testing.T) 
 	s.must(citraID, "POST /checkins", `{"type":"in",`+inParis+`}`)
 	s.setClock(tuesday, "06:52")
 	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":4}`)
-	// A claim that changes no letter counts without a record.
+	// A claim that changes no attendance code counts without a record.
 	s.must(aniID, "POST /checkins", fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q,%s}`, local(tuesday, "06:51"), inBed))
 	s.setClock(tuesday, "07:15")
 	s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"`+tuesday+`","missing":[4]}`)

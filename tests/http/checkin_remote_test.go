@@ -100,7 +100,7 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 	page := mother.open("/family/3", http.StatusOK, "Checked in at 09:00, over the internet", "Not seen at school yet")
 	wantNone(t, page, texttest.Phrase(t, "family.in", "Arrived at"))
 
-	// A program that names other pupils does not miss her.
+	// An API client that names only other pupils does not mark her absent.
 	s.must(teacherID, "POST /roll-calls", fmt.Sprintf(`{"group_id":1,"date":%q,"marks":[]}`, monday))
 	wantNone(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), "not_in_class")
 
@@ -132,7 +132,8 @@ func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
 		form.sure().save()
 		s.openRoll(teacherID, rollOfClass).wantAnswers(want)
 
-		// Budi's row was not touched. It stores a miss and no correction, so he can still come.
+		// Budi's row was not touched. It stores an observation that he is absent, and no correction, so he can still
+		// come.
 		wantNone(t, string(s.must(teacherID, "GET /days?user_id=4", "").body), "corrected")
 	}
 }

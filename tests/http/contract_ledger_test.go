@@ -335,7 +335,7 @@ func loadContract(t testing.TB) *ledger {
 	return l
 }
 
-// accessOf returns the rights on a route as x-access has them.
+// accessOf returns the permissions of a route in the format of x-access.
 func accessOf(r routeInfo) map[string]any {
 	out := make(map[string]any)
 	for _, kind := range []string{"student", "teacher", "admin", "device"} {
@@ -528,7 +528,7 @@ func TestContractIsServed(t *testing.T) {
 	}
 }
 
-// The page has the whole content of the document, in both languages and without scripts.
+// The page has the whole content of the document, in both languages and without JavaScript.
 func TestDocsPage(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -23,8 +23,9 @@ var (
 	figureOnPage = regexp.MustCompile(`\?show=(\w+)"[^>]*>\s*(\d+)`)
 )
 
-// TestAllViewsAgreeAtAnyInstant plays some days of two classes in any shifts. After each event, the API, the recap,
-// each pupil's month, the desks and the overview must have the same letters. The package export compares SQL.
+// TestAllViewsAgreeAtAnyInstant plays some days of two classes with arbitrary school hours. After each event, the API,
+// the recap, each pupil's month, the desks and the overview must have the same attendance codes. The package export
+// compares SQL.
 func TestAllViewsAgreeAtAnyInstant(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(4) {
@@ -78,7 +79,7 @@ func anyEvent(random *rand.Rand, today string) (request, body string) {
 	return "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, user)
 }
 
-// codes returns the letters of a user on a day, by the API. An unknown one is "not_taken", as on the pages.
+// codes returns the attendance codes of a user on a day, by the API. An unknown one is "not_taken", as on the pages.
 func (s school) codes(user int, day string) (codes []string) {
 	s.t.Helper()
 	var page struct {
@@ -104,7 +105,7 @@ func (s school) codes(user int, day string) (codes []string) {
 	return codes
 }
 
-// codesOn returns the letters of a row on a day, as codes does.
+// codesOn returns the attendance codes of a row on a day, as codes does.
 func (r sheetRow) codesOn(day string) []string {
 	number, _ := strconv.Atoi(day[8:])
 	codes := slices.Clone(r.Days[number-1])

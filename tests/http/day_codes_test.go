@@ -112,13 +112,15 @@ func (s school) letters(query string) string {
 	return strings.NewReplacer(" 0", "", " offline", "", " no_check_out", "").Replace(strings.Join(days, ", "))
 }
 
-// The letter "?" in the result of letters. An absence has it in a class without punctual check-ins and without a roll.
+// The results of the method letters for "?" (not taken). An absence is not taken in a class without punctual check-ins
+// and without a roll call.
 const (
 	unknown     = "absent not_taken"
 	bothUnknown = unknown + "/" + unknown
 )
 
-// callRolls stores a roll call without letters for each session of some days, so that the absences of a class are A.
+// callRolls stores a roll call without attendance codes for each session of some days, so that the absences of a class
+// are A.
 func (s school) callRolls(class uint64, first, last string, missing ...uint64) {
 	s.t.Helper()
 	since, errFirst := attendance.ParseDay(first)
@@ -144,7 +146,7 @@ func (s school) letGateWork() {
 	s.must(deviceID, "POST /checkins", fmt.Sprintf(card, local(monday, "06:50")))
 }
 
-// wantAni checks Ani's letters on a day, which further parameters may follow.
+// wantAni checks Ani's attendance codes on a day, which further parameters may follow.
 func (s school) wantAni(day, want string) {
 	s.t.Helper()
 	if got := s.letters("user_id=3&date=" + day); got != want {

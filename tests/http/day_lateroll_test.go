@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// newSchoolByRoll returns a school that takes rolls and has no gate.
+// newSchoolByRoll returns a school that takes roll calls and has no gate.
 func newSchoolByRoll(t *testing.T) school {
 	t.Helper()
 	s := newRollSchool(t)
@@ -66,7 +66,7 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 	checkIn := api("POST /checkins", `{"user_id":4,"type":"in"}`)
 
 	for name, c := range map[string]struct {
-		answer    string // of the teacher about Budi, at 07:20; "" for the tick of "all are present"
+		answer    string // of the teacher about Budi, at 07:20; "" if "all are present" marks him
 		meanwhile func(school)
 		want      string
 		isKept    bool
@@ -147,7 +147,7 @@ func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
 	first := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:19")
 	first.save()
 
-	// The script takes a new key, and begins the row from the answer that it has sent.
+	// The JavaScript takes a new key, and begins the row from the answer that it has sent.
 	second := first.set(budiID, "late")
 	second.values.Set("key", key1)
 	second.values.Set("was.4", "sick")
@@ -161,7 +161,7 @@ func TestRowThatWasChangedWhileTheRollWaitedCountsFromThen(t *testing.T) {
 	form := s.openRoll(teacherID, "/").all().takenAt("07:20")
 	changedAt := "@" + form.takenAt("10:00").values.Get("taken_at")
 
-	// No server has stored the first save, so Ani needs her tick although it equals the field was.
+	// No server has stored the first save, so Ani must be marked present, although that equals the field "was".
 	first := form.set(budiID, "sick").sure()
 	first.values.Del("all.3")
 	first.values.Set("was.3", "present"+changedAt)
@@ -192,7 +192,7 @@ func TestBlankFormOverAStoredRollChangesOnlyItsAnswers(t *testing.T) {
 	s.openRoll(teacherID, "/").all().set(budiID, "absent").save()
 	s.setClock(monday, "09:00")
 
-	// A phone that does not know of the roll misses all but Budi, so the server asks.
+	// A phone that does not know of the roll call marks all but Budi absent, so the server asks for confirmation.
 	misses := blank.set(aniID, "absent").set(citraID, "absent").set(budiID, "late")
 	s.wantPage(s.postForm(teacherID, rollOfClass, misses.values.Encode()), http.StatusOK, "Banyak yang belum dicentang")
 

@@ -31,7 +31,7 @@ func newNightSchool(t *testing.T, before ...func(school)) school {
 	return s
 }
 
-// wantNights checks the letters of a user in Monday's night and in the next one.
+// wantNights checks the attendance codes of a user in Monday's night and in the next one.
 func (s school) wantNights(user int, want string) {
 	s.t.Helper()
 	if got := s.letters(fmt.Sprintf("user_id=%d&from=%s&to=%s", user, monday, tuesday)); got != want {
@@ -120,7 +120,7 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 	s.wantNights(aniID, "present not_in_class, not_yet")
 	s.wantNights(budiID, "present, not_yet")
 
-	// Citra's Monday is over, and her tick for it leaves Tuesday alone.
+	// Citra's Monday is over, and marking her present for it leaves Tuesday alone.
 	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+monday, http.StatusSeeOther)
 	wantParts(t, s.page(adminID, "/groups/2/roll-call"), `name="pick.5" value="on">`)
 

@@ -78,7 +78,7 @@ func (s school) decode(who int, request string, into any) {
 	}
 }
 
-// shownLetters returns the letters of each pupil of class 3 by GET /days, with "?" for the flag not_taken.
+// shownLetters returns the attendance codes of each pupil of class 3 by GET /days, with "?" for the flag not_taken.
 func (s school) shownLetters(dates string) []string {
 	s.t.Helper()
 	var page struct {

@@ -57,7 +57,7 @@ func (s school) rollIn(who int, page string) rollForm {
 	return f
 }
 
-// set ticks a member, or takes the tick away and chooses a reason.
+// set marks a member present, or unchecks the box and chooses a reason.
 func (f rollForm) set(user int, answer string) rollForm {
 	f.values = maps.Clone(f.values)
 	f.values.Del(fmt.Sprint("pick.", user))
@@ -95,7 +95,7 @@ func (f rollForm) sure() rollForm {
 	return f
 }
 
-// wantAnswers checks the tick or the reason of Ani, Budi and Citra.
+// wantAnswers checks whether Ani, Budi and Citra are marked present, or else which reason is chosen.
 func (f rollForm) wantAnswers(want string) {
 	f.t.Helper()
 	var got []string
@@ -184,7 +184,7 @@ func TestRollThatMissesAPupilKeepsWhatWasSeen(t *testing.T) {
 
 	s.setClock(monday, "11:00")
 	form := s.openRoll(teacherID, rollOfClass)
-	for _, user := range []int{aniID, citraID} { // The teacher takes the ticks away, and chooses no reason.
+	for _, user := range []int{aniID, citraID} { // The teacher unchecks the boxes, and chooses no reason.
 		form.values.Del(fmt.Sprint("pick.", user))
 	}
 	form.save()

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// wantCodes checks the letters of a user from Monday, 16 November on.
+// wantCodes checks the attendance codes of a user from Monday, 16 November on.
 func (s school) wantCodes(user int, want string) {
 	s.t.Helper()
 	var got []string

@@ -138,7 +138,7 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 		texttest.Phrase(t, "family.talk", "Please talk"), texttest.Phrase(t, "family.absent", "No arrival"),
 		texttest.English(t, "code.excused")+" –")
 
-	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
+	// A roll call that marks nobody absent has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)
 	mother.open(anisPage, http.StatusOK, "Not known yet", "Absent –", "19 days have a “?”")
 

@@ -21,7 +21,7 @@ func newRollMorning(t *testing.T) school {
 	return s
 }
 
-// takeSecondClass saves the roll of X-2, in which all are present.
+// takeSecondClass saves the roll call of X-2, in which all are present.
 func (s school) takeSecondClass(who int) {
 	s.t.Helper()
 	const path = "/groups/2/roll-call"

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
-// onPhoneAt fills in the time of the browser, as the script does.
+// onPhoneAt fills in the time of the browser, as the JavaScript does.
 func (f rollForm) onPhoneAt(day, clock string) rollForm {
 	f.t.Helper()
 	at, err := time.Parse(time.RFC3339, local(day, clock))

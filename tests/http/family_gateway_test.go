@@ -160,7 +160,7 @@ func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
 		wantTrial(step[1])
 	}
 
-	// A program cannot confirm a trial.
+	// An API client cannot confirm a trial.
 	s.must(adminID, "PUT /gateway",
 		fmt.Sprintf(`{"url":"%s/a","body":%q,"private":true,"enabled":true}`, server.Endpoint.URL,
 			server.Endpoint.Body))

@@ -33,7 +33,7 @@ func TestChangedNumberIsOfferedForSiblings(t *testing.T) {
 	s.form(teacherID, page, mother+"44&id=1&pick.2=on", http.StatusSeeOther)
 	wantEndings("44", "44", "33")
 
-	// Budi is not ticked, and Citra has another number by now.
+	// Budi is not selected, and Citra has another number by now.
 	s.form(adminID, page, mother+"55&id=1&pick.3=on", http.StatusSeeOther)
 	wantEndings("55", "44", "33")
 }

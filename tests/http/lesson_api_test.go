@@ -176,7 +176,7 @@ func TestAbsenceInAClassThatIsNotTakenIsUnsure(t *testing.T) {
 	s := newLessonSchool(t)
 	s.addClassmates()
 	s.teach(`"present":[9],"missing":[3,4]`)
-	s.must(subjectTeacherID, "PATCH /lessons/1", `{"activity":true}`) // The misses of an activity state no absence.
+	s.must(subjectTeacherID, "PATCH /lessons/1", `{"activity":true}`) // An activity records no absence.
 	s.wantMarks(1, "3 skipped, 4 absent?, 9 present")
 
 	s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","all_present":true,"missing":[4]}`)

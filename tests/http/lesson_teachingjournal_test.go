@@ -136,7 +136,7 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"),
 		"!"+texttest.English(t, "desk.actions"))
 	s.wantWords(adminID, "/people/3/days/"+monday, "!"+texttest.English(t, "day.lessons"),
-		"!"+texttest.English(t, "code.skipped"), "marked absent at 09:00") // The miss stays.
+		"!"+texttest.English(t, "code.skipped"), "marked absent at 09:00") // The observation stays.
 }
 
 func TestFrontDeskSeesWhoSkips(t *testing.T) {

@@ -40,7 +40,7 @@ func TestPublicServerHasTheLimitsOfATunnel(t *testing.T) {
 	w.want(w.signIn(emails[adminID], testPassword, visitorAt(9)...), http.StatusTooManyRequests, "rate_limited")
 	w.want(w.signIn(emails[adminID], testPassword, append(own, visitorAt(1)...)...), http.StatusOK, "")
 
-	// After a reset the browser is no longer the account's own. Strangers still cannot use up its tries.
+	// After a reset the browser is no longer the account's own. Untrusted clients still cannot use up its tries.
 	w.storePassword(adminID, soundPhrase)
 	attack()
 	w.want(w.signIn(emails[adminID], soundPhrase, append(own, visitorAt(1)...)...), http.StatusOK, "")

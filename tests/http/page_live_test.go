@@ -86,7 +86,7 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	w.want(w.checkIn(budiID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(budiID, key2, checkInBody), http.StatusConflict, "")
 	w.want(w.checkIn(teacherID, key1, checkInBody), http.StatusCreated, "")
-	// The figure counts neither the teacher nor the deactivated pupil, and a member of two classes once.
+	// The total includes neither the teacher nor the deactivated pupil, and counts a member of two classes once.
 	page := w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "1 dari 3 siswa masuk", "Staf, 1 dari 1",
 		`X-3, 1 dari 3 sudah datang"><i class="not_yet"></i><i class="present"></i><i class="not_yet"></i></span>`)
 	if strings.Index(page, "X-3") > strings.Index(page, "X-1") {

@@ -1,5 +1,5 @@
-// The limits are those of the program as it is shipped. With the race detector, the compiler moves small slices to
-// the heap, and the same page allocates up to 40 percent more.
+// The limits apply to the binary as it is shipped. With the race detector, the compiler moves small slices to the heap,
+// and the same page allocates up to 40 percent more.
 
 //go:build !race
 
@@ -111,7 +111,8 @@ func (s *rush) allocations(v view) float64 {
 	return least
 }
 
-// Judging a class of 36 takes about 2,000 allocations, and rendering its rows 9,000. A note takes 10 to read.
+// Computing the codes of a class of 36 takes about 2,000 allocations, and rendering its rows 9,000. A note takes 10 to
+// read.
 func TestRefreshAfterACheckInAllocatesLittle(t *testing.T) {
 	s := newRush(t)
 	views := []view{

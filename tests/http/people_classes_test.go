@@ -62,7 +62,7 @@ func TestCardsAndLinksAreForThePupilsOfTheComingYear(t *testing.T) {
 	wantNone(t, links, "Citra")
 	wantParts(t, s.page(adminID, "/groups/1/guardians"), "Zahra")
 
-	// The rights of a teacher follow the present class.
+	// The permissions of a teacher follow the present class.
 	for _, path := range []string{"/groups/1/links", "/groups/1/guardians"} {
 		page := s.page(teacherID, path)
 		wantParts(t, page, "Ani")

@@ -74,7 +74,7 @@ func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		steps []step
-		want  string // Ani's letters from Monday to Wednesday
+		want  string // Ani's attendance codes from Monday to Wednesday
 		group int    // that has her Tuesday; 0 for none
 	}{
 		{"deactivated", after(deactivate), left, 1},

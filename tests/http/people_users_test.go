@@ -373,8 +373,7 @@ func TestConcurrentChangesOfAUser(t *testing.T) {
 	}
 }
 
-// TestOwnRightsEnd checks that administrators receive the result of a change that ends their
-// own rights.
+// Administrators receive the result of a change that ends their own permissions.
 func TestOwnRightsEnd(t *testing.T) {
 	t.Parallel()
 	tests := []struct {

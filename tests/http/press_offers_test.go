@@ -54,7 +54,7 @@ func TestEveryOfferOfEveryPageWorks(t *testing.T) {
 	all.Go(func() { seen.crawl(t, "just restored", restored.site, admin) })
 	all.Wait()
 
-	// The schools above lack the wider rights.
+	// The schools above lack the wider permissions.
 	withoutGate.widenRights()
 	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors(seen.isWide))
 	wantAllPagesReached(t, withGate.routes(), seen.routes)
@@ -86,7 +86,7 @@ func (s *crawls) trace(c tracedRequest) {
 	s.routes[c.Key] = true
 }
 
-// crawl presses a school's pages as each visitor, and reports the faults.
+// crawl presses a school's pages as each visitor, and reports each link or form that fails.
 func (s *crawls) crawl(t *testing.T, school string, site *pressedSite, visitors map[string]presstest.Visitor) {
 	t.Helper()
 	site.trace = s.trace

@@ -217,8 +217,8 @@ func (s *livedSchool) setUpSite(t *testing.T) {
 	s.node.set(func(n *fakeNode) { n.listSessions = false })
 }
 
-// liveDay lets some classes and the staff come, by a roll or through the gate. With a gate, Ani is late and X-1 has a
-// lesson. Budi and the first imported pupil of each class are always missing.
+// liveDay lets some classes and the staff come, by a roll call or through the gate. With a gate, Ani is late and X-1
+// has a lesson. Budi and the first imported pupil of each class are always missing.
 func (s *livedSchool) liveDay(date string, classes ...int) {
 	s.setClock(date, "06:50")
 	s.arrive(livedSubjectTeacher, livedFrontDesk, livedPrincipal)
@@ -281,7 +281,7 @@ func (s *livedSchool) addRequests() {
 	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
 }
 
-// widenRights switches the wider rights on, names a stand-in for X-2, and lets the teacher of X-1 request leave.
+// widenRights switches the wider permissions on, names a stand-in for X-2, and lets the teacher of X-1 request leave.
 func (s *livedSchool) widenRights() {
 	s.node.setUp(s.t, settings.WiderRights.Put(true))
 	const duty = `{"user_id":%d,"kind":"stand_in","group_id":2,"first":%q,"last":%q}`

@@ -167,8 +167,8 @@ func (s *pressedSite) aimGateway() error {
 	return nil
 }
 
-// streamlessNode shows no state to an API that starts, and streamlessWatch reports no commits. So the stream, which
-// no offer opens, stays empty. Loading the latest events into it would be half of the cost of a fork.
+// streamlessNode shows no state to an API that starts, and streamlessWatch reports no commits. So the stream, which no
+// link or form opens, stays empty. Loading the latest events into it would be half of the cost of a fork.
 type streamlessNode struct {
 	*fakeNode
 	hasStarted atomic.Bool

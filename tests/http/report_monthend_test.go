@@ -127,7 +127,7 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	s.wantWords(adminID, "/month-end/2026-10", "no school days to close")
 	s.want(s.get(adminID, "/month-end/november"), http.StatusNotFound, "")
 
-	// November's letters of the staff stay, and are closed, so the page must show them.
+	// The staff's attendance codes for November stay, and are closed, so the page must show them.
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
 	wantParts(t, s.page(adminID, monthEnd), `name="open" value="3"`)
 	s.wantWords(adminID, monthEnd, "Still to do", "Yusuf", "Timesheets")

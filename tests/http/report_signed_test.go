@@ -17,7 +17,7 @@ func (s school) closeAt(level uint32) {
 	s.setLevel(attendance.Level)
 }
 
-// leavesEarlier changes Sari's minutes, and none of her letters.
+// leavesEarlier changes Sari's minutes, and none of her attendance codes.
 const leavesEarlier = `{"user_id":7,"date":"` + monday + `","out":"13:00","reason":"salah tombol"}`
 
 func TestClosedTimesheetKeepsItsMinutes(t *testing.T) {

@@ -122,7 +122,7 @@ func TestBreakOfASchedule(t *testing.T) {
 	s.wantSarisRow(monday, deducted)
 	wantParts(t, string(s.must(sariID, "GET /timesheets?"+sarisMonth, "").body), `"break_minutes":30`)
 
-	// A program that knows no breaks keeps them.
+	// An API client that knows no breaks keeps them.
 	s.must(adminID, "PATCH /schedules/1", "{"+hours("14:15")+"}")
 	s.wantSarisRow(monday, deducted)
 	for _, wrong := range []string{

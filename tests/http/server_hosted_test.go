@@ -34,7 +34,7 @@ var smp1 = hosting.Hosting{URL: "https://smp1.absen.example.org", Operator: "Pak
 
 const hostedSession = "__Host-hadir_session"
 
-// hosted returns the school of a world as an operator runs it after a move. Its backups have a fault.
+// hosted returns the school of a world as an operator runs it after a move. Its backups report an error.
 func (w *world) hosted(h hosting.Hosting) *world {
 	w.t.Helper()
 	keeper := &fakeKeeper{reports: []backup.Report{{
@@ -355,7 +355,7 @@ func TestHostedCheckInNeedsProof(t *testing.T) {
 	wantNone(t, string(s.must(adminID, "GET /attendances", "").body), `"user_id"`)
 
 	s.must(aniID, "POST /checkins", at("-6.2"))
-	s.must(teacherID, "POST /checkins", `{"type":"in","user_id":4}`) // She vouches for her pupil, as in a roll.
+	s.must(teacherID, "POST /checkins", `{"type":"in","user_id":4}`) // She vouches for her pupil, as in a roll call.
 	_, scan := s.gateScreen()
 	s.must(citraID, "POST /checkins", arrive, newPhone(t)(scan())...)
 }

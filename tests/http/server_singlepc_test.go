@@ -87,7 +87,7 @@ func toneAndWords(page, mark, end string) string {
 	return tone[1] + ": " + wordsOf("<"+part)
 }
 
-// wantCalm compares the verdict, or the row with an id.
+// wantCalm compares the health status, or the row with an id.
 func wantCalm(t *testing.T, page, id, want string) {
 	t.Helper()
 	got := toneAndWords(page, `<li id="`+id+`"`, "</li>")
@@ -125,7 +125,8 @@ func TestSinglePCShowsThatAllIsWell(t *testing.T) {
 	wantCalm(t, pc.open(adminID, "/cluster/pc"), "verdict", saved+"on 23 Nov 2026 at 07:08.")
 }
 
-// pcStates are the states of a single PC, each with its verdict and one row. An empty verdict has no finding.
+// pcStates are the states of a single PC, each with its health status and one row. An empty health status has no
+// finding.
 var pcStates = []struct {
 	name      string
 	ofStatus  func(*cluster.Status)

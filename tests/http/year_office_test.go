@@ -102,7 +102,7 @@ func (o *office) decide(page presstest.Page, changed *trueYear, mayCancel bool, 
 	}
 }
 
-// confirmMonths ticks the closed months, which must be those that really change. It returns their classes.
+// confirmMonths selects the closed months, which must be those that really change. It returns their classes.
 func (o *office) confirmMonths(form presstest.Form, text string, changed *trueYear) map[attendance.DayRange][]string {
 	o.t.Helper()
 	reopened := make(map[attendance.DayRange][]string)

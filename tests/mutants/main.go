@@ -220,7 +220,7 @@ func (r *runner) try(m mutant) (test string, err error) {
 	if err != nil || r.noCompile {
 		return "", err
 	}
-	// A test that builds a program would fail for a mutant that does not compile. Its own tests compile a package.
+	// A test that builds a binary would fail for a mutant that does not compile. Its own tests compile a package.
 	unbuilt := slices.DeleteFunc(m.packages(), func(pkg string) bool { return !r.compileOnly && pkg == m.pkgs[0] })
 	if len(unbuilt) > 0 {
 		if out, ok := r.command(overlay, "build", unbuilt...); !ok {
@@ -298,7 +298,7 @@ func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok
 	if run != "" {
 		timeout = time.Minute // many mutants make their test wait for ever
 	}
-	// The test cache knows nothing of the programs that tests build.
+	// The test cache knows nothing of the binaries that tests build.
 	args := []string{"-count=1", "-vet=off", "-failfast", "-timeout", timeout.String()}
 	if run != "" {
 		args = append(args, "-run", run)
@@ -323,7 +323,7 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	cmd.Env = os.Environ()
-	if overlay != "" { // GOFLAGS also applies to programs that the tests build
+	if overlay != "" { // GOFLAGS also applies to binaries that the tests build
 		cmd.Env = append(cmd.Env, "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+overlay)
 	}
 	cmd.Env = append(cmd.Env, r.env...)

@@ -1,6 +1,6 @@
 package main
 
-// pastMutants make a report use letters that have changed since they were kept.
+// pastMutants make a report use attendance codes that have changed since they were cached.
 var pastMutants = []mutant{
 	pastMutant("late-check-in-unseen", "a check-in that waited for days leaves an A in the reports",
 		"school/register/past/events.go", "x.discard(since)", "x.discard(since + 2*reach)"),

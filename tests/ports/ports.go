@@ -15,12 +15,12 @@ import (
 const (
 	first = 10_500 // browsers refuse several ports up to 10080
 	last  = 32_000
-	block = 500 // size of the ranges; a program claims one by listening on its first port
+	block = 500 // size of the ranges; a process claims one by listening on its first port
 )
 
 var own struct {
 	sync.Mutex
-	claims    []net.Listener // kept until the program ends
+	claims    []net.Listener // kept until the process ends
 	next, end int            // rest of the last block
 }
 
@@ -48,7 +48,7 @@ func Free(n int) (int, error) {
 	}
 }
 
-// claim claims the next block that no other program has.
+// claim claims the next block that no other process holds.
 func claim() error {
 	for from := first; from+block <= last; from += block {
 		if l, err := net.Listen("tcp", Loopback(from)); err == nil {

@@ -96,7 +96,7 @@ var cases = []struct {
 		"a: H L2=I"},
 	{"a check-in that waits for a decision", of(30), works + "07:40 waits a @06:55; 15:00", "a: ?"},
 
-	// Rolls, lessons and notes together
+	// Roll calls, lessons and notes together
 	{"ticked in every lesson", of(10), works + "07:19 L1 a=H; 08:49 L2; 10:34 L3; 30:30", "a: H L1=H L3=H"},
 	{"ticked after the message", of(10), works + "08:49 L2 a=H; 15:00", "a: H told retracted"},
 	{"lessons alone take the day", of(8), "07:19 L1 all a=A; 08:49 L2; 15:00", "a: A L2=A told; b: H"},

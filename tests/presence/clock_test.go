@@ -12,12 +12,12 @@ import (
 )
 
 // stoodStill has Mondays after which the server's clock stands still at 16:20, and the steps of the next morning at
-// their true times. The server starts at 06:40. The letters are those of the seats from a on.
+// their true times. The server starts at 06:40. The attendance codes are listed by seat, starting with a.
 var stoodStill = []struct {
 	name            string
 	group           setting
 	monday, tuesday string
-	afterwards      string // steps between the correction of the clock and the shift
+	afterwards      string // steps between setting the clock and the time correction
 	want            [2]string
 }{
 	{

@@ -23,7 +23,7 @@ const (
 	notPart answer = "not_part"
 )
 
-// entry is what a teacher does with the form of a roll or a lesson.
+// entry is what a teacher does with the form of a roll call or a lesson.
 type entry struct {
 	by       uint64
 	fromHome bool
@@ -43,7 +43,7 @@ type lesson struct {
 	from, until string
 }
 
-// takeRoll fills in the roll of a session, counted from 1. It reports whether the form has asked.
+// takeRoll fills in the roll call of a session, counted from 1. It reports whether the form has asked for confirmation.
 func (s *school) takeRoll(c class, session int, e entry) (hasAsked bool) {
 	s.T.Helper()
 	return s.fill(fmt.Sprintf("/groups/%d/roll-call?date=%s&session=%d", c.id, s.day, session), nil, e)
@@ -155,7 +155,7 @@ func setAnswer(f presstest.Form, pupil uint64, a answer) error {
 	return f.Set(why, reasons[a])
 }
 
-// reasons has the answers without a tick as the form spells them.
+// reasons maps the answers for a member who is not marked present to the values that the form uses.
 var reasons = map[answer]string{missing: "absent", late: "late", sick: "sick", never: "never", notPart: "not_part"}
 
 // browser returns the browser of a user who has signed in, and reads English.

@@ -25,7 +25,7 @@ func TestNoEntryChangesTheLetterOfAClassmate(t *testing.T) {
 	eachSchool(t, schools, func(t *testing.T, k kindOfSchool, random *rand.Rand) {
 		s := newTerm(t, k)
 		for range days {
-			// Without rolls and lessons, each absence depends on the gate, and so on the classmates' cards.
+			// Without roll calls and lessons, each absence depends on the gate, and so on the classmates' cards.
 			w, isUnattended := newWorld(k, random), k.hasGate && random.IntN(2) == 0
 			s.live(w, func(w *world, a act) {
 				if a.saw == nil || !isUnattended {
@@ -131,7 +131,7 @@ func (s *term) enterAndDeleteLesson(a act, random *rand.Rand) {
 	s.deleteLesson(c, wrong.subject, e.by)
 }
 
-// outcomes returns the letter, the marks and the messages of each seat.
+// outcomes returns the attendance code, the marks and the messages of each seat.
 func (s *term) outcomes(class int) []string {
 	all := s.results(class)
 	for seat, id := range s.classes[class].members {
@@ -157,7 +157,7 @@ func (s *term) results(class int) (all []string) {
 // TestOrderOfNoteAndObservationMakesNoDifference has pairs of pupils with one day. One has her note before the
 // teacher saves a form, and the other gets it afterwards.
 //
-// A roll's own tick against leave is no part of this: it asks, and is a correction.
+// This excludes a roll call that marks a pupil on leave present: that asks for confirmation, and is a correction.
 func TestOrderOfNoteAndObservationMakesNoDifference(t *testing.T) {
 	t.Parallel()
 	notes := []string{"S", "I 07:00 10:00", "I 07:00 08:30", "I 08:45 10:15", "I 07:00 13:15", "D 12:00 14:15"}

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// letterOf has the letter of each code of the API.
+// letterOf maps each attendance code of the API to its abbreviation.
 var letterOf = map[string]string{
 	"present": "H", "late": "T", "sick": "S", "excused": "I", "on_duty": "D", "absent": "A", "skipped": "B",
 	"not_yet": "-", "no_school": "/",
@@ -21,7 +21,7 @@ func codeOf(letter string) string {
 	panic("no code has the letter " + letter)
 }
 
-// letters returns the letters of the day by member, one for each session.
+// letters returns the day's attendance codes by member, one for each session.
 func (s *school) letters(c class) map[uint64]string {
 	s.T.Helper()
 	var days struct {

@@ -47,16 +47,17 @@ type play struct {
 
 // newPlay lives through some steps. The seats in named are not among the rest.
 //
-// Steps are separated by ";", and begin with their time. The last one has only the time of judging. WHO is a seat,
-// some such as "a-f", or "rest": all who are not named, and have no check-in or leave of their own.
+// Steps are separated by ";", and begin with their time. The last one has only the time at which the result is
+// computed. WHO is a seat, some such as "a-f", or "rest": all who are not named, and have no check-in or leave of their
+// own.
 //
 //	in WHO, out WHO               a card at the gate; "@06:50" is the time at which the gate has read it
 //	waits WHO @06:55              a phone's check-in that waits for a decision
 //	silent, heard                 the gate stops calling the server, or calls again
 //	leave WHO S [FROM UNTIL]      an approved note; "request" is one that waits
 //	sent_home WHO                 the pupil is sent home ill
-//	correct WHO A, discard WHO    a correction of the letter, or of the arrival
-//	signed WHO A                  an earlier release has closed the month with that letter
+//	correct WHO A, discard WHO    a correction of the attendance code, or of the arrival
+//	signed WHO A                  an earlier release has closed the month with that attendance code
 //	starts 09:00, joins Z         the day has other hours, or the class a new pupil
 //	roll [pm] [all] [sure] a=A    "all" is All present, "sure" confirms a question, and a=A is an [answer]
 //	L1 [all] [sure] a=A           saves or changes a lesson of the timetable; "delete L1" deletes it
@@ -246,8 +247,8 @@ func (p *play) noteQuestion(e entry, hasAsked bool) {
 	p.hasAsked = hasAsked && !e.isSure
 }
 
-// sign stores a revision of the month that adds a letter to the last one. It is a command, because this release signs
-// only the letters of its own rules.
+// sign stores a revision of the month that adds an attendance code to the last one. It is a command, because this
+// release signs only the codes that its own rules compute.
 func (p *play) sign(id uint64, letter string) {
 	month := p.day.Month().Since
 	line := attendance.Line{UserID: id, Days: make([]attendance.Letters, month.Month().Len())}
@@ -270,8 +271,8 @@ func (p *play) teach(teacher uint64, fromHome bool) {
 	p.saveLesson(p.pupils, l, entry{by: teacher, fromHome: fromHome, ticksAll: true, isSure: true})
 }
 
-// outcome returns what has become of a member: the letters, the marks in some lessons, the messages, "held" for an
-// open item, and during the first session "inside" and "look".
+// outcome returns what has become of a member: the attendance codes, the marks in some lessons, the messages, "held"
+// for an open item, and during the first session "inside" and "look".
 func (p *play) outcome(seat string, subjects ...string) string {
 	id := p.ids[seat]
 	words := []string{p.letters(p.class)[id]}

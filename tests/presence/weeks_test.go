@@ -24,8 +24,8 @@ func eachSchool(t *testing.T, count int, test func(*testing.T, kindOfSchool, *ra
 	}
 }
 
-// TestWeeksAgreeWithTheTruth compares letters, marks and messages with where each child was. As a long test, it
-// covers 160 days, and also bounds the wrong results that careless adults and dead gates cause.
+// TestWeeksAgreeWithTheTruth compares attendance codes, marks and messages with where each child was. As a long test,
+// it covers 160 days, and also bounds the wrong results that careless adults and dead gates cause.
 func TestWeeksAgreeWithTheTruth(t *testing.T) {
 	t.Parallel()
 	schools, days := 2, 3
@@ -96,7 +96,7 @@ func (s *term) perform(w *world, a act) {
 	}
 }
 
-// entryOf returns what the teacher of a roll or a lesson enters. Each confirms every question.
+// entryOf returns what the teacher of a roll call or a lesson enters. Each confirms every question.
 func (s *term) entryOf(a act) entry {
 	e := entry{by: s.homeroom, ticksAll: !a.isCareful, isSure: true, answers: make(map[uint64]answer)}
 	if a.kind == savesLesson {
@@ -128,7 +128,8 @@ func (s *term) fail(w *world, class, seat int, format string, args ...any) {
 		w.children[class][seat].name, fmt.Sprintf(format, args...), &story)
 }
 
-// checkMessages checks that each A has a message or an open item, and that no other letter has a message that stands.
+// checkMessages checks that each A has a message or an open item, and that no other attendance code has a message that
+// stands.
 func (s *term) checkMessages(w *world) {
 	s.T.Helper()
 	held := s.held()
@@ -148,7 +149,7 @@ func (s *term) checkMessages(w *world) {
 type evidence struct {
 	hasCard   bool
 	isTicked  bool         // by a careful teacher
-	isMissed  bool         // in a careful roll
+	isMissed  bool         // in a careful roll call
 	missedIn  map[int]bool // the slots of careful teachers
 	isGuessed bool         // a careless teacher has saved a form of her class
 }
@@ -174,7 +175,8 @@ func (w *world) evidenceOf(class, seat int) evidence {
 	return e
 }
 
-// possibleLetters returns the letters that a child may have, given what the adults and the gate have passed on.
+// possibleLetters returns the attendance codes that a child may have, given what the adults and the gate have passed
+// on.
 func possibleLetters(c child, e evidence) string {
 	switch {
 	case c.right == "S" || c.right == "D":

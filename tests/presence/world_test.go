@@ -32,7 +32,7 @@ const (
 type story struct {
 	name   string
 	weight int
-	right  string    // the letter
+	right  string    // the correct attendance code
 	came   minute    // 0 for a child who stays away
 	away   [2]minute // from and until
 	leave  leave
@@ -204,7 +204,7 @@ func (w *world) addCard(a act) {
 	w.acts = append(w.acts, a)
 }
 
-// addRoll adds the roll of most classes where the gate is off, and of fewer elsewhere.
+// addRoll adds the roll call of most classes where the gate is off, and of fewer elsewhere.
 func (w *world) addRoll(class int) {
 	times := []minute{0, 0, 0, 7*60 + 19, 9*60 + 10}
 	if w.power == "off" {

@@ -146,7 +146,8 @@ func standStill(w *world, machines []*machine) error {
 	return w.awaitShifts(machines[0])
 }
 
-// awaitShifts waits until a shift has ended and none is left. An administrator accepts those that are offered.
+// awaitShifts waits until a time correction has ended and none is left. An administrator accepts the proposed
+// corrections.
 func (w *world) awaitShifts(m *machine) error {
 	since := attendance.MillisOf(w.now()) - params().Skew
 	ended := func(e attendance.Event) bool {
@@ -163,7 +164,7 @@ func (w *world) awaitShifts(m *machine) error {
 		for _, s := range open {
 			if s.State == attendance.ShiftOffered {
 				s.State = attendance.ShiftRunning
-				_, _ = w.send(p, w.command(user(head), attendance.PutShift{Shift: s})) // It stays on offer.
+				_, _ = w.send(p, w.command(user(head), attendance.PutShift{Shift: s})) // It stays proposed.
 			}
 		}
 		return err == nil && len(open) == 0 && slices.ContainsFunc(h.events, ended)
@@ -215,7 +216,7 @@ func (w *world) clockIsAhead() (ahead bool) {
 	return ahead
 }
 
-// checkDays demands that the letters of past days and the planned lists are as after the setup.
+// checkDays demands that the attendance codes of past days and the planned lists are as after the setup.
 func (w *world) checkDays() error {
 	var days string
 	if err := w.awaitEach(w.all()[:1], "the days are read", func(p *process) bool {
@@ -235,7 +236,7 @@ func (w *world) checkDays() error {
 	return nil
 }
 
-// storedDays returns the letters of all pupils on days that the workload leaves alone, and the planned lists.
+// storedDays returns the attendance codes of all pupils on days that the workload leaves alone, and the planned lists.
 func storedDays(tx *store.ReadTx) (text string, err error) {
 	past := attendance.DayRange{Since: lastDay - 6, Until: lastDay - 1}
 	register, err := tx.Register(past)
@@ -263,8 +264,8 @@ func storedDays(tx *store.ReadTx) (text string, err error) {
 	return text, nil
 }
 
-// checkTimes checks that no record and no duplicate is dated far from the true time. One that a shift has replaced
-// does not count, nor does one that a person has accepted with a time that was marked as doubtful.
+// checkTimes checks that no record and no duplicate is dated far from the true time. One that a time correction has
+// replaced does not count, nor does one that a person has accepted with a time that was marked as doubtful.
 func (h *history) checkTimes() error {
 	for _, e := range h.events {
 		tap, _ := e.Detail.(attendance.Tap)

@@ -100,7 +100,7 @@ func (c *coverage) strike(fault string) {
 	c.faults[fault]++
 }
 
-// add counts a history that was judged.
+// add counts a history that was checked.
 func (c *coverage) add(h *history, took time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

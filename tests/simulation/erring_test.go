@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file has the plans in which people err about clocks. A mistake stays until a later act mends it.
+// This file has the plans in which people err about clocks. A mistake stays until a later act fixes it.
 
 // act is a step of such a plan.
 type act struct {

@@ -21,7 +21,7 @@ type history struct {
 	reads    []read
 
 	events  []attendance.Event // of the final state
-	shifted map[uint64]bool    // those that a shift has replaced
+	shifted map[uint64]bool    // those that a time correction has replaced
 }
 
 // request is all attempts under one key.

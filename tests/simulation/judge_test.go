@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// check judges a complete history.
+// check verifies a complete history.
 func (h *history) check() error {
 	decided := map[string]attendance.Event{}
 	for _, e := range h.events {

@@ -33,7 +33,7 @@ func (w *world) typeTime(ahead time.Duration) error {
 	return err
 }
 
-// dated is a check-in or a part of a roll, with the time that the state has for it.
+// dated is a check-in or a part of a roll call, with the time that the state has for it.
 type dated struct {
 	seq    uint64
 	stored attendance.Millis
@@ -45,22 +45,22 @@ func (d dated) String() string {
 	return fmt.Sprintf("event %d of %s is dated %s", d.seq, local(d.stored-d.ahead), local(d.stored))
 }
 
-// offer is an offer as the administrator understands it.
+// offer is a proposed time correction as the administrator understands it.
 type offer struct {
 	admin.ShiftOffer
 	earliest dated   // has the earliest time on the page; without such an event, it is the first that counts
 	moved    []dated // by the true answer, and counts
 }
 
-// readOffer compares an offer with the truth. What it moves depends on the answer: a device with its own clock stays if
-// that confirms the answer.
+// readOffer compares a proposed correction with the truth. What it moves depends on the answer: a device with its own
+// clock stays if that confirms the answer.
 func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, error) {
 	o := offer{ShiftOffer: shown}
 	listed, err := w.covered(tx, o.Shift)
 	if err != nil {
 		return o, err
 	}
-	i := slices.IndexFunc(listed, func(d dated) bool { // The truth has the time of a roll only to the second.
+	i := slices.IndexFunc(listed, func(d dated) bool { // The truth has a roll call's time only to the second.
 		return d.stored == o.Earliest || !d.waits && (d.stored-o.Earliest).Abs() < 1000
 	})
 	if i < 0 {
@@ -90,7 +90,8 @@ func (o offer) checkUniform() error {
 	return nil
 }
 
-// trueEarliest returns the minute in which the earliest time of the offer really was, or 0 if its times are right.
+// trueEarliest returns the minute in which the earliest time of the proposed correction really was, or 0 if its times
+// are right.
 func (o offer) trueEarliest() attendance.Millis {
 	isWrong := func(d dated) bool { return !isRight(d.ahead) }
 	if !isWrong(o.earliest) && !slices.ContainsFunc(o.moved, isWrong) {
@@ -100,7 +101,7 @@ func (o offer) trueEarliest() attendance.Millis {
 	return t - t%minute
 }
 
-// readOffers waits until no shift runs, and returns the offers.
+// readOffers waits until no time correction is running, and returns the proposed corrections.
 func (w *world) readOffers() (all []offer, err error) {
 	var running bool
 	read := func(tx *store.ReadTx) error {
@@ -125,7 +126,7 @@ func (w *world) readOffers() (all []offer, err error) {
 	return all, errors.Join(waited, err)
 }
 
-// covered returns the check-ins and the parts of rolls that a shift would move, the earliest first.
+// covered returns the check-ins and the parts of roll calls that a time correction would move, the earliest first.
 func (w *world) covered(tx *store.ReadTx, s attendance.Shift) (all []dated, _ error) {
 	checkIns, err := w.checkIns(tx)
 	if err != nil {
@@ -145,7 +146,7 @@ func (w *world) covered(tx *store.ReadTx, s attendance.Shift) (all []dated, _ er
 	return all, nil
 }
 
-// answerIfTimeIsRight answers the offers, unless the page shows that the time is still wrong.
+// answerIfTimeIsRight answers the proposed corrections, unless the page shows that the time is still wrong.
 func (w *world) answerIfTimeIsRight() error {
 	if !w.timeIsRight() {
 		return nil
@@ -154,8 +155,8 @@ func (w *world) answerIfTimeIsRight() error {
 	return w.answerOffers()
 }
 
-// answerOffers answers all offers, in any order. An old level has stored no starts, so its offer may span several
-// errors. She declines such an offer, and moves its times by hand.
+// answerOffers answers all proposed corrections, in any order. An old command level has stored no starts, so its
+// proposal may span several errors. The administrator declines such a proposal, and moves its times by hand.
 func (w *world) answerOffers() error {
 	for range 4 * attendance.MaxShifts {
 		offers, err := w.readOffers()
@@ -177,7 +178,8 @@ func (w *world) answerOffers() error {
 	return fmt.Errorf("%w: each answer brings another offer", errNoProgress)
 }
 
-// answer declines an offer if earliest is 0. Otherwise it accepts the offer, and waits for the end of the shift.
+// answer declines a proposed correction if earliest is 0. Otherwise it accepts the correction, and waits until it has
+// ended.
 func (w *world) answer(o offer, earliest attendance.Millis) error {
 	if err := w.checkUnmoved(); err != nil {
 		return err
@@ -239,7 +241,7 @@ func (w *world) moveUnnoticed() error {
 	return nil
 }
 
-// moveRoll moves the time of a roll, unless a shift has nothing of it left to move.
+// moveRoll moves the time of a roll call, unless a time correction has nothing of it left to move.
 func (w *world) moveRoll(r *roll) error {
 	var left []dated
 	if err := w.inspect(func(tx *store.ReadTx) (err error) {

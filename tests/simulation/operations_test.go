@@ -68,7 +68,7 @@ func (w *world) beginErasure(healthy []*machine) error {
 	return w.do(healthy, attendance.EraseUser{UserID: id})
 }
 
-// dismiss takes the rights of the next deputy, in one of three ways.
+// dismiss revokes the permissions of the next deputy, in one of three ways.
 func (w *world) dismiss(healthy []*machine) error {
 	id := firstDeputy + w.school.dismissed
 	w.school.dismissed++
@@ -79,7 +79,7 @@ func (w *world) dismiss(healthy []*machine) error {
 	}))
 }
 
-// dismissedBy returns the user whose rights a command of dismiss takes; 0 for other commands.
+// dismissedBy returns the user whose permissions a command of dismiss revokes; 0 for other commands.
 func dismissedBy(body attendance.Body) uint64 {
 	switch b := body.(type) {
 	case attendance.DeactivateUser:

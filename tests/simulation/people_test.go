@@ -258,8 +258,8 @@ func (w *world) signIn(id uint64, route access.Access) (*access.Caller, *process
 	return c, p, err
 }
 
-// takeRoll opens the form of today's roll once a day, and saves who is there. The teacher overlooks a wrong date. She
-// waits for the end of an upgrade, because the old levels have no observations.
+// takeRoll opens the form of today's roll call once a day, and saves who is there. The teacher overlooks a wrong date.
+// She waits for the end of an upgrade, because the old levels have no observations.
 func (w *world) takeRoll() error {
 	today := w.today()
 	ahead, known := w.siteAhead()

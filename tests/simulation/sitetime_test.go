@@ -8,11 +8,12 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
-// siteHistory is how the time of the nodes has differed from the true one. It knows which mistakes get no offer.
+// siteHistory is how the time of the nodes has differed from the true one. It knows which mistakes get no proposed
+// correction.
 type siteHistory struct {
 	ahead     attendance.Millis // when they were last seen
 	seen      attendance.Millis // when that was; they are not seen while their time is unknown
-	answered  attendance.Millis // when the administrator has last answered all offers
+	answered  attendance.Millis // when the administrator has last answered all proposed corrections
 	lastRight attendance.Millis // when they were last seen right
 
 	isWrongTwice bool // since then they have gone from one wrong time to another
@@ -20,7 +21,7 @@ type siteHistory struct {
 	hasJustStood bool // the clocks have stood still in the present act
 	isUpgraded   bool // an upgrade has ended since then
 
-	unnoticed []attendance.Span // in which a wrong time may lack an offer
+	unnoticed []attendance.Span // in which a wrong time may lack a proposed correction
 }
 
 // note adds that the nodes are ahead by so much now.

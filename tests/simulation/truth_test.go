@@ -35,7 +35,7 @@ type schoolDay struct {
 	roll   *roll
 }
 
-// roll is a roll that the teacher has saved.
+// roll is a roll call that the teacher has saved.
 type roll struct {
 	first, last  uint64 // its events
 	at           attendance.Millis
@@ -65,7 +65,7 @@ func (w *world) today() *schoolDay {
 	return w.truth.days[day]
 }
 
-// rollOf returns the roll that an event belongs to, or nil.
+// rollOf returns the roll call that an event belongs to, or nil.
 func (t *truth) rollOf(seq uint64) *roll {
 	for _, d := range t.days {
 		if d.roll != nil && d.roll.first <= seq && seq <= d.roll.last {
@@ -207,8 +207,8 @@ func checkCounted(all []checkIn) error {
 	return nil
 }
 
-// checkLetters compares the letters of the class with the true ones, from the day before the plan to the day after it.
-// It leaves out the pupils who have a check-in without a true time.
+// checkLetters compares the attendance codes of the class with the true ones, from the day before the plan to the day
+// after it. It leaves out the pupils who have a check-in without a true time.
 func (t *truth) checkLetters(tx *store.ReadTx, all []checkIn) error {
 	open := map[uint64]bool{}
 	for _, c := range all {
@@ -241,7 +241,7 @@ func (t *truth) checkLetters(tx *store.ReadTx, all []checkIn) error {
 	return nil
 }
 
-// letters returns the true letter of a pupil. An arrival within minutes of the limit has two.
+// letters returns the true attendance code of a pupil. An arrival within minutes of the limit has two.
 func (t *truth) letters(pupil uint64, day attendance.Day) []attendance.Code {
 	d := t.days[day]
 	if d == nil || d.came[pupil] == 0 {

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// tlsNode is a cluster of one node with a certificate from a private authority.
+// tlsNode is a cluster of one node with a certificate from a private CA.
 type tlsNode struct {
 	*harness.Proc
 	dir, url string

@@ -198,9 +198,8 @@ func TestCheckInHasOneDecisionOnAllNodes(t *testing.T) {
 	}
 }
 
-// TestStatusRoutesCheckTheRole requests the cluster, health, readiness and metrics of each node
-// with and without the right role. A leader may step down at any time on a busy machine, so the test
-// awaits each response.
+// TestStatusRoutesCheckTheRole requests the cluster, health, readiness and metrics of each node with and without the
+// required role. A leader may step down at any time on a busy machine, so the test awaits each response.
 func TestStatusRoutesCheckTheRole(t *testing.T) {
 	t.Parallel()
 	c := cluster(t)

@@ -78,7 +78,7 @@ func (p *pc) fatherReportsWithoutASlip() (key string) {
 	return key
 }
 
-// addAbsentPupil turns the messages on, and adds a pupil who has no link, and whom today's roll misses.
+// addAbsentPupil turns the messages on, and adds a pupil who has no link, and whom today's roll call marks absent.
 func (p *pc) addAbsentPupil(admin api.Client, gateway *gatewaytest.Server) (pupil uint64) {
 	p.t.Helper()
 	call := func(request string, body any) uint64 {

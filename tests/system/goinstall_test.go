@@ -214,7 +214,8 @@ func (m goMachine) publishWorkingTree() string {
 	return m.run(script, "root="+root, "date="+time.Now().UTC().Format(time.DateOnly)+"T00:00:00Z")
 }
 
-// takeCheckInAndRoll founds a school with a program that has no scripts. Ani comes late, and the roll has Budi as sick.
+// takeCheckInAndRoll creates a school with a binary that contains no JavaScript. Ani comes late, and the roll call
+// marks Budi as sick.
 func takeCheckInAndRoll(t *testing.T, program string, env []string) *pc {
 	notice := ui.English.Text("unbuilt")
 	p := onLoopback(t, program)

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
-// awaitPage waits until the page of the servers has a text, and returns it.
+// awaitPage waits until the Servers page contains a text, and returns it.
 func (p *pc) awaitPage(part string) (page string) {
 	p.t.Helper()
 	p.await(func() error {

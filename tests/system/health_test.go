@@ -81,7 +81,7 @@ func newSickDemo(t *testing.T, nodes int) sickDemo {
 	return sickDemo{t, admin, faulty}
 }
 
-// verdict returns what hadir health prints for a node, or nothing if that does not answer.
+// verdict returns what hadir health prints for a node, or nothing if the node does not respond.
 func (s sickDemo) verdict(n target.Node) string {
 	args := []string{"health", "--wait=2s", "--http-addr", strings.TrimPrefix(n.URL, "http://")}
 	p, err := harness.Start("health", bin, args, nil)
@@ -121,7 +121,7 @@ func (s sickDemo) awaitWell() (ids []string) {
 	return ids
 }
 
-// acceptShift accepts the first offer to correct the times of check-ins, if the page of a node has one.
+// acceptShift accepts the first proposed time correction, if a node's page shows one.
 func (s sickDemo) acceptShift(n target.Node) {
 	const page, action = "/admin/clock", "/admin/clock/shift"
 	admin := newPC(s.t, nil)
@@ -132,8 +132,8 @@ func (s sickDemo) acceptShift(n target.Node) {
 	}
 }
 
-// compare sends check-ins to all nodes while a fault takes effect, and reports whether one was refused or queued. A
-// verdict may lag behind by one probe, so a disagreement counts only if it lasts.
+// compare sends check-ins to all nodes while a fault takes effect, and reports whether one was refused or queued. The
+// health status may lag behind by one probe, so a disagreement counts only if it lasts.
 func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 	const takesEffect, lag = 3 * time.Second, 2 * time.Second
 	pace := time.NewTicker(300 * time.Millisecond) // below the limit of requests

@@ -127,7 +127,7 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	newPC(t, nil).openSlip(oldSlip)
 	wantNoShell(t)
 
-	// The verdict distinguishes a tunnel that is down from a school without internet.
+	// The health status distinguishes a tunnel that is down from a school without internet.
 	tunnel.Kill()
 	admin.awaitCheck(`data-fault="tunnel"`)
 	admin.want(admin.open("/admin"), `data-warning="home_down"`)

@@ -88,7 +88,7 @@ func (s server) setUpHost() (link string) {
 
 var ofTheMachine = regexp.MustCompile(`(?i)[cs]ertifi[ck]at|tunnel|terowongan|USB|router|/var/|127\.0`)
 
-// takeFirstRoll goes from the link to the first roll on a phone. No page on the way speaks of a machine.
+// takeFirstRoll goes from the link to the first roll call on a phone. No page on the way speaks of a machine.
 func takeFirstRoll(t *testing.T, link string) {
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors, chromedp.Flag("host-resolver-rules", "MAP * 127.0.0.1"))
 	must(t, err)
@@ -312,7 +312,7 @@ func (s server) wantMachinesOnlyFromTheirAddress() {
 	}
 }
 
-// upgradeDespiteAFailure installs another program, with which one school does not start.
+// upgradeDespiteAFailure installs another binary, with which one school does not start.
 func (s server) upgradeDespiteAFailure() {
 	const (
 		programs = "for pid in $(pgrep -x hadir); do readlink /proc/$pid/exe; done | sort | uniq -c"

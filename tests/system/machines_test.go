@@ -90,8 +90,8 @@ func (m machine) await(script string) {
 	}))
 }
 
-// bootSchool returns the computer of an operator, with the program and deploy/, and three servers
-// in its network. Their directory is site/ of that computer.
+// bootSchool returns the computer of an operator, with the binary and deploy/, and three servers in its network. Their
+// directory is site/ of that computer.
 func bootSchool(t *testing.T) (computer machine, servers []machine) {
 	t.Helper()
 	needs.Programs(t, "nginx", "nginx")

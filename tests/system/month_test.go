@@ -70,7 +70,7 @@ type schoolMonth struct {
 	days   []time.Time       // with school
 	today  int               // index in days
 
-	truth      map[string]string // the letters of the school days so far, by pupil
+	truth      map[string]string // the attendance codes of the school days so far, by pupil
 	staffTruth map[string]string // the codes of the teachers, by name and date
 }
 
@@ -218,7 +218,7 @@ func (m *schoolMonth) liveDay() {
 	m.wantOverview()
 }
 
-// checkIn is the one tap of a teacher who has no roll to take.
+// checkIn is the one tap of a teacher who has no roll call to take.
 func (m *schoolMonth) checkIn(teacher string) {
 	m.t.Helper()
 	m.openAddress(teacher).follow(`form[action="/check-in"] button`)
@@ -243,7 +243,7 @@ func (m *schoolMonth) takeRoll(teacher, missing, why string) {
 	p.wantText(".result", "Taken 07:1")
 }
 
-// tapRoll takes the roll that is open on a teacher's phone. All are there, except the missing one.
+// tapRoll takes the roll call that is open on a teacher's phone. All are there, except the missing one.
 func (m *schoolMonth) tapRoll(teacher, missing, why string) {
 	m.t.Helper()
 	p := m.phones[teacher]
@@ -293,7 +293,7 @@ func (m *schoolMonth) nameStandIn() {
 	p.follow("button.main")
 }
 
-// admitPupil has a pupil join the fourth class at ten, after its roll.
+// admitPupil has a pupil join the fourth class at ten, after its roll call.
 func (m *schoolMonth) admitPupil() {
 	m.at(10, 0)
 	m.goHome()
@@ -310,7 +310,7 @@ func (m *schoolMonth) admitPupil() {
 	p.wantText(".result", fmt.Sprintf("%d of %d present", fourthSize, fourthSize+1))
 }
 
-// wantOverview compares the principal's figures with the truth.
+// wantOverview compares the principal's numbers with the truth.
 func (m *schoolMonth) wantOverview() {
 	m.t.Helper()
 	came, due := 0, 0
@@ -331,7 +331,7 @@ func (m *schoolMonth) wantOverview() {
 	}
 }
 
-// closeMonth has the principal enter the forgotten roll from paper, close the month, and read its sheets.
+// closeMonth has the principal enter the forgotten roll call from paper, close the month, and read its sheets.
 func (m *schoolMonth) closeMonth() {
 	p := m.openAddress(sri)
 	p.follow("#month-end a")
@@ -367,7 +367,7 @@ func (m *schoolMonth) closeMonth() {
 	}
 }
 
-// wantStaffLetters compares the letters of the teachers with the truth.
+// wantStaffLetters compares the teachers' attendance codes with the truth.
 func (m *schoolMonth) wantStaffLetters() {
 	const read = `(async () => {
 		const get = async (path) => (await (await fetch("/api/v1/" + path)).json()).items;
@@ -428,7 +428,7 @@ func (p *phone) wantNoGate() {
 	}
 }
 
-// seatOf returns the selector of a pupil's row in the roll.
+// seatOf returns the selector of a pupil's row in the roll call.
 func (p *phone) seatOf(name string) string {
 	p.t.Helper()
 	const find = `[...document.querySelectorAll(".seat")].find((seat) => seat.innerText.includes(%q)).id`

@@ -60,7 +60,7 @@ func bootDebian(t *testing.T) (machine, bool) {
 	return m, true
 }
 
-// installRecipe returns the commands of the manual for this machine's processor.
+// installRecipe returns the commands of the manual for this machine's CPU architecture.
 func installRecipe(t *testing.T) string {
 	t.Helper()
 	return strings.ReplaceAll(recipe(t, "Install the package", ""), "amd64", runtime.GOARCH)

@@ -45,7 +45,7 @@ func newPC(t *testing.T, program []string, flags ...string) *pc {
 	t.Helper()
 	jar, err := cookiejar.New(nil)
 	must(t, err)
-	// The teacher passes the browser's warning about the school's own authority.
+	// The teacher passes the browser's warning about the school's own CA.
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, MaxIdleConnsPerHost: 64}
 	return &pc{
 		t: t, program: program, flags: flags, dir: filepath.Join(t.TempDir(), "data"),

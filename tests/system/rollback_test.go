@@ -16,7 +16,7 @@ import (
 
 const recipeGoBack = "Roll back"
 
-// trial is a cluster of a release under load that tries this program.
+// trial is a cluster under load that runs a release, and tries an upgrade to the current binary.
 type trial struct {
 	*harness.Cluster
 	t       *testing.T
@@ -53,7 +53,7 @@ func (r *trial) stop(nodes ...*harness.Node) {
 	}
 }
 
-// start starts nodes with a program, and waits until the cluster has decided two seconds of load.
+// start starts nodes with a binary, and waits until the cluster has decided two seconds of load.
 func (r *trial) start(program string, nodes ...*harness.Node) {
 	r.t.Helper()
 	r.program.install(r.t, program)
@@ -64,8 +64,8 @@ func (r *trial) start(program string, nodes ...*harness.Node) {
 	must(r.t, r.load.Progress(within(r.t, longTimeout), 2*rate))
 }
 
-// finish checks that no check-in was lost or doubled, and that the exports have all of them. Then it upgrades all
-// nodes to a program with a higher command level, after which there is no way back.
+// finish checks that no check-in was lost or doubled, and that the exports have all of them. Then it upgrades all nodes
+// to a binary with a higher command level, after which a rollback is impossible.
 func (r *trial) finish(version string) {
 	t := r.t
 	t.Helper()
@@ -97,7 +97,7 @@ func (r *trial) finish(version string) {
 	}
 }
 
-// verifyExports waits until a program finds the export of each node equal to its events.
+// verifyExports waits until a binary finds the export of each node equal to its events.
 func (r *trial) verifyExports(program string) {
 	r.t.Helper()
 	ctx := within(r.t, longTimeout)
@@ -133,8 +133,8 @@ func TestNodesGoBackOneByOneWithoutAMigration(t *testing.T) {
 	}
 }
 
-// goBackOneByOne upgrades two of three nodes, and takes them back. The recipe of the manual names the newest release.
-// If this program has the command level of the release, the way back stays open after the third node, too.
+// goBackOneByOne upgrades two of three nodes, and rolls them back. The recipe of the manual names the newest release.
+// If the current binary has the command level of the release, a rollback stays possible after the third node, too.
 func goBackOneByOne(t *testing.T, to release.Release) {
 	r := startTrial(t, to.Version)
 	upgraded := r.Nodes[:2]

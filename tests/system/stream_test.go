@@ -116,7 +116,7 @@ func TestStreamHasNoGapAcrossNodes(t *testing.T) {
 	check(t, c, ops)
 }
 
-// TestStreamChecksSessionAndOrigin connects as browsers and programs do, with and without access.
+// TestStreamChecksSessionAndOrigin connects as browsers and API clients do, with and without access.
 func TestStreamChecksSessionAndOrigin(t *testing.T) {
 	t.Parallel()
 	c := cluster(t)

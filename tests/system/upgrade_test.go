@@ -28,7 +28,7 @@ func runIn(ctx context.Context, dir, name string, args ...string) (string, error
 	return string(out), nil
 }
 
-// supportedLevel returns the command level that a program supports.
+// supportedLevel returns the command level that a binary supports.
 func supportedLevel(t *testing.T, program string) int {
 	t.Helper()
 	out, err := runIn(within(t, longTimeout), ".", program, "version")
@@ -55,8 +55,7 @@ func usedLevel(t *testing.T, n *harness.Node) int {
 	return inspected.Level
 }
 
-// programLink is a symbolic link to the program of the nodes, so that another program can be
-// installed while they run.
+// programLink is a symbolic link to the nodes' binary, so that another binary can be installed while they run.
 type programLink struct{ path string }
 
 func (i programLink) install(t *testing.T, program string) {
@@ -66,10 +65,10 @@ func (i programLink) install(t *testing.T, program string) {
 	must(t, os.Rename(next, i.path))
 }
 
-// TestRollingUpgrade upgrades a cluster node by node from a release to this program, and
-// then to one with the next command level, under load and with clients of the stream. Every
-// check-in must be decided, and no client may get a 5xx. The level must rise when the last node
-// supports it, and not before. After that, older programs must refuse to start.
+// TestRollingUpgrade upgrades a cluster node by node from a release to the current binary, and then to one with the
+// next command level, under load and with clients of the stream. Every check-in must be decided, and no client may get
+// a 5xx. The level must rise when the last node supports it, and not before. After that, older binaries must refuse to
+// start.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
 	releases := released.Chosen(t)
@@ -87,7 +86,7 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 }
 
-// upgradeNodeByNode upgrades from the program before to this one, and then to next, which supports level.
+// upgradeNodeByNode upgrades from the binary before to the current binary, and then to next, which supports level.
 func upgradeNodeByNode(t *testing.T, before, next string, level int) {
 	program := programLink{filepath.Join(t.TempDir(), "hadir")}
 	program.install(t, before)

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
-// requireBrowser ends a test unless Chromium is installed and the pages have their scripts.
+// requireBrowser ends a test unless Chromium is installed and the pages have their JavaScript.
 func requireBrowser(t *testing.T) {
 	t.Helper()
 	_, err := chromium.Find()
@@ -30,7 +30,7 @@ func requireBrowser(t *testing.T) {
 // pupils, pairs a kiosk, and reads a card there. It returns the number of clicks.
 func reachFirstCard(t *testing.T, link string) (clicks int) {
 	t.Helper()
-	// The clicks that accept the certificate, or install its authority, belong to the browser and are not counted.
+	// The clicks that accept the certificate, or install its CA, belong to the browser and are not counted.
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
 	must(t, err)
 	defer browser.Close()

@@ -67,8 +67,8 @@ func bootWindows(t *testing.T) (windows, bool) {
 	return w, true
 }
 
-// adaptToWine returns a program in which two bytes of Go's standard library differ. Each replaces a request that
-// Wine 8 lacks by an older one.
+// adaptToWine returns a binary in which two bytes of Go's standard library differ. Each replaces a request that Wine 8
+// lacks by an older one.
 func adaptToWine(t *testing.T, path string) []byte {
 	t.Helper()
 	program, err := os.ReadFile(path)
@@ -217,7 +217,7 @@ func TestWindowsOpensTheSetupAndContinuesAsAService(t *testing.T) {
 	if !ok {
 		return
 	}
-	// script gives the program a console of its own, as a double click does.
+	// The command script gives the binary its own console, as a double click does.
 	doubleClick := func(env string) *harness.Proc {
 		return w.start("sh", "-c", "sleep infinity | "+env+" script -qefc 'wine hadir.exe' window")
 	}

@@ -14,8 +14,8 @@ const (
 	templates = "ui/templates"
 )
 
-// composed returns the values of each pattern from which the program composes keys. Each required value needs a text.
-// An optional one may have one: the template asks with known, and otherwise shows the value or a general text.
+// composed returns the values of each pattern from which the code composes keys. Each required value needs a text. An
+// optional one may have one: the template asks with known, and otherwise shows the value or a general text.
 func composed(s *source) (required, optional map[string]values) {
 	required = make(map[string]values)
 	for _, part := range []map[string]values{
@@ -202,7 +202,7 @@ func ofReports(s *source) map[string]values {
 		"sheet.staff.inferred.*": s.among(timesheet, "in out"),
 		"sheet.staff.kind.*":     s.from(timesheet, "kindNames"),
 		"sheet.staff.short.*":    s.from(timesheet, "kindNames"),
-		// The page of the failover has its verdicts in the same group.
+		// The failover page keeps the texts of its statuses in the same group.
 		"view.*": s.from(recap, "View"),
 
 		"riskorder.*":    orders,

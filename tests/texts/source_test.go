@@ -14,7 +14,7 @@ import (
 	"testing"
 )
 
-// source has the strings of the program, without those of tests and comments.
+// source contains the strings in the product's code, excluding tests and comments.
 type source struct {
 	t        *testing.T
 	strings  []literal
@@ -92,7 +92,7 @@ var (
 	inputField = regexp.MustCompile(`template "\w+" \([\w.$]*\.Input "(\w+)"`)
 	// choice matches the function choose with its group of keys, its chosen value and its values.
 	choice = regexp.MustCompile(`choose "(\w+)" (?:\(.*\)|\S+)((?: "\w+")+)\)`)
-	// forScript matches the function texts with the prefixes of the keys that a script receives.
+	// forScript matches the function texts with the prefixes of the keys that JavaScript receives.
 	forScript = regexp.MustCompile(`\{\{texts((?: "[\w.]+")+)\}\}`)
 )
 
@@ -119,7 +119,7 @@ func (s *source) readTemplate(name, content string) {
 	}
 }
 
-// quoted returns the strings in a piece of a template or a script.
+// quoted returns the strings in a piece of a template or of JavaScript.
 func quoted(code string) (all []string) {
 	for _, m := range templateString.FindAllStringSubmatch(code, -1) {
 		all = append(all, m[2])

@@ -105,7 +105,7 @@ func groupsOf(texts map[string]string) map[string]bool {
 	return groups
 }
 
-// usage has the keys that the program uses.
+// usage contains the keys that the code uses.
 type usage struct {
 	needed   map[string]string // the string that leads to a key
 	optional map[string]bool   // keys without which the page shows another text
@@ -133,13 +133,13 @@ func (u usage) faults(texts map[string]string) (all []string) {
 var (
 	// users are the folders whose strings may be keys.
 	users = regexp.MustCompile(`^(ui|httpapi/pages|school/reports|school/acts|school/imports/calendar|node/setup)/`)
-	// lookups are the functions of templates and scripts whose first argument is a key.
+	// lookups are the functions of templates and JavaScript whose first argument is a key.
 	lookups = []string{"t", "count", "say", "text", "texts.get", "texts.count", "words.count", "words.byCount"}
 	// namers are the functions of templates whose first argument names a template, a field or a prefix.
 	namers = []string{"define", "template", "print", "texts"}
 	// fileName matches the strings that only look like keys.
 	fileName = regexp.MustCompile(`\.(js|css|svg|html|xml|csv|xlsx)$`)
-	// variable matches where printf or a script inserts a value, and the dot behind which Go appends one.
+	// variable matches where printf or JavaScript inserts a value, and the dot behind which Go appends one.
 	variable = regexp.MustCompile(`%[sd]|\$\{.*?\}|\B$`)
 )
 

@@ -38,7 +38,7 @@ const (
 	shiftClock = readClock + "\tsec += shiftSeconds\n"
 )
 
-// Env returns the environment variable that shifts the clock of a program that was built with the overlay.
+// Env returns the environment variable that shifts the clock of a binary that was built with the overlay.
 func Env(shift time.Duration) string {
 	return fmt.Sprintf("%s=%d", shiftVariable, uint64(shift/time.Second))
 }

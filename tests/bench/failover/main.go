@@ -356,7 +356,7 @@ func coldStart(ctx context.Context, c *harness.Cluster) (time.Duration, error) {
 	return time.Since(start), err
 }
 
-// measureUsage measures memory and processor time while the nodes get no requests.
+// measureUsage measures memory and CPU time while the nodes get no requests.
 func (r *idleResult) measureUsage(ctx context.Context, c *harness.Cluster) error {
 	leader, _, err := c.Leader(ctx, "")
 	if err != nil {

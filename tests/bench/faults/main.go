@@ -60,8 +60,8 @@ func main() {
 	}
 }
 
-// enterNamespaces starts this program again in new namespaces, unless it runs in them. Its firewall rules and mounts
-// then affect no other program.
+// enterNamespaces starts this binary again in new namespaces, unless it runs in them. Its firewall rules and mounts
+// then affect no other process.
 func enterNamespaces() error {
 	const marker = "HADIR_BENCH_ISOLATED"
 	if os.Getenv(marker) != "" {

@@ -35,7 +35,7 @@ type site struct {
 	mounts         []string
 }
 
-// start starts all programs. The caller must call close, also after an error.
+// start starts all processes. The caller must call close, also after an error.
 func (s *site) start(ctx context.Context) (err error) {
 	if s.dir, err = os.MkdirTemp("", "hadir-bench-"); err != nil {
 		return err
@@ -171,7 +171,7 @@ func (s *site) heal(ctx context.Context) error {
 	})
 }
 
-// close ends all programs, and deletes their files.
+// close stops all processes, and deletes their files.
 func (s *site) close() error {
 	if s.verbose && s.nginx != nil {
 		log.Print(s.Log(), s.nginx.Log())

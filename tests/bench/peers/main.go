@@ -58,7 +58,7 @@ type cluster struct {
 	disks         disks
 }
 
-// measurement is one of those that this program can do.
+// measurement is one of the measurements that this command can run.
 type measurement struct {
 	name    string
 	peer    system
@@ -102,7 +102,7 @@ var measurements = []measurement{
 	{name: "busy", peer: etcd, run: busy, duration: 150 * time.Second, showsMaxima: true, columns: steadyColumns},
 }
 
-// The names under which this program starts itself as a peer.
+// The names under which this binary starts itself as a peer.
 const (
 	asEtcd = "run-etcd"
 	asBare = "run-bare"

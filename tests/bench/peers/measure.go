@@ -58,7 +58,7 @@ func checkIns(ctx context.Context, c config, running *cluster, dir string, add f
 	return nil
 }
 
-// disk counts what a device has done since the machine started, for all programs.
+// disk counts what a device has done since the machine started, for all processes.
 type disk struct{ flushes, kilobytes float64 }
 
 // diskOf returns the counters of the device that has dir.

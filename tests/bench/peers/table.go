@@ -10,14 +10,14 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// table collects the figures of all rounds.
+// table collects the measurements of all rounds.
 type table struct {
 	measurement
 	reference string // the system that the ratios refer to
 	lines     []line
 }
 
-// line has the figures of one system, with one value for each round.
+// line contains the measurements of one system, with one value for each round.
 type line struct {
 	row, system string
 	columns     [][]float64

@@ -28,7 +28,7 @@ type Disk struct {
 	err error
 }
 
-// NewDisk returns a disk without a delay. The program must call RunWrapper at its start.
+// NewDisk returns a disk without a delay. The process must call RunWrapper at its start.
 func NewDisk() (*Disk, error) {
 	self, err := os.Executable()
 	if err != nil {

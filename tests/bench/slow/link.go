@@ -32,7 +32,7 @@ type packet struct {
 }
 
 // NewLink adds roundTrip to the traffic of the given host:port addresses, and drops each packet with probability loss.
-// The program must have called IsolateNetwork, and can have one link at a time.
+// The process must have called IsolateNetwork, and can have one link at a time.
 func NewLink(addresses []string, roundTrip time.Duration, loss float64) (*Link, error) {
 	if !isIsolated() {
 		return nil, errors.New("cannot create a slow link outside a private network namespace")

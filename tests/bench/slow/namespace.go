@@ -14,8 +14,8 @@ const isolatedVariable = "HADIR_BENCH_ISOLATED_PID"
 
 func isIsolated() bool { return os.Getenv(isolatedVariable) == strconv.Itoa(os.Getpid()) }
 
-// IsolateNetwork restarts this program in its own network namespace, and returns when the restarted program calls it.
-// It requires unshare, ip, and either root or user namespaces.
+// IsolateNetwork restarts this binary in its own network namespace, and returns when the restarted process calls it. It
+// requires unshare, ip, and either root or user namespaces.
 func IsolateNetwork() error {
 	if isIsolated() {
 		// The rule for local addresses moves back, so that the rules of a Link can precede it.

@@ -182,7 +182,7 @@ func (p *Page) SetOffline(offline bool) error {
 	)
 }
 
-// BeforeScripts runs a script in each later document, before the scripts of that document.
+// BeforeScripts runs JavaScript code in each later document, before the document's own JavaScript.
 func (p *Page) BeforeScripts(script string) error {
 	return call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 }
@@ -207,7 +207,7 @@ func Eval[T any](p *Page, expression string) (T, error) {
 	return EvalWithin[T](p, actionTimeout, expression)
 }
 
-// EvalWithin evaluates a script of the test that computes for long.
+// EvalWithin evaluates a long-running JavaScript expression of the test.
 func EvalWithin[T any](p *Page, timeout time.Duration, expression string) (T, error) {
 	ctx, cancel := context.WithTimeout(p.ctx, timeout)
 	defer cancel()

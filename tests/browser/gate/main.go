@@ -102,7 +102,7 @@ func run(ctx context.Context, dir string) error {
 	return errors.Join(api.Await(ctx, func() error { return checkRecords(ctx, admin, pupils) }), report(ctx, pages))
 }
 
-// addPupils creates the pupils in one group, so that each has a letter. It returns their ids.
+// addPupils creates the pupils in one group, so that each has an attendance code. It returns their ids.
 func addPupils(ctx context.Context, admin api.Client) (ids []uint64, err error) {
 	for i := range *cards {
 		var created struct{ ID uint64 }

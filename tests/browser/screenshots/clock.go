@@ -27,7 +27,7 @@ func nextMorning(now time.Time) time.Time {
 	return at
 }
 
-// buildWithShiftedClock builds a program into dir whose clock [timeshift.Env] shifts, and returns its path.
+// buildWithShiftedClock builds a binary in dir, and returns its path. [timeshift.Env] sets the offset of its clock.
 func buildWithShiftedClock(ctx context.Context, dir string) (string, error) {
 	overlay, err := timeshift.Overlay(dir)
 	if err != nil {

@@ -49,7 +49,8 @@ var demoPictures = map[string][]screen{
 	},
 }
 
-// enoughRows is the number of check-ins with which most pupils have come, and the shown class still misses some.
+// enoughRows is the number of check-ins with which most pupils have come, while some pupils of the shown class are
+// still missing.
 const enoughRows = 1050
 
 // guide captures the pictures of the guide that show the demo. A morning must be running.

@@ -61,7 +61,7 @@ func run(ctx context.Context, dir string, langs []string, manual bool) (err erro
 	if err != nil {
 		return err
 	}
-	// A new school has a certificate of its own authority.
+	// A new school has a certificate from its own CA.
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
 	if err != nil {
 		return err
@@ -190,7 +190,7 @@ func (s *camera) capture(p *chromium.Page, lang, name string, reload func() erro
 	return nil
 }
 
-// awaitLoaded waits until the scripts of the page have started and its data is loaded.
+// awaitLoaded waits until the page's JavaScript has started and its data is loaded.
 func (s *camera) awaitLoaded(p *chromium.Page) error {
 	ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
 	defer cancel()

@@ -123,7 +123,7 @@ func (s *school) viewCommand(name string, args ...string) {
 	s.view("hadir "+name, v)
 }
 
-// runCommands runs commands of both programs against the upgraded nodes.
+// runCommands runs commands of both binaries against the upgraded nodes.
 func (g *guard) runCommands() {
 	s := g.school
 	for _, args := range [][]string{{"cluster", "verify"}, {"export", "verify"}} {

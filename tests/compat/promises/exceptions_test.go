@@ -80,7 +80,8 @@ const unsureAfterRestore = `^restore: GET /lessons\?\S+format=csv\S*: \[\]\.(6 w
 // oneDayFewer has one alternative for each length of a month.
 const oneDayFewer = `had (21 items, has 20|22 items, has 21|23 items, has 22|24 items, has 23)$`
 
-// The one rule of letters. sampleDay begins a finding about a day that each program has entered for itself.
+// These exceptions follow from the single rule for attendance codes. sampleDay begins a finding about a day that each
+// binary has entered for itself.
 const (
 	tickBeatNote        = "a sick note changed nothing after All present"
 	lessonsGaveNoLetter = "a pupil who was ticked or missed in a lesson kept her A or her ?"

@@ -8,14 +8,14 @@ import (
 	"testing"
 )
 
-// The promises. The third is the part of the second that admits no exception: signed figures never change.
+// The promises. The third is the part of the second that admits no exception: signed numbers never change.
 const (
 	programs   = 1
 	storage    = 2
 	signatures = 3
 )
 
-// findings are the differences between a release and the current program. Parts of a test may add them concurrently.
+// findings are the differences between a release and the current binary. Parts of a test may add them concurrently.
 type findings struct {
 	mu       sync.Mutex
 	lines    [signatures + 1][]string // by promise

@@ -59,7 +59,7 @@ func (g *guard) followKeys(zone *time.Location) {
 	}
 }
 
-// restartHosted stops the node, and starts a program as a hosted school. The clients take the place of its proxy.
+// restartHosted stops the node, and starts a binary as a hosted school. The clients take the place of its proxy.
 func (p *pc) restartHosted(program string) {
 	p.stop()
 	name := text(p.choices(), "node") // --hosted has another default

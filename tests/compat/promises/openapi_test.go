@@ -241,7 +241,7 @@ func looser(old, current places) []string {
 	})
 }
 
-// reach orders the rights in x-access.
+// reach orders the permissions in x-access.
 var reach = map[any]int{"own": 1, "group": 2, "all": 3, "allowed": 3}
 
 func (g *guard) compareDocuments(old, current *document) {

@@ -52,7 +52,7 @@ func attribute(n *html.Node, name string) (value string, ok bool) {
 	return n.Attr[i].Val, true
 }
 
-// The pages with settings. An older program has only the first.
+// The pages with settings. An older binary has only the first.
 const (
 	settingsPath   = "/admin/params"
 	letterheadPath = "/admin/letterhead"
@@ -95,7 +95,7 @@ func (s *site) settingsForm(path, cookie string) url.Values {
 	return values
 }
 
-// saveSettings changes those of the settings that the program has.
+// saveSettings changes the given settings, skipping any that the binary lacks.
 func (s *site) saveSettings(changes map[string]string) {
 	cookie := s.browser(harness.AdminEmail, harness.AdminPassword)
 	form := s.settingsForm(settingsPath, cookie)

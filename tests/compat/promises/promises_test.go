@@ -49,12 +49,12 @@ func TestReleasesKeepTheirPromises(t *testing.T) {
 	}
 }
 
-// guard compares the current program with one release.
+// guard runs the compatibility tests that compare the current binary with one release.
 type guard struct {
 	*findings
 	t            *testing.T
 	release      release.Release
-	old, current string  // paths of the programs
+	old, current string  // paths of the binaries
 	school       *school // of the release
 }
 
@@ -116,8 +116,8 @@ func (g *guard) run(sv services) {
 		len(old.stored.pages), len(old.metrics), len(old.stored.tables[sqlite]))
 }
 
-// liveWithRelease lives through the story with the released program. It sends the OpenAPI document of that program as
-// soon as it is known.
+// liveWithRelease plays the story against the released binary. It sends that binary's OpenAPI document as soon as it is
+// known.
 func (g *guard) liveWithRelease(sv services, described chan<- *document) {
 	site := sv.site(g.t, "released_"+digitsOf(g.release), g.old)
 	g.school = newSchool(site, g.old, g.release, func(own *document) *document {
@@ -131,7 +131,7 @@ func (g *guard) liveWithRelease(sv services, described chan<- *document) {
 	}
 }
 
-// liveAgain lives through the story with the current program, and with the requests that the release describes.
+// liveAgain plays the story against the current binary, with the requests that the release describes.
 func (g *guard) liveAgain(sv services, described <-chan *document) *school {
 	site := sv.site(g.t, "current_"+digitsOf(g.release), g.current)
 	again := newSchool(site, g.current, g.release, func(*document) *document {
@@ -205,7 +205,7 @@ func (g *guard) compareRestored(node *site) {
 	g.compareQueuedForm("restore", node)
 }
 
-// upgrade starts the current program on the data directories of the release.
+// upgrade starts the current binary on the data directories of the release.
 func (g *guard) upgrade() {
 	s := g.school
 	if out, err := s.command(g.current, "inspect", s.Nodes[0].Dir); err != nil {
@@ -245,8 +245,8 @@ func (g *guard) upgrade() {
 	s.stop()
 }
 
-// awaitUpkeep waits until the current program has raised the command level, and has deleted what it considers due.
-// The API does not report the latter, so this looks into a backup.
+// awaitUpkeep waits until the current binary has raised the command level, and has deleted what it considers due. The
+// API does not report the latter, so this looks into a backup.
 func awaitUpkeep(s *site) {
 	s.await("the command level and the deletions of the day", func() error {
 		backup := s.call(request{method: http.MethodGet, path: "/backup?unencrypted=true"})
@@ -268,7 +268,7 @@ func awaitUpkeep(s *site) {
 
 func everything(string) bool { return true }
 
-// timeless returns the reads that stay the same as days pass. Letters and open reviews depend on the time.
+// timeless returns the reads that stay the same as days pass. Attendance codes and open reviews depend on the time.
 func timeless(reads object) object {
 	reads = maps.Clone(reads)
 	maps.DeleteFunc(reads, func(path string, _ any) bool {

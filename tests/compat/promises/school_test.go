@@ -22,7 +22,7 @@ type school struct {
 	// describe returns api, once own is known.
 	describe func(own *document) *document
 	api      *document // of the release: the client sends only the requests that it describes
-	own      *document // of the program
+	own      *document // of the binary
 
 	responses map[string]response // by label; equal requests must get equal responses
 	views     map[string][]any    // by label; their content depends on the moment
@@ -42,7 +42,7 @@ type sentCheckIn struct {
 	response response
 }
 
-// newSchool returns a school for a program, whose client was written against a release.
+// newSchool returns a school for a binary, whose client was written against a release.
 func newSchool(site *site, program string, r release.Release, describe func(own *document) *document) *school {
 	return &school{
 		site: site, program: program, release: r, describe: describe,
@@ -246,7 +246,7 @@ var meaning = regexp.MustCompile(`\.(status|code|state|type|kind|scope|role|name
 // ownHeader matches the headers that hadir's clients depend on.
 var ownHeader = regexp.MustCompile(`^(X-Hadir-|Location|Idempotency-|Set-Cookie|Content-Disposition|X-Request-Id)`)
 
-// compareStories compares what two programs have responded to the same requests.
+// compareStories compares the responses of two binaries to the same requests.
 func (g *guard) compareStories(old, current *school) {
 	outcome := func(r response) string {
 		return strings.Join(strings.Fields(fmt.Sprint(r.status, " ", r.media, " ", text(r.body, "code"))), " ")

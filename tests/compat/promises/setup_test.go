@@ -27,7 +27,7 @@ import (
 // pc is a site of one computer that is set up in the browser.
 type pc struct {
 	*site
-	home    string       // working directory of the program
+	home    string       // working directory of the process
 	address string       // of the pages
 	setup   *http.Client // the browser that has followed the link
 }
@@ -51,7 +51,7 @@ func openSetup(t *testing.T, zone *time.Location, program string, shift time.Dur
 	return p
 }
 
-// serve starts a program in the home directory. The variables of systemd would keep the link out of its output.
+// serve starts a binary in the home directory. The variables of systemd would keep the link out of its output.
 func (p *pc) serve(program string, shift time.Duration, flags ...string) {
 	n := p.Nodes[0]
 	p.shift = shift
@@ -60,7 +60,7 @@ func (p *pc) serve(program string, shift time.Duration, flags ...string) {
 	p.check(n.Start())
 }
 
-// restart stops the node, starts a program without flags, and signs the administrator in.
+// restart stops the node, starts a binary without flags, and signs the administrator in.
 func (p *pc) restart(program string) {
 	p.stop()
 	p.serve(program, 0)
@@ -92,7 +92,7 @@ func (p *pc) tryPlain(method, path, media string, body io.Reader) ([]byte, error
 	return page, err
 }
 
-// authority returns the certificate that phones install.
+// authority returns the CA certificate that phones install.
 func (p *pc) authority() (pem []byte) {
 	p.await("the authority of the school", func() (err error) {
 		pem, err = p.tryPlain(http.MethodGet, "/certificate/hadir.crt", "", nil)
@@ -101,7 +101,7 @@ func (p *pc) authority() (pem []byte) {
 	return pem
 }
 
-// trust makes the clients accept only the certificates of an authority, and signs the administrator in.
+// trust makes the clients accept only the certificates that one CA has issued, and signs the administrator in.
 func (p *pc) trust(authority []byte) {
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(authority) {
@@ -133,7 +133,7 @@ func (p *pc) sheet(cookie string) (key string) {
 	return key
 }
 
-// awaitBackup waits until the running program has written a backup, and returns its path.
+// awaitBackup waits until the running binary has written a backup, and returns its path.
 func (p *pc) awaitBackup() string {
 	p.t.Helper()
 	found, err := p.Nodes[0].Proc().Stderr.Await(within(p.t), regexp.MustCompile(`backup created.* file=(\S+) `))
@@ -164,8 +164,8 @@ type smallSchool struct {
 	disk, nightly                   string // paths
 }
 
-// followSetup sets a school up with the release, and lets it write a nightly backup. Then the current program starts
-// on its directory, and restores that backup on another PC.
+// followSetup sets a school up with the release, and lets it write a nightly backup. Then the current binary starts on
+// its directory, and restores that backup on another PC.
 func (g *guard) followSetup(zone *time.Location) {
 	p := openSetup(g.t, zone, g.old, -day)
 	was := p.found()
@@ -208,7 +208,7 @@ func (p *pc) found() (s smallSchool) {
 	return s
 }
 
-// upgradePC starts the current program without flags. Its clients still trust only the authority of the release.
+// upgradePC starts the current binary without flags. Its clients still trust only the CA that the release has created.
 func (g *guard) upgradePC(p *pc, was smallSchool) {
 	const when = "upgrade of a PC"
 	p.restart(g.current)
@@ -245,7 +245,8 @@ func (g *guard) upgradePC(p *pc, was smallSchool) {
 
 var authorityVersion = regexp.MustCompile(`name="version" value="(\d+)"`)
 
-// replaceAuthority replaces the authority of the release. The start page asks for that if it signs with its root.
+// replaceAuthority replaces the CA that the release has created. The start page asks for that if the CA signs with its
+// root key.
 func (p *pc) replaceAuthority(was smallSchool) {
 	const path = "/admin/address/authority"
 	wantWarning := func(want bool) {

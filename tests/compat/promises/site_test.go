@@ -58,7 +58,7 @@ func startServices(t *testing.T) services {
 	return services{database, zone}
 }
 
-// site is a cluster with Redis, two SQL exports and a webhook. Its nodes can be started with either program.
+// site is a cluster with Redis, two SQL exports and a webhook. Its nodes can be started with either binary.
 type site struct {
 	*harness.Cluster
 	t       *testing.T
@@ -70,7 +70,7 @@ type site struct {
 	connect func() // adds the exports and the webhook from the next start on
 	exports map[dialect]*sql.DB
 	hooks   *receiver
-	outside []*harness.Node // the outside listener of each node, if the first program has one
+	outside []*harness.Node // the outside listener of each node, if the first binary has one
 }
 
 // site prepares a site of three nodes, and starts none.
@@ -132,7 +132,7 @@ func (s *site) replacement(program string) *site {
 	return r
 }
 
-// start starts all nodes with a program whose clock is shifted.
+// start starts all nodes with a binary whose clock is shifted.
 func (s *site) start(program string, shift time.Duration) {
 	s.t.Helper()
 	s.shift = shift
@@ -191,7 +191,7 @@ func within(t *testing.T) context.Context {
 	return ctx
 }
 
-// command runs a command of a program as the administrator, and returns its standard output.
+// command runs a command of a binary as the administrator, and returns its standard output.
 func (s *site) command(program string, args ...string) (string, error) {
 	return runProgram(s.t, program, args, timeshift.Env(s.shift), "HADIR_URL="+s.Nodes[0].URL,
 		"HADIR_EMAIL="+harness.AdminEmail, "HADIR_PASSWORD="+harness.AdminPassword)

@@ -110,7 +110,7 @@ func readColumns(db *sql.DB, d dialect) (map[string]object, error) {
 	return tables, err
 }
 
-// awaitExports waits until both exports have all events, and the letters of all finished days.
+// awaitExports waits until both exports have all events, and the attendance codes of all finished days.
 func (s *site) awaitExports() {
 	for d, db := range s.exports {
 		s.await("the export to "+string(d), func() error {
@@ -127,8 +127,8 @@ func (s *site) awaitExports() {
 	}
 }
 
-// checkLetters returns an error while an export lacks letters. The last correction is the last change of a finished
-// day in the story, and so the last event after which the export stores its position.
+// checkLetters returns an error while an export lacks attendance codes. The last correction is the last change of a
+// finished day in the story, and so the last event after which the export stores its position.
 func (s *site) checkLetters(db *sql.DB, d dialect, events []any) error {
 	if tables, err := readColumns(db, d); err != nil || tables["hadir_days"] == nil {
 		return err
@@ -162,7 +162,7 @@ func (s *site) tables() map[dialect]map[string]table {
 			}
 			if name == "attendance_days" {
 				for _, row := range t.rows {
-					delete(row, "as_of_seq") // An upgrade may judge a day again.
+					delete(row, "as_of_seq") // An upgrade may recompute a day.
 				}
 			}
 			all[d][name] = t

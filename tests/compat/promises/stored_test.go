@@ -29,7 +29,7 @@ type stored struct {
 	queued   []queuedCheckIn
 	machine  *machinetest.Machine
 	bundles  []any
-	messages int    // at the gateway, and already judged
+	messages int    // at the gateway, and already checked
 	backup   string // path
 	outbox   string // path
 }

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// classroom is a second class, whose letters and marks the story knows, and an office with one clerk. It is zero
-// before 0.4.0.
+// classroom is a second class, whose attendance codes and marks the story knows, and an office with one clerk. It is
+// zero before 0.4.0.
 type classroom struct {
 	id            int
 	pupils        []int // six, in the order of their names
@@ -39,8 +39,8 @@ func (s *school) foundClassroom() {
 		object{"name": "Office", "kind": "department", "members": []int{c.clerk}}).id()
 }
 
-// teach lives through this morning and the last two months of the classroom. It must precede the other check-ins of
-// today, which the shift would move, too.
+// teach plays this morning and the last two months of the classroom. It must precede the other check-ins of today,
+// which the time correction would move, too.
 func (s *school) teach() {
 	if !since(s.release, "0.4.0") {
 		return
@@ -113,7 +113,7 @@ func (s *school) shiftMorning() {
 		}
 		return nil
 	})
-	s.awaitComplete() // A node notices the end of a shift a moment later.
+	s.awaitComplete() // A node notices the end of a time correction a moment later.
 
 	withdrawn := slices.DeleteFunc(events, func(e any) bool { return text(e, "type") != "attendance.withdrawn" })
 	s.expect("records that a shift withdraws", fmt.Sprint(len(withdrawn)), "4")
@@ -210,12 +210,12 @@ func (s *school) replaceSecrets() {
 	}
 }
 
-// letterOf has the letters and the marks as schools write them.
+// letterOf maps attendance codes and lesson marks to the abbreviations that schools write.
 var letterOf = map[string]string{
 	"present": "H", "late": "T", "sick": "S", "excused": "I", "on_duty": "D", "absent": "A", "skipped": "B",
 }
 
-// lettersOf returns a letter for each pupil of a class, from the recap of a date's month.
+// lettersOf returns an attendance code for each pupil of a class, from the recap of a date's month.
 func (s *site) lettersOf(class int, date string) (letters string) {
 	at, err := time.Parse(time.DateOnly, date)
 	must(s.t, err)

@@ -32,7 +32,7 @@ type families struct {
 const (
 	told      = 13 // the guardian gets the message from the release, and has a link
 	spared    = 15 // the message is discarded
-	toldLater = 16 // the message stays held until the current program runs
+	toldLater = 16 // the message stays held until the current binary runs
 	cardOwner = 14
 )
 

@@ -84,8 +84,8 @@ func (s *school) machine() {
 	m := &machinetest.Machine{URL: s.Nodes[0].MachineURL, Serial: serial}
 	s.await("the handshake of the machine", func() error { return m.Handshake(s.t.Context()) })
 
-	// The two programs reach this step at different moments, so the times of day are fixed. 07:25 is the last minute
-	// in which a pupil is on time.
+	// The two binaries reach this step at different moments, so the times of day are fixed. 07:25 is the last minute in
+	// which a pupil is on time.
 	year, month, today := m.Wall.Date()
 	for _, touch := range []struct{ daysAgo, minute int }{{15, 25}, {12, 25}, {0, 26}} {
 		m.Wall = time.Date(year, month, today-touch.daysAgo, 7, touch.minute, 30, 0, m.Wall.Location())

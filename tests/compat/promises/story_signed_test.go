@@ -31,7 +31,7 @@ var sampleDays = []classDay{
 	{"a lesson as the roll", "HHHHTA", "HHHHTA"},
 }
 
-// enterSampleDays enters a day of the classroom for each source of a letter. day returns a date of the month.
+// enterSampleDays enters a day of the classroom for each source of an attendance code. day returns a date of the month.
 func (s *school) enterSampleDays(month string, day func(int) string) {
 	p := s.room.pupils
 	roll := func(d int, marks ...object) {
@@ -73,7 +73,7 @@ func (s *school) enterSampleDays(month string, day func(int) string) {
 // openMonth returns a date in the month before the last, which is never closed.
 func (s *school) openMonth(day int) string { return monthsBefore(s.now(), 2, day) }
 
-// compareOpenMonth compares the letters of the open month. No exception admits another change than between A and ?.
+// compareOpenMonth compares the attendance codes of the open month. Exceptions admit only changes between A and ?.
 func (g *guard) compareOpenMonth(when string, at *site) {
 	s := g.school
 	if !since(g.release, "0.4.0") {

@@ -151,7 +151,7 @@ func (s *school) skipTowards(shift time.Duration, located bool) {
 	}
 }
 
-// deletions is what a program has deleted by age.
+// deletions describes the old data that a binary has deleted.
 type deletions struct {
 	erasures              int // of coordinates, since the second start
 	announced, oldestYear bool

@@ -373,7 +373,7 @@ func (n *Node) Args() []string { return slices.Clone(n.args) }
 // SetArgs sets the command line for the next start.
 func (n *Node) SetArgs(args []string) { n.args = slices.Clone(args) }
 
-// SetProgram sets the program, and variables for its environment, for the next start.
+// SetProgram sets the binary, and variables for its environment, for the next start.
 func (n *Node) SetProgram(path string, env ...string) { n.bin, n.env = path, env }
 
 // Down reports whether the node has no running process.

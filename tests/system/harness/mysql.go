@@ -18,8 +18,8 @@ import (
 	"github.com/hadir-school/hadir/tests/ports"
 )
 
-// MySQL is a database server for one test, on loopback and with its own directory. It is MariaDB,
-// unless HADIR_MYSQLD has the path of a MySQL server's program.
+// MySQL is a database server for one test, on loopback and with its own directory. It is MariaDB, unless HADIR_MYSQLD
+// has the path of a MySQL server's binary.
 type MySQL struct {
 	Port    int
 	program string

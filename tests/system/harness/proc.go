@@ -133,7 +133,7 @@ func Start(name, path string, args, env []string) (*Proc, error) {
 func startWithSignal(name, path string, args, env []string, atEnd syscall.Signal) (*Proc, error) {
 	p := &Proc{Name: name, Stdout: &Output{}, Stderr: &Output{}, gone: make(chan struct{}), code: -1}
 	p.cmd = exec.Command(path, args...)
-	// By default the race detector sleeps for a second at the end of a program.
+	// By default the race detector sleeps for a second at the end of a process.
 	p.cmd.Env = append(cleanEnv(os.Environ()), append([]string{"GORACE=atexit_sleep_ms=0"}, env...)...)
 	p.cmd.Stdout, p.cmd.Stderr = p.Stdout, p.Stderr
 	// Wait must return although a grandchild may still hold the pipe.
@@ -151,8 +151,8 @@ func startWithSignal(name, path string, args, env []string, atEnd syscall.Signal
 	return p, nil
 }
 
-// cleanEnv removes HADIR_ variables, which would change the flags of the program under test.
-// HADIR_CI_RUN stays: .ci/run finds leftover processes by it.
+// cleanEnv removes HADIR_ variables, which would change the flags of the binary under test. HADIR_CI_RUN stays: .ci/run
+// finds leftover processes by it.
 func cleanEnv(env []string) []string {
 	var out []string
 	for _, e := range env {
@@ -284,7 +284,7 @@ func awaitStopped(ctx context.Context, pid int) error {
 	})
 }
 
-// Usage is the memory and the processor time of a process.
+// Usage is the memory and the CPU time of a process.
 type Usage struct {
 	RSS int64 // bytes
 	CPU time.Duration
@@ -309,9 +309,9 @@ func UsageOf(pid int) (Usage, error) {
 	return u, errors.Join(err1, err2, err3)
 }
 
-// DependOnSources reads the metadata of every source file, so that go test repeats a test of a
-// process after a change of the program instead of returning a cached result. It must be called by
-// a test: go test ignores files that TestMain opens.
+// DependOnSources reads the metadata of every source file, so that go test repeats a test of a process after a change
+// of the binary instead of returning a cached result. It must be called by a test: go test ignores files that TestMain
+// opens.
 func DependOnSources() error {
 	root, err := ModuleRoot()
 	if err != nil {
@@ -336,16 +336,16 @@ func DependOnSources() error {
 	})
 }
 
-// Race reports whether this program was built with the race detector.
+// Race reports whether this binary was built with the race detector.
 func Race() bool {
 	info, _ := debug.ReadBuildInfo()
 	return info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 }
 
-// Undated is the flag of the linker for a program that never warns of its age. Tests then pass in any year.
+// Undated is the linker flag for a binary that never warns of its age. Tests then pass in any year.
 const Undated = "-X main.date=unknown"
 
-// Build returns the program that HADIR_BIN names. Without one, it builds the hadir command into dir and returns its
+// Build returns the binary that HADIR_BIN names. Without one, it builds the hadir command into dir and returns its
 // path. With -trimpath all copies of the source share the build cache.
 func Build(ctx context.Context, dir string, race bool) (string, error) {
 	if bin := os.Getenv("HADIR_BIN"); bin != "" {

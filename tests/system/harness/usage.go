@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// CPU returns the processor time that a process has used, on Linux. It adds up the threads, whose times are in
-// nanoseconds. Go seldom ends one.
+// CPU returns the CPU time that a process has used, on Linux. It adds up the threads, whose times are in nanoseconds.
+// Go seldom ends one.
 func (p *Proc) CPU() (sum time.Duration, err error) {
 	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", p.PID()))
 	if len(threads) == 0 {

@@ -23,7 +23,7 @@ func shiftDate(dir, date string, now time.Time) (env []string, err error) {
 
 	fmt.Println("on", day.Format(time.DateOnly))
 	return []string{
-		// GOFLAGS also applies to programs that the tests build.
+		// GOFLAGS also applies to binaries that the tests build.
 		fmt.Sprintf("GOFLAGS=%s -overlay=%s", os.Getenv("GOFLAGS"), path),
 		timeshift.Env(day.Sub(now.UTC().Truncate(24 * time.Hour))),
 	}, nil

@@ -54,7 +54,7 @@ func choose(patterns []string, only kind) (names []string, err error) {
 }
 
 // mayUseCache reports whether results from the test cache hold for a run. The cache knows neither the date nor the
-// programs that tests start: after a change in httpapi, it would repeat the last result of tests/system.
+// binaries that tests start: after a change in httpapi, it would repeat the last result of tests/system.
 func mayUseCache(packages []string, date string) (bool, error) {
 	if date != "" {
 		return false, nil

@@ -48,7 +48,7 @@ func checkForm(f file) ([]finding, error) {
 	return findings, nil
 }
 
-// faultOfForm returns what is wrong with a node, or "". The fault reaches from the node to the start of last.
+// faultOfForm returns what is wrong with a node, or "". The violation extends from the node to the start of last.
 func faultOfForm(node ast.Node, ancestors []ast.Node) (message string, last ast.Node) {
 	const tooMany = "statement assigns more than two values: split it"
 	switch n := node.(type) {

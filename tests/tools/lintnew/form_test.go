@@ -98,7 +98,7 @@ func TestEmptyCaseIsRefusedAsAGuard(t *testing.T) {
 	)
 }
 
-// Each line of these faults is common, so a new fault may consist of old lines.
+// Each line of these violations is common, so a new violation may consist of old lines.
 func TestFaultOfSeveralLinesIsOldOnlyAsAWhole(t *testing.T) {
 	const head, tail = "package p\nfunc f() {\n", "}\n"
 	const late = "v, err := g()\nh(v)\ncheck(err)\n"
