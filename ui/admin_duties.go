@@ -23,7 +23,7 @@ type Duty struct {
 	MayEnd  bool   // it has begun before today, and goes on
 }
 
-// Lapse is a duty that has no successor.
+// Lapse is a duty that ends without a successor.
 type Lapse struct {
 	Kind    string
 	Weekday int
@@ -31,7 +31,7 @@ type Lapse struct {
 	Last    time.Time // zero if that teacher has left
 }
 
-// Vacancy is the field that chooses the teacher of a post.
+// Vacancy is the form field that chooses a teacher for an unfilled duty.
 type Vacancy struct {
 	Lapse
 	Key     string // within the names of its inputs

@@ -104,7 +104,7 @@ func (p GroupPage) Ticks(people []Person) []PersonRow {
 	return rows
 }
 
-// OtherClasses asks whether the new pupils of a class leave the classes that they are in.
+// OtherClasses asks whether the new pupils of a class should leave their current classes.
 type OtherClasses struct {
 	Field  string // name of the answer
 	Answer string // "leave", "stay", or "" for none
@@ -112,7 +112,7 @@ type OtherClasses struct {
 	Pupils []ClassedPupil
 }
 
-// ClassedPupil is a pupil with the names of some classes.
+// ClassedPupil is a pupil in [OtherClasses], with the names of the pupil's current classes.
 type ClassedPupil struct {
 	Name    string
 	Classes []string

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// AdminHome is the first page of an administrator.
+// AdminHome is an administrator's home page.
 type AdminHome struct {
 	Inputs
 
@@ -11,7 +11,7 @@ type AdminHome struct {
 	Changed     ChangedMonths
 	MonthEnd    *MonthCard // nil for none
 	Asks        Asks
-	Staff       []Untaken // the rolls of the staff that are not taken, the latest first
+	Staff       []Untaken // staff roll calls that are not taken, latest first
 	Reviews     HubItem
 	Untold      Untold
 	WithoutCard int     // number of pupils

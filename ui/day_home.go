@@ -15,7 +15,7 @@ type Home struct {
 	NeedsProof  bool // a check-in needs a gate code or a place inside the area
 	HasGateCode bool // a gate screen shows codes for the user; it is read only with NeedsProof
 
-	// HasAuthority is for the page without a connection, which a phone also shows after the authority was replaced.
+	// HasAuthority is for the offline page, which a phone also shows after the school's CA was replaced.
 	HasAuthority bool
 
 	// Node is the node of a demo at which the page was opened by name, or "". The page then sends its requests to that
@@ -38,7 +38,7 @@ type Tap struct {
 	Key  string // idempotency key
 }
 
-// Today has the user's own letter and records of today.
+// Today shows the user's own attendance code and records for today.
 type Today struct {
 	Live
 	Next string // in or out: what the user probably does next
@@ -73,7 +73,7 @@ type Row struct {
 	Evidence Evidence
 }
 
-// Result is the receipt of a check-in without a script.
+// Result is the receipt of a check-in from a browser without JavaScript.
 type Result struct {
 	Look   string // accepted, late, duplicate, review, rejected, recorded, unrecorded or unknown
 	Kind   string // in or out

@@ -353,7 +353,7 @@ func askWhoIsMeant(r *request) error {
 	return nil
 }
 
-// matches are the people whom a form names.
+// matches is the result of looking up the people whom a form names.
 type matches struct {
 	ids     []uint64   // ascending
 	text    []string   // for the form, if it is shown again

@@ -126,7 +126,7 @@ func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 	return lapses
 }
 
-// readLiveFigures reads the part of the page that a script refreshes.
+// readLiveFigures reads the part of the page that JavaScript refreshes.
 func (s *Site) readLiveFigures(r *request, d *ui.AdminHome) error {
 	return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error { return s.readSchoolToday(tx, d) })
 }

@@ -86,7 +86,7 @@ func checksOut(tx *access.Scope, u attendance.User) bool {
 	return u.Role != attendance.Student || settings.PupilsCheckOut(tx.ReadTx)
 }
 
-// checkIn takes a check-in without a script: it has neither location nor client time.
+// checkIn handles a check-in from a browser without JavaScript, which sends neither a location nor a client time.
 func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	kind, ok := attendance.ParseKind(in.text("type"))
 	if !ok {
@@ -139,7 +139,8 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	return stay(http.StatusOK), err // A duplicate gets 200, too: browsers treat other statuses as errors.
 }
 
-// judgeArrival adds the letter to the result of an accepted check-in, if that is the arrival of the present session.
+// judgeArrival adds the attendance code to the result of an accepted check-in, if that check-in is the arrival of the
+// current session.
 func judgeArrival(r *request, index uint64, d *ui.Result) error {
 	today, err := ownToday(r, cluster.Read{MinIndex: index})
 	if errors.Is(err, cluster.ErrBehind) {
@@ -176,7 +177,7 @@ func readLatestToday(r *request, d *ui.Today) (err error) {
 	return err
 }
 
-// ownToday returns the caller's letter and records of the running session.
+// ownToday returns the caller's attendance code and records of the running session.
 func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 	err = readToday(r.Request, how, &d.Live, func(tx *access.Scope, day attendance.Day) error {
 		now := attendance.MillisOf(r.Began)
@@ -214,7 +215,7 @@ func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance
 	return withClaims(tx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from }), from, until)
 }
 
-// readOwnMark reads the caller's letter and hours of the running session.
+// readOwnMark reads the caller's attendance code and hours of the running session.
 func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, d *ui.Today) {
 	f, s := me.Facts, me.Session
 	if !f.IsMember(s.Day) || !f.Counts(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {

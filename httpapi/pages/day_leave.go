@@ -76,7 +76,7 @@ func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	}
 	fields := in.fact("from", "until", "text")
 	fields["first"] = day.String()
-	if code := in.text("code"); code != "" { // Otherwise the note has the usual letter of its reason.
+	if code := in.text("code"); code != "" { // Otherwise the note gets its reason's default code.
 		fields["code"] = code
 	}
 
@@ -104,7 +104,7 @@ func moveEnd(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), id, seq, end)
 }
 
-// leaveForms hands what a browser has sent to the one form of a person's day that it names in the field form.
+// leaveForms passes the submitted values to one of the forms on a person's day. The field "form" names that form.
 type leaveForms struct{ sent ui.Inputs }
 
 // newLeaveForms takes the values and errors of those forms out of the inputs of the page.

@@ -46,7 +46,7 @@ func readForm(r *auth.Request) (url.Values, error) {
 	return values, nil
 }
 
-// form is a form that was sent. Its body has the same fields as a request of the JSON API.
+// form is a submitted form. Its body has the same fields as a request of the JSON API.
 type form struct {
 	*input.Body
 	values url.Values

@@ -42,7 +42,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Config is what the pages need.
+// Config contains the dependencies and settings of a [Site].
 type Config struct {
 	access.Cluster
 	Log      *slog.Logger
@@ -73,7 +73,7 @@ type Config struct {
 	Accounts []admin.Account // of a demo
 
 	Health      *health.Checker
-	HealthAllow []netip.Prefix // networks that read the verdict without a session
+	HealthAllow []netip.Prefix // networks that may read the health status without a session
 	Timekeeper  admin.Timekeeper
 
 	// Certificates remembers which paired devices lack the certificate.
@@ -275,15 +275,15 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		f.Snapshot = f.Here != "" && !page.IsLive()
 	case ui.Cluster, ui.Replicas:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
-	case ui.SinglePC: // Its content has the whole verdict.
+	case ui.SinglePC: // Its content shows the whole health status.
 		f.Pulse.OnlyTime, f.Warnings = true, nil
 		f.IsCopy = false
 	}
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 
-// SendProblem shows a problem to a person. Without a session the browser goes to the sign-in
-// page; a script that reads a part of a page sees the status.
+// SendProblem shows a problem to a person. Without a session the browser goes to the sign-in page; JavaScript that
+// fetches a part of a page receives the HTTP status.
 func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if errors.Is(p, auth.ErrOverShare) { // A flood must cost neither a read nor a template.
 		_ = r.SendText(p.Status(), langOf(r).Text("error.busy")+"\n")
