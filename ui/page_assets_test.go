@@ -71,7 +71,7 @@ func TestMissingStyleSheetIsLinkedByName(t *testing.T) {
 	}
 }
 
-func TestTemplatesLinkOnlyWhatTheProgramHas(t *testing.T) {
+func TestTemplatesLinkOnlyWhatTheBinaryHas(t *testing.T) {
 	guarded := regexp.MustCompile(`\{\{(- )?with asset "\w+\.js"\}\}<script type="module" src="\{\{\.\}\}">|` +
 		`<link rel="stylesheet" href="\{\{asset "\w+\.css"\}\}">|` +
 		`\{\{if scripted\}\}<button[^>]* data-print>`)
@@ -83,7 +83,7 @@ func TestTemplatesLinkOnlyWhatTheProgramHas(t *testing.T) {
 	})
 }
 
-func TestOnlyAProgramWithoutScriptsSaysSo(t *testing.T) {
+func TestOnlyABinaryWithoutJavaScriptSaysSo(t *testing.T) {
 	cases := []struct {
 		page any
 		key  string // of the text that it shows without JavaScript

@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/home"
 )
 
-func TestFailedConnectionsHaveTheirFaults(t *testing.T) {
+func TestFailedConnectionsReportTheirCause(t *testing.T) {
 	secure, plain := httptest.NewTLSServer(http.NotFoundHandler()), httptest.NewServer(http.NotFoundHandler())
 	defer secure.Close()
 	defer plain.Close()

@@ -288,7 +288,7 @@ func TestGroupChangeCountsFromItsEvent(t *testing.T) {
 	}
 }
 
-func TestLostRightsEndTheConnection(t *testing.T) {
+func TestLostPermissionsEndTheConnection(t *testing.T) {
 	for name, tc := range map[string]struct {
 		rights Rights
 		err    error
@@ -325,7 +325,7 @@ func TestLostRightsEndTheConnection(t *testing.T) {
 }
 
 // Permissions may change after the caller has read them and before the client is connected.
-func TestRightsChangeWhileConnecting(t *testing.T) {
+func TestPermissionsChangeWhileConnecting(t *testing.T) {
 	s := newSource()
 	h := newTestHub(t, s, clocktest.New(), nil)
 	r := &fakeRights{source: s, people: func() map[uint64]struct{} { return nil }, err: ErrForbidden}

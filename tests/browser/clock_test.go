@@ -98,7 +98,7 @@ func TestTeachersAndKiosksSeeAWrongClock(t *testing.T) {
 	teacher.await(clockWarns)
 }
 
-func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
+func TestRollCallAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	b := requireBrowser(t)

@@ -12,7 +12,7 @@ import (
 )
 
 // A class of 32 has no check-ins. One pupil is sick and one is excused, which is the most that two can cost.
-func TestRollOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
+func TestRollCallOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
 	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.

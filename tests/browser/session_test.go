@@ -188,8 +188,9 @@ const editForms = `(() => {
 	return edited.map((form) => form.getAttribute("action"));
 })()`
 
-// TestEveryFormOutlivesItsSession submits the forms of every page without a session. TestEveryOfferOfEveryPageWorks in
-// tests/http checks their refusals, and what a browser without JavaScript shows.
+// TestEveryFormOutlivesItsSession submits the forms of every page without a session.
+// TestEveryLinkAndFormOfEveryPageWorks in tests/http checks their refusals, and what a browser without JavaScript
+// shows.
 func TestEveryFormOutlivesItsSession(t *testing.T) {
 	longtest.Only(t)
 	b := requireBrowser(t)

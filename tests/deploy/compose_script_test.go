@@ -36,7 +36,7 @@ func newFakeInstallation(t *testing.T, cases string) *composeClone {
 	return c
 }
 
-func TestUpNamesEachFaultAndItsRemedy(t *testing.T) {
+func TestUpNamesEachErrorAndItsRemedy(t *testing.T) {
 	const noRoute = "cannot connect to mysql://mysql:3306/hadir: no route to host"
 	for _, tc := range []struct {
 		command, output string // that fails

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestImageGetsEveryFileOfTheProgram checks .dockerignore, which lists the files and folders that a build may see.
-func TestImageGetsEveryFileOfTheProgram(t *testing.T) {
+// TestImageGetsEverySourceFileOfTheBinary checks .dockerignore, which lists the files and folders that a build may see.
+func TestImageGetsEverySourceFileOfTheBinary(t *testing.T) {
 	t.Parallel()
 	const (
 		module = "github.com/hadir-school/hadir/"

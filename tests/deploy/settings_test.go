@@ -54,8 +54,8 @@ func compose(t *testing.T) (c composeFile) {
 	return c
 }
 
-// TestContainersHaveMinimalRights limits what an attacker could do in a container.
-func TestContainersHaveMinimalRights(t *testing.T) {
+// TestContainersHaveMinimalPrivileges limits what an attacker could do in a container.
+func TestContainersHaveMinimalPrivileges(t *testing.T) {
 	c := compose(t)
 	if len(c.Services) < 9 || c.Networks["cluster"].Internal != "${HADIR_NET_INTERNAL:-true}" {
 		t.Errorf("%d services; the cluster's network is internal: %v", len(c.Services), c.Networks["cluster"].Internal)

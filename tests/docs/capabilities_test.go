@@ -22,7 +22,7 @@ func TestEachAcceptanceTestHasOneCapability(t *testing.T) {
 	}
 }
 
-func TestNoSlotContainsAnAcceptanceTest(t *testing.T) {
+func TestNoAcceptanceTestIsALongTest(t *testing.T) {
 	t.Parallel()
 	if strings.Contains(readAll(t, "../browser/acceptance_*_test.go"), "/tests/longtest\"") {
 		t.Error("an acceptance test imports package longtest, but every CI run must include the whole suite")

@@ -92,7 +92,7 @@ func TestPageCreatesAPITokensWithoutGroups(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/tokens", "name=a&scope=api"), http.StatusCreated, "hd1.", "--token-file")
 }
 
-func TestJobOfAnAPITokenHasOnlyItsRights(t *testing.T) {
+func TestJobOfAnAPITokenHasOnlyItsPermissions(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	path := w.newAPIToken()

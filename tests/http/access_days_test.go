@@ -42,7 +42,7 @@ func (s school) wantRevealed(request, body, text, want string) {
 	}
 }
 
-func TestRightsToADayFollowTheClassOfThatDay(t *testing.T) {
+func TestPermissionsForADayFollowTheClassOfThatDay(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.addTeacher(2, "2026-11-01")

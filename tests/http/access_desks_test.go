@@ -91,8 +91,8 @@ func (s school) press(who int, page, value string) {
 	s.form(who, path, body, http.StatusSeeOther)
 }
 
-// TestRightsOfEachDesk has the table of who may do what. Citra is in another class than the teacher's.
-func TestRightsOfEachDesk(t *testing.T) {
+// TestPermissionsOfEachDesk has the table of who may do what. Citra is in another class than the teacher's.
+func TestPermissionsOfEachDesk(t *testing.T) {
 	t.Parallel()
 	const friday = "2026-11-20"
 	note := func(user int, first, last string) string {

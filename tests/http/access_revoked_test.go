@@ -168,7 +168,7 @@ func TestLostGroupOrDutyCountsOnANodeThatIsBehind(t *testing.T) {
 	s.want(excuse(aniID), http.StatusForbidden, "forbidden")
 }
 
-func TestImportEndsWithTheRightsThatStartedIt(t *testing.T) {
+func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
 	const file = "name,email,role,class\nDewi,dewi@sekolah.test,student,X-9\n"
 	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
 		for name, lost := range revocations {
@@ -218,7 +218,7 @@ func TestImportOutlivesItsSession(t *testing.T) {
 	})
 }
 
-func TestRequestsThatEndTheirOwnRightsAreCompleted(t *testing.T) {
+func TestRequestsThatEndTheirOwnPermissionsAreCompleted(t *testing.T) {
 	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
 		w := newWorld(t)
 		prepare(w)
@@ -251,7 +251,7 @@ func TestCheckInsNeedNoStrongRead(t *testing.T) {
 	})
 }
 
-func TestBundleEndsWithTheRightsThatAcceptedIt(t *testing.T) {
+func TestBundleEndsWithThePermissionsThatAcceptedIt(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")

@@ -147,7 +147,7 @@ func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {
 	}
 }
 
-func TestOfferFollowsThePupilsOfAFormerTeacher(t *testing.T) {
+func TestSuggestedReplacementFollowsThePupilsOfAFormerTeacher(t *testing.T) {
 	t.Parallel()
 	s, _ := newFamily(t)
 	s.form(adminID, "/admin/people/3/class", "class=2&on=2026-11-24", http.StatusSeeOther)

@@ -114,7 +114,7 @@ func TestWhoRepairsWhichDays(t *testing.T) {
 	}
 }
 
-func TestHeadOfAClubRepairsSevenDaysAndNoSignedLetter(t *testing.T) {
+func TestHeadOfAClubRepairsSevenDaysAndNoSignedAttendanceCode(t *testing.T) {
 	t.Parallel()
 	s := newSmallSchool(t, true)
 	s.must(adminID, "POST /groups", `{"name":"Pramuka","kind":"department"}`)
@@ -152,7 +152,7 @@ func TestStandInIsNamedUpToTheDayOfAnother(t *testing.T) {
 	wantParts(t, page, `name="first" value="`+jan13, `name="last" value="`+jan14)
 }
 
-func TestWiderRightsOfThePrincipal(t *testing.T) {
+func TestWiderPermissionsOfThePrincipal(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		request, body string
@@ -238,7 +238,7 @@ func TestStandInHasNothingElse(t *testing.T) {
 	s.want(s.get(theSubstitute, "/groups/1"), http.StatusForbidden, "")
 }
 
-func TestPhoneOfAStandInSendsItsRollLater(t *testing.T) {
+func TestPhoneOfAStandInSendsItsRollCallLater(t *testing.T) {
 	t.Parallel()
 	s := newSmallSchool(t, false)
 	s.want(s.nameBayu(adminID, `"first":"2027-01-13"`), http.StatusCreated, "")

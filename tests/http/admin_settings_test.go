@@ -60,7 +60,7 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 	wantParts(t, s.page(adminID, "/admin/params"), `required value="6"`)
 }
 
-func TestExistingSchoolIsOfferedTheWiderRightsOnce(t *testing.T) {
+func TestExistingSchoolIsOfferedTheWiderPermissionsOnce(t *testing.T) {
 	t.Parallel()
 	for answer, want := range map[string]bool{"yes": true, "no": false} {
 		s := newSchool(t)

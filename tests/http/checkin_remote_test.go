@@ -138,7 +138,7 @@ func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
 	}
 }
 
-func TestRollOfLevel15HasFoundARemotePupil(t *testing.T) {
+func TestRollCallOfLevel15HasFoundARemotePupil(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	out := school{s.outside(forMembers)}
@@ -172,7 +172,7 @@ func TestCheckInsAreChosenOnlyAfterTheUpgrade(t *testing.T) {
 	wantParts(t, s.page(adminID, fromHomePath), choice+` value="anywhere" checked`)
 }
 
-func TestLessonDoesNotTickARemotePupil(t *testing.T) {
+func TestLessonDoesNotMarkARemotePupilPresent(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	school{s.outside(forMembers)}.must(budiID, "POST /checkins", arrive)
@@ -182,7 +182,7 @@ func TestLessonDoesNotTickARemotePupil(t *testing.T) {
 	wantParts(t, page, `name="pick.4" value="on">`, `name="pick.3" value="on" checked>`, "<mark>over the internet")
 }
 
-func TestRemoteCheckInTicksNoRowOfAnOpenLesson(t *testing.T) {
+func TestRemoteCheckInMarksNoRowOfAnOpenLessonPresent(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	form := s.openLesson(teacherID, "/lessons/new?group_id=1").with("subject=Matematika&title=Matematika&anyway=on")

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-func TestCheckInPageShowsTheLetter(t *testing.T) {
+func TestCheckInPageShowsTheAttendanceCode(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
 		name, at, before, receipt, after string

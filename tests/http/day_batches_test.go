@@ -45,7 +45,7 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 	}
 }
 
-func TestBatchNeedsTheRightsForEachPerson(t *testing.T) {
+func TestBatchNeedsThePermissionsForEachPerson(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /note-batches", `{"group_ids":[1,2],"first":"2026-11-24","code":"on_duty"}`)

@@ -172,7 +172,7 @@ func correct(fields string) step {
 	return enter("POST /corrections", `{"user_id":3,"date":"2026-11-23","reason":"kartu",`+fields+`}`)
 }
 
-func TestScenariosOfTheLetter(t *testing.T) {
+func TestAttendanceCodeScenarios(t *testing.T) {
 	t.Parallel()
 	in := func(clock string) step { return gate("in", monday, clock) }
 	is := func(want string) step { return expect(monday, want) }
@@ -295,7 +295,7 @@ func TestPagesOfDaysAddUp(t *testing.T) {
 	}
 }
 
-func TestDeactivatedDaysHaveNoLetter(t *testing.T) {
+func TestDeactivatedDaysHaveNoAttendanceCode(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	for _, change := range [][3]string{
@@ -336,7 +336,7 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 	}
 }
 
-func TestClaimNeedsAPersonOnlyIfItWouldChangeALetter(t *testing.T) {
+func TestClaimNeedsAPersonOnlyIfItWouldChangeAnAttendanceCode(t *testing.T) {
 	t.Parallel()
 	const pending = "absent claim_pending not_taken"
 	for name, c := range map[string]struct {
@@ -381,7 +381,7 @@ func TestClaimNeedsAPersonOnlyIfItWouldChangeALetter(t *testing.T) {
 	}
 }
 
-func TestClaimWithoutALetterNeedsAnotherPerson(t *testing.T) {
+func TestClaimWithoutAnAttendanceCodeNeedsAnotherPerson(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	seq := s.must(adminID, "POST /checkins", `{"type":"in","offline":true,"client_time":"2026-11-23T06:57:00+07:00"}`).doc["seq"]

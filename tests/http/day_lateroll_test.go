@@ -44,7 +44,7 @@ func (s school) reportSick(pupil uint64, more attendance.Day) {
 	}})
 }
 
-func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
+func TestLateRollCallKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 	t.Parallel()
 	roll := func(answer string) func(school) {
 		return func(s school) { s.openRoll(adminID, rollOfClass).all().set(budiID, answer).sure().save() }
@@ -116,7 +116,7 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 	}
 }
 
-func TestLateRollReplacesOlderAnswers(t *testing.T) {
+func TestLateRollCallReplacesOlderAnswers(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	blank := s.openRoll(teacherID, "/").all() // as the phone builds it, without the stored answers
@@ -127,7 +127,7 @@ func TestLateRollReplacesOlderAnswers(t *testing.T) {
 	s.wantClass(monday, "late, absent, present")
 }
 
-func TestLateRollLeavesATickThatWasChangedToLate(t *testing.T) {
+func TestLateRollCallKeepsAnAnswerThatWasChangedToLate(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	form := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:25")
@@ -141,7 +141,7 @@ func TestLateRollLeavesATickThatWasChangedToLate(t *testing.T) {
 	s.wantWords(teacherID, "/", "Taken 07:20")
 }
 
-func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
+func TestTeacherChangesHerRollCallWhileItsResponseIsLost(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	first := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:19")
@@ -155,7 +155,7 @@ func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
 	s.wantClass(monday, "present, late, present")
 }
 
-func TestRowThatWasChangedWhileTheRollWaitedCountsFromThen(t *testing.T) {
+func TestRowThatWasChangedWhileTheRollCallWaitedCountsFromThen(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	form := s.openRoll(teacherID, "/").all().takenAt("07:20")
@@ -185,7 +185,7 @@ func TestConfirmationSurvivesTheWayToAFirstPage(t *testing.T) {
 	wantParts(t, s.get(adminID, "/?did=called&min_index=1").Header.Get("Location"), "did=called")
 }
 
-func TestBlankFormOverAStoredRollChangesOnlyItsAnswers(t *testing.T) {
+func TestBlankFormOverAStoredRollCallChangesOnlyItsAnswers(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	blank := s.openRoll(teacherID, "/").all().takenAt("08:30")
@@ -203,7 +203,7 @@ func TestBlankFormOverAStoredRollChangesOnlyItsAnswers(t *testing.T) {
 	s.wantClass(monday, "present, late, present")
 }
 
-func TestRollApprovesOnlyTheReportsThatItHasShown(t *testing.T) {
+func TestRollCallApprovesOnlyTheReportsThatItHasShown(t *testing.T) {
 	t.Parallel()
 	wantState := func(s school, want string) {
 		t.Helper()
@@ -274,7 +274,7 @@ func TestRollApprovesOnlyTheReportsThatItHasShown(t *testing.T) {
 	})
 }
 
-func TestRollIsTheFirstPageWithoutAGateUntilItIsSaved(t *testing.T) {
+func TestRollCallIsTheFirstPageWithoutAGateUntilItIsSaved(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
 	s.wantWords(teacherID, "/", "Roll not taken yet", "3 pupils")

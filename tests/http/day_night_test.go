@@ -228,7 +228,7 @@ func TestHoursEndOnTheNextMorning(t *testing.T) {
 		http.StatusBadRequest)
 }
 
-func TestListsAgreeWithTheFiguresAboutWhoIsDueLater(t *testing.T) {
+func TestListsAgreeWithTheCountsAboutWhoIsDueLater(t *testing.T) {
 	t.Parallel()
 	s := newNightSchool(t)
 	for _, step := range []struct{ at, figure, word string }{

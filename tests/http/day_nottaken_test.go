@@ -112,7 +112,7 @@ func (s school) wantShown(dates, want string) {
 	}
 }
 
-func TestEntriesAboutOnePupilTakeNoSessionButARollDoes(t *testing.T) {
+func TestEntriesAboutOnePupilTakeNoSessionButARollCallDoes(t *testing.T) {
 	t.Parallel()
 	const tuesday = "date=2026-11-24"
 	s := newWeekWithout(t, withoutPowerOnTuesday)
@@ -207,7 +207,7 @@ func (s school) csvOf(request string) [][]string {
 	return lines
 }
 
-func TestPagesFilesAndAPIAgreeOnUnknownLetters(t *testing.T) {
+func TestPagesFilesAndAPIAgreeOnUnknownAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(3) {
 		random := rand.New(rand.NewPCG(seed, 1))
@@ -314,7 +314,7 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	}
 }
 
-func TestClosingAsksFirstAndKeepsUnknownLetters(t *testing.T) {
+func TestClosingAsksFirstAndKeepsUnknownAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	const path = "/recap?" + november
 	s := newWeekWithout(t, withoutPowerOnTuesday)
@@ -339,7 +339,7 @@ func TestClosingAsksFirstAndKeepsUnknownLetters(t *testing.T) {
 	}
 }
 
-func TestRecapLinksOnlyToRollsThatOpen(t *testing.T) {
+func TestRecapLinksOnlyToRollCallsThatOpen(t *testing.T) {
 	t.Parallel()
 	const path, link = "/recap?" + november, "/groups/3/roll-call"
 	s := newWeekWithout(t, withoutPowerOnTuesday)
@@ -354,14 +354,14 @@ func TestRecapLinksOnlyToRollsThatOpen(t *testing.T) {
 	wantAbsent(t, page, link)
 }
 
-func TestMonthWithOnlyUnknownLettersCanBeClosed(t *testing.T) {
+func TestMonthWithOnlyUnknownAttendanceCodesCanBeClosed(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(int, int) bool { return true })
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
 	wantParts(t, s.page(teacherID, "/recap?"+november), "Revision 1", "23–27 November 2026")
 }
 
-func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
+func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing.T) {
 	t.Parallel()
 	const path = "/recap?" + november
 	s := newWeekWithout(t, withoutPowerOnTuesday)
@@ -407,7 +407,7 @@ func TestEvacuationListNamesThePupilsOfAClassThatIsNotTaken(t *testing.T) {
 	wantAbsent(t, page, "Siswa 1")
 }
 
-func TestUntouchedRollAsksBeforeItMakesAClassAbsent(t *testing.T) {
+func TestUntouchedRollCallAsksBeforeItMakesAClassAbsent(t *testing.T) {
 	t.Parallel()
 	const tuesday, path = "date=2026-11-24", "/groups/3/roll-call"
 	s := newWeekWithout(t, withoutPowerOnTuesday)

@@ -118,7 +118,7 @@ func (s school) wantClass(day, want string) {
 	}
 }
 
-func TestAllPresentTicksAllButThoseOnLeaveAndSavesNothing(t *testing.T) {
+func TestAllPresentMarksAllButThoseOnLeaveAndSavesNothing(t *testing.T) {
 	t.Parallel()
 	for leave, want := range map[string]string{
 		`"code":"sick"`:                     "sick",
@@ -141,7 +141,7 @@ func TestAllPresentTicksAllButThoseOnLeaveAndSavesNothing(t *testing.T) {
 	}
 }
 
-func TestRollTurnsEachAnswerIntoEachOther(t *testing.T) {
+func TestRollCallTurnsEachAnswerIntoEachOther(t *testing.T) {
 	t.Parallel()
 	letters := map[string]string{
 		"present": "present", "late": "late", "sick": "sick", "excused": "excused", "absent": "absent",
@@ -162,7 +162,7 @@ func TestRollTurnsEachAnswerIntoEachOther(t *testing.T) {
 	}
 }
 
-func TestUndoneTickLeavesTheLetterToLaterEvidence(t *testing.T) {
+func TestUndoingPresentLeavesTheAttendanceCodeToLaterEvidence(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.openRoll(teacherID, rollOfClass).all().set(citraID, "sick").save()
@@ -176,7 +176,7 @@ func TestUndoneTickLeavesTheLetterToLaterEvidence(t *testing.T) {
 	s.wantClass(monday, "late 30, excused, present")
 }
 
-func TestRollThatMissesAPupilKeepsWhatWasSeen(t *testing.T) {
+func TestRollCallThatMarksAPupilAbsentKeepsWhatWasSeen(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.openRoll(teacherID, rollOfClass).all().set(citraID, "absent").save()
@@ -195,7 +195,7 @@ func TestRollThatMissesAPupilKeepsWhatWasSeen(t *testing.T) {
 	s.wantClass(monday, "present, present, absent corrected")
 }
 
-func TestUntickingAfterwardsTakesBackOnlyTheRollsOwnTick(t *testing.T) {
+func TestUncheckingAfterwardsRetractsOnlyTheRollCallsOwnObservation(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.must(deviceID, "POST /checkins", offline("in", lastFriday, "06:50"))
@@ -219,7 +219,7 @@ func TestSickNoteBeatsAllPresent(t *testing.T) {
 	wantParts(t, string(s.must(adminID, "GET /stats/today", "").body), `"arrived":2,"left":0,"present":2`)
 }
 
-func TestRollLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
+func TestRollCallLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-20","last":"2026-11-23","code":"sick"}`)
@@ -230,7 +230,7 @@ func TestRollLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
 	}
 }
 
-func TestRollKeepsWhatArrivedWhileItsFormWasOpen(t *testing.T) {
+func TestRollCallKeepsWhatArrivedWhileItsFormWasOpen(t *testing.T) {
 	t.Parallel()
 	const sick = `{"user_id":4,"first":"2026-11-23","code":"sick"}`
 	for name, c := range map[string]struct {
@@ -303,7 +303,7 @@ func TestTwoTeachersWhoSaveAtOnceLoseNothing(t *testing.T) {
 	}
 }
 
-func TestRollIsDerivedAgainIfANoteComesFirstInTheLog(t *testing.T) {
+func TestRollCallIsDerivedAgainIfANoteComesFirstInTheLog(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	form := s.openRoll(teacherID, rollOfClass).all()
@@ -327,7 +327,7 @@ func TestRollIsDerivedAgainIfANoteComesFirstInTheLog(t *testing.T) {
 	}
 }
 
-func TestRollOfAnEarlierDayConcernsOnlyThatDay(t *testing.T) {
+func TestRollCallOfAnEarlierDayConcernsOnlyThatDay(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`)
@@ -347,7 +347,7 @@ func TestRollOfAnEarlierDayConcernsOnlyThatDay(t *testing.T) {
 	s.wantWords(adminID, "/desk/inside", "!Ani", "!Budi", "!Citra")
 }
 
-func TestRefusedRollSaysWhyAndKeepsItsInput(t *testing.T) {
+func TestRefusedRollCallSaysWhyAndKeepsItsInput(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.setClock("2026-12-10", "09:00")
@@ -377,7 +377,7 @@ func TestRefusedRollSaysWhyAndKeepsItsInput(t *testing.T) {
 	s.wantWords(adminID, rollOfClass+"?date=2026-11-30", "This month is closed")
 }
 
-func TestRollTurnsNoUnknownLetterIntoAbsentBehindItsForm(t *testing.T) {
+func TestRollCallTurnsNoUnknownAttendanceCodeIntoAbsentBehindItsForm(t *testing.T) {
 	t.Parallel()
 	const today attendance.Day = 20_780
 	s := newRollSchool(t)
@@ -407,7 +407,7 @@ func (s school) addTwoPupils() {
 	s.must(adminID, "POST /groups/1/join", `{"users":[7,8],"since":"2026-11-23"}`)
 }
 
-func TestRollSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
+func TestRollCallSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	form := s.openRoll(teacherID, rollOfClass).all().set(budiID, "absent")
@@ -421,7 +421,7 @@ func TestRollSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
 	s.wantClass(monday, "present, absent, present, present, absent")
 }
 
-func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
+func TestRollCallOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.addTwoPupils()
@@ -437,7 +437,7 @@ func TestRollOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 	s.wantClass(monday, "present, absent, present, present, absent not_taken")
 }
 
-func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
+func TestRollCallWorksForTodayDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.setLevel(attendance.RollLevel - 1)
@@ -462,7 +462,7 @@ func TestRollWorksForTodayDuringAnUpgrade(t *testing.T) {
 	s.wantWords(teacherID, rollOfFriday, "once all servers run the same version")
 }
 
-func TestRollGivesLettersThroughTheAPI(t *testing.T) {
+func TestRollCallGivesAttendanceCodesThroughTheAPI(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	const roll = `{"group_id":1,"date":"2026-11-20","session":1,"all_present":true,"reason":"paper","missing":[5],` +
@@ -484,7 +484,7 @@ func TestRollGivesLettersThroughTheAPI(t *testing.T) {
 	s.wantClass(lastFriday, "present, sick, absent")
 }
 
-func TestStatsCountThoseWhomARollHasMadePresent(t *testing.T) {
+func TestStatsCountThoseWhomARollCallHasMadePresent(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	wantCount := func(who int, want string) {
@@ -503,7 +503,7 @@ func TestStatsCountThoseWhomARollHasMadePresent(t *testing.T) {
 	wantCount(adminID, `"arrived":2,"left":1,"present":1`)
 }
 
-func TestBlankListsHaveTheNamesAndNoLetters(t *testing.T) {
+func TestBlankListsHaveTheNamesAndNoAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("06:55", aniID, "in")

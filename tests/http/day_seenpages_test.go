@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
+func TestWithoutAGateNoPupilIsAwaitedBeforeTheRollCall(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.addGuardian(aniID, anisPhone)
@@ -33,7 +33,7 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
 }
 
-func TestNewPupilAfterTheRollLeavesTheClassInTheShare(t *testing.T) {
+func TestNewPupilAfterTheRollCallLeavesTheClassInTheShare(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	s.openRoll(teacherID, rollOfClass).all().save()
@@ -44,7 +44,7 @@ func TestNewPupilAfterTheRollLeavesTheClassInTheShare(t *testing.T) {
 		"X-1 3/4 1 not marked")
 }
 
-func TestPagesNameTicksAndMisses(t *testing.T) {
+func TestPagesShowWhoWasMarkedPresentOrAbsent(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.mustTeach(`"present":[3,4]`)
@@ -56,7 +56,7 @@ func TestPagesNameTicksAndMisses(t *testing.T) {
 	wantParts(t, string(s.must(adminID, "GET /logs?user_id=4", "").body), `"observation"`)
 }
 
-func TestRollNamesAMissOnlyUntilThePupilChecksIn(t *testing.T) {
+func TestRollCallShowsMarkedAbsentOnlyUntilThePupilChecksIn(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.mustTeach(`"missing":[3,4]`)
@@ -67,7 +67,7 @@ func TestRollNamesAMissOnlyUntilThePupilChecksIn(t *testing.T) {
 		"!"+texttest.English(t, "seen.missed", "09:00"))
 }
 
-func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
+func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMarkedAbsentTwice(t *testing.T) {
 	t.Parallel()
 	const item = `href="/groups/1/roll-call?date=` + monday + `&amp;session=1#seat-3"`
 	s := newLessonSchool(t)

@@ -91,7 +91,7 @@ func TestBatchLeavesOtherNotesTheirDaysUnlessItIsAsked(t *testing.T) {
 	s.wantCodes(aniID, "on_duty on_duty on_duty excused")
 }
 
-func TestComingBackFromTravelKeepsEveryFigure(t *testing.T) {
+func TestComingBackFromTravelKeepsEveryTotal(t *testing.T) {
 	t.Parallel()
 	s := newStaff(t)
 	for _, user := range []int{sariID, tonoID, principalID} {
@@ -205,7 +205,7 @@ func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {
 	s.must(teacherID, "POST /notes", fmt.Sprintf(span, "2026-12-01", "07:00", "2026-12-02"))
 }
 
-func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirLetters(t *testing.T) {
+func TestPupilsOfASchoolWithOnlyDepartmentsKeepTheirAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	setKind := func(kind attendance.GroupKind) {

@@ -22,7 +22,7 @@ func newHomeroom(t *testing.T) school {
 	return s
 }
 
-func TestRollSpeaksForItsTeacher(t *testing.T) {
+func TestRollCallIsEvidenceOfItsTeachersAttendance(t *testing.T) {
 	t.Parallel()
 	const present, unknown = "H||||||took a roll at school", "?||||||Not taken · took a roll, place unknown"
 	const started = "H|07:20|||||no check-out · took a roll at school"
@@ -57,7 +57,7 @@ func TestRollSpeaksForItsTeacher(t *testing.T) {
 	}
 }
 
-func TestLateRollLeavesItsTeacherNoAbsence(t *testing.T) {
+func TestLateRollCallLeavesItsTeacherNoAbsence(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		day, clock string
@@ -118,7 +118,7 @@ func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
 	}
 }
 
-func TestTimesheetCallsNoRollOnTime(t *testing.T) {
+func TestTimesheetDoesNotCountARollCallAsOnTime(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	s.openRoll(sariID, rollOfClass).all().save()
@@ -136,7 +136,7 @@ func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
 	s.wantWords(subjectTeacherID, "/agenda/own", "Marked present at 09:00, when you took the roll for X-1")
 }
 
-func TestOwnDayNamesTheRoll(t *testing.T) {
+func TestOwnDayNamesTheRollCall(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	school{s.outside(forMembers)}.openRoll(sariID, rollOfClass).all().save()

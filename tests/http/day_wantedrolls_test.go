@@ -65,7 +65,7 @@ func TestWithoutAGateThePercentageWaitsForTheLastClass(t *testing.T) {
 	wantParts(t, wall(), "2 of 3 have arrived", "67 % of the pupils")
 }
 
-func TestWithoutAGateLeaveAndPhonesAreNoRoll(t *testing.T) {
+func TestWithoutAGateLeaveAndPhonesAreNoRollCall(t *testing.T) {
 	t.Parallel()
 	s := newRollMorning(t)
 	s.must(adminID, "POST /notes", `{"user_id":4,"code":"sick","first":"`+monday+`"}`)
@@ -114,7 +114,7 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.wantWords(teacherID, "/groups/1", "does not count yet", "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
 }
 
-func TestFirstLessonOfTheWholeClassCountsAsItsRoll(t *testing.T) {
+func TestFirstLessonOfTheWholeClassCountsAsItsRollCall(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.node.setUp(t, settings.Gate.Put(false))

@@ -63,7 +63,7 @@ func TestStaffAndKiosksGetATimeToCompareUnlessItIsChecked(t *testing.T) {
 	}
 }
 
-func TestRollForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
+func TestRollCallForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	before := s.letters("group_id=1&date=" + monday)
@@ -77,7 +77,7 @@ func TestRollForTodayAsksOnAnotherDayOfThePhone(t *testing.T) {
 	s.wantClass(monday, "present, sick, present")
 }
 
-func TestRollStaysOneForTodayWhenTheClockIsCorrected(t *testing.T) {
+func TestRollCallStaysOneForTodayWhenTheClockIsCorrected(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	form := s.openRoll(teacherID, rollOfClass)
@@ -85,7 +85,7 @@ func TestRollStaysOneForTodayWhenTheClockIsCorrected(t *testing.T) {
 	form.all().onPhoneAt(tuesday, "07:20").confirm(mondayOnTuesday)
 }
 
-func TestRollAsksOnlyIfItsDayIsNotThePhones(t *testing.T) {
+func TestRollCallAsksOnlyIfItsDayIsNotThePhones(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name       string
@@ -121,7 +121,7 @@ func inNight(t *testing.T) school {
 	return newNightSchool(t)
 }
 
-func TestRollRefusesATimeThatNoPhoneHas(t *testing.T) {
+func TestRollCallRefusesATimeThatNoPhoneHas(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
 	form := s.openRoll(teacherID, rollOfClass+"?all=true")

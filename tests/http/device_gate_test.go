@@ -141,7 +141,7 @@ func TestOnlyDevicesSendCards(t *testing.T) {
 	}
 }
 
-func TestKioskShowsTheLetterOfEachCard(t *testing.T) {
+func TestKioskShowsTheAttendanceCodeOfEachCard(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()

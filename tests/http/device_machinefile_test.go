@@ -65,7 +65,7 @@ func (w wall) storeFrom(page, choices string) string {
 	return wordsOf(w.page(adminID, page))
 }
 
-func TestLineOfAFileNeverWaitsWithoutItsShift(t *testing.T) {
+func TestLineOfAFileNeverWaitsWithoutItsTimeCorrection(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(tuesday, "09:00")

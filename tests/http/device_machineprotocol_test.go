@@ -181,7 +181,7 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi Offline", "Check its power and its network")
 }
 
-func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
+func TestLinesOfAFastClockAreCorrectedAndCountOnce(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()
 	w.touch("2026-11-02", "06:55", "13")

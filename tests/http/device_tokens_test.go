@@ -180,9 +180,9 @@ func (w *world) checkInFrom(bearer string, body io.Reader) int {
 	return response.Code
 }
 
-// TestDeviceLosesRightsAtOnce: a change applies to the next request of a device, and to one whose body
+// TestDeviceLosesPermissionsAtOnce: a change applies to the next request of a device, and to one whose body
 // is still being received.
-func TestDeviceLosesRightsAtOnce(t *testing.T) {
+func TestDeviceLosesPermissionsAtOnce(t *testing.T) {
 	t.Parallel()
 	_, otherHash, err := access.NewDeviceSecret(rand.Reader)
 	if err != nil {

@@ -332,7 +332,7 @@ func TestGuardianIsNotToldAbsentWhileTheMessageIsHeldBack(t *testing.T) {
 	}
 }
 
-func TestFaultOfTheGatewayHidesNoAbsence(t *testing.T) {
+func TestGatewayErrorHidesNoAbsence(t *testing.T) {
 	t.Parallel()
 	for _, state := range []attendance.NoticeState{attendance.NoticeWaiting, attendance.NoticeExpired} {
 		s, mother := newFamilyOfAnAbsentee(t)

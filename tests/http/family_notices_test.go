@@ -131,7 +131,7 @@ func TestOldLinesOfAMachineAreABacklogEvenIfKnown(t *testing.T) {
 	}
 }
 
-func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
+func TestRetractionWhoseAttendanceCodeIsAbsentAgainAsksForACall(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:30")

@@ -200,7 +200,7 @@ func TestImportWarnsOfAnUnknownOrEmptyPost(t *testing.T) {
 	w.wantNonTeaching(r.Items[0].ID)
 }
 
-func TestImportKeepsTheRightsOfStoredAccounts(t *testing.T) {
+func TestImportKeepsThePermissionsOfStoredAccounts(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	first := w.importFile(staffList("Guru Mapel", "Laboran", "Laboran", "Guru Mapel"), "")

@@ -27,7 +27,7 @@ func (s school) lessonRights(who, id int) string {
 	return string(rights)
 }
 
-func TestRightsToLessons(t *testing.T) {
+func TestPermissionsForLessons(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	club := s.addDepartment("Pramuka", "3")
@@ -117,7 +117,7 @@ func TestLessonOutlastsAHolidayAClosingAndItsGroup(t *testing.T) {
 	s.wantMarks(1, "3 skipped, 4 late")
 }
 
-func TestLessonThatAWrongClockHasDatedAheadCanBeMended(t *testing.T) {
+func TestLessonThatAWrongClockHasDatedAheadCanBeFixed(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	for from := range 2 {

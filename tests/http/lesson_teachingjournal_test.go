@@ -91,7 +91,7 @@ func TestJournalCountsAnUnsureMarkApart(t *testing.T) {
 		"No|Name|2026-11-23 08:45|H|T|S|I|D|B|A|?", "1|Ani|H|1|0|0|0|0|0|0|0", "2|Budi|A?|0|0|0|0|0|0|0|1")
 }
 
-func TestJournalFollowsTheRights(t *testing.T) {
+func TestJournalFollowsThePermissions(t *testing.T) {
 	t.Parallel()
 	s := newJournalSchool(t)
 	s.wantWords(teacherID, journalPath+"?group_id=1", "Periods held: 4 · Entries: 3",

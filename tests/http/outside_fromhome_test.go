@@ -122,7 +122,7 @@ func TestPublicAddressIsUsedOnlyAfterItsCheck(t *testing.T) {
 	wantParts(t, s.page(adminID, fromHomePath), "It leads to this school")
 }
 
-func TestVerdictHasTheFaultOfTheAddressOnSlips(t *testing.T) {
+func TestHealthStatusReportsABrokenAddressOnSlips(t *testing.T) {
 	t.Parallel()
 	s := newProxiedSchool(t)
 	s.setHome(home.Settings{IsOpen: true, Address: s.origin})

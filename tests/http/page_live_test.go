@@ -116,7 +116,7 @@ func TestDashboardWithoutClasses(t *testing.T) {
 	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, ">1 belum datang<")
 }
 
-func TestFiguresListTheirPeople(t *testing.T) {
+func TestCountsListTheirPeople(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")

@@ -237,7 +237,7 @@ func TestDashboardShowsTheFiveLatestCheckInsUnfolded(t *testing.T) {
 	}
 }
 
-func TestAdministratorsHomeRefreshesItsFigure(t *testing.T) {
+func TestAdministratorsHomeRefreshesItsCounts(t *testing.T) {
 	t.Parallel()
 	s := newCampus(t)
 	wantParts(t, s.page(adminID, "/admin"), "data-live", `data-poll="/admin/today"`)

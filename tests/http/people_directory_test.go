@@ -48,7 +48,7 @@ func (s school) wantLacks(query string, want ...string) {
 	}
 }
 
-func TestListOfPeopleShowsClassLetterAndParents(t *testing.T) {
+func TestListOfPeopleShowsClassAndAttendanceCodeAndParents(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "PUT /users/3/identifiers/nis", `{"value":"260146"}`)

@@ -39,7 +39,7 @@ func groupHours(group int, sessions string) step {
 	}
 }
 
-func TestChangesOfListsLeaveTheDayItsLetters(t *testing.T) {
+func TestChangesOfListsLeaveTheDayItsAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	const (
 		early     = `[{"start":"06:00","end":"11:00"}]`

@@ -50,7 +50,7 @@ func TestPromotionKeepsOldListsAndIsUndoneOnce(t *testing.T) {
 	w.wantPage(w.get(adminID, "/api/v1/logs"), http.StatusOK, "group.promoted", "group.promotion_undone")
 }
 
-func TestTeacherLosesRightsWhenTheDayBegins(t *testing.T) {
+func TestTeacherLosesPermissionsWhenTheDayBegins(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	for group, body := range map[string]string{

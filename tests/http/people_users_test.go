@@ -374,7 +374,7 @@ func TestConcurrentChangesOfAUser(t *testing.T) {
 }
 
 // Administrators receive the result of a change that ends their own permissions.
-func TestOwnRightsEnd(t *testing.T) {
+func TestOwnPermissionsEnd(t *testing.T) {
 	t.Parallel()
 	tests := []struct {
 		method, path, media, body string

@@ -46,7 +46,7 @@ func (s watchedSite) Fork(f func(presstest.Site) error) error {
 }
 
 // The first school has moved in with a domain, a tunnel and a private gateway. The second is still a copy.
-func TestNoOfferLeadsAHostedSchoolToItsMachine(t *testing.T) {
+func TestNoLinkLeadsAHostedSchoolToItsMachine(t *testing.T) {
 	t.Parallel()
 	for s, users := range map[*livedSchool][]int{
 		newLivedSchool(t, true): {adminID, teacherID, aniID},

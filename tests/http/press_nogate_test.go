@@ -80,9 +80,9 @@ func newMorningWithoutAGate(t *testing.T) *livedSchool {
 	return s
 }
 
-// TestNoPageAssumesAGateBeforeTheRoll opens the pages about today as each role. As a long test, it follows
+// TestNoPageAssumesAGateBeforeTheRollCall opens the pages about today as each role. As a long test, it follows
 // all links from there.
-func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
+func TestNoPageAssumesAGateBeforeTheRollCall(t *testing.T) {
 	t.Parallel()
 	pagesOf := map[string][]string{
 		"administrator":    {"/admin", "/dashboard", "/groups/3", "/groups/3/members", "/recap?month=2026-11"},

@@ -38,9 +38,9 @@ var notOffered = map[string]string{
 	"POST /admin/aside/extras":     "it needs a setup near its end; the long test year presses it",
 }
 
-// TestEveryOfferOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has
+// TestEveryLinkAndFormOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has
 // the rules. As a long test, it presses more of each family, and the choices of each list.
-func TestEveryOfferOfEveryPageWorks(t *testing.T) {
+func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	t.Parallel()
 	seen := &crawls{isWide: longtest.Enabled(t), routes: make(map[string]bool)}
 	withGate, withoutGate := newLivedSchool(t, true), newLivedSchool(t, false)

@@ -35,7 +35,7 @@ func newSchoolOfAllLetters(t *testing.T) school {
 	return s
 }
 
-func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
+func TestNumbersAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
 	const chips = "1 on time 1 late 1 sick 1 excused 1 on school duty 2 absent"

@@ -74,7 +74,7 @@ func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
 	}
 }
 
-func TestTeacherOnTheStaffRollStartsHerHoursByHerRollCall(t *testing.T) {
+func TestTeacherOnTheStaffRollCallStartsHerHoursByHerRollCall(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","all_present":true}`)
@@ -103,7 +103,7 @@ func TestSickNoteKeepsTheHoursFromTheRollCall(t *testing.T) {
 	s.wantWords(adminID, "/timesheets?"+sarisMonth, "07:31 11:00 3:29")
 }
 
-func TestStaffRollSuggestsPresentAfterALateRollCall(t *testing.T) {
+func TestStaffRollCallSuggestsPresentAfterALateRollCall(t *testing.T) {
 	t.Parallel()
 	const staffRoll = "/groups/3/roll-call?date=" + monday
 	for _, want := range []string{"present", "absent"} {

@@ -116,7 +116,7 @@ func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
 	s.wantAni(lastFriday, "no_school")
 }
 
-func TestFrontDeskCannotChangeItsOwnLetter(t *testing.T) {
+func TestFrontDeskCannotChangeItsOwnAttendanceCode(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	staff := s.addDepartment("Guru", "2")
@@ -149,7 +149,7 @@ func TestFrontDeskCannotChangeItsOwnLetter(t *testing.T) {
 	s.wantLetters(teacherID, monday, "late 40")
 }
 
-func TestAdministratorKeepsOwnLettersOfDaysThatHaveBegun(t *testing.T) {
+func TestAdministratorKeepsOwnAttendanceCodesOfDaysThatHaveBegun(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	staff := s.addDepartment("Guru", "1,2")

@@ -52,7 +52,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	wantParts(t, wordsOf(s.timeCard("others", "")), "to set its hours. X-1 X-2 Monday–Thursday")
 }
 
-func TestHoursChangePastLettersOnlyAfterAConfirmation(t *testing.T) {
+func TestHoursChangePastAttendanceCodesOnlyAfterAConfirmation(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:20", aniID, "in")

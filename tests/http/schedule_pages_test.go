@@ -18,7 +18,7 @@ import (
 const weekForm = "since=2026-11-23&start=06:30&tolerance=15&absent_from=07:30&" +
 	"pick.0=on&end.0=14:15&pick.1=on&end.1=14:15&end.2=&pick.4=on&end.4=11:00"
 
-func TestFourAnswersGiveAnUpgradedSiteItsLetters(t *testing.T) {
+func TestFourAnswersGiveAnUpgradedSiteItsAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	s := school{newWorld(t)}
 	s.clock.Freeze()
@@ -84,7 +84,7 @@ func calendarUpload(file string) string {
 	return "--grenze\r\nContent-Disposition: form-data; name=calendar\r\n\r\n" + file + "\r\n--grenze--\r\n"
 }
 
-func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
+func TestInterruptedCalendarImportAddsEachSelectedDayOnce(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	preview := func(file string) reply {
@@ -114,7 +114,7 @@ func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
 	wantAbsent(t, s.wantPage(preview(holidays), http.StatusOK, "Sudah ada di kalender"), " checked")
 }
 
-func TestDashboardShowsTheLettersOfThePresentSession(t *testing.T) {
+func TestDashboardShowsTheAttendanceCodesOfThePresentSession(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "08:00")

@@ -103,7 +103,7 @@ func TestSchoolTimeDrawsTheBellsOfEachDay(t *testing.T) {
 	wantAbsent(t, card, texttest.English(t, "weekday.6"), "style=")
 }
 
-func TestSchoolTimeMarksTheDaysAsTheyAreJudged(t *testing.T) {
+func TestSchoolTimeMarksTheDaysAsTheyAreEvaluated(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	for _, entry := range []string{

@@ -80,7 +80,7 @@ func TestFrontDeskIsAskedBeforeItLengthensTheDay(t *testing.T) {
 	s.form(teacherID, "/desk/hours", flood+confirmed, http.StatusSeeOther)
 }
 
-func TestEndsOfWeekdaysSurviveAProgramThatLacksThem(t *testing.T) {
+func TestEndsOfWeekdaysSurviveAnAPIClientThatLacksThem(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	const ends = `"ends":[null,null,null,"15:00","11:00",null,null]`

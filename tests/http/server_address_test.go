@@ -158,7 +158,7 @@ func TestCertificateNearItsEndIsAWarning(t *testing.T) {
 	}
 }
 
-func TestGuestGetsTheAuthority(t *testing.T) {
+func TestGuestGetsTheCACertificate(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	page := s.page(0, "/certificate")
@@ -190,7 +190,7 @@ func TestPairingInstructionsHaveACompleteAddress(t *testing.T) {
 	}
 }
 
-func TestLostPortIsInTheVerdict(t *testing.T) {
+func TestLostPortIsInTheHealthStatus(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	for harm, want := range map[domain.Harm]string{

@@ -13,7 +13,7 @@ import (
 
 const authorityPage = "/admin/address/authority"
 
-func TestAuthorityIsReplacedOnlyWithThePassword(t *testing.T) {
+func TestCAIsReplacedOnlyWithThePassword(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	const confirmed, event = "version=7&current_password=" + testPassword, "secret/https/authority/1"
@@ -42,7 +42,7 @@ func TestAuthorityIsReplacedOnlyWithThePassword(t *testing.T) {
 	s.form(adminID, authorityPage, confirmed, http.StatusNotFound)
 }
 
-func TestAuthorityWithTheKeyOfItsRootPromisesNothing(t *testing.T) {
+func TestCAWithTheKeyOfItsRootPromisesNothing(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	for _, hasRootKey := range []bool{false, true} {
@@ -58,7 +58,7 @@ func TestAuthorityWithTheKeyOfItsRootPromisesNothing(t *testing.T) {
 	}
 }
 
-func TestPageWithoutAConnectionLeadsToANewAuthority(t *testing.T) {
+func TestPageWithoutAConnectionLeadsToANewCA(t *testing.T) {
 	t.Parallel()
 	s, _ := newServingSchool(t)
 	wantParts(t, s.page(0, "/offline"), `href="/certificate"`)

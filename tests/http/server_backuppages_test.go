@@ -170,7 +170,7 @@ func TestBackupsPageCallsNoDamagedFileGood(t *testing.T) {
 	wantAbsent(t, page, texttest.Phrase(t, "backups.oldkey", "needs the sheet"))
 }
 
-func TestBackupsPageJudgesWhatItLists(t *testing.T) {
+func TestBackupsPageEvaluatesWhatItLists(t *testing.T) {
 	t.Parallel()
 	k := &fakeKeeper{late: true}
 	k.set(nil, backup.Report{Node: "n2", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})

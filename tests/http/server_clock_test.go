@@ -43,7 +43,7 @@ func (s serverPages) send(path string, pairs ...string) (reply, string) {
 	return postPage(s.world, s.admin, path, form)
 }
 
-func TestDotStartPagesAndTextShowOneVerdict(t *testing.T) {
+func TestDotStartPagesAndTextShowOneHealthStatus(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)
 	for _, tt := range []struct {
@@ -284,7 +284,7 @@ func TestTimeOfADeviceGetsASecondQuestionAgainstASourceOrInAnotherYear(t *testin
 	}
 }
 
-func TestSearchFindsCheckInsAndRollsOfAnyYear(t *testing.T) {
+func TestSearchFindsCheckInsAndRollCallsOfAnyYear(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)
 	s.want(s.do(aniID, "POST", "/api/v1/checkins", checkInBody), http.StatusCreated, "")

@@ -155,7 +155,7 @@ func TestDamageIsReported(t *testing.T) {
 	wantParts(t, page, ">Server n1 has damaged data.<", "> damaged data<", "Check its disk")
 }
 
-func TestOldProgramIsAWarningThatChangesNoStatus(t *testing.T) {
+func TestOldBinaryIsAWarningThatChangesNoStatus(t *testing.T) {
 	t.Parallel()
 	w := school{newWorld(t, func(c *httpapi.Config) { c.SourceDate = c.Clock.Now().AddDate(-1, 0, -2) })}
 	text := w.page(adminID, "/health")

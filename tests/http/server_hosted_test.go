@@ -265,7 +265,7 @@ func TestCookieOfAHostedScreenCountsOnlyOnItsPage(t *testing.T) {
 	s.wantPage(s.do(0, "GET", "/admin", "", "Cookie", both), http.StatusOK)
 }
 
-func TestFaultOfTheMachineGoesToTheOperator(t *testing.T) {
+func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t).hosted(smp1)
 	w.englishPage("/admin", `data-warning="operator"`, `data-warning="no_sheet"`)

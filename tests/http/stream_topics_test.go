@@ -425,7 +425,7 @@ type writerFunc func([]byte) (int, error)
 
 func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
 
-func TestStreamRightsEnd(t *testing.T) {
+func TestStreamPermissionsEnd(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		user int

@@ -41,7 +41,7 @@ func TestFoldersOfEachSuiteExist(t *testing.T) {
 	}
 }
 
-func TestChangeOfAnyFileOfTheProgramMakesASuiteDue(t *testing.T) {
+func TestChangeOfAnySourceFileOfTheBinaryMakesASuiteDue(t *testing.T) {
 	for _, file := range goFiles(t) {
 		if strings.HasPrefix(file, "tests/") || strings.HasPrefix(file, "docs/") {
 			continue

@@ -51,13 +51,13 @@ var All = []Suite{
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
-	long("press", "./tests/http", "TestEveryOfferOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRoll").
+	long("press", "./tests/http", "TestEveryLinkAndFormOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRollCall").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
 	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").
 		checks("ui/src ui/templates httpapi/pages/page_signin.go"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices"),
-	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheLetterOfAClassmate",
+	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheAttendanceCodeOfAClassmate",
 		"TestSecondSavesAndDeletedLessonsLeaveNoTrace", "TestDeliveryTimeChangesNoCodeAndNoMark").
 		checks("attendance/*.go school/register school/facts school/lessons school/parents/notices tests/presence"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
@@ -69,7 +69,7 @@ var All = []Suite{
 		checks("deploy/host deploy/deb node/host node/local node/serve/hosted.go node/setup/port.go " +
 			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
 			"docs/operate/three-hosts.md"),
-	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
+	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableBinary").
 		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/page_assets.go " +
 			"ui/page_bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
@@ -108,7 +108,7 @@ var All = []Suite{
 	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(otherBrowsers...).
 		checks("ui/css ui/templates tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
-		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
+		"TestRollCallAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
 		"TestPhoneResendsLessonsInOrderAndShowsARefusal", "TestTeachersFirstPageWithoutAGate").
 		checks("school/lessons ui/day_lesson.go ui/css ui/templates ui/src httpapi/pages/day_lesson*.go " +
 			"httpapi/pages/day_deviceday.go httpapi/pages/day_resend*.go school/resend"),
@@ -134,7 +134,7 @@ var All = []Suite{
 		"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
 		"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible").
 		checks("ui/css ui/templates ui/src"),
-	long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault").
+	long("verdict", "./tests/system", "TestHealthStatusAgreesWithACheckInUnderEveryFault").
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
 		checks("demo/*.go deploy/deploy.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),

@@ -194,7 +194,7 @@ func tested(t *testing.T, patterns ...string) (packages []string) {
 	return packages
 }
 
-func TestRaceDetectorReachesEveryPackageOfTheProgram(t *testing.T) {
+func TestRaceDetectorReachesEveryPackageOfTheBinary(t *testing.T) {
 	var raced []string
 	for _, s := range All {
 		if s.variable("RACE") != nil && s.variable("RUN") == nil {

@@ -20,7 +20,7 @@ var lessonMutants = []mutant{
 	{
 		name: "teacher-changes-any-lesson", breaks: "a teacher enters lessons in the name of another",
 		edits: []edit{{"school/access/lessons.go", "if l.TeacherID == s.Viewer.ID {", "if true {"}},
-		pkgs:  []string{"./tests/http"}, run: "TestRightsToLessons",
+		pkgs:  []string{"./tests/http"}, run: "TestPermissionsForLessons",
 	},
 	{
 		name: "tick-beats-note", breaks: "a sick note changes nothing after All present",

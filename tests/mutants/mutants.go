@@ -368,17 +368,17 @@ var mutants = append([]mutant{
 	{
 		name: "removal-takes-today", breaks: "a pupil who leaves at 10:00 loses the letter of that morning",
 		edits: []edit{{"fsm/listchange.go", "case since == today || since == undated:", "case since == today:"}},
-		pkgs:  []string{"./tests/http"}, run: "TestChangesOfListsLeaveTheDayItsLetters",
+		pkgs:  []string{"./tests/http"}, run: "TestChangesOfListsLeaveTheDayItsAttendanceCodes",
 	},
 	{
 		name: "new-teacher-has-old-days", breaks: "a teacher reads and changes the days of a pupil in an earlier class",
 		edits: []edit{{"school/access/days.go", "days = days.Without(asMember)", "_ = asMember"}},
-		pkgs:  []string{"./tests/http"}, run: "TestRightsToADayFollowTheClassOfThatDay",
+		pkgs:  []string{"./tests/http"}, run: "TestPermissionsForADayFollowTheClassOfThatDay",
 	},
 	{
 		name: "revoked-device-in-memory", breaks: "a device keeps the rights that it had when it was used last",
 		edits: []edit{{tx, "old attendance.Token) error {\n\tt.principals = nil\n", "old attendance.Token) error {\n"}},
-		pkgs:  []string{"./tests/http"}, run: "TestDeviceLosesRightsAtOnce",
+		pkgs:  []string{"./tests/http"}, run: "TestDeviceLosesPermissionsAtOnce",
 	},
 	{
 		name: "pairing-code-twice", breaks: "two devices are paired with one code",
@@ -472,12 +472,12 @@ var mutants = append([]mutant{
 	{
 		name: "batch-checks-one-person", breaks: "a teacher enters a note for pupils of other classes",
 		edits: []edit{{"school/facts/batch.go", "b.People() {\n\t\tif err", "b.People()[:1] {\n\t\tif err"}},
-		pkgs:  []string{"./tests/http"}, run: "TestBatchNeedsTheRightsForEachPerson",
+		pkgs:  []string{"./tests/http"}, run: "TestBatchNeedsThePermissionsForEachPerson",
 	},
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
 		edits: []edit{{"school/access/duty.go", "days == days.Since.Only() && ", ""}},
-		pkgs:  []string{"./tests/http"}, run: "TestRightsOfEachDesk",
+		pkgs:  []string{"./tests/http"}, run: "TestPermissionsOfEachDesk",
 	},
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",

@@ -72,7 +72,7 @@ var stoodStill = []struct {
 	},
 }
 
-func TestShiftGivesBothDaysTheirLetters(t *testing.T) {
+func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
 	t.Parallel()
 	const stopped, started = 16*60 + 20, 6*60 + 40
 	for _, c := range stoodStill {
@@ -117,7 +117,7 @@ func TestShiftGivesBothDaysTheirLetters(t *testing.T) {
 	}
 }
 
-func TestShiftTimesARollThatSeemedToBeFromPaper(t *testing.T) {
+func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T) {
 	t.Parallel()
 	const ahead = 8 * time.Hour
 	p := newPlay(t, of(8), "06:40")
@@ -137,7 +137,7 @@ func TestShiftTimesARollThatSeemedToBeFromPaper(t *testing.T) {
 	}
 }
 
-func TestShiftKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
+func TestTimeCorrectionKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "06:40")
 	shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
@@ -164,7 +164,7 @@ func TestShiftKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
 	}
 }
 
-func TestShiftOfTwoDaysGivesEachDayItsRollAndLesson(t *testing.T) {
+func TestTimeCorrectionOfTwoDaysGivesEachDayItsRollCallAndLesson(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "06:40")
 	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
@@ -186,7 +186,7 @@ func TestShiftOfTwoDaysGivesEachDayItsRollAndLesson(t *testing.T) {
 	}
 }
 
-func TestShiftsOfARollThatWasSavedAcrossARestartWorkInAnyOrder(t *testing.T) {
+func TestTimeCorrectionsOfARollCallThatWasSavedAcrossARestartWorkInAnyOrder(t *testing.T) {
 	t.Parallel()
 	for _, order := range [][2]int{{0, 1}, {1, 0}} {
 		p := newPlay(t, of(8), "07:10 roll all a=A; 16:20")
@@ -210,7 +210,7 @@ func TestShiftsOfARollThatWasSavedAcrossARestartWorkInAnyOrder(t *testing.T) {
 	}
 }
 
-func TestShiftMovesADepartureAndLeavesAClosedMonth(t *testing.T) {
+func TestTimeCorrectionMovesADepartureAndLeavesAClosedMonth(t *testing.T) {
 	t.Parallel()
 	for isClosed, want := range map[bool]minute{false: 8 * 60, true: 11 * 60} {
 		p := newPlay(t, of(8), "06:50 in a-h; 10:30")

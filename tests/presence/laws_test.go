@@ -18,8 +18,8 @@ func sizeOfLaws(t *testing.T) (schools, days int) {
 	return 2, 1
 }
 
-// TestNoEntryChangesTheLetterOfAClassmate adds one entry after another to a generated day.
-func TestNoEntryChangesTheLetterOfAClassmate(t *testing.T) {
+// TestNoEntryChangesTheAttendanceCodeOfAClassmate adds one entry after another to a generated day.
+func TestNoEntryChangesTheAttendanceCodeOfAClassmate(t *testing.T) {
 	t.Parallel()
 	schools, days := sizeOfLaws(t)
 	eachSchool(t, schools, func(t *testing.T, k kindOfSchool, random *rand.Rand) {

@@ -68,7 +68,7 @@ func (n *tlsNode) want(t *testing.T, code int, line, part string) {
 	}
 }
 
-func TestCommandsTrustTheGivenAuthority(t *testing.T) {
+func TestCommandsTrustTheGivenCA(t *testing.T) {
 	t.Parallel()
 	n := startTLSNode(t)
 	n.want(t, 0, "backup $DIR/backup", "SHA-256")

@@ -56,7 +56,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func TestNothingIsHandedOutWithoutScripts(t *testing.T) {
+func TestNothingIsHandedOutWithoutJavaScript(t *testing.T) {
 	needs.Programs(t, "make", "make")
 	t.Parallel()
 	for _, goal := range []string{"dist", "install"} {

@@ -23,9 +23,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// TestGoAloneInstallsAUsableProgram runs both recipes of the manual. With the binary that was installed without a
+// TestGoAloneInstallsAUsableBinary runs both recipes of the manual. With the binary that was installed without a
 // clone, a school then begins without JavaScript, and the demo builds the JavaScript for itself and for that school.
-func TestGoAloneInstallsAUsableProgram(t *testing.T) {
+func TestGoAloneInstallsAUsableBinary(t *testing.T) {
 	longtest.Only(t)
 	requireBrowser(t)
 	t.Parallel()

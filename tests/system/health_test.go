@@ -19,10 +19,10 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// TestVerdictAgreesWithACheckInUnderEveryFault injects each fault of hadir chaos. A node that refuses or queues
+// TestHealthStatusAgreesWithACheckInUnderEveryFault injects each fault of hadir chaos. A node that refuses or queues
 // check-ins must not call itself healthy, and must do so again when the fault has ended. After a wrong clock, that
 // takes the answer of an administrator.
-func TestVerdictAgreesWithACheckInUnderEveryFault(t *testing.T) {
+func TestHealthStatusAgreesWithACheckInUnderEveryFault(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
 	for name, c := range map[string]struct {

@@ -121,7 +121,7 @@ func (r *trial) undoExportMigration(n *harness.Node) {
 	must(r.t, errors.Join(err, db.Close()))
 }
 
-func TestNodesGoBackOneByOneWithoutAMigration(t *testing.T) {
+func TestNodesRollBackOneByOneWithoutAMigration(t *testing.T) {
 	t.Parallel()
 	for _, from := range released.Chosen(t) {
 		t.Run(from.Version, func(t *testing.T) {
@@ -159,7 +159,7 @@ func goBackOneByOne(t *testing.T, to release.Release) {
 	r.finish(to.Version)
 }
 
-func TestNodesGoBackAfterAMigration(t *testing.T) {
+func TestNodesRollBackAfterAMigration(t *testing.T) {
 	t.Parallel()
 	r := startTrial(t, "0.1.0")
 	r.stop(r.Nodes...)

@@ -63,7 +63,7 @@ func TestAddedKeyIsReportedInEveryGroup(t *testing.T) {
 	}
 }
 
-func TestScriptsReceiveTheKeysThatTheyUse(t *testing.T) {
+func TestJavaScriptReceivesTheKeysThatItUses(t *testing.T) {
 	s := readSource(t)
 	groups := groupsOf(readTexts())
 	for _, l := range s.strings {

@@ -22,7 +22,7 @@ import (
 	"github.com/hadir-school/hadir/docs"
 )
 
-func TestPageHasTheAddressesOfTheProgram(t *testing.T) {
+func TestPageLinksToTheURLsThatTheBinaryServes(t *testing.T) {
 	var picture bytes.Buffer
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 3, 2))); err != nil {
 		t.Fatal(err)

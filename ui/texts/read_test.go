@@ -21,7 +21,7 @@ func TestEachLanguageHasANameOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestFaultOfAThirdFileIsNamed(t *testing.T) {
+func TestErrorInAThirdFileIsNamed(t *testing.T) {
 	file := &fstest.MapFile{Data: []byte("a = one")}
 	for name, want := range map[string]string{
 		"jv.txt":    "a is missing in jv.txt",
@@ -42,7 +42,7 @@ func TestCatalogueIsReadAsEditorsSaveIt(t *testing.T) {
 	}
 }
 
-func TestFaultOfATranslationIsNamed(t *testing.T) {
+func TestErrorInATranslationIsNamed(t *testing.T) {
 	const malformed = `: the line is neither "key = text" nor a comment: keep each text on one line`
 	for _, c := range []struct{ id, en, want string }{
 		{"a = satu\ndua", "a = one", "id.txt:2" + malformed},

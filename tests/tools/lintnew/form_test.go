@@ -78,7 +78,7 @@ func TestCommentWithAReasonAllowsAPartialResult(t *testing.T) {
 	)
 }
 
-func TestUncheckedResultIsRefusedInOldLinesOfTheProgram(t *testing.T) {
+func TestUncheckedResultIsRefusedInOldLinesOfProductCode(t *testing.T) {
 	const late = "package p\nfunc f() {\nv, err := g()\nh(v)\ncheck(err)\n}\n"
 	enterClone(t, tree{"a.go": late, "a_test.go": late, "tests/b.go": late, "school/schooltest/c.go": late})
 	wantFindings(t, "a.go:3")
@@ -99,7 +99,7 @@ func TestEmptyCaseIsRefusedAsAGuard(t *testing.T) {
 }
 
 // Each line of these violations is common, so a new violation may consist of old lines.
-func TestFaultOfSeveralLinesIsOldOnlyAsAWhole(t *testing.T) {
+func TestViolationOfSeveralLinesIsOldOnlyAsAWhole(t *testing.T) {
 	const head, tail = "package p\nfunc f() {\n", "}\n"
 	const late = "v, err := g()\nh(v)\ncheck(err)\n"
 	const guard = "switch {\ncase err != nil:\ndefault:\nh(v)\n}\n"
