@@ -23,7 +23,7 @@ type GroupList struct {
 type ClassTable struct {
 	Key     string // of its forms
 	Rows    []ClassRow
-	Staff   []Choice // who can be a homeroom teacher
+	Staff   Selects // for the homeroom teacher of each row
 	HasGate bool
 
 	// These are about the whole school.
@@ -35,15 +35,6 @@ type ClassTable struct {
 // LacksHeads reports whether a class has no homeroom teacher.
 func (t ClassTable) LacksHeads() bool {
 	return slices.ContainsFunc(t.Rows, func(r ClassRow) bool { return len(r.Heads) == 0 })
-}
-
-// HeadsOf returns the staff with the choice of a row.
-func (t ClassTable) HeadsOf(row ClassRow) []Choice {
-	all := slices.Clone(t.Staff)
-	for i := range all {
-		all[i].Picked = strconv.FormatUint(all[i].ID, 10) == row.Chosen
-	}
-	return all
 }
 
 // ClassRow is a class in the table.

@@ -1,9 +1,6 @@
 package ui
 
-import (
-	"strconv"
-	"time"
-)
+import "time"
 
 // Promotion is the page that promotes classes for a new school year.
 type Promotion struct {
@@ -22,14 +19,13 @@ type Promotion struct {
 	Graduates int // number of those who have left, and are still active
 }
 
-// TargetsOf returns the classes to which a class can move.
-func (p Promotion) TargetsOf(from uint64) (all []Choice) {
-	for _, class := range p.Classes {
-		if class.ID != from {
-			all = append(all, Choice{class.ID, class.Name, p.Targets[from] == strconv.FormatUint(class.ID, 10)})
-		}
+// TargetSelects returns the selects for the next class of each class.
+func (p Promotion) TargetSelects() Selects {
+	options := make([]Choice, len(p.Classes))
+	for i, class := range p.Classes {
+		options[i] = Choice{ID: class.ID, Name: class.Name}
 	}
-	return all
+	return p.Selects(len(p.Classes), options)
 }
 
 // Promoted is a promotion that can be undone.

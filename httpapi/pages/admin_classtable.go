@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,10 +32,7 @@ func readClassTable(
 	}
 
 	lacksCards := false
-	t = ui.ClassTable{
-		Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Staff: staffChoices(staff),
-		Links: lacking(allLinksPath, unlinked),
-	}
+	t = ui.ClassTable{Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Links: lacking(allLinksPath, unlinked)}
 	for _, class := range groups {
 		if class.Kind != attendance.Class {
 			continue
@@ -55,6 +53,7 @@ func readClassTable(
 		}
 		t.Rows = append(t.Rows, row)
 	}
+	t.Staff = in.Selects(len(t.Rows), staffChoices(staff))
 
 	// The cards of the staff are printed along with those of the pupils. A school may also do without them.
 	if lacksCards {
@@ -107,6 +106,10 @@ func staffChoices(staff []attendance.User) (all []ui.Choice) {
 // saveHeads changes the homeroom teacher of each class whose field head.ID differs from was.ID. So the changes of two
 // administrators to different classes both take effect.
 func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
+	if in.isExpanding() {
+		return stay(http.StatusOK), nil
+	}
+
 	var all []people.Handover
 	var former []uint64
 	for _, field := range slices.Sorted(maps.Keys(in.values)) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -130,6 +131,10 @@ func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
 // fillVacancies adds a duty without an end for each field teacher.KEY that has a teacher. The key of a vacancy begins
 // with its kind and its weekday. After an error, the page offers those that are still open.
 func fillVacancies(r *request, in *form, _ *ui.Duties) (next, error) {
+	if in.isExpanding() {
+		return stay(http.StatusOK), nil
+	}
+
 	added := 0
 	for _, name := range slices.Sorted(maps.Keys(in.values)) {
 		key, isTeacher := strings.CutPrefix(name, "teacher.")

@@ -65,8 +65,9 @@ func readGroupList(r *request, d *ui.GroupList) error {
 		if err != nil {
 			return 0, err
 		}
-		isShown := func(class uint64) bool {
-			return slices.ContainsFunc(groups, func(g attendance.Group) bool { return g.ID == class })
+		isShown := func(class uint64) bool { // The form may come from Home, or from a later page of the list.
+			return d.Values.Has(fmt.Sprint("head.", class)) ||
+				slices.ContainsFunc(groups, func(g attendance.Group) bool { return g.ID == class })
 		}
 		d.Table, err = readClassTable(tx, all, isShown, d.Inputs)
 		return next, err

@@ -3,6 +3,7 @@ package pages
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -90,6 +91,10 @@ func readPromotion(r *request, d *ui.Promotion) error {
 // changed and the form asks.
 func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	targets := keepPromotionForm(in, d)
+	if in.isExpanding() {
+		return stay(http.StatusOK), nil
+	}
+
 	in.Drop("again")
 	for from := range targets {
 		in.Drop(fmt.Sprint("to.", from))

@@ -20,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // Form fields that confirm a change of past days.
@@ -88,6 +89,9 @@ func (f *form) text(name string) string {
 }
 
 func isPassword(field string) bool { return strings.HasSuffix(field, "password") }
+
+// isExpanding reports whether the form was sent only to show one of its parts in full. Its action must save nothing.
+func (f *form) isExpanding() bool { return f.values.Has(ui.ExpandField) }
 
 // picked returns the names of the checked boxes, in order.
 func (f *form) picked() (names []string) {
