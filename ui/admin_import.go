@@ -38,15 +38,29 @@ type Report struct {
 	Totals                                   []Tally   // by status
 	KeptActive, Slips                        int
 	NewGroups, IgnoredColumns, IgnoredSheets []string
-	Refused, Changes                         [][]ImportRow // by kind of refusal, and by status
+	Refused, Changes                         []ImportList // by kind of refusal, and by status
 
 	Past              PastChanges
-	Warnings, Skipped [][]ImportRow    // by kind
+	Warnings, Skipped []ImportList     // by kind
 	Many              *ManyDeactivated // nil unless that needs a confirmation
 	Reading           *ImportReading   // nil unless the file can be checked again
 	Whose             *WhosePhone      // nil without such columns
 	Guardians         int              // created or changed
 }
+
+// ImportList is the rows of a report that share a status or a kind of refusal.
+type ImportList struct {
+	ID    string    // of its element
+	First ImportRow // It describes the list, whether or not it is among Rows.
+	Rows  []ImportRow
+	Rest  ByClass
+}
+
+// Len returns the number of entries.
+func (l ImportList) Len() int { return l.Rest.With(len(l.Rows)) }
+
+// Others returns the number of entries after the first.
+func (l ImportList) Others() int { return l.Len() - 1 }
 
 // ImportRow is the result for one person.
 type ImportRow struct {

@@ -13,6 +13,7 @@ type Promotion struct {
 	Matches    []Match
 	Recent     []Promoted
 	Strays     []Stray
+	MoreStrays ByClass
 	Repeaters  []Stray
 	IsDone     bool // no class waits for its promotion, so the form is folded
 

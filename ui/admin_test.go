@@ -48,15 +48,24 @@ func adminPages() map[string]any {
 		}
 		hub.Items = append(hub.Items, item)
 	}
+	moved := ui.ImportRow{
+		Person: ani, Status: "moved", OldName: bad, Class: bad, OldClass: bad, Changed: []string{"name"},
+	}
+	twice := ui.ImportRow{
+		Place: "5", Field: "nis", Reason: ui.Reason{Code: "twice", Args: []any{2}, Text: "is in line 2 already"},
+	}
+	blue := ui.ImportRow{Place: bad, Reason: ui.Reason{Text: "is blue"}}
+	rest := ui.ByClass{Lines: []ui.ClassLine{
+		{Class: bad, Names: []string{bad}, Href: "/x"}, {First: 61, Last: 61, Names: []string{bad}},
+	}}
 	imported := &ui.Report{
 		DryRun: true, CanApply: true, On: at, KeptActive: 1, Slips: 1, Totals: []ui.Tally{{Name: "error", Count: 2}},
 		NewGroups: []string{bad}, IgnoredColumns: []string{bad}, IgnoredSheets: []string{bad},
-		Changes: [][]ui.ImportRow{
-			slices.Repeat([]ui.ImportRow{{Person: ani, Status: "moved", OldName: bad, Class: bad, OldClass: bad, Changed: []string{"name"}}}, 7),
+		Changes: []ui.ImportList{
+			{First: moved, Rows: slices.Repeat([]ui.ImportRow{moved}, 7)}, {First: moved, Rest: rest},
 		},
-		Refused: [][]ui.ImportRow{
-			{{Place: "5", Field: "nis", Reason: ui.Reason{Code: "twice", Args: []any{2}, Text: "is in line 2 already"}}},
-			{{Place: bad, Reason: ui.Reason{Text: "is blue"}}},
+		Refused: []ui.ImportList{
+			{First: twice, Rows: []ui.ImportRow{twice}}, {First: blue, Rows: []ui.ImportRow{blue}, Rest: rest},
 		},
 	}
 	params := ui.Params{

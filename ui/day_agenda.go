@@ -41,12 +41,13 @@ func (a Agenda) Greeting() string {
 // AgendaBoard is the live part of an Agenda.
 type AgendaBoard struct {
 	Live
-	Untaken  []Untaken // the latest first
-	Requests []LeaveRequest
-	Doubtful []Link // pupils who were seen, and then missed twice
-	Untold   Untold
-	Classes  []OwnClass
-	Teaches  bool // lessons are on
+	Untaken      []Untaken // the latest first
+	Requests     []LeaveRequest
+	MoreRequests ByClass
+	Doubtful     []Link // pupils who were seen, and then missed twice
+	Untold       Untold
+	Classes      []OwnClass
+	Teaches      bool // lessons are on
 
 	School *Count  // of all classes; nil without a duty
 	IsDesk bool    // the teacher has the front desk

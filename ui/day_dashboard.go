@@ -48,6 +48,8 @@ type Dashboard struct {
 	WithTeachers []LeaveRequest // of pupils, which wait for others than the user
 	Untaken      UntakenClasses
 
+	MoreToDecide, MoreWithTeachers ByClass
+
 	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
 	AtRisk int
 	Trend  WeekChart
@@ -58,8 +60,9 @@ type Dashboard struct {
 
 	UntakenStaff []Untaken // of the last days, the latest first
 
-	OnDuty    bool // the user sees the whole school because of a duty
-	Scheduled bool // the site has a schedule
+	OmitsCells bool // the school is too large for a cell for each person
+	OnDuty     bool // the user sees the whole school because of a duty
+	Scheduled  bool // the site has a schedule
 }
 
 // Legend returns the codes of the cells that the legend names only if they can occur.
@@ -92,6 +95,7 @@ type StaffToday struct {
 	Count
 	Share
 	Notable []StaffMember // those who have school, and are not present on time; the most urgent first
+	More    ByClass       // those without a row
 }
 
 // StaffMember is a row of StaffToday.

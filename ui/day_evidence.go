@@ -38,12 +38,14 @@ type Doubts struct {
 	Live
 	Admin, HasPlaces bool
 	Lists            []DoubtList
+	Expanded         uint64 // the line of a long list that a refresh keeps open; 0 for none
 }
 
 // DoubtList has the people with one kind of doubt: shared, new, early, outside, remote, skipping or no_lesson.
 type DoubtList struct {
 	Kind   string
 	People []Doubt
+	More   ByClass // the people without a row
 }
 
 // Doubt is a person in Doubts, with flagged check-ins or with a mark.

@@ -22,13 +22,15 @@ type DeskBoard struct {
 	Uncalled  []Choice      // classes without a roll call
 	Untaken   []Untaken     // classes in their running session
 	Gaps      []LessonGap
+	MoreGaps  ByClass
 	NoGate    bool
 	IsOff     bool       // the site has no session
 	Day       HoursOfDay // zero in the live part
 	Messages  NoticeLine
 
-	Actions    []DeskAction
-	AllActions int // may be more than Actions
+	Actions     []DeskAction
+	MoreActions ByClass // only in the report
+	AllActions  int     // may be more than Actions
 
 	LateList, AbsentList, NotYetList, LeaveList, EarlyList, TeacherList DeskList
 
@@ -38,7 +40,7 @@ type DeskBoard struct {
 	AbsentAccepted int      // those whose message the Cloud API has accepted
 
 	IsOutside bool // the page has come through a tunnel, where cards cannot be linked
-	IsWhole   bool // the lists have all rows
+	IsWhole   bool // the lists name everybody
 }
 
 // DeskReport has the whole lists of the front desk, for paper.
@@ -51,6 +53,7 @@ type DeskReport struct {
 type DeskList struct {
 	Count   int // of people; may be more than Shown
 	Rows    []Pupil
+	Rest    ByClass    // only in the report
 	Batches []BatchRow // stand for their people
 
 	Key string // begins the ids of its rows
@@ -62,9 +65,9 @@ func (l DeskList) Keyed(key string) DeskList {
 	return l
 }
 
-// Shown returns the number of people in the rows and batches.
+// Shown returns the number of people whom the list names, or who are in its batches.
 func (l DeskList) Shown() int {
-	n := len(l.Rows)
+	n := l.Rest.With(len(l.Rows))
 	for _, batch := range l.Batches {
 		n += batch.People
 	}

@@ -51,7 +51,8 @@ type BatchGroup struct {
 	BatchBox
 	Members  []BatchBox
 	Teachers []BatchBox // The box of the group excludes them.
-	Open     bool       // a member is picked
+	Open     bool       // a member is picked, or the user has asked for the members
+	IsShort  bool       // Members is omitted, and a button requests it
 }
 
 // BatchBox is the box of a person or a group.
@@ -66,6 +67,7 @@ type Batch struct {
 	Inputs
 	Note      Note // Seq is that of the batch
 	People    []BatchPerson
+	More      ByClass // the people without a row
 	MayChange bool
 }
 

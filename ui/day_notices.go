@@ -26,12 +26,14 @@ type Notices struct {
 	Class           string // path of the class of a homeroom teacher; "" for the front desk
 
 	Untold       Untold
+	MoreUntold   ByClass
 	ExpiredItems int    // those of them that have expired
 	ExpiredIDs   string // their messages, separated by spaces
 
 	All     *HeldNotices // of several classes, with the reasons that they share
 	Classes []HeldNotices
 	Rows    []NoticeRow // all others
+	More    ByClass     // those without a row
 
 	NoNumber      []PupilsOfClass
 	WithoutNumber int

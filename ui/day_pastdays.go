@@ -17,6 +17,7 @@ type PastQuestion struct {
 // PastChanges lists what a change alters before today.
 type PastChanges struct {
 	People    []PastDays     // for a change of membership
+	More      ByClass        // the people without a row
 	School    PastSchoolDays // for any other change
 	Since     string         // date of the first day that changes
 	Closed    []ChangedMonth

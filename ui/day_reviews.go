@@ -6,12 +6,13 @@ import "time"
 type Reviews struct {
 	Inputs
 	List
-	Decide   bool   // the user may decide
-	At       uint64 // review whose form was sent; 0 for none, or that of an outage
-	Note     string // note in that form
-	Rows     []Review
-	Outages  []Outage
-	ToDecide []LeaveRequest
+	Decide       bool   // the user may decide
+	At           uint64 // review whose form was sent; 0 for none, or that of an outage
+	Note         string // note in that form
+	Rows         []Review
+	Outages      []Outage
+	ToDecide     []LeaveRequest
+	MoreToDecide ByClass
 }
 
 // Outage is the claims of several phones for about the same time.

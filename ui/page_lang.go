@@ -69,6 +69,11 @@ func (l Lang) Month(t time.Time) string { return l.language().Month(t) }
 // Date returns a date for lists, such as 23 Nov 2026.
 func (l Lang) Date(t time.Time) string { return l.language().Date(t) }
 
+// Time returns the hour and the minute.
+func (l Lang) Time(t time.Time) string {
+	return strings.ReplaceAll(t.Format("15:04"), ":", l.Text("separator.clock"))
+}
+
 // LongDate returns a date with its weekday, such as Monday, 23 November 2026.
 func (l Lang) LongDate(t time.Time) string { return l.language().LongDate(t) }
 

@@ -40,11 +40,12 @@ type MonthEnd struct {
 	Departments int  // with a timesheet
 	LastMonth   Link // zero once Month is over
 
-	Count       int // of the open things
-	Questions   []SchoolQuestion
-	Rolls, Gaps []OpenThing
-	Requests    []LeaveRequest
-	Reviews     int
+	Count        int // of the open things
+	Questions    []SchoolQuestion
+	Rolls, Gaps  []OpenThing
+	Requests     []LeaveRequest
+	MoreRequests ByClass
+	Reviews      int
 
 	Closed, Waiting int    // groups
 	Changed         []Link // closed groups that differ from their revisions

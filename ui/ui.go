@@ -174,7 +174,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return "", fmt.Errorf("no icon %q", key)
 		},
-		"time":       func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04"), ":", clockSeparator) },
+		"time":       lang.Time,
 		"clockfield": func() template.HTMLAttr { return clockField },
 		"looks":      func() []string { return looks },
 		"roles":      func() []string { return []string{"student", "teacher", "admin"} },

@@ -25,7 +25,7 @@ import (
 )
 
 func (s *Site) importRoutes() []auth.Route {
-	p, job := s.importPage(), newPage(s, "admin", s.readImportJob)
+	p, job := s.importPage(), newPage(s, "admin", s.readImportJob, ui.ExpandField)
 	return []auth.Route{
 		get(importPath, access.Admins, p.show),
 		get(importPath+"/template", access.Admins, p.download(importTemplate)),
@@ -116,6 +116,7 @@ func (s *Site) findImport(r *request) (job jobs.Job, instead next) {
 
 // readImportJob reads the progress of an import, and then its report.
 func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
+	lists := r.readLongLists(importsPath + r.Var("job"))
 	job, instead := s.findImport(r)
 	if instead != nil {
 		return instead(r)
@@ -131,7 +132,7 @@ func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
 		if err != nil {
 			return err
 		}
-		if d.Report, err = uiReport(result, hasGate); err != nil {
+		if d.Report, err = uiReport(result, hasGate, lists); err != nil {
 			return err
 		}
 		if !result.DryRun {
@@ -219,7 +220,7 @@ func importTemplate(r *request) (attachment, error) {
 	return attachment{name, web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
 }
 
-func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
+func uiReport(r roster.Result, hasGate bool, lists *longLists) (*ui.Report, error) {
 	on, err := attendance.ParseDay(r.On)
 	if err != nil {
 		return nil, err
@@ -235,19 +236,21 @@ func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 			{Name: "unchanged", Count: r.Unchanged}, {Name: "deactivated", Count: r.Deactivated}, {Name: "error", Count: r.Errors},
 		},
 	}
-	for _, section := range r.Sections() {
+	for i, section := range r.Sections() {
 		var rows []ui.ImportRow
 		for _, row := range section {
 			rows = append(rows, uiImportRow(row))
 		}
+		list := uiImportList(lists, fmt.Sprint("rows-", i), rows)
 		if section[0].Status == roster.Refused {
-			out.Refused = append(out.Refused, rows)
+			out.Refused = append(out.Refused, list)
 		} else {
-			out.Changes = append(out.Changes, rows)
+			out.Changes = append(out.Changes, list)
 		}
 	}
 	out.CanApply = r.File != nil && len(out.Changes) > 0
-	out.Warnings, out.Skipped = uiImportDiagnostics(r.Warnings), uiImportDiagnostics(r.SkippedRows)
+	out.Warnings = uiImportDiagnostics(lists, "warnings-", r.Warnings)
+	out.Skipped = uiImportDiagnostics(lists, "skipped-", r.SkippedRows)
 	if r.DeactivatesMany() {
 		out.Many = &ui.ManyDeactivated{Count: r.Deactivated, Of: r.Active}
 	}
@@ -292,8 +295,22 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	return out
 }
 
-func uiImportDiagnostics(notes []roster.Diagnostic) (kinds [][]ui.ImportRow) {
-	for _, kind := range roster.ByKind(notes) {
+// uiImportList returns a list of at least one row. In a long list, a row with a reason keeps its place in the file.
+func uiImportList(lists *longLists, id string, rows []ui.ImportRow) ui.ImportList {
+	list := ui.ImportList{ID: id, First: rows[0]}
+	list.Rows, list.Rest = shorten(lists, id, rows, func(row ui.ImportRow) entry {
+		e := entry{changeOf(row.OldClass, row.Class), changeOf(row.OldName, row.Name)}
+		if row.Reason.Code != "" {
+			e.name = withNote(e.name, row.Place)
+		}
+		return e
+	})
+	return list
+}
+
+// uiImportDiagnostics returns a list for each kind of note. The ids of the lists begin with prefix.
+func uiImportDiagnostics(lists *longLists, prefix string, notes []roster.Diagnostic) (kinds []ui.ImportList) {
+	for i, kind := range roster.ByKind(notes) {
 		var rows []ui.ImportRow
 		for _, n := range kind {
 			row := ui.ImportRow{
@@ -305,7 +322,7 @@ func uiImportDiagnostics(notes []roster.Diagnostic) (kinds [][]ui.ImportRow) {
 			}
 			rows = append(rows, row)
 		}
-		kinds = append(kinds, rows)
+		kinds = append(kinds, uiImportList(lists, fmt.Sprint(prefix, i), rows))
 	}
 	return kinds
 }

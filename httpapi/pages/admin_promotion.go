@@ -19,7 +19,7 @@ import (
 )
 
 func (s *Site) promotionRoutes() []auth.Route {
-	p := newPage(s, "admin", readPromotion)
+	p := newPage(s, "admin", readPromotion, ui.ExpandField)
 	return []auth.Route{
 		get(promotionPath, access.Admins, p.showAfter(yearChanged)),
 		post(promotionPath, access.Admins, p.form(promote)),
@@ -44,6 +44,7 @@ func readPromotion(r *request, d *ui.Promotion) error {
 		d.Form.NextStep = &ui.Step{Key: newPupilsStep.key, Href: newPupilsStep.path}
 	}
 
+	lists := r.readLongLists(promotionPath)
 	return r.readState(func(tx *access.Scope) error {
 		change, err := people.ReadYearChange(tx)
 		if err != nil {
@@ -65,7 +66,8 @@ func readPromotion(r *request, d *ui.Promotion) error {
 			})
 		}
 		grade.Sort(d.Recent, func(p ui.Promoted) string { return p.From })
-		d.Strays = uiStrays(tx, change.Strays)
+		describe := func(s ui.Stray) entry { return entry{s.From, s.Name} }
+		d.Strays, d.MoreStrays = shorten(lists, "strays", uiStrays(tx, change.Strays), describe)
 		for _, s := range change.Strays {
 			if s.Repeats {
 				name := tx.NameInClass(s.ID, s.Name)

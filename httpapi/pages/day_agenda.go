@@ -248,6 +248,7 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		t.annotate(class.Rows)
 	}
 	d.Untold = t.untold(0, "")
+	d.Requests, d.MoreRequests = shortenQueue(d.Requests, requestEntry)
 	return err
 }
 

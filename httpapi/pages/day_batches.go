@@ -29,7 +29,7 @@ func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 // batchRoutes returns the routes of one note for many people.
 func (s *Site) batchRoutes() []auth.Route {
 	ofClass, ofAll := newPage(s, "class", s.readClassBatch, "pick"), newPage(s, "desk", readNewBatch)
-	p, person := newPage(s, "", readBatch), access.Staff.About(access.Person)
+	p, person := newPage(s, "", readBatch, ui.ExpandField), access.Staff.About(access.Person)
 	group := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(classBatchPath, group, ofClass.show).FromHome(),
@@ -158,6 +158,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 				return err
 			}
 			group := ui.BatchGroup{BatchBox: boxOf(d.Inputs, fmt.Sprint(groupBox, g.ID), g.Name)}
+			group.Open = d.Values.Get(ui.ExpandField) == group.Field
 			for _, u := range members {
 				// A person may be in two groups.
 				box := boxOf(d.Inputs, fmt.Sprintf("%d.%d", u.ID, g.ID), tx.NameInClass(u.ID, u.Name))
@@ -170,6 +171,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 				d.Groups = append(d.Groups, group)
 			}
 		}
+		omitClosedGroups(d.Groups)
 		d.OnlyToday = mine.Everyone() && !tx.ToChange((tx.Today() + 1).Only()).Everyone()
 		d.MayYield = tx.Meta().Level >= attendance.SpanLevel
 		if d.Values == nil {
@@ -177,6 +179,22 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 		}
 		return nil
 	})
+}
+
+// maxBoxes bounds the boxes for people in a form whose groups are all complete.
+const maxBoxes = 600
+
+// omitClosedGroups removes the members of the groups that are not open, if the form has too many boxes.
+func omitClosedGroups(groups []ui.BatchGroup) {
+	boxes := 0
+	for _, g := range groups {
+		boxes += len(g.Members)
+	}
+	for i, g := range groups {
+		if boxes > maxBoxes && !g.Open {
+			groups[i].Members, groups[i].IsShort = nil, true
+		}
+	}
 }
 
 // sharedNote returns the fields that all notes of a batch have.
@@ -188,6 +206,10 @@ func (f *form) sharedNote() facts.Form {
 
 // addBatch creates the batch of a form, and leads to its page.
 func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
+	if in.isExpanding() {
+		return stay(http.StatusOK), nil
+	}
+
 	var users, groups []uint64
 	for _, box := range in.picked() {
 		number, isGroup := strings.CutPrefix(box, groupBox)
@@ -232,6 +254,7 @@ func readBatch(r *request, d *ui.Batch) error {
 	if err != nil {
 		return err
 	}
+	lists := r.readLongLists(batchAt(id))
 	return r.readState(func(tx *access.Scope) error {
 		b, err := facts.FindBatch(tx, id)
 		if errors.Is(err, store.ErrNotFound) && d.Form.Done != "" { // the last person was taken out
@@ -241,7 +264,7 @@ func readBatch(r *request, d *ui.Batch) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(readBatchForms(tx, b, d), readBatchPeople(tx, b, d))
+		return errors.Join(readBatchForms(tx, b, d), readBatchPeople(tx, b, lists, d))
 	})
 }
 
@@ -282,7 +305,7 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 }
 
 // readBatchPeople reads the people of a batch by name, and by their class on its first day.
-func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
+func readBatchPeople(tx *access.Scope, b facts.Batch, lists *longLists, d *ui.Batch) error {
 	for _, f := range b.Notes {
 		u, err := tx.User(f.Subject())
 		if err != nil {
@@ -308,6 +331,8 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	}
 	names.Sort(d.People, func(p ui.BatchPerson) string { return p.Name })
 	slices.SortStableFunc(d.People, func(a, b ui.BatchPerson) int { return cmp.Compare(a.Class, b.Class) })
+	describe := func(p ui.BatchPerson) entry { return entry{p.Class, p.Name} }
+	d.People, d.More = shorten(lists, "people", d.People, describe)
 	return nil
 }
 

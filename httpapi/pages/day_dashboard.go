@@ -63,6 +63,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 			d.Staff = staffToday(staffOf(others))
 		}
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
+		omitManyCells(d)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
 		if d.Rolls == nil {
 			d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
@@ -108,6 +109,8 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	} else if i := slices.IndexFunc(d.ToDecide, isOpen); i >= 0 {
 		d.ToDecide[i].IsMain = true
 	}
+	d.ToDecide, d.MoreToDecide = shortenQueue(d.ToDecide, requestEntry)
+	d.WithTeachers, d.MoreWithTeachers = shortenQueue(d.WithTeachers, requestEntry)
 	return nil
 }
 
@@ -195,6 +198,26 @@ func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 		cards = append(cards, card)
 	}
 	return cards
+}
+
+// maxCells is the number of people above which the cards of the dashboard show only their counts.
+const maxCells = 2_000
+
+func omitManyCells(d *ui.Dashboard) {
+	cells := 0
+	for _, card := range slices.Concat(d.Classes, d.Others) {
+		cells += len(card.Cells)
+	}
+	if cells <= maxCells {
+		return
+	}
+
+	d.OmitsCells = true
+	for _, cards := range [][]ui.Card{d.Classes, d.Others} {
+		for i := range cards {
+			cards[i].Cells = nil
+		}
+	}
 }
 
 func oneIf(yes bool) int {

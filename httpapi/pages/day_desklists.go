@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxDeskRows bounds each list of the front desk. Its report has all rows.
+// maxDeskRows bounds each list of the front desk. Its report names everybody.
 const maxDeskRows = 30
 
 func maxRowsOf(d *ui.DeskBoard) int {

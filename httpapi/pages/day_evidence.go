@@ -12,7 +12,7 @@ import (
 )
 
 func (s *Site) doubtRoutes() []auth.Route {
-	p, lists := newPage(s, "records", s.readDoubts), access.Staff.About(access.People)
+	p, lists := newPage(s, "records", s.readDoubts, ui.ExpandField), access.Staff.About(access.People)
 	return []auth.Route{
 		get(doubtsPath, lists, p.show).FromHome(),
 		part(doubtsPath+"/list", lists, p.part("doubtlists")).FromHome(),
@@ -90,6 +90,7 @@ func uiRows(tx *access.Scope, page []attendance.Record) (rows []ui.Row, err erro
 // readDoubts reads what looks like cheating today, among the people whom the caller may see.
 func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 	d.Admin = r.Kind() == access.Admin
+	lists := r.readLongLists(doubtsPath)
 	return r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		d.HasPlaces = len(tx.Places()) > 0
 		if d.Lists, err = s.readFlagged(tx, day); err != nil {
@@ -101,6 +102,14 @@ func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 		}
 		d.Lists = append(d.Lists,
 			ui.DoubtList{Kind: "skipping", People: skipping}, ui.DoubtList{Kind: "no_lesson", People: lost})
+
+		describe := func(x ui.Doubt) entry { return entry{x.Class, x.Name} }
+		for i, list := range d.Lists {
+			d.Lists[i].People, d.Lists[i].More = shorten(lists, list.Kind, list.People, describe)
+			if d.Lists[i].More.IsExpanded {
+				d.Expanded = lists.expanded
+			}
+		}
 		return nil
 	})
 }

@@ -19,13 +19,14 @@ import (
 
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
+	report := newPage(s, "desk", s.readDeskReport, "print", ui.ExpandField)
 	remove := p.deleteFact(attendance.SpecialDayFact, done(deskPath, "fact_deleted"))
 	return []auth.Route{
 		get(deskPath, access.FrontDesk, p.show).FromHome(),
 		part(deskPath+"/board", access.FrontDesk, newPage(s, "", s.readDeskBoard, "q").part("deskboard")).FromHome(),
 		post(deskPath+"/hours", access.FrontDesk, p.form(askingAboutPast(deskPath, setTodaysHours))).FromHome(),
 		post(deskPath+"/hours/delete", access.FrontDesk, p.form(askingAboutPast(deskPath, remove))).FromHome(),
-		get(deskPath+"/report", access.FrontDesk, newPage(s, "desk", s.readDeskReport, "print").show).FromHome(),
+		get(deskReportPath, access.FrontDesk, report.show).FromHome(),
 		get(deskPath+"/inside", access.FrontDesk, inside.show).FromHome(),
 		part(deskPath+"/inside/list", access.FrontDesk, inside.part("rooms")).FromHome(),
 	}
@@ -84,14 +85,11 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 
 	t.complete()
 	t.addToDesk(lists, d)
+	if !d.IsWhole {
+		d.Gaps, d.MoreGaps = shortenQueue(d.Gaps, gapEntry(langOf(r.Request)))
+	}
 	d.Messages, err = s.readNoticeLine(r, t)
 	return hours, err
-}
-
-// readDeskReport reads the lists of the front desk whole.
-func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
-	d.Prints, d.IsWhole = r.query.Text("print") == "true", true
-	return s.readDeskBoard(r, &d.DeskBoard)
 }
 
 // uncalled returns the classes with a gate that have no roll call, except those that [untakenNow] has.

@@ -3,6 +3,7 @@ package pages
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,7 +21,7 @@ import (
 )
 
 func (s *Site) noticeRoutes() []auth.Route {
-	p, pupil := newPage(s, "desk", s.readNotices), access.Staff.About(access.Person)
+	p, pupil := newPage(s, "desk", s.readNotices, ui.ExpandField), access.Staff.About(access.Person)
 	return []auth.Route{
 		get(noticesPath, access.Staff.About(access.People), p.show).FromHome(),
 		post(noticesPath+"/send", pupil, p.form(decideNotices(false, "notices_released"))).FromHome(),
@@ -99,7 +100,7 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 
 func (s *Site) readNotices(r *request, d *ui.Notices) error {
 	t := s.newContactStatuses(r)
-	report := t.report()
+	report, lists := t.report(), r.readLongLists(noticesPath)
 	err := r.readState(func(tx *access.Scope) error {
 		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -129,13 +130,13 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 	})
 
 	t.complete()
-	d.Untold = t.untold(maxOpenRows, noticesPath)
+	d.Untold = t.untold(math.MaxInt, noticesPath)
+	describeUntold := func(x ui.UntoldRow) entry { return entry{x.Class, x.Name} }
+	d.Untold.Rows, d.MoreUntold = shortenQueue(d.Untold.Rows, describeUntold)
+	d.Rows, d.More = shorten(lists, "others", d.Rows, func(n ui.NoticeRow) entry { return entry{n.Class, n.Name} })
 	d.ExpiredIDs, d.ExpiredItems = expiredOf(t.all.Open())
 	return err
 }
-
-// maxOpenRows bounds the open items of the page. The others follow when these are settled.
-const maxOpenRows = 200
 
 // expiredOf returns the ids of the expired messages of some open items, and the number of those items.
 func expiredOf(open notices.ContactStatuses) (ids string, count int) {

@@ -100,6 +100,9 @@ func uiPastChanges(impact classlist.Impact) (ui.PastChanges, error) {
 			Added: p.Added, Removed: p.Removed, Moved: p.Moved, Leaves: p.Leaves, Joins: p.Joins,
 		})
 	}
+	out.People, out.More = shortenQueue(out.People, func(p ui.PastDays) entry {
+		return entry{changeOf(strings.Join(p.Leaves, ", "), strings.Join(p.Joins, ", ")), p.Name}
+	})
 
 	for _, m := range impact.Closed {
 		days, ok := attendance.ParseMonth(m.Month)

@@ -54,6 +54,8 @@ func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveReques
 	return rows, nil
 }
 
+func requestEntry(x ui.LeaveRequest) entry { return entry{x.Class, x.Name} }
+
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
 	n, _ := f.Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()

@@ -44,6 +44,7 @@ func (s *Site) readReviews(r *request, d *ui.Reviews) error {
 	if err != nil {
 		return err
 	}
+	d.ToDecide, d.MoreToDecide = shortenQueue(d.ToDecide, requestEntry)
 	for i := range d.Rows {
 		if d.Rows[i].Seq == d.At {
 			d.Rows[i].Key = d.Form.Key

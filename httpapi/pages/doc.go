@@ -69,7 +69,8 @@
 // # School-wide work
 //
 // An action that changes many people passes a task to submit, and its page uses page.showAfter. A printout of many
-// people selects one part with choosePart, and shows the template printparts.
+// people selects one part with choosePart, and shows the template printparts. A list that grows with the school
+// passes through shorten or shortenQueue, and shows the template byclass.
 //
 // # Query parameters
 //

@@ -134,6 +134,7 @@ func readOpenThings(tx *access.Scope, open monthend.Open, lang ui.Lang, d *ui.Mo
 		row.Href = returning(dayOf(f.Subject(), f.Days().Since), d.Path)
 		d.Requests = append(d.Requests, row)
 	}
+	d.Requests, d.MoreRequests = shortenQueue(d.Requests, requestEntry)
 
 	for _, gap := range open.Gaps {
 		day := gap.Sessions[0].Day

@@ -134,6 +134,9 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 		}
 	}
 	slices.SortStableFunc(today.Notable, func(a, b ui.StaffMember) int { return byUrgency(a.Member, b.Member) })
+	today.Notable, today.More = shortenQueue(today.Notable, func(m ui.StaffMember) entry {
+		return entry{name: withNote(m.Name, m.Code.Letter())}
+	})
 	return today, nil
 }
 
@@ -164,6 +167,9 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 	}
 }
 
+// maxPhoneRows is the number of people above which a phone shows the table of a summary, instead of a row for each.
+const maxPhoneRows = 125
+
 // fillTimesheets sets the tables. A name links to the person's sheet, and a date to the person's day.
 func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
@@ -174,7 +180,11 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 			href := timesheetsOf(timesheet.Selection{UserID: s.ID, Days: report.Days})
 			summary.List = append(summary.List, personRow(ui.Link{Name: s.Name, Href: href}, s.Totals, lang))
 		}
-		summary.Link("name", func(row int) string { return summary.List[row].Href })
+		list := summary.List
+		summary.Link("name", func(row int) string { return list[row].Href })
+		if len(list) > maxPhoneRows {
+			summary.List, summary.IsLong = nil, true
+		}
 		d.Sheets = []ui.Timesheet{summary}
 		return
 	}

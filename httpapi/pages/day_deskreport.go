@@ -1,0 +1,57 @@
+package pages
+
+import (
+	"strings"
+
+	"github.com/hadir-school/hadir/ui"
+)
+
+const deskReportPath = deskPath + "/report"
+
+// readDeskReport reads the lists of the front desk whole. A long list still names everybody, by class.
+func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
+	d.Prints, d.IsWhole = r.query.Text("print") == "true", true
+	lists, lang := r.readLongLists(deskReportPath), langOf(r.Request)
+	if err := s.readDeskBoard(r, &d.DeskBoard); err != nil {
+		return err
+	}
+
+	// The lists whose details matter most on paper are the first to get the room of the page.
+	d.Actions, d.MoreActions = shorten(lists, "action", d.Actions, func(a ui.DeskAction) entry {
+		if a.Pupil != nil {
+			return deskEntry(*a.Pupil, lang)
+		}
+		return entry{a.Untold.Class, a.Untold.Name}
+	})
+	for _, list := range []struct {
+		id string
+		*ui.DeskList
+	}{
+		{"early", &d.EarlyList}, {"late", &d.LateList}, {"absent", &d.AbsentList}, {"leave", &d.LeaveList},
+		{"notes", &d.NotesList}, {"others", &d.OtherList}, {"teachers", &d.TeacherList}, {"not_yet", &d.NotYetList},
+	} {
+		list.Rows, list.Rest = shorten(lists, list.id, list.Rows, func(p ui.Pupil) entry { return deskEntry(p, lang) })
+	}
+	d.Gaps, d.MoreGaps = shorten(lists, "gaps", d.Gaps, gapEntry(lang))
+	return nil
+}
+
+// deskEntry names a person with the code of their leave, and with the times of a late arrival and of a departure.
+func deskEntry(p ui.Pupil, lang ui.Lang) entry {
+	var notes []string
+	if p.Code.IsLeave() {
+		notes = append(notes, p.Code.Letter())
+	}
+	if p.Code == ui.Late && !p.In.IsZero() {
+		notes = append(notes, lang.Time(p.In))
+	}
+	if !p.Out.IsZero() {
+		notes = append(notes, lang.Text("group.out", lang.Time(p.Out)))
+	}
+	return entry{p.Class, withNote(p.Name, strings.Join(notes, " · "))}
+}
+
+// gapEntry returns a function that names a period without a lesson by its start.
+func gapEntry(lang ui.Lang) func(ui.LessonGap) entry {
+	return func(g ui.LessonGap) entry { return entry{g.With, withNote(lang.Time(g.From), g.Subject)} }
+}

@@ -1,0 +1,195 @@
+package http_test
+
+import (
+	"fmt"
+	"html"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// The school of these tests has the size for which a page has fewer than maxElements.
+const (
+	largeClasses, largeClassSize, largeStaff = 45, 33, 120
+
+	maxElements = 5_000
+)
+
+var (
+	startTag      = regexp.MustCompile(`<[a-zA-Z]`)
+	largePupil    = regexp.MustCompile(`Siswa \d+\b`)
+	firstLineLink = regexp.MustCompile(`<p><a href="([^"#]+\?expand=\d+)#`)
+)
+
+// newLargeSchool returns a school with the classes 3 to 47, before the first session of 1 December.
+func newLargeSchool(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	for class := range uint64(largeClasses) {
+		var bodies []attendance.Body
+		join := attendance.Join{GroupID: 3 + class, DayRange: (firstOfNovember + 1).Onwards()}
+		for i := range uint64(largeClassSize) {
+			id := firstPupil + class*largeClassSize + i
+			bodies = append(bodies, attendance.PutUser{
+				Name: fmt.Sprint("Siswa ", id), Email: fmt.Sprint(id, "@sekolah.test"), Role: attendance.Student,
+				Active: new(true),
+			})
+			join.Users = append(join.Users, id)
+		}
+		group := attendance.PutGroup{Name: fmt.Sprint("XI-", class+1), Kind: attendance.Class}
+		s.node.setUpAll(t, append(bodies, group, join)...)
+	}
+
+	var staff []attendance.Body
+	for i := range largeStaff {
+		name := fmt.Sprint("Guru ", i)
+		staff = append(staff, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
+	}
+	s.node.setUpAll(t, staff...)
+	s.setClock("2026-12-01", "06:50")
+	s.token[adminID] = ""
+	return s
+}
+
+func wantBounded(t testing.TB, name, page string) {
+	t.Helper()
+	if n := len(startTag.FindAllStringIndex(page, -1)); n >= maxElements {
+		t.Errorf("%s has %d elements", name, n)
+	}
+}
+
+// wantPupils requires a bounded page that names some number of pupils.
+func wantPupils(t testing.TB, name, page string, want int) {
+	t.Helper()
+	wantBounded(t, name, page)
+	named := make(map[string]bool)
+	for _, pupil := range largePupil.FindAllString(page, -1) {
+		named[pupil] = true
+	}
+	if len(named) != want {
+		t.Errorf("%s names %d pupils, want %d", name, len(named), want)
+	}
+}
+
+// wantLongList requires that a page names some pupils, also after its first class is opened. It returns the latter page.
+func (s school) wantLongList(path string, pupils int) string {
+	s.t.Helper()
+	page := s.page(adminID, path)
+	wantPupils(s.t, path, page, pupils)
+	link := firstLineLink.FindStringSubmatch(page)
+	if link == nil {
+		s.t.Fatalf("%s has no list by class", path)
+	}
+	opened := s.page(adminID, html.UnescapeString(link[1]))
+	wantPupils(s.t, link[1], opened, pupils)
+	return opened
+}
+
+// selectOf returns the markup of a select.
+func selectOf(t *testing.T, page, name string) string {
+	t.Helper()
+	_, rest, found := strings.Cut(page, ` name="`+name+`"`)
+	if !found {
+		t.Fatalf("the page has no field %s", name)
+	}
+	markup, _, _ := strings.Cut(rest, "</select>")
+	return markup
+}
+
+func TestPagesOfALargeSchoolAreBounded(t *testing.T) {
+	t.Parallel()
+	s := newLargeSchool(t)
+	for _, path := range []string{
+		"/admin", "/admin/groups", "/admin/duties", "/admin/promotion", "/dashboard", "/desk", "/desk/messages",
+		"/groups?show=all", "/note-batches",
+	} {
+		wantBounded(t, path, s.page(adminID, path))
+	}
+
+	const everybody = largeClasses * largeClassSize
+	wantParts(t, s.wantLongList("/desk/report?print=true", everybody), `<li id="not_yet-`)
+	form := "on=2026-11-16"
+	for class := range largeClasses {
+		form += fmt.Sprintf("&to.%d=0", 3+class)
+	}
+	question := string(s.form(adminID, "/admin/promotion", form, http.StatusOK).body)
+	wantPupils(t, "the question before a promotion", question, everybody)
+
+	form = "code=on_duty&first=2026-12-02"
+	for class := range 30 {
+		form += fmt.Sprintf("&pick.g%d=on", 3+class)
+	}
+	batch := s.form(adminID, "/note-batches", form, http.StatusSeeOther).Header.Get("Location")
+	wantParts(t, s.wantLongList(batch, 30*largeClassSize), `<li id="note-`)
+}
+
+func TestShortSelectIsCompletedWithoutJavaScript(t *testing.T) {
+	t.Parallel()
+	s := newLargeSchool(t)
+	for i := range 10 {
+		s.node.setUp(t, attendance.PutGroup{Name: fmt.Sprint("Kelas baru ", i), Kind: attendance.Class})
+	}
+	const teacher = firstPupil + largeClasses*largeClassSize
+
+	for _, tc := range []struct{ path, form, expanded, other, option, chosen string }{
+		{"/admin/promotion", "on=2027-07-12&to.3=&to.4=9", "to.3", "to.4", `value="47"`, `value="9" selected`},
+		{
+			"/admin/groups/heads", fmt.Sprint("head.3=&head.57=", teacher), "head.3", "head.57",
+			fmt.Sprintf(`value="%d"`, teacher+1), fmt.Sprintf(`value="%d" selected`, teacher),
+		},
+	} {
+		s.wantNoProposal(func() {
+			page := string(s.form(adminID, tc.path, tc.form+"&expand="+tc.expanded, http.StatusOK).body)
+			wantBounded(t, tc.path, page)
+			wantParts(t, selectOf(t, page, tc.expanded), tc.option)
+			wantParts(t, selectOf(t, page, tc.other), tc.chosen)
+			wantAbsent(t, selectOf(t, page, tc.other), tc.option)
+			wantParts(t, page, `name="expand" value="`+tc.other+`"`)
+		})
+	}
+
+	refused := string(s.form(adminID, "/admin/promotion", "on=&to.4=9", http.StatusBadRequest).body)
+	wantParts(t, selectOf(t, refused, "to.4"), `value="9" selected`)
+}
+
+func TestGroupLeaveListsThePeopleOfOpenClasses(t *testing.T) {
+	t.Parallel()
+	s := newLargeSchool(t)
+	wantPupils(t, "the new form", s.page(adminID, "/note-batches"), 0)
+
+	picked := fmt.Sprintf("pick.%d.3", firstPupil)
+	s.wantNoProposal(func() {
+		form := "code=sick&first=2026-12-02&text=Lomba&pick.g9=on&expand=g4&" + picked + "=on"
+		page := string(s.form(adminID, "/note-batches", form, http.StatusOK).body)
+		wantPupils(t, "the form with two open classes", page, 2*largeClassSize)
+		wantParts(t, page, `value="Lomba"`, `"pick.g9" value="on" checked`, picked+`" value="on" checked`)
+	})
+}
+
+func TestLongImportIsListedByClass(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	const pupils, refused = 1_200, 300
+	var file strings.Builder
+	file.WriteString("name,class,email\n")
+	for i := range pupils {
+		fmt.Fprintf(&file, "Siswa %d,XI-%d,%d@sekolah.test\n", i, i/largeClassSize+1, i)
+	}
+	for i := range refused {
+		fmt.Fprintf(&file, "Siswa %d,XII-1,no address %d\n", pupils+i, i)
+	}
+	checked := w.upload(upload(file.String())).Header.Get("Location")
+	w.work()
+
+	page := w.wantPage(w.get(adminID, checked), http.StatusOK, ">XI-1 (33)<")
+	wantPupils(t, checked, page, pupils+refused)
+	link := firstLineLink.FindStringSubmatch(page) // The refused rows come first.
+	if link == nil {
+		t.Fatal("the page has no list by class")
+	}
+	opened := w.wantPage(w.get(adminID, html.UnescapeString(link[1])), http.StatusOK, `" open>`)
+	wantPupils(t, link[1], opened, pupils+refused)
+}
