@@ -5,7 +5,6 @@ import (
 	"log/slog"
 	"net/http"
 	"net/netip"
-	"slices"
 	"sync"
 	"time"
 
@@ -182,46 +181,13 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 	}
 	r.Header().Add("Vary", "Accept-Language, Accept-Encoding, Cookie")
 	isWorthIt := len(page) >= minCompressed && accepts(r.HTTP.Header.Get("Accept-Encoding"), "gzip")
-	if isWorthIt && isBulky(r, data) && !mayEcho(r, status) {
+	if isWorthIt && mayCompress(r.HTTP, status, data) {
 		if page, err = compress(page); err != nil {
 			return err
 		}
 		r.Header().Set("Content-Encoding", "gzip")
 	}
 	return r.SendPage(status, page)
-}
-
-// isBulky reports whether a page is one of the large sheets, or a part, which is fetched again and again. Other pages
-// are small, and some show passwords, keys or tokens.
-func isBulky(r *auth.Request, data any) bool {
-	switch data.(type) {
-	case ui.Recap, ui.MonthPapers, ui.Timesheets:
-		return true
-	}
-	return r.Route != nil && r.Route.Part
-}
-
-// closedParams are the parameters from which no bulky page takes a text: each is an id, a date, or one of some words.
-var closedParams = []string{
-	"all", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print", "revision",
-	"show", "sort", "start", "to", "user_id", "view", partParam, divisionParam,
-}
-
-// mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a
-// parameter such as a search. Such a page is sent plain. Otherwise another site could have guesses put beside the names
-// and numbers of pupils, and the compressed size would reveal to the network which guess is right (BREACH).
-//
-// It reads only the request. Searching the page for the text would reveal the same.
-func mayEcho(r *auth.Request, status int) bool {
-	if r.HTTP.Method != http.MethodGet || status != http.StatusOK {
-		return true
-	}
-	for name := range r.HTTP.URL.Query() {
-		if !slices.Contains(closedParams, name) {
-			return true
-		}
-	}
-	return false
 }
 
 // screen sends a page; active is its item in the navigation, and days is request.days.

@@ -1,0 +1,45 @@
+package pages
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+
+	"github.com/hadir-school/hadir/ui"
+)
+
+// mayCompress reports whether the response to a request may be compressed. data is that of the page.
+//
+// Compression shortens a text that a page contains twice. If another site can put a guess into a page, the size of the
+// response therefore reveals to the network whether the guess is right (BREACH). Nearly every page has something worth
+// guessing, such as a pupil's number, so a page that may echo its request is sent plain.
+//
+// A page with a credential is always sent plain, because stored text, such as a name, could also carry a guess.
+func mayCompress(r *http.Request, status int, data any) bool {
+	_, isSecret := data.(ui.SecretPage)
+	return !isSecret && !mayEcho(r, status)
+}
+
+// closedParams are the parameters from which no page takes a text: each is the id of an existing object, a date, one of
+// some words, or a number that the page does not repeat. A page must refuse or ignore any other value.
+var closedParams = []string{
+	"all", "date", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print",
+	"revision", "session", "show", "sort", "start", "to", "view", partParam, divisionParam, ui.ExpandField,
+}
+
+// mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a
+// parameter such as a search. It reads only the request, because searching the page for the text would reveal as much
+// as compression.
+func mayEcho(r *http.Request, status int) bool {
+	query, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil || r.Method != http.MethodGet || status != http.StatusOK {
+		return true
+	}
+
+	for name := range query {
+		if !slices.Contains(closedParams, name) {
+			return true
+		}
+	}
+	return false
+}

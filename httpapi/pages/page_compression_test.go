@@ -1,0 +1,33 @@
+package pages
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/hadir-school/hadir/ui"
+)
+
+func TestPageIsCompressedUnlessItEchoesOrShowsASecret(t *testing.T) {
+	for _, tc := range []struct {
+		name, method, target string
+		status               int
+		data                 any
+		want                 bool
+	}{
+		{"a page", http.MethodGet, "/groups/3", http.StatusOK, ui.Class{}, true},
+		{"closed parameters", http.MethodGet, "/recap?month=2026-11&all=true", http.StatusOK, ui.Recap{}, true},
+		{"a search", http.MethodGet, "/admin/people?q=0051", http.StatusOK, ui.People{}, false},
+		{"an unknown parameter", http.MethodGet, "/recap?x=0051", http.StatusOK, ui.Recap{}, false},
+		{"a malformed query", http.MethodGet, "/recap?q=0051;", http.StatusOK, ui.Recap{}, false},
+		{"a refused query", http.MethodGet, "/recap?from=0051", http.StatusBadRequest, ui.Recap{}, false},
+		{"a form", http.MethodPost, "/admin/promotion", http.StatusOK, ui.Promotion{}, false},
+		{"passwords", http.MethodGet, "/slips", http.StatusOK, ui.Slips{}, false},
+		{"links", http.MethodGet, "/admin/links", http.StatusOK, ui.GuardianLinks{}, false},
+	} {
+		r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.target, nil)
+		if got := mayCompress(r, tc.status, tc.data); got != tc.want {
+			t.Errorf("%s: mayCompress is %t, want %t", tc.name, got, tc.want)
+		}
+	}
+}
