@@ -25,6 +25,7 @@ func (x *indexes) checkPast(s *access.Scope) {
 
 	for i, fresh := range want {
 		x.equal(fmt.Sprint("letters of ", fresh.User.ID, " from ", days.Since), got[i].Letters, fresh.Letters)
+		x.equal("user", got[i].User, fresh.User)
 		for class := uint64(1); class <= classes; class++ {
 			x.equal("days in a class", got[i].Groups[class].Within(days), fresh.Facts.Groups[class].Within(days))
 		}
@@ -64,7 +65,10 @@ func (x *indexes) lateEvent() attendance.Body {
 	if len(open) > 0 {
 		review.Seq = pick(x.school, open...)
 	}
-	return pick[attendance.Body](x.school, put, move, move, removal, queued, queued, claim, review, review)
+	update := attendance.PutUser{
+		UserID: x.pupil(), Name: x.name(), Role: pick(x.school, 0, 0, attendance.Student, attendance.Teacher),
+	}
+	return pick[attendance.Body](x.school, put, move, move, removal, queued, queued, claim, review, review, update)
 }
 
 func TestCachedAttendanceCodesEqualFreshOnes(t *testing.T) {

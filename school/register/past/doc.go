@@ -12,6 +12,7 @@
 //   - An event about a past day invalidates that day and all later days, for all people. The index thus avoids
 //     tracking dependencies, such as an absence's dependency on the class or school. For example, after a late note
 //     for last Monday, the next report recomputes that week for the whole school.
-//   - A change to a person, group or schedule invalidates all days.
+//   - A change to a group, a schedule, a role or an inactive person invalidates all days, and so does a deactivation.
+//     A new name or identifier invalidates none: the index caches no names, and each read returns the current user.
 //   - The signed sheets and files of package recap never use the index.
 package past

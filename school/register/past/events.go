@@ -13,7 +13,7 @@ type factID struct {
 // apply discards the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
-	if !effect.Letters {
+	if !effect.Letters || x.keepsRole(e) {
 		return nil
 	}
 
@@ -23,6 +23,33 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	}
 	x.discard(since)
 	return nil
+}
+
+// role contains the fields of an active user on which attendance codes can depend. The zero value stands for a user who
+// is inactive or does not exist.
+type role struct {
+	attendance.Role
+	nonTeaching bool
+}
+
+func roleOf(u attendance.User) role {
+	if !u.Active {
+		return role{}
+	}
+	return role{u.Role, u.NonTeaching}
+}
+
+// keepsRole records the role of the user whom an event changes, and reports whether the event updates only other fields
+// of an active user, such as the name or a card. The event lacks the earlier values, so its effect includes all days.
+func (x *Index) keepsRole(e attendance.Event) bool {
+	change, ok := e.Detail.(attendance.UserChange)
+	if !ok {
+		return false
+	}
+
+	before, after := x.roles[change.User.ID], roleOf(change.User)
+	x.roles[change.User.ID] = after
+	return e.Type == attendance.UserUpdated && change.User.Active && after == before
 }
 
 // noteFirstDay records the first day of a fact, and returns the earlier of that day and the one recorded before; 0 if

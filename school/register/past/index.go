@@ -26,6 +26,7 @@ type Index struct {
 	people  map[uint64]Days
 	until   attendance.Day            // no kept day is on or after it
 	facts   map[factID]attendance.Day // the first day of each fact whose last event the index has read
+	roles   map[uint64]role           // of each user, after the last event that the index has read
 }
 
 // deletions is the progress of retention, which deletes the attendance codes of old days without an event.
@@ -137,6 +138,13 @@ func (x *Index) follow(tx *store.ReadTx) error {
 func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	x.people, x.until = make(map[uint64]Days), 0
 	x.facts = make(map[factID]attendance.Day)
+	x.roles = make(map[uint64]role, tx.Meta().Users)
+	for u, err := range tx.AllUsers() {
+		if err != nil {
+			return 0, err
+		}
+		x.roles[u.ID] = roleOf(u)
+	}
 	return tx.Meta().Seq, nil
 }
 

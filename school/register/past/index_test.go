@@ -52,7 +52,12 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 		{"its approval", note(1, today, attendance.Approved), 28},
 		{"a note for last week", note(0, today-7, attendance.Approved), 22},
 		{"its move to today", note(2, today, attendance.Approved), 21},
-		{"a change of the pupil", attendance.PutUser{UserID: 1, Role: attendance.Teacher}, 0},
+		{"a new name", attendance.PutUser{UserID: 1, Name: "Ani Lestari"}, 28},
+		{"a new role", attendance.PutUser{UserID: 1, Role: attendance.Teacher}, 0},
+		{"a name after that", attendance.PutUser{UserID: 1, Name: "Ani"}, 28},
+		{"a name with the old role", attendance.PutUser{UserID: 1, Name: "Anita", Role: attendance.Student}, 0},
+		{"a deactivation", attendance.DeactivateUser{UserID: 1}, 0},
+		{"an activation", attendance.PutUser{UserID: 1, Active: new(true)}, 0},
 	} {
 		if put, ok := step.body.(attendance.PutFact); ok && put.ID != 0 {
 			put.Seq = last.Seq
