@@ -68,6 +68,7 @@ Alpine.data("checkin", () => ({
     let connected = false;
     let current: CheckIn | undefined; // shown on the receipt
     let sending = false;
+    let wasPressed = false; // Browsers refuse to vibrate before the user has touched the page.
     let broken = false; // the script or the disk has failed
     let sendPlainly: (() => void) | undefined; // the form that was pressed, until its first attempt has ended
     let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
@@ -152,7 +153,7 @@ Alpine.data("checkin", () => ({
           show();
           void count();
           if (checkIn.state === "decided") {
-            optional(() => navigator.vibrate?.(60));
+            if (wasPressed) optional(() => navigator.vibrate?.(60));
             const index = (checkIn.answer as Decision | undefined)?.sync?.index;
             document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: index }));
           }
@@ -168,6 +169,7 @@ Alpine.data("checkin", () => ({
       const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place) : {}) };
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
+      wasPressed = true;
       progress.clear();
       Object.assign(this, { via: "", proof: text("proof.heading"), steps: [], details: "", code: "" });
       look(type, "sending", ""); // it is not on the disk yet
