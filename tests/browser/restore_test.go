@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// singleServer is a school with one server and one class. Its session is running, and past "absent from".
+// singleServer is a school with one server and one class.
 type singleServer struct {
 	demo
 	cluster *harness.Cluster
@@ -24,18 +24,30 @@ type singleServer struct {
 	today   string
 }
 
-func startSingleServer(t *testing.T, pupils int) *singleServer {
+// newSingleServer returns a server that has not started yet.
+func newSingleServer(t *testing.T, pupils int) *singleServer {
 	t.Helper()
 	c, err := harness.New(harness.Options{Bin: bin, Dir: t.TempDir(), Nodes: 1, Students: pupils})
 	must(t, err)
 	t.Cleanup(c.Close)
-	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
-	c.Nodes[0].SetProgram(bin, env...)
-	must(t, c.Up(within(t, time.Minute)))
-	s := &singleServer{demo{admin: c.Admin}, c, c.Nodes[0].URL, time.Now().In(zone).Format(time.DateOnly)}
+
+	s := &singleServer{cluster: c, url: c.Nodes[0].URL}
 	for i := range pupils {
-		s.students = append(s.students, person{ID: uint64(harness.FirstStudent + i)})
+		s.students = append(s.students, person{
+			ID: uint64(harness.FirstStudent + i), Email: harness.StudentEmail(i), Password: harness.StudentPassword,
+		})
 	}
+	return s
+}
+
+// startSingleServer returns a server whose session is running, and past "absent from".
+func startSingleServer(t *testing.T, pupils int) *singleServer {
+	t.Helper()
+	s := newSingleServer(t, pupils)
+	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
+	s.cluster.Nodes[0].SetProgram(bin, env...)
+	s.today = time.Now().In(zone).Format(time.DateOnly)
+	s.signInAgain(t)
 	s.setUp(t)
 	return s
 }
@@ -48,8 +60,13 @@ func (s *singleServer) setUp(t *testing.T) {
 	day := object{"name": "Early", "first": s.today, "kind": "hours", "sessions": hours}
 	s.call(t, http.MethodPatch, "/settings", object{"counts_from": s.today}, nil)
 	s.call(t, http.MethodPost, "/special-days", day, nil)
+	s.handOutCards(t)
+}
+
+func (s *singleServer) handOutCards(t *testing.T) {
+	t.Helper()
 	for _, pupil := range s.students {
-		card := object{"value": fmt.Sprint(1_000_000_000 + pupil.ID)}
+		card := map[string]any{"value": fmt.Sprint(1_000_000_000 + pupil.ID)}
 		s.call(t, http.MethodPut, fmt.Sprintf("/users/%d/identifiers/card", pupil.ID), card, nil)
 	}
 }
@@ -90,6 +107,11 @@ type arrival struct{ code, at string }
 
 func (s *singleServer) arrivals(t *testing.T) map[uint64]arrival {
 	t.Helper()
+	return s.arrivalsOn(t, s.today)
+}
+
+func (s *singleServer) arrivalsOn(t *testing.T, date string) map[uint64]arrival {
+	t.Helper()
 	var days struct {
 		Items []struct {
 			UserID   uint64 `json:"user_id"`
@@ -100,7 +122,7 @@ func (s *singleServer) arrivals(t *testing.T) map[uint64]arrival {
 			}
 		}
 	}
-	s.call(t, http.MethodGet, "/days?consistency=strong&group_id=1&date="+s.today, nil, &days)
+	s.call(t, http.MethodGet, "/days?consistency=strong&group_id=1&date="+date, nil, &days)
 
 	all := make(map[uint64]arrival)
 	for _, day := range days.Items {

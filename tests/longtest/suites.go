@@ -81,6 +81,9 @@ var All = []Suite{
 	long("untrusted", "./tests/browser", "TestScreensReportAMissingCertificateUntilItIsInstalled").with("chromium").
 		checks("ui/src/lib/certificate.ts ui/src/lib/upkeep.ts ui/src/lib/paired.ts ui/src/sw.ts ui/src/pairing.ts " +
 			"httpapi/pages/devices_paired.go school/access/activity"),
+	long("open-pages", "./tests/browser", "TestDevicesStayRightFromAnUpgradeToALateRestore").
+		checks("ui/src ui/page_assets.go school/resend school/checkin school/register store/losses.go " +
+			"store/turnouts.go httpapi/pages/day_resend*.go httpapi/pages/devices_*.go"),
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),

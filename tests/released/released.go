@@ -1,5 +1,5 @@
-// Package released builds the binaries of past releases from the git history, for upgrade tests. The binaries omit
-// the pages' JavaScript, and [timeshift.Env] offsets their clock.
+// Package released builds the binaries of past releases from the git history, for upgrade tests. [timeshift.Env]
+// offsets their clock.
 package released
 
 import (
@@ -44,8 +44,8 @@ func find(t *testing.T, version string) release.Release {
 	return release.All[i]
 }
 
-// Program returns the path of the program of a release. It skips the test if the release is not chosen, or if the
-// history lacks its commit.
+// Program returns the path of a release's binary, which omits the pages' JavaScript. It skips the test if the release
+// is not chosen, or if the history lacks its commit.
 func Program(t *testing.T, version string) string {
 	t.Helper()
 	needs.NotShort(t, "history")
@@ -54,14 +54,39 @@ func Program(t *testing.T, version string) string {
 		t.Skipf("make upgrade-test HADIR_UPGRADE_FROM=%s runs it", version)
 	}
 
-	return shared(t, r.Commit, func(program string) {
-		tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
-		// In CI the clone belongs to another user. git archive executes nothing from it.
-		err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, r.Commit)
-		needs.Check(t, "history", err)
-		must(t, run(t.Context(), tree, "tar", "-xf", archive))
-		build(t, tree, program, shiftedTime(t), fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
+	return shared(t, r.Commit, func(program string) { buildRelease(t, r, checkOut(t, r), program) })
+}
+
+// WithJavaScript returns the path of a release's complete binary, for browser tests. It downloads the release's npm
+// packages, and skips the test if npm or the history is missing.
+func WithJavaScript(t *testing.T, version string) string {
+	t.Helper()
+	needs.Programs(t, "npm", "npm")
+	r := find(t, version)
+
+	return shared(t, r.Commit+"-javascript", func(program string) {
+		tree := checkOut(t, r)
+		ui := filepath.Join(tree, "ui")
+		must(t, run(t.Context(), ui, "npm", "ci", "--no-audit", "--no-fund"))
+		must(t, run(t.Context(), ui, "npm", "run", "build"))
+		buildRelease(t, r, tree, program)
 	})
+}
+
+// checkOut returns a temporary directory with the source of a release.
+func checkOut(t *testing.T, r release.Release) string {
+	t.Helper()
+	tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
+	// In CI the clone belongs to another user. git archive executes nothing from it.
+	err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, r.Commit)
+	needs.Check(t, "history", err)
+	must(t, run(t.Context(), tree, "tar", "-xf", archive))
+	return tree
+}
+
+func buildRelease(t *testing.T, r release.Release, tree, program string) {
+	t.Helper()
+	build(t, tree, program, shiftedTime(t), fmt.Sprintf("-X main.version=%s -X main.commit=%s", r.Version, r.Commit))
 }
 
 // shared returns the path of a program in .cache/releases, where all tests and later runs share it. Each process calls

@@ -93,8 +93,12 @@ var (
 	Desktop = Spec{Width: 1440, Height: 900}
 )
 
-// Device creates a device.
+// Device creates a device whose storage is in memory.
 func (b *Browser) Device(spec Spec) (*Device, error) {
+	return b.device(spec, chromedp.WithNewBrowserContext())
+}
+
+func (b *Browser) device(spec Spec, options ...chromedp.ContextOption) (*Device, error) {
 	if spec.Width == 0 {
 		spec.Width, spec.Height = Phone.Width, Phone.Height
 	}
@@ -102,7 +106,7 @@ func (b *Browser) Device(spec Spec) (*Device, error) {
 		spec.Scale = 1
 	}
 	d := &Device{spec: spec}
-	ctx, end := chromedp.NewContext(b.ctx, chromedp.WithNewBrowserContext())
+	ctx, end := chromedp.NewContext(b.ctx, options...)
 	var err error
 	if d.first, err = newPage(ctx, end, spec); err != nil {
 		end()
