@@ -1,7 +1,9 @@
 package attendance
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
@@ -341,6 +343,16 @@ func IsLessonOf(b []byte, teacher uint64) (bool, error) {
 
 // WasAttended reports whether an encoded lesson fact lists any of the users as present or late. It does not allocate.
 func WasAttended(b []byte, users []uint64) (bool, error) {
+	// A listed id occurs in the bytes, because an integer has only one encoding. A search for the bytes is much faster
+	// than decoding, and rules out nearly all lessons of other classes.
+	occurs := func(user uint64) bool {
+		var id [binary.MaxVarintLen64]byte
+		return bytes.Contains(b, binary.AppendUvarint(id[:0], user))
+	}
+	if !slices.ContainsFunc(users, occurs) {
+		return false, nil
+	}
+
 	r := Reader{b: b}
 	r.slot()
 	r.forID()

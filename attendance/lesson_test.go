@@ -189,3 +189,25 @@ func TestSlotIsReadWithoutAnAllocation(t *testing.T) {
 		t.Errorf("a roll call has a slot: %v", err)
 	}
 }
+
+func TestWasAttendedFindsOnlyPresentAndLatePupils(t *testing.T) {
+	l := storyLesson("08:45-10:15")
+	l.Present, l.Late = []uint64{5, 128, 20_000}, []uint64{3_000_000}
+	l.Missing = []uint64{200}
+	stored := Fact{ID: 300, Seq: 70_000, Content: l}.Encode()
+
+	// The ids 1, 200 and 300 occur in the bytes: within 128, as a missing pupil, and as the id of the fact.
+	for user, want := range map[uint64]bool{
+		5: true, 128: true, 20_000: true, 3_000_000: true, 1: false, 200: false, 300: false, 20_001: false,
+	} {
+		users := []uint64{999_999, user}
+		allocations := testing.AllocsPerRun(1, func() {
+			if got, err := WasAttended(stored, users); got != want || err != nil {
+				t.Errorf("user %d: attended is %t, want %t: %v", user, got, want, err)
+			}
+		})
+		if allocations != 0 {
+			t.Errorf("user %d: %v allocations", user, allocations)
+		}
+	}
+}

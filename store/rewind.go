@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -67,20 +68,46 @@ func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 
 // decisionOf returns the last event of the command that has stored an event. The events of a command are adjacent and
 // have one time, and only the last one has the key.
+//
+// The transaction remembers the events that it has passed. Otherwise each row of a roll call would read a note for
+// 1,000 people to its end.
 func (r *ReadTx) decisionOf(seq uint64) (attendance.Event, error) {
 	e, err := r.Event(seq)
 	if err != nil {
 		return e, err
 	}
 	for e.Key == "" && e.Seq < r.meta.Seq {
+		if i := slices.IndexFunc(r.decided, func(run eventRun) bool { return run.has(e.Seq) }); i >= 0 {
+			r.decided[i].first = min(r.decided[i].first, seq)
+			return r.decided[i].last, nil
+		}
+
 		next, err := r.Event(e.Seq + 1)
-		if err != nil || next.At != e.At {
+		if err != nil {
 			return e, err
+		}
+		if next.At != e.At {
+			break
 		}
 		e = next
 	}
+
+	if e.Seq-seq >= minRememberedRun && e.Seq < r.meta.Seq { // A writer may still add to the last command.
+		r.decided = append(r.decided, eventRun{seq, e})
+	}
 	return e, nil
 }
+
+// minRememberedRun is the number of events from which remembering a command is cheaper than reading it again.
+const minRememberedRun = 16
+
+// eventRun is the events from first to last, for all of which decisionOf returns last.
+type eventRun struct {
+	first uint64
+	last  attendance.Event
+}
+
+func (r eventRun) has(seq uint64) bool { return r.first <= seq && seq <= r.last.Seq }
 
 // WithoutLessonReports returns the facts without the pending leave requests that lessons created.
 func (r *ReadTx) WithoutLessonReports(all []attendance.Fact) ([]attendance.Fact, error) {
