@@ -29,6 +29,7 @@ type AtRisk struct {
 	Limits          []Tally
 	Pupils          []RiskPupil
 	OftenSick       []SickPupil
+	MoreOftenSick   ByClass
 
 	// URLs; "" for none.
 	Start, Next string

@@ -63,8 +63,8 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 	return d
 }
 
-// riskRows is the number of pupils on a page.
-const riskRows = 100
+// riskRows is the number of pupils on a page. A row with the chart of a semester has about 80 elements.
+const riskRows = 40
 
 func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 	q, lang := r.query, langOf(r.Request)
@@ -112,6 +112,8 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 			for i, p := range d.OftenSick {
 				d.OftenSick[i].Name = tx.NameInClass(p.ID, p.Name)
 			}
+			describe := func(p ui.SickPupil) entry { return entry{p.Class, withNote(p.Name, p.Sick+"/"+p.Of)} }
+			d.OftenSick, d.MoreOftenSick = shortenQueue(d.OftenSick, describe)
 			return nil
 		})
 	}
