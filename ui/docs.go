@@ -8,7 +8,14 @@ type Docs struct {
 	Intro    []string // paragraphs
 	Areas    []DocArea
 	Shapes   []DocShape
+
+	// Shown is the id of the area that the page describes. With "", the page is an index, in which each operation and
+	// each shape has the same id as in its area.
+	Shown string
 }
+
+// ShapesArea is the value of Docs.Shown for the shapes.
+const ShapesArea = "shapes"
 
 // DocArea is a group of operations.
 type DocArea struct {

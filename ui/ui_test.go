@@ -148,7 +148,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 		Areas:  []ui.DocArea{{ID: "area-things", Name: "Things", Description: "All of them.", Operations: []ui.DocOperation{op, open}}},
 	}
 	keep("components", signedOut, ui.NewComponents())
-	keep("docs", signedOut, docs)
+	for _, docs.Shown = range []string{"", "area-things", ui.ShapesArea} {
+		keep("docs "+docs.Shown, signedOut, docs)
+	}
 	for name, d := range adminPages() {
 		keep(name, f, d)
 	}

@@ -20,15 +20,24 @@ import (
 func (s *Site) docsRoutes() []auth.Route {
 	components := newPage(s, "", readComponents)
 	return []auth.Route{
-		get("/api/docs", access.Browsers, newPage(s, "docs", readDocs).show),
+		get("/api/docs", access.Browsers, newPage(s, "docs", readDocs, "area").show),
 		get("/api/docs/components", access.Browsers, components.show),
 		part("/api/docs/components/sheet", access.Browsers, components.part("samplesheet")),
 	}
 }
 
-func readDocs(_ *request, d *ui.Docs) (err error) {
-	*d, err = apiDocs()
-	return err
+// readDocs reads the index of the API, or the one area that the query selects.
+func readDocs(r *request, d *ui.Docs) (err error) {
+	if *d, err = apiDocs(); err != nil {
+		return err
+	}
+
+	d.Shown = r.query.Text("area")
+	isShown := func(area ui.DocArea) bool { return area.ID == d.Shown }
+	if d.Shown != ui.ShapesArea && !slices.ContainsFunc(d.Areas, isShown) {
+		d.Shown = ""
+	}
+	return nil
 }
 
 // apiDocs is the description of the API as its page shows it.

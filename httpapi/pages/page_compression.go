@@ -23,7 +23,7 @@ func mayCompress(r *http.Request, status int, data any) bool {
 // closedParams are the parameters from which no page takes a text: each is the id of an existing object, a date, one of
 // some words, or a number that the page does not repeat. A page must refuse or ignore any other value.
 var closedParams = []string{
-	"all", "date", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print",
+	"all", "area", "date", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print",
 	"revision", "session", "show", "sort", "start", "to", "view", partParam, divisionParam, ui.ExpandField,
 }
 

@@ -539,17 +539,31 @@ func TestDocsPage(t *testing.T) {
 		if r.StatusCode != http.StatusOK || !strings.Contains(page, `<html lang="`+lang+`">`) {
 			t.Fatalf("%s: %d", lang, r.StatusCode)
 		}
-		wantParts(t, page, text, `href="/api/v1/openapi.json"`)
+		wantParts(t, page, `href="/api/v1/openapi.json"`)
+		wantBounded(t, "the index", page)
+		var areas strings.Builder
+		for _, link := range docsAreaLink.FindAllStringSubmatch(page, -1) {
+			area := w.wantPage(w.get(0, link[1]+"&lang="+lang), http.StatusOK)
+			wantBounded(t, link[1], area)
+			areas.WriteString(area)
+		}
+		wantParts(t, areas.String(), text)
+
+		// An old link to an operation or a shape leads to its line in the index.
+		wantInBoth := func(parts ...string) {
+			wantParts(t, page, parts...)
+			wantParts(t, areas.String(), parts...)
+		}
 		for path, item := range object(l.doc["paths"]) {
 			for _, op := range object(item) {
 				if strings.HasPrefix(path, "/api/v1/") {
-					wantParts(t, page, fmt.Sprintf(`id="%v"`, lookup(op, "operationId")), "<code>"+path+"</code>")
+					wantInBoth(fmt.Sprintf(`id="%v"`, lookup(op, "operationId")), "<code>"+path+"</code>")
 				}
 			}
 		}
 		for name, schema := range object(lookup(l.doc, "components", "schemas")) {
 			if lookup(schema, "properties") != nil {
-				wantParts(t, page, fmt.Sprintf(`id="shape-%s"`, strings.ToLower(name)))
+				wantInBoth(fmt.Sprintf(`id="shape-%s"`, strings.ToLower(name)))
 			}
 		}
 	}

@@ -21,6 +21,7 @@ const (
 var (
 	startTag      = regexp.MustCompile(`<[a-zA-Z]`)
 	largePupil    = regexp.MustCompile(`Siswa \d+\b`)
+	docsAreaLink  = regexp.MustCompile(`href="(/api/docs\?area=[^"#]+)"`)
 	firstLineLink = regexp.MustCompile(`<p><a href="([^"#]+\?expand=\d+)#`)
 )
 

@@ -30,7 +30,7 @@ func (w *world) fetchPage(method, path, form string) (page string, isCompressed 
 }
 
 // closedParams are the parameters with which a page is still compressed, except min_index.
-const closedParams = "all date did division duty expand from group_id lang letters month only part print " +
+const closedParams = "all area date did division duty expand from group_id lang letters month only part print " +
 	"revision session show sort start to view"
 
 // newCompressionSchool returns a school with a large class and a department.
@@ -71,7 +71,7 @@ func TestNoCompressedPageEchoesAGuess(t *testing.T) {
 	samples := strings.NewReplacer("{date}", "2026-11-30", "{month}", "2026-11")
 
 	for _, route := range s.api.Routes() {
-		if !route.Page || route.Method != http.MethodGet || strings.HasPrefix(route.Path, "/api/docs") {
+		if !route.Page || route.Method != http.MethodGet {
 			continue
 		}
 		path := anyVariable.ReplaceAllString(samples.Replace(route.Path), "3")
