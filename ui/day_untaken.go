@@ -32,8 +32,9 @@ type SchoolQuestion struct {
 
 // Asks contains the questions for an administrator about sessions that are not taken, and about pupils without a class.
 type Asks struct {
-	Question *SchoolQuestion // the latest one
-	HasMore  bool            // the administrator's list has further questions, or days with classes that are not taken
+	Question  *SchoolQuestion // the latest one
+	HasMore   bool            // the administrator's list has further questions, or days with classes that are not taken
+	Unchecked int             // classes that a later request will check; until then, the fields above are zero
 
 	Classless      int      // number of pupils without a class
 	ClasslessNames []string // of the first ones
@@ -43,6 +44,7 @@ type Asks struct {
 type UntakenDays struct {
 	Inputs
 	List
+	Progress  *Progress // nil once all classes are checked; until then, the page has no days
 	Questions []SchoolQuestion
 	Days      [][]Untaken // the latest first
 }

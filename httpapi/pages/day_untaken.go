@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -22,9 +23,17 @@ func (s *Site) untakenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readUntakenDays, "before")
 	return []auth.Route{
 		get(untakenPath, access.Admins, p.show),
+		part(untakenPath+"/asks", access.Admins, newPage(s, "", s.readAsksPart).part("lateasks")),
 		post(untakenPath, access.Admins, p.form(askingAboutPast(untakenPath, s.answerQuestion))),
 	}
 }
+
+// These are the attendance codes that one request computes for the days that are not taken: seven weeks of 1,500
+// pupils for Home, and three times as many for each request that continues.
+const (
+	codesPerHome = 80_000
+	codesPerStep = 240_000
+)
 
 // maxUntakenDays bounds the days of a page, because each may have all classes.
 const maxUntakenDays = 20
@@ -33,6 +42,15 @@ const maxUntakenDays = 20
 func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
 	before, isLater := r.query.Day("before")
 	return r.readState(func(tx *access.Scope) error {
+		progress, err := s.Untaken.Prepare(tx, codesPerStep)
+		if err != nil {
+			return err
+		}
+		if !progress.IsDone() && r.HTTP.Method == http.MethodGet { // A refresh would lose the response to a form.
+			r.Header().Set("Refresh", "1")
+			d.Progress = &ui.Progress{Done: progress.Ready, Of: progress.Classes}
+			return nil
+		}
 		school, err := s.Untaken.School(tx)
 		if err != nil {
 			return err
@@ -84,9 +102,8 @@ const maxClasslessNames = 6
 
 // readAsks returns what the first page asks an administrator.
 func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) {
-	school, errSchool := s.Untaken.School(tx)
 	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
-	if err := cmp.Or(errSchool, err); err != nil {
+	if err != nil {
 		return asks, err
 	}
 	asks.Classless = len(classless)
@@ -94,15 +111,40 @@ func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) 
 		asks.ClasslessNames = append(asks.ClasslessNames, tx.NameInSchool(u.ID, u.Name))
 	}
 
+	err = s.readUntakenAsks(r, tx, codesPerHome, &asks)
+	return asks, err
+}
+
+// readAsksPart reads the part of Home that JavaScript refreshes while classes are unchecked.
+func (s *Site) readAsksPart(r *request, d *ui.Asks) error {
+	return r.readState(func(tx *access.Scope) error { return s.readUntakenAsks(r, tx, codesPerStep, d) })
+}
+
+// readUntakenAsks reads the latest question about days that are not taken. If that needs more than maxCodes attendance
+// codes, it computes that many, and sets only the number of unchecked classes.
+func (s *Site) readUntakenAsks(r *request, tx *access.Scope, maxCodes int, asks *ui.Asks) error {
+	progress, err := s.Untaken.Prepare(tx, maxCodes)
+	if err != nil {
+		return err
+	}
+	if !progress.IsDone() {
+		asks.Unchecked = progress.Classes - progress.Ready
+		return nil
+	}
+
+	school, err := s.Untaken.School(tx)
+	if err != nil {
+		return err
+	}
 	latest, err := uiQuestions(r, school.Questions[:min(1, len(school.Questions))])
 	if err != nil {
-		return ui.Asks{}, err
+		return err
 	}
 	if len(latest) > 0 {
 		asks.Question = &latest[0]
 	}
 	asks.HasMore = len(school.Questions) > 1 || len(school.Days) > 0
-	return asks, nil
+	return nil
 }
 
 // readOwnUntaken returns the sessions that the caller can still enter as a homeroom teacher, the latest first.

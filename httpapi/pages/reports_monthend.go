@@ -149,18 +149,12 @@ func readOpenThings(tx *access.Scope, open monthend.Open, lang ui.Lang, d *ui.Mo
 
 // readMonthQuestions reads the days of the month on which no class was taken. They may be holidays.
 func (s *Site) readMonthQuestions(r *request, tx *access.Scope, month attendance.DayRange, d *ui.MonthEnd) error {
-	school, err := s.Untaken.School(tx)
+	school, err := s.Untaken.SchoolDuring(tx, month)
 	if err != nil {
 		return err
 	}
-	var runs []attendance.Dates
-	for _, run := range school.Questions {
-		if days := run.Days().Within(month); !days.IsEmpty() {
-			runs = append(runs, attendance.Dates{First: days.Since, Last: days.Until - 1})
-		}
-	}
 
-	d.Questions, err = uiQuestions(r, runs)
+	d.Questions, err = uiQuestions(r, school.Questions)
 	if err != nil {
 		return err
 	}

@@ -194,3 +194,29 @@ func TestLongImportIsListedByClass(t *testing.T) {
 	opened := w.wantPage(w.get(adminID, html.UnescapeString(link[1])), http.StatusOK, `" open>`)
 	wantPupils(t, link[1], opened, pupils+refused)
 }
+
+func TestHomeChecksTheOpenMonthsOfALargeSchoolInSteps(t *testing.T) {
+	t.Parallel()
+	s := newLargeSchool(t)
+	s.setClock("2027-06-01", "06:50")
+	s.token[adminID] = ""
+	const question, part = `action="/admin/not-taken"`, "/admin/not-taken/asks"
+
+	home := s.page(adminID, "/admin")
+	wantParts(t, home, `data-poll="`+part+`"`, `href="/admin/not-taken"`)
+	wantAbsent(t, home, question)
+	if r := s.get(adminID, "/admin/not-taken"); r.Header.Get("Refresh") == "" {
+		t.Error("the list shows no progress")
+	}
+
+	for step := 0; !strings.Contains(s.page(adminID, part), "data-final"); step++ {
+		if step == largeClasses {
+			t.Fatal("the check does not end")
+		}
+	}
+	for _, path := range []string{part, "/admin", "/admin/not-taken"} {
+		page := s.page(adminID, path)
+		wantParts(t, page, question)
+		wantAbsent(t, page, `data-poll="`+part+`"`)
+	}
+}

@@ -17,7 +17,8 @@ import (
 
 // notOffered has the routes of pages that the test cannot reach, each with its reason.
 var notOffered = map[string]string{
-	"GET /dashboard/changed": "only a school with more closed sheets than one request checks polls it",
+	"GET /dashboard/changed":    "only a school with more closed sheets than one request checks polls it",
+	"GET /admin/not-taken/asks": "only a school with more open days than one request checks polls it",
 
 	"POST /admin/people/{id}/password": "a form of release 0.6.0",
 

@@ -97,8 +97,16 @@ type schoolDay struct {
 }
 
 // School returns the untaken sessions of all classes in their open months. The caller must be an administrator.
-func (x *Index) School(s *access.Scope) (school School, err error) {
-	days := listedDays(s.Today())
+func (x *Index) School(s *access.Scope) (School, error) {
+	return x.SchoolDuring(s, attendance.Always())
+}
+
+// SchoolDuring is like School, but computes and lists only some days.
+func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school School, err error) {
+	days = days.Within(listedDays(s.Today()))
+	if days.IsEmpty() {
+		return school, nil
+	}
 	states, err := x.readSchool(s, days)
 	if err != nil {
 		return school, err
@@ -133,15 +141,24 @@ func (x *Index) School(s *access.Scope) (school School, err error) {
 	return school, nil
 }
 
-// readSchool returns the state of each day of a period. It skips every month that a class has closed. Those days count
-// as school days, so no answer puts a holiday into a signed sheet.
-func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolDay, error) {
+// classesDuring returns the classes of some days, in the order of a school.
+func classesDuring(s *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
 	classes, err := s.GroupsDuring(days)
 	if err != nil {
 		return nil, err
 	}
 	classes = slices.DeleteFunc(classes, func(g attendance.Group) bool { return g.Kind != attendance.Class })
 	grade.Sort(classes, func(g attendance.Group) string { return g.Name })
+	return classes, nil
+}
+
+// readSchool returns the state of each day of a period. It skips every month that a class has closed. Those days count
+// as school days, so no answer puts a holiday into a signed sheet.
+func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolDay, error) {
+	classes, err := classesDuring(s, days)
+	if err != nil {
+		return nil, err
+	}
 
 	all := make([]schoolDay, days.Len())
 	for _, class := range classes {
