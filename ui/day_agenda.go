@@ -19,10 +19,11 @@ type Agenda struct {
 
 	Reviews, Doubts int // check-ins that wait for a decision, and people with a doubtful one
 
-	Truants   []Truant    // of the last seven days, for a counsellor
-	AtRisk    []RiskPupil // the first ones, for a counsellor
-	AllAtRisk int
-	Counsels  bool
+	Truants      []Truant    // of the last seven days, for a counsellor
+	AtRisk       []RiskPupil // the first ones, for a counsellor
+	AllAtRisk    int
+	RiskProgress *Progress // nil once the pupils at risk are known
+	Counsels     bool
 }
 
 // Greeting returns the key of the text that greets the user at this time of day.

@@ -50,6 +50,7 @@ var sections = map[string]string{
 	"GuardiansPage":  "parents#contact-details",
 	"EarlierTotals":  "recap#start-in-mid-semester",
 	"ClassGuardians": "parents#contact-details",
+	"ReportProgress": "trouble#a-large-change-takes-time",
 	"AtRisk":         "counsellor#pupils-needing-attention",
 	"Limits":         "counsellor#the-limits",
 	"Summons":        "counsellor#the-summons",

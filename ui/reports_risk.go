@@ -18,6 +18,12 @@ type Survey struct {
 	Coverage Counting
 }
 
+// ReportProgress is shown in place of AtRisk or Weeks while a large school's past days are computed.
+type ReportProgress struct {
+	Progress
+	IsWeeks bool
+}
+
 // AtRisk lists the pupils who have reached a limit.
 type AtRisk struct {
 	Survey

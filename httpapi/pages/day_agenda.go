@@ -195,6 +195,10 @@ func readTodaysTeaching(r *request, d *ui.Agenda) error {
 // readFirstAtRisk reads the pupils who are furthest beyond the limits of this semester.
 func readFirstAtRisk(r *request, d *ui.Agenda) error {
 	list, err := r.reports().Pupils(r.Context(), r.query)
+	d.RiskProgress = progressOfReport(err)
+	if d.RiskProgress != nil {
+		return nil
+	}
 	if err != nil {
 		return err
 	}

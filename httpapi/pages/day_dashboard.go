@@ -121,6 +121,10 @@ const trendWeeks, trendWeeksBack = 6, 10
 func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1)
 	o, err := r.reports().Outlook(r.Context(), first, today)
+	d.RiskProgress = progressOfReport(err)
+	if d.RiskProgress != nil {
+		return nil
+	}
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,8 @@
 package pages
 
 import (
+	"errors"
+
 	"cmp"
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/web"
@@ -11,7 +13,22 @@ import (
 )
 
 func (r *request) reports() risk.Reader {
-	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule}
+	return risk.Reader{
+		Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule, MaxNewCodes: codesPerReport,
+	}
+}
+
+// codesPerReport bounds the uncached attendance codes that one page computes for the pupils at risk and the weeks. It
+// exceeds a semester of 1,500 pupils.
+const codesPerReport = 300_000
+
+// progressOfReport returns how far a report has come if err says that it is unfinished, and otherwise nil.
+func progressOfReport(err error) *ui.Progress {
+	unfinished, ok := errors.AsType[risk.UnfinishedError](err)
+	if !ok {
+		return nil
+	}
+	return &ui.Progress{Done: unfinished.Done, Of: unfinished.Of}
 }
 
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"math"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -63,6 +64,12 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 	return d
 }
 
+// showReportProgress responds with a progress page that requests the same report again.
+func showReportProgress(r *request, d ui.ReportProgress) error {
+	r.Header().Set("Refresh", "1")
+	return newPage[ui.ReportProgress](r.site, r.nav, nil).with(http.StatusOK, d)(r)
+}
+
 // riskRows is the number of pupils on a page. A row with the chart of a semester has about 80 elements.
 const riskRows = 40
 
@@ -71,6 +78,9 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 	offset := q.ID("cursor")
 	// Valid with an error: after an invalid query, the form shows the selection as far as it was understood.
 	l, err := r.reports().Pupils(r.Context(), q)
+	if progress := progressOfReport(err); progress != nil {
+		return showReportProgress(r, ui.ReportProgress{Progress: *progress})
+	}
 	*d = ui.AtRisk{
 		Survey: uiSurvey(r, "risk", &l.Survey), Order: string(l.Order), Orders: risk.Orders(), All: l.All,
 		Count: l.AtRisk, Enrolled: l.Enrolled,
@@ -164,6 +174,9 @@ func readWeeks(r *request, d *ui.Weeks) error {
 	q, lang := r.query, langOf(r.Request)
 	// Valid with an error: after an invalid query, the form shows the selection as far as it was understood.
 	w, err := r.reports().Weeks(r.Context(), q)
+	if progress := progressOfReport(err); progress != nil {
+		return showReportProgress(r, ui.ReportProgress{Progress: *progress, IsWeeks: true})
+	}
 	*d = ui.Weeks{Survey: uiSurvey(r, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
 	firstWeek := firstWithSchool(w.Total)
 	d.Chart = ui.WeekChart{Weeks: uiWeeks(&w.Survey, w.Total, firstWeek, lang)}

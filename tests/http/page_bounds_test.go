@@ -198,7 +198,7 @@ func TestLongImportIsListedByClass(t *testing.T) {
 func TestHomeChecksTheOpenMonthsOfALargeSchoolInSteps(t *testing.T) {
 	t.Parallel()
 	s := newLargeSchool(t)
-	s.setClock("2027-06-01", "06:50")
+	s.setClock("2027-08-02", "06:50")
 	s.token[adminID] = ""
 	const question, part = `action="/admin/not-taken"`, "/admin/not-taken/asks"
 
@@ -218,5 +218,22 @@ func TestHomeChecksTheOpenMonthsOfALargeSchoolInSteps(t *testing.T) {
 		page := s.page(adminID, path)
 		wantParts(t, page, question)
 		wantAbsent(t, page, `data-poll="`+part+`"`)
+	}
+}
+
+func TestPupilsAtRiskAreComputedInSteps(t *testing.T) {
+	t.Parallel()
+	s := newLargeSchool(t)
+	s.setClock("2027-06-28", "06:50")
+	s.token[adminID] = ""
+	s.node.setUp(t, attendance.PutUser{UserID: firstPupil, Name: "Siswa Baru"}) // It advances the replicated clock.
+	const year = "/weeks?from=2026-07-01&to=2027-06-28"
+
+	first := s.get(adminID, year)
+	s.wantPage(first, http.StatusOK, "<progress")
+	second := s.get(adminID, year)
+	wantAbsent(t, s.wantPage(second, http.StatusOK), "<progress")
+	if first.Header.Get("Refresh") == "" || second.Header.Get("Refresh") != "" {
+		t.Error("only the progress page must refresh itself")
 	}
 }

@@ -78,6 +78,7 @@ func splice(earlier attendance.DaySet, day attendance.Day, later attendance.DayS
 type Person struct {
 	attendance.User
 	Days
+	Added int // days that the read has added to the cache
 }
 
 // Read returns the attendance codes of some users in a period, as [store.Turnouts.Letters] would. The period must have
@@ -106,11 +107,13 @@ func (x *Index) Read(
 	all := make([]Person, len(users))
 	mayKeep := over > days.Since && tx.Meta().Seq == x.events.Seq()
 	for i, j := range judged {
-		whole := x.kept(j.User.ID, days.Since).join(Days{open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
-		all[i] = Person{j.User, whole.Within(days)}
+		kept := x.kept(j.User.ID, days.Since)
+		whole := kept.join(Days{open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
+		all[i] = Person{User: j.User, Days: whole.Within(days)}
 		if mayKeep && over >= x.people[j.User.ID].until() { // An earlier period does not displace the present one.
 			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: over})
 			x.until = max(x.until, over)
+			all[i].Added = int(over - kept.until())
 		}
 	}
 	return all, nil

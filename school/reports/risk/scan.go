@@ -3,6 +3,7 @@ package risk
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -24,6 +25,19 @@ type Reader struct {
 	How    cluster.Read
 	Past   *past.Index // of the node
 	Rule   Rule
+
+	// MaxNewCodes bounds the attendance codes that one report adds to the cache; 0 means no limit. A report that needs
+	// more fails with [UnfinishedError].
+	MaxNewCodes int
+}
+
+// UnfinishedError reports that a report has reached [Reader.MaxNewCodes]. Its results stay in the cache, so the same
+// report gets further the next time.
+type UnfinishedError struct{ Done, Of int } // batches of pupils
+
+// Error implements error.
+func (e UnfinishedError) Error() string {
+	return fmt.Sprintf("report is unfinished: %d of %d batches are computed", e.Done, e.Of)
 }
 
 // Survey contains the data that a [List] and [Weeks] have in common.
@@ -44,6 +58,7 @@ type Survey struct {
 	NotTaken recap.NotTaken
 
 	now      attendance.Millis
+	newCodes int // that the report has added to the cache
 	selected []attendance.Group
 	batches  [][]uint64 // of whole classes, each ascending; they have each member of the selected ones once
 }
@@ -144,7 +159,11 @@ func (v *Survey) run(
 	}
 
 	v.Incomplete = missing.On(v.Judged)
-	for _, ids := range v.batches {
+	for i, ids := range v.batches {
+		if r.MaxNewCodes > 0 && v.newCodes >= r.MaxNewCodes {
+			return UnfinishedError{Done: i, Of: len(v.batches)}
+		}
+
 		fresh, err := c.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
 			return v.judge(viewOf(s), r.Past, ids, visit)
 		})
@@ -170,6 +189,7 @@ func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit
 		if err != nil {
 			return err
 		}
+		v.newCodes += person.Added
 		site.Groups, site.Classless = person.Groups, person.Classless
 		v.Coverage = v.Coverage.With(site.Coverage(v.Judged, 0))
 		visit(&member{person, visible, site.Departments})
