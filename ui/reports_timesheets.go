@@ -40,7 +40,6 @@ type TimesheetTab struct {
 type Timesheet struct {
 	sheet.Table
 	NoGroup bool // the person has no letters on these days
-	IsLong  bool // List is omitted, so a phone shows the table
 
 	// A phone shows these in place of the table.
 	Totals []Chip

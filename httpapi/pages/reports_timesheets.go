@@ -93,7 +93,7 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	d.AsOf, d.Period = fresh.AsOf.In(d.Now.Location()), report.Period(lang)
 	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))
 	linkTimesheets(report.Selection, d)
-	fillTimesheets(report, lang, d)
+	fillTimesheets(report, choice, lang, d)
 	return nil
 }
 
@@ -167,11 +167,8 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 	}
 }
 
-// maxPhoneRows is the number of people above which a phone shows the table of a summary, instead of a row for each.
-const maxPhoneRows = 125
-
 // fillTimesheets sets the tables. A name links to the person's sheet, and a date to the person's day.
-func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
+func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
 		t := report.Summary(lang.OnPaper())
 		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang)}
@@ -182,9 +179,11 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 		}
 		list := summary.List
 		summary.Link("name", func(row int) string { return list[row].Href })
-		if len(list) > maxPhoneRows {
-			summary.List, summary.IsLong = nil, true
-		}
+
+		describe := func(row ui.TimesheetRow) section { return section{row.Name, 1} }
+		summary.List, d.Parts = choosePart(choice, list, describe, timesheetsPath, timesheetParams(report.Selection)...)
+		first := (d.Parts.Number - 1) * maxPerPart
+		summary.Table = summary.Slice(first, first+len(summary.List))
 		d.Sheets = []ui.Timesheet{summary}
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"html"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,7 +14,9 @@ import (
 
 // The school of these tests has the size for which a page has fewer than maxElements.
 const (
-	largeClasses, largeClassSize, largeStaff = 45, 33, 120
+	largeClasses   = 45
+	largeClassSize = 33
+	largeStaff     = 120
 
 	maxElements = 5_000
 )
@@ -235,5 +238,31 @@ func TestPupilsAtRiskAreComputedInSteps(t *testing.T) {
 	wantAbsent(t, s.wantPage(second, http.StatusOK), "<progress")
 	if first.Header.Get("Refresh") == "" || second.Header.Get("Refresh") != "" {
 		t.Error("only the progress page must refresh itself")
+	}
+}
+
+func TestSummaryOfManyStaffComesInParts(t *testing.T) {
+	t.Parallel()
+	const staff = 450
+	s := newSchool(t)
+	var bodies []attendance.Body
+	department := attendance.PutGroup{Name: "Guru", Kind: attendance.Department}
+	for id := range uint64(staff) {
+		name := fmt.Sprint("Guru ", id)
+		bodies = append(bodies, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
+		department.AddMembers = append(department.AddMembers, firstPupil+id)
+	}
+	for entry := range slices.Chunk(append(bodies, department), attendance.MaxCommands) {
+		s.node.setUpAll(t, entry...)
+	}
+
+	var rows []int
+	for path := "/timesheets?group_id=3"; path != ""; {
+		page := s.page(adminID, path)
+		rows = append(rows, strings.Count(page, `<td class="name"><a `))
+		path = nextPartOf(page)
+	}
+	if len(rows) != 2 || rows[0]+rows[1] != staff {
+		t.Errorf("the parts have %v rows, want %d in two parts", rows, staff)
 	}
 }

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"iter"
+	"slices"
 	"strings"
 	"time"
 )
@@ -96,6 +97,23 @@ func (t Table) Rows() iter.Seq[[]Cell] {
 			}
 		}
 	}
+}
+
+// Slice returns the table with only the rows from first up to end. The rows keep their numbers. The totals and the
+// signatures are about all rows, so only the slice with the last row has them.
+func (t Table) Slice(first, end int) Table {
+	t.Columns = slices.Clone(t.Columns)
+	for i, column := range t.Columns {
+		t.Columns[i].Cell = func(row int) Cell { return column.Cell(first + row) }
+		if end < t.Len {
+			t.Columns[i].Foot = Cell{}
+		}
+	}
+	if end < t.Len {
+		t.Signatures = nil
+	}
+	t.Len = end - first
+	return t
 }
 
 // Foot returns the row of totals.
