@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
@@ -55,4 +56,34 @@ func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
 	p.checkAccessibility(requireAxe(t), "the printed cards")
 	p.open(fmt.Sprint("/people/", members[0], "/card"))
 	p.checkAccessibility(requireAxe(t), "the card of a pupil")
+}
+
+func TestShortSelectIsCompleteWhenItOpens(t *testing.T) {
+	t.Parallel()
+	b, axe := requireBrowser(t), requireAxe(t)
+	demo := startDemo(t, harness.DemoOptions{Nodes: 1})
+	for i := range 51 {
+		class := map[string]any{"name": fmt.Sprint("Kelas ", i), "kind": "class"}
+		must(t, demo.admin.Call(within(t, 20*time.Second), http.MethodPost, "/api/v1/groups", api.NewKey(), class, nil))
+	}
+
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	p.open("/admin/promotion")
+	p.await("document.readyState === 'complete'")
+	p.checkAccessibility(axe, "the promotion with short selects")
+
+	// The select offers "no change", "graduates" and every class except its own, and keeps the suggested class.
+	got := value[string](p, `{
+		const all = [...document.querySelectorAll("select[data-short]")];
+		const select = all.find((select) => Number(select.value) > 0);
+		const [chosen, own, before] = [select.value, select.dataset.short, select.length];
+		select.dispatchEvent(new Event("pointerdown", { bubbles: true }));
+		select.focus();
+		const offersOwn = [...select.options].some((option) => option.value === own);
+		[before, select.length - all.length, select.value === chosen, offersOwn].join();
+	}`)
+	if want := "3,1,true,false"; got != want {
+		t.Errorf("the select has %s, want %s", got, want)
+	}
 }
