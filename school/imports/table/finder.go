@@ -42,10 +42,6 @@ type held struct {
 }
 
 func (f *finder) add(l Line) {
-	if f.body == nil && len(f.held) > maxAbove {
-		f.noteLateHeader(l)
-		return
-	}
 	f.queue = append(f.queue, l)
 	if len(f.queue) > maxHeaderRows {
 		f.step()
@@ -75,6 +71,12 @@ func (f *finder) flush() {
 
 // step classifies the first line of the queue, or the header that begins with it.
 func (f *finder) step() {
+	if f.body == nil && len(f.held) > maxAbove {
+		f.noteLateHeader(f.queue[0])
+		f.queue = slices.Delete(f.queue, 0, 1)
+		return
+	}
+
 	l, used := f.queue[0], 1
 	var h header
 	if !f.hasKey(l) {

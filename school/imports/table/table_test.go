@@ -113,6 +113,20 @@ func TestHeaderFarDownIsNamed(t *testing.T) {
 	}
 }
 
+func TestHeaderNearTheLimitGivesAllRowsOrARefusal(t *testing.T) {
+	const rows = "Nama,NIS\nAyu,26101\nBayu,26102\nCici,26103\nDodi,26104\nOki,26105"
+	for above := 98; above <= 106; above++ {
+		got := outcome([]byte(strings.Repeat("Daftar\n", above) + rows))
+		want := "Oki/26105"
+		if above > 100 {
+			want = fmt.Sprintf("file has its header in line %d, below many rows: move the header to the top", above+1)
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("with %d rows above the header: got %q, want %q", above, strings.ReplaceAll(got, " -title", ""), want)
+		}
+	}
+}
+
 func TestCellsOfWorkbooks(t *testing.T) {
 	for _, tc := range []struct {
 		format, cell string
