@@ -112,6 +112,16 @@ func TestAnswerNeverMakesADayOffOfADayThatWasTaken(t *testing.T) {
 	s.wantCount("special-days", 0)
 }
 
+func TestAdministratorIsNotAskedForTheRollsOfADeletedClass(t *testing.T) {
+	t.Parallel()
+	s := newDarkSchool(t, monday)
+	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
+	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
+
+	s.form(adminID, "/admin/groups/2/delete", "", http.StatusSeeOther)
+	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1", "!X-2")
+}
+
 func TestOldDaysStayOnTheAdministratorsListUntilTheirMonthIsClosed(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")

@@ -116,6 +116,9 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 		return school, err
 	}
 
+	// A deleted class has no roll call that the administrator could take.
+	isOfDeletedClass := func(session Session) bool { return s.IsArchived(session.Class.ID) }
+
 	// A day without sessions, such as a Sunday, does not end a run.
 	var run *attendance.Dates
 	for i, state := range slices.Backward(states) {
@@ -128,8 +131,8 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 		switch {
 		case state.hadSchool || confirmed.Overlaps(day.Only()):
 			run = nil
-			if isOpen {
-				school.Days = append(school.Days, state.sessions)
+			if sessions := slices.DeleteFunc(state.sessions, isOfDeletedClass); len(sessions) > 0 {
+				school.Days = append(school.Days, sessions)
 			}
 		case run != nil && run.Last-day < attendance.MaxDates:
 			run.First = day
