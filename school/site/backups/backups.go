@@ -47,6 +47,8 @@ var (
 const (
 	reportTimeout = 2 * time.Second
 	backupTimeout = 5 * time.Second
+	// resultWait is enough for a small school's backup. The page of a larger school shows that it is running.
+	resultWait = 500 * time.Millisecond
 )
 
 // Backups performs the actions. Its methods may be called concurrently.
@@ -139,7 +141,7 @@ func (b *Backups) SetNightly(ctx context.Context, c *access.Caller, key string, 
 	return nil
 }
 
-// BackUp starts a backup on each node, and waits a few seconds for them.
+// BackUp starts a backup on each node, and waits briefly for them.
 func (b *Backups) BackUp(ctx context.Context, c *access.Caller) error {
 	if err := b.record(ctx, c, attendance.Audit{Action: "backup.started"}); err != nil {
 		return err
@@ -148,10 +150,16 @@ func (b *Backups) BackUp(ctx context.Context, c *access.Caller) error {
 	return nil
 }
 
+// backUp waits at most resultWait. A node behind a slow link still has backupTimeout to receive the request.
 func (b *Backups) backUp(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, backupTimeout)
-	defer cancel()
-	b.Keeper.BackUp(ctx)
+	wait, stopWaiting := context.WithTimeout(ctx, resultWait)
+	go func() {
+		defer stopWaiting()
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), backupTimeout)
+		defer cancel()
+		b.Keeper.BackUp(ctx)
+	}()
+	<-wait.Done()
 }
 
 // maxPath bounds the length of a directory.
