@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 
 	"golang.org/x/net/html"
 )
@@ -31,15 +32,11 @@ func (b Browser) Open(ctx context.Context, address string) (Page, error) {
 
 // Press posts a form with the first button of a name. The usual button has the name "".
 func (b Browser) Press(ctx context.Context, f Form, button string) (Page, error) {
-	s := submission{form: f.node, button: f.button(button), controls: f.controls}
-	if s.button == nil {
-		return Page{}, fmt.Errorf("the form of %s has no button %q", f.page, button)
-	}
-	to, err := resolve(f.page, s.attr("action"))
+	o, err := f.offer(button)
 	if err != nil {
 		return Page{}, err
 	}
-	return b.load(ctx, offer{method: http.MethodPost, url: to, form: &s})
+	return b.load(ctx, o)
 }
 
 func (b Browser) load(ctx context.Context, o offer) (Page, error) {
@@ -79,10 +76,30 @@ func (p Page) Form(name string) (_ Form, ok bool) {
 	return Form{}, false
 }
 
+// FormTo returns the first form whose action begins with a path.
+func (p Page) FormTo(path string) (_ Form, ok bool) {
+	for _, found := range formsOf(p.doc) {
+		if strings.HasPrefix(attr(found.node, "action"), path) {
+			return Form{found, p.url}, true
+		}
+	}
+	return Form{}, false
+}
+
 // Form is a form that a person fills in. Its copies share the values.
 type Form struct {
 	*form
 	page *url.URL
+}
+
+// offer returns the POST of the first button of a name.
+func (f Form) offer(button string) (offer, error) {
+	s := submission{form: f.node, button: f.button(button), controls: f.controls}
+	if s.button == nil {
+		return offer{}, fmt.Errorf("the form of %s has no button %q", f.page, button)
+	}
+	to, err := resolve(f.page, s.attr("action"))
+	return offer{page: f.page, method: http.MethodPost, url: to, form: &s}, err
 }
 
 // Has reports whether the form has a field or a button of a name.
@@ -125,6 +142,16 @@ func (f Form) Set(name, value string) error {
 		return nil
 	}
 	c.value, c.isOff = value, false
+	return nil
+}
+
+// SetHidden sets a hidden field, as the page's JavaScript does.
+func (f Form) SetHidden(name, value string) error {
+	c := f.control(name)
+	if c == nil || c.kind != "hidden" {
+		return fmt.Errorf("the form of %s has no hidden field %s", f.page, name)
+	}
+	c.value = value
 	return nil
 }
 
