@@ -15,6 +15,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/tests/largeschool"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -67,12 +68,7 @@ func (s *site) openWayIn(ctx context.Context) (cookie string, err error) {
 		return "", fmt.Errorf("cannot open the way in: status %d", status)
 	}
 
-	family, err := url.Parse(s.Admin.Base + auth.FamilyPath)
-	if err != nil {
-		return "", err
-	}
-	guardian := s.viewers[slices.IndexFunc(s.viewers, func(v viewer) bool { return v.role == "guardian" })]
-	return guardian.HTTP.Jar.Cookies(family)[0].String(), nil
+	return s.cookieOf(ctx, largeschool.Guardian)
 }
 
 // flood sends what a stranger can: wrong passwords, invented links and keys, requests for keys and for pages. Half of
@@ -124,7 +120,7 @@ func (f *flood) request(ctx context.Context, client *http.Client, n int) (status
 	}
 
 	forms := map[string]url.Values{
-		"/sign-in":    {"login": {teacherEmail(1 + n%20)}, "password": {"a wrong one"}},
+		"/sign-in":    {"login": {largeschool.TeacherEmail(1 + n%20)}, "password": {"a wrong one"}},
 		"/family/ask": {"phone": {fmt.Sprintf("0812%08d", n)}},
 	}
 	paths := []string{

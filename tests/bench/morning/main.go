@@ -2,10 +2,10 @@
 // card scans at four gates, leave notes, and open pages that refresh as in a browser.
 //
 // It reports the nodes' CPU time and memory, the latency from a card scan to the teacher's screen, and the cost of
-// individual requests. It also requests every GET route in every role, and lists the most expensive routes.
+// individual requests. It also follows the links of the pages in every role, and lists the most expensive ones.
 //
 // Given several binaries, it measures them alternately, each on its own copy of the school. The first binary
-// determines which routes are listed. All results are medians over the rounds.
+// determines which addresses are listed. All results are medians over the rounds.
 package main
 
 import (
@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/largeschool"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -58,8 +59,8 @@ func main() {
 }
 
 func run(ctx context.Context, dir string, o options) error {
-	if o.pages > o.pupils/classSize {
-		return fmt.Errorf("%d pupils fill only %d classes: open fewer pages", o.pupils, o.pupils/classSize)
+	if classes := o.pupils / largeschool.ClassSize; o.pages > classes {
+		return fmt.Errorf("%d pupils fill only %d classes: open fewer pages", o.pupils, classes)
 	}
 	for _, part := range o.parts {
 		if measurements[part] == nil && part != addresses {
@@ -67,8 +68,11 @@ func run(ctx context.Context, dir string, o options) error {
 		}
 	}
 
-	s := &school{pupils: o.pupils, days: o.days, level: uint32(o.level)}
-	backup, err := s.build(ctx, dir)
+	s, err := o.school()
+	if err != nil {
+		return err
+	}
+	backup, err := s.Backup(ctx, dir)
 	if err != nil {
 		return err
 	}
@@ -80,7 +84,7 @@ func run(ctx context.Context, dir string, o options) error {
 			return err
 		}
 		defer c.Close()
-		at := &site{Cluster: c, school: s, options: o, report: func(row string, v float64) { results.add(row, i, v) }}
+		at := &site{Cluster: c, School: s, options: o, report: func(row string, v float64) { results.add(row, i, v) }}
 		if err := at.open(ctx, backup); err != nil {
 			return fmt.Errorf("%s: %w", program, err)
 		}
@@ -89,6 +93,20 @@ func run(ctx context.Context, dir string, o options) error {
 	err = o.measure(ctx, sites)
 	fmt.Printf("%d pupils, %d days, %d class pages, %d nodes\n", o.pupils, o.days, o.pages, o.nodes)
 	return errors.Join(results.print(), err) // a failure leaves the figures before it
+}
+
+// school returns a school in a time zone whose clocks now show a time between six and seven.
+func (o options) school() (*largeschool.School, error) {
+	now := time.Now()
+	east := (6-now.UTC().Hour()+36)%24 - 12
+	location, err := time.LoadLocation(fmt.Sprintf("Etc/GMT%+d", -east))
+	if err != nil {
+		return nil, err
+	}
+	return largeschool.New(largeschool.Plan{
+		Pupils: o.pupils, Days: o.days, Level: uint32(o.level), Now: now.In(location),
+		ClosesMonths: true, HasCards: true,
+	})
 }
 
 // measurement is one part of the benchmark.

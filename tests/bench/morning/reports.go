@@ -9,8 +9,8 @@ import (
 
 // reports measures the CPU time of the school-wide reports and files, each after a check-in.
 func (s *site) reports(ctx context.Context) error {
-	semesterDays := fmt.Sprintf("from=%s&to=%s", s.today-semester, s.today-1)
-	monthDays := fmt.Sprintf("from=%s&to=%s", s.today-30, s.today-1)
+	semesterDays := fmt.Sprintf("from=%s&to=%s", s.Today-semester, s.Today-1)
+	monthDays := fmt.Sprintf("from=%s&to=%s", s.Today-30, s.Today-1)
 	for _, report := range []struct{ name, path string }{
 		{"semester report, page", "/recap?view=totals&" + semesterDays},
 		{"semester report, XLSX", "/api/v1/recap?view=totals&format=xlsx&" + semesterDays},

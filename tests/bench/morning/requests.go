@@ -64,7 +64,7 @@ func (s *site) cost(ctx context.Context, viewer api.Client, path string) (time.D
 
 // recaps measures the semester, also while each class has five days off of its own.
 func (s *site) recaps(ctx context.Context) error {
-	days := fmt.Sprintf("from=%s&to=%s", s.today-semester, s.today-1)
+	days := fmt.Sprintf("from=%s&to=%s", s.Today-semester, s.Today-1)
 	measure := func(suffix string) error {
 		class, errClass := s.cost(ctx, s.Admin, "/api/v1/recap?group_id=1&"+days)
 		school, err := s.cpu(func() error { return s.recapJob(ctx, days+"&view=totals") })
@@ -76,10 +76,10 @@ func (s *site) recaps(ctx context.Context) error {
 		return err
 	}
 	var ids []json.Number
-	for i := range 5 * s.classes() {
+	for i := range 5 * s.Classes() {
 		var created struct{ ID json.Number }
-		day := s.today - 1 - attendance.Day(i*31%semester)
-		body := map[string]any{"name": "Trip", "kind": "off", "first": day.String(), "groups": []int{1 + i%s.classes()}}
+		day := s.Today - 1 - attendance.Day(i*31%semester)
+		body := map[string]any{"name": "Trip", "kind": "off", "first": day.String(), "groups": []int{1 + i%s.Classes()}}
 		if err := s.write(ctx, http.MethodPost, "/api/v1/special-days", body, &created); err != nil {
 			return err
 		}

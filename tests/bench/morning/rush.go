@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/largeschool"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -88,7 +89,7 @@ func (s *site) note(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	body := map[string]any{"user_id": pupil, "first": s.today.String(), "code": "sick"}
+	body := map[string]any{"user_id": pupil, "first": s.Today.String(), "code": "sick"}
 	return s.Admin.Call(ctx, http.MethodPost, "/api/v1/notes", api.NewKey(), body, nil)
 }
 
@@ -98,7 +99,7 @@ func (s *site) reportDelays(ctx context.Context, arrivals []arrival, pages []*pa
 	defer cancel()
 	var delays []time.Duration
 	for _, a := range arrivals {
-		class := classOf(a.pupil)
+		class := largeschool.ClassOf(a.pupil)
 		if class > uint64(len(s.teachers)) {
 			continue
 		}

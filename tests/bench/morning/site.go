@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 	"strconv"
 	"sync"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/largeschool"
 	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
@@ -20,17 +20,18 @@ const gates = 4
 // site is the school on the nodes of one program.
 type site struct {
 	*harness.Cluster
-	*school
+	*largeschool.School
 	options
 	report func(row string, value float64)
 
 	outside  string // address of the first node's outside listener
 	gates    []api.Client
-	teachers []api.Client // of the first classes, each at one of the nodes
-	viewers  []viewer     // one of each role
+	teachers []api.Client      // of the first classes, each at one of the nodes
+	cookies  map[string]string // by role
 
-	mu   sync.Mutex
-	came int // of school.expected
+	mu       sync.Mutex
+	expected []uint64 // the pupils who have yet to come
+	came     int      // of expected
 
 	saved int // lessons
 }
@@ -44,19 +45,7 @@ func (s *site) open(ctx context.Context, backup string) error {
 	s.outside = ports.Loopback(port)
 	s.Nodes[0].SetArgs(append(s.Nodes[0].Args(), "--outside-addr", s.outside))
 
-	file, err := os.Open(backup)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	info, errStat := file.Stat()
-	if err := errors.Join(errStat, s.Up(ctx)); err != nil {
-		return err
-	}
-	if _, err := s.Admin.Restore(ctx, file, info.Size()); err != nil {
-		return err
-	}
-	if err := errors.Join(s.SignIn(ctx), s.Healthy(ctx), s.setBells(ctx)); err != nil {
+	if err := largeschool.Restore(ctx, s.Cluster, backup); err != nil {
 		return err
 	}
 	for i := range gates {
@@ -67,13 +56,15 @@ func (s *site) open(ctx context.Context, backup string) error {
 		s.gates = append(s.gates, gate.At(s.Nodes[i%len(s.Nodes)].URL))
 	}
 	for i := range s.pages {
-		teacher, err := s.Admin.At(s.Nodes[i%len(s.Nodes)].URL).SignIn(ctx, teacherEmail(i+1), harness.AdminPassword)
+		node := s.Admin.At(s.Nodes[i%len(s.Nodes)].URL)
+		teacher, err := node.SignIn(ctx, largeschool.TeacherEmail(i+1), harness.AdminPassword)
 		if err != nil {
 			return err
 		}
 		s.teachers = append(s.teachers, teacher)
 	}
-	return s.signInViewers(ctx)
+	s.cookies, s.expected = make(map[string]string), s.Expected()
+	return nil
 }
 
 // nextPupil returns a pupil who has not come, and whether that is the first time. Then they leave in the same order.
@@ -93,7 +84,7 @@ func (s *site) card(ctx context.Context) (pupil, index uint64, err error) {
 	if err != nil {
 		return 0, 0, err
 	}
-	body := map[string]string{"type": "out", "card": fmt.Sprint(cardOfUser0 + pupil)}
+	body := map[string]string{"type": "out", "card": largeschool.Card(pupil)}
 	if arrives {
 		body["type"] = "in"
 	}

@@ -1,9 +1,10 @@
-package main
+package largeschool
 
 import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/password"
@@ -11,36 +12,44 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// pupilRole and staffRoles name the accounts besides the administrator and the homeroom teachers.
+// pupilRole and staffRoles name the accounts besides the administrator and the other teachers.
 const pupilRole = "pupil"
 
 var staffRoles = []string{"front desk", "principal", "counsellor", "subject teacher"}
 
-func (s *school) addPeople(first attendance.Day) {
+func (s *generator) addPeople(first attendance.Day) {
 	hash, err := password.Hash(rand.Reader, harness.AdminPassword)
 	s.err = errors.Join(s.err, err)
 	var users, groups []attendance.Body
-	for id := range uint64(s.pupils) {
+	for id := range uint64(s.Pupils) {
 		u := attendance.PutUser{Name: fmt.Sprint("Siswa ", id+1), Role: attendance.Student, Active: new(true)}
-		u.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: fmt.Sprint(cardOfUser0 + id + 1)})
+		if s.HasCards {
+			u.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: Card(id + 1)})
+		}
+		u.SetIdentifier(attendance.Identifier{Kind: attendance.NISN, Value: nisnOf(id + 1)})
 		if id == 0 {
 			u.Email, u.PasswordHash = emailOf(pupilRole), hash
 		}
 		users = append(users, u)
 	}
-	for class := 1; class <= s.classes(); class++ {
+	for class := 1; class <= s.Classes(); class++ {
 		users = append(users, attendance.PutUser{
-			Name: fmt.Sprint("Guru ", class), Email: teacherEmail(class), Role: attendance.Teacher, Active: new(true),
+			Name: fmt.Sprint("Guru ", class), Email: TeacherEmail(class), Role: attendance.Teacher, Active: new(true),
 			PasswordHash: hash,
 		})
 		groups = append(groups, attendance.PutGroup{
-			Name: fmt.Sprint("X-", class), Kind: attendance.Class, AddMembers: s.members(uint64(class), first),
+			Name: s.className(class), Kind: attendance.Class, AddMembers: s.Members(uint64(class), first),
 			AddTeachers: []uint64{uint64(len(users))},
 		})
 	}
 	for _, role := range staffRoles {
 		users = append(users, attendance.PutUser{
 			Name: role, Email: emailOf(role), Role: attendance.Teacher, Active: new(true), PasswordHash: hash,
+		})
+	}
+	for n := s.Classes() + len(staffRoles) + 1; n <= s.Staff; n++ {
+		users = append(users, attendance.PutUser{
+			Name: fmt.Sprint("Guru ", n), Email: TeacherEmail(n), Role: attendance.Teacher, Active: new(true),
 		})
 	}
 	s.do(append(users, attendance.PutUser{
@@ -55,21 +64,27 @@ func (s *school) addPeople(first attendance.Day) {
 }
 
 // staff returns the ids of all teachers.
-func (s *school) staff() (ids []uint64) {
-	for i := range s.classes() + len(staffRoles) {
-		ids = append(ids, s.teacherID(1+i))
+func (s *School) staff() (ids []uint64) {
+	for i := range s.Staff {
+		ids = append(ids, s.TeacherID(1+i))
 	}
 	return ids
 }
 
+const membersPerCommand = 200
+
 // addStaff adds the department of the teachers, and the duties of the staffRoles.
-func (s *school) addStaff(first attendance.Day) {
-	s.do(attendance.PutGroup{Name: "Guru", Kind: attendance.Department, AddMembers: s.staff()})
+func (s *generator) addStaff(first attendance.Day) {
+	s.do(attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
+	for members := range slices.Chunk(s.staff(), membersPerCommand) {
+		s.do(attendance.PutGroup{GroupID: s.departmentID(), AddMembers: members})
+	}
+
 	duties := []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty}
 	for i, post := range duties {
 		s.do(attendance.PutFact{Content: attendance.Duty{
-			UserID: s.teacherID(s.classes() + 1 + i), Post: post,
-			Dates: attendance.Dates{First: first, Last: s.today + 300},
+			UserID: s.TeacherID(s.Classes() + 1 + i), Post: post,
+			Dates: attendance.Dates{First: first, Last: s.Today + 300},
 		}})
 	}
 }
@@ -78,22 +93,21 @@ func phoneOf(pupil uint64) attendance.PhoneNumber {
 	return attendance.PhoneNumber(fmt.Sprint("62812", 10_000_000+pupil))
 }
 
-// addGuardians adds a guardian and a link for each pupil.
-func (s *school) addGuardians() {
-	secret, err := attendance.NewLinkSecret(rand.Reader)
-	s.err = errors.Join(s.err, err)
-	s.link = attendance.Link{UserID: 1, Change: attendance.LinkIssued, Secret: secret}
-
+// addGuardians adds a guardian for each pupil, and their links.
+func (s *generator) addGuardians() {
 	var all []attendance.Body
-	for link := s.link; link.UserID <= uint64(s.pupils); link.UserID++ {
+	for link := s.link; link.UserID <= uint64(s.Pupils); link.UserID++ {
 		guardian := attendance.Guardian{UserID: link.UserID, Relation: attendance.Mother, Phone: phoneOf(link.UserID)}
-		all = append(all, attendance.PutFact{Content: guardian}, attendance.PutFact{Content: link})
+		all = append(all, attendance.PutFact{Content: guardian})
+		if s.HasCards || link == s.link {
+			all = append(all, attendance.PutFact{Content: link})
+		}
 	}
 	s.do(all...)
 }
 
 // addGraduates adds the pupils who leave before the present school year.
-func (s *school) addGraduates() {
+func (s *generator) addGraduates() {
 	var users []attendance.Body
 	for i := range s.yearsAgo(s.firstDay()) * s.leavers() {
 		users = append(users, attendance.PutUser{

@@ -1,7 +1,6 @@
-package main
+package largeschool
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -14,14 +13,14 @@ const grades = 3
 const year = 365
 
 // yearsAgo returns 0 for a day of the present school year, 1 for one of the year before, and so on.
-func (s *school) yearsAgo(day attendance.Day) int { return int(s.today-1-day) / year }
+func (s *School) yearsAgo(day attendance.Day) int { return int(s.Today-1-day) / year }
 
 // leavers returns the number of pupils who leave in a year.
-func (s *school) leavers() int { return s.classes() / grades * classSize }
+func (s *School) leavers() int { return s.Classes() / grades * ClassSize }
 
-// members returns the pupils of a class on a day, ascending. Each year they move to a class with a lower id, or leave.
-func (s *school) members(class uint64, day attendance.Day) (pupils []uint64) {
-	for seat := int(class-1)*classSize + 1; seat <= min(int(class)*classSize, s.pupils); seat++ {
+// Members returns the pupils of a class on a day, ascending. Each year they move to a class with a lower id, or leave.
+func (s *School) Members(class uint64, day attendance.Day) (pupils []uint64) {
+	for seat := int(class-1)*ClassSize + 1; seat <= min(int(class)*ClassSize, s.Pupils); seat++ {
 		id := seat - s.yearsAgo(day)*s.leavers()
 		if id < 1 {
 			id = int(s.adminID()) + 1 - id
@@ -33,12 +32,13 @@ func (s *school) members(class uint64, day attendance.Day) (pupils []uint64) {
 }
 
 // addPastDay adds what is stored on a day, each at its time.
-func (s *school) addPastDay(day attendance.Day) {
+func (s *generator) addPastDay(day attendance.Day) {
 	s.advance(day, 5*60)
 	if s.yearsAgo(day) != s.yearsAgo(day-1) && day != s.firstDay() {
 		s.beginYear(day)
 	}
-	if last := (day - 10).Month(); last.Until == day-9 && last.Since >= s.firstDay() { // on the tenth
+	last := (day - 10).Month()
+	if s.ClosesMonths && last.Until == day-9 && last.Since >= s.firstDay() { // on the tenth
 		s.closeMonth(last)
 	}
 	if day.Weekday() >= 5 {
@@ -58,14 +58,14 @@ func (s *school) addPastDay(day attendance.Day) {
 }
 
 // beginYear moves the pupils to their next classes, and deactivates the graduates.
-func (s *school) beginYear(day attendance.Day) {
+func (s *generator) beginYear(day attendance.Day) {
 	var moves, graduations []attendance.Body
-	for class := uint64(1); class <= uint64(s.classes()); class++ {
-		before := s.members(class, day-1)
+	for class := uint64(1); class <= uint64(s.Classes()); class++ {
+		before := s.Members(class, day-1)
 		moves = append(moves, attendance.PutGroup{
-			GroupID: class, AddMembers: s.members(class, day), RemoveMembers: before,
+			GroupID: class, AddMembers: s.Members(class, day), RemoveMembers: before,
 		})
-		if int(class)*classSize <= s.leavers() {
+		if int(class)*ClassSize <= s.leavers() {
 			for _, id := range before {
 				graduations = append(graduations, attendance.DeactivateUser{UserID: id})
 			}
@@ -76,10 +76,10 @@ func (s *school) beginYear(day attendance.Day) {
 }
 
 // closeMonth stores a revision for each class. It has no letters, which only a judge could fill in.
-func (s *school) closeMonth(month attendance.DayRange) {
-	for class := uint64(1); class <= uint64(s.classes()); class++ {
-		x := attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: fmt.Sprint("X-", class)}
-		for _, id := range s.members(class, month.Since) {
+func (s *generator) closeMonth(month attendance.DayRange) {
+	for class := uint64(1); class <= uint64(s.Classes()); class++ {
+		x := attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: s.className(int(class))}
+		for _, id := range s.Members(class, month.Since) {
 			x.Lines = append(x.Lines, attendance.Line{UserID: id, Days: make([]attendance.Letters, month.Len())})
 		}
 		s.do(attendance.PutFact{Content: x})
@@ -94,10 +94,10 @@ func isAbsent(user uint64, day attendance.Day) bool {
 }
 
 // checkIns returns the notes and check-ins of a day.
-func (s *school) checkIns(day attendance.Day) (morning, late, evening []attendance.Body) {
+func (s *generator) checkIns(day attendance.Day) (morning, late, evening []attendance.Body) {
 	people := s.staff()
-	for class := uint64(1); class <= uint64(s.classes()); class++ {
-		people = append(people, s.members(class, day)...)
+	for class := uint64(1); class <= uint64(s.Classes()); class++ {
+		people = append(people, s.Members(class, day)...)
 	}
 	for _, id := range people {
 		switch {
@@ -120,10 +120,10 @@ func (s *school) checkIns(day attendance.Day) (morning, late, evening []attendan
 }
 
 // rollCalls returns the roll call of each class, and a sent message about each absence.
-func (s *school) rollCalls(day attendance.Day) (all []attendance.Body) {
-	for class := uint64(1); class <= uint64(s.classes()); class++ {
+func (s *generator) rollCalls(day attendance.Day) (all []attendance.Body) {
+	for class := uint64(1); class <= uint64(s.Classes()); class++ {
 		call := attendance.RollCall{GroupID: class, Day: day, Session: 1}
-		for _, id := range s.members(class, day) {
+		for _, id := range s.Members(class, day) {
 			if isSick(id, day) || !isAbsent(id, day) {
 				continue
 			}
@@ -136,4 +136,41 @@ func (s *school) rollCalls(day attendance.Day) (all []attendance.Body) {
 		all = append(all, attendance.PutFact{Content: call})
 	}
 	return all
+}
+
+// lessonsOf returns four lessons for each class, in which the sick and the absent pupils are missing. Each stores
+// its misses, as a lesson does whose teacher has changed a row.
+func (s *generator) lessonsOf(day attendance.Day) (all []attendance.Body) {
+	for class := uint64(1); class <= uint64(s.Classes()); class++ {
+		l := attendance.Lesson{Title: "Matematika", Topic: "Persamaan linear", State: attendance.LessonHeld}
+		l.HasPeriods = true
+		l.Present = slices.DeleteFunc(s.Members(class, day), func(id uint64) bool {
+			return isSick(id, day) || isAbsent(id, day)
+		})
+		l.Missing = attendance.Minus(s.Members(class, day), l.Present)
+
+		for from := attendance.Minute(7 * 60); from < 13*60; from += 90 {
+			teacher := s.TeacherID(int(class))
+			l.Slot = attendance.Slot{GroupID: class, TeacherID: teacher, Day: day, From: from, Until: from + 90}
+			l.First, l.Last = l.Last+1, l.Last+1
+			look := attendance.Look{Session: attendance.DatedSession{Day: day, Number: 1}, At: s.zone.At(day, from+15)}
+			l.Observations.Added = nil
+			for _, id := range l.Missing {
+				l.Observations.Added = append(l.Observations.Added, look.Observation(id, class, attendance.Absent))
+			}
+			all = append(all, attendance.PutFact{Content: l})
+		}
+	}
+	return all
+}
+
+// bells returns the request body with the times of the four lessons.
+func bells() map[string]any {
+	var periods []any
+	for from := attendance.Minute(7 * 60); from < 13*60; from += 90 {
+		periods = append(periods, map[string]any{
+			"number": len(periods) + 1, "from": from.String(), "until": (from + 90).String(),
+		})
+	}
+	return map[string]any{"week": slices.Repeat([]any{periods}, 7)}
 }
