@@ -407,6 +407,10 @@ bench: ## Benchmark: run the benchmarks (BENCH: arguments)
 bench-morning: build ## Benchmark: measure a school morning with open pages, on real processes (MORNING: arguments)
 	go run ./tests/bench/morning $(MORNING)
 
+.PHONY: bench-scale
+bench-scale: assets ## Benchmark: measure every action in a large school, behind nginx (SCALE: arguments)
+	go run ./tests/bench/scale $(SCALE)
+
 .PHONY: bench-records
 bench-records: build ## Benchmark: measure the live records page (RECORDS: arguments; needs Chromium)
 	go run ./tests/bench/records $(RECORDS)
