@@ -29,9 +29,9 @@ type Plan struct {
 	HasCards bool
 }
 
-// AtSemesterEnd returns the plan of a school on the last school day of a semester, with 8 staff for 100 pupils. A school
-// of up to 1,500 pupils has the history of the whole semester, and a larger school has two months. The newest release
-// can restore its backup.
+// AtSemesterEnd returns the plan of a school on the last school day of a semester, with 8 staff for 100 pupils. A
+// school of up to 1,500 pupils has the history of the whole semester, and a larger school has two months. The newest
+// release can restore its backup.
 func AtSemesterEnd(pupils int) (Plan, error) {
 	jakarta, err := time.LoadLocation("Asia/Jakarta")
 	if err != nil {

@@ -96,7 +96,8 @@ func (s *Site) startNginx(ctx context.Context, binary, dir string) error {
 	trusted.AppendCertsFromPEM(ca)
 
 	node := strings.TrimPrefix(s.Node().URL, "http://")
-	s.nginx, err = harness.StartNginx(ctx, harness.NginxOptions{Dir: dir, Nodes: [3]string{node, node, node}, Prefix: "n"})
+	options := harness.NginxOptions{Dir: dir, Nodes: [3]string{node, node, node}, Prefix: "n"}
+	s.nginx, err = harness.StartNginx(ctx, options)
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,8 @@ var ranks = []struct {
 // printouts matches the pages that are made for paper. They name every person or lesson, so their size has no limit.
 var printouts = regexp.MustCompile(`^(` + strings.Join([]string{
 	`/admin/links`, `/admin/cards(/\d+)?/print`, `/class-lists`, `/month-end/[\d-]+/sheets`,
-	`/recap\?(.*&)?(all|letters)=true`, `/timesheets\?(.*&)?view=days`, `/teaching/journal\?(.*&)?(teacher|group)_id=\d+`,
+	`/recap\?(.*&)?(all|letters)=true`, `/timesheets\?(.*&)?view=days`,
+	`/teaching/journal\?(.*&)?(teacher|group)_id=\d+`,
 }, "|") + `)([?&]|$)`)
 
 // decisions begin the messages with which the school's rules reject what the survey has entered. They are no faults.

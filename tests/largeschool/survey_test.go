@@ -14,13 +14,13 @@ import (
 	"github.com/hadir-school/hadir/tests/released"
 )
 
-// TestEveryOfferWorksInALargeSchool reads these variables:
+// TestEveryLinkAndFormWorksInALargeSchool reads these variables:
 //
 //	HADIR_SURVEY_PUPILS=15000   the size of the school (default 1500)
 //	HADIR_SURVEY_DATA=folder    keeps the generated school for later runs
 //	HADIR_SURVEY_RELEASE=0.6.0  surveys a release instead of this source
 //	HADIR_SHIFT_BIN=path        surveys a binary that was built with the overlay of tests/timeshift
-func TestEveryOfferWorksInALargeSchool(t *testing.T) {
+func TestEveryLinkAndFormWorksInALargeSchool(t *testing.T) {
 	longtest.Only(t)
 	needs.Programs(t, "nginx", "nginx")
 	site := openSite(t)

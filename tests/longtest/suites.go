@@ -53,7 +53,7 @@ var All = []Suite{
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
 	long("press", "./tests/http", "TestEveryLinkAndFormOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRollCall").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
-	long("survey", "./tests/largeschool", "TestEveryOfferWorksInALargeSchool").
+	long("survey", "./tests/largeschool", "TestEveryLinkAndFormWorksInALargeSchool").
 		checks("httpapi/pages ui/templates school/bulk school/reports deploy/nginx tests/largeschool " +
 			"tests/http/presstest"),
 	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").

@@ -122,7 +122,7 @@ func TestHeaderNearTheLimitGivesAllRowsOrARefusal(t *testing.T) {
 			want = fmt.Sprintf("file has its header in line %d, below many rows: move the header to the top", above+1)
 		}
 		if !strings.Contains(got, want) {
-			t.Errorf("with %d rows above the header: got %q, want %q", above, strings.ReplaceAll(got, " -title", ""), want)
+			t.Errorf("with %d rows above the header: got %q, want %q", above, got, want)
 		}
 	}
 }

@@ -40,7 +40,10 @@ func (r *run) reset(ctx context.Context) error {
 // browser signs a role in.
 func (r *run) browser(ctx context.Context, role string) (presstest.Browser, error) {
 	v, err := r.SignIn(ctx, r.Admin, role)
-	return presstest.NewBrowser(presstest.Remote(r.Admin.HTTP), v.Cookies...), err
+	if err != nil {
+		return presstest.Browser{}, err
+	}
+	return presstest.NewBrowser(presstest.Remote(r.Admin.HTTP), v.Cookies...), nil
 }
 
 // note counts and prints an action that has failed.
@@ -69,11 +72,14 @@ func (r *run) noteJobs(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Minute)
 	defer cancel()
 	failed, err := r.FailedJobs(ctx)
+	if err != nil {
+		return err
+	}
 	for _, job := range failed {
 		r.fail("job " + job)
 	}
 	r.set(failedRow, "%d", r.failed)
-	return err
+	return nil
 }
 
 func cost(a largeschool.Action) string {
@@ -88,7 +94,8 @@ func (r *run) setSlowest(row string, all []largeschool.Action) {
 	if len(all) == 0 {
 		return
 	}
-	all = slices.SortedFunc(slices.Values(all), func(a, b largeschool.Action) int { return cmp.Compare(b.Wait, a.Wait) })
+	all = slices.Clone(all)
+	slices.SortFunc(all, func(a, b largeschool.Action) int { return cmp.Compare(b.Wait, a.Wait) })
 	dearest := slices.MaxFunc(all, func(a, b largeschool.Action) int { return cmp.Compare(a.CPU, b.CPU) })
 	r.set(row, "%d (CPU %d)", all[0].Wait.Milliseconds(), dearest.CPU.Milliseconds())
 	for _, a := range all[:min(listed, len(all))] {

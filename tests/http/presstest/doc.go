@@ -18,8 +18,8 @@
 // With [Breadth.Refusals], each kind of form is also submitted with changed values to a [Refuser], and must come back
 // with those values. Submitted without a session, it must lead to a page that says that nothing was saved.
 //
-// A real process cannot be forked. [Walk] takes one offer of each kind on the site itself, waits for progress pages, and
-// reports the time and the size of each response. [Remote] connects it to a socket.
+// A real process cannot be forked. [Walk] takes one offer of each kind on the site itself, waits for progress pages,
+// and reports the time and the size of each response. [Remote] connects it to a socket.
 //
 // To follow one specific path through the pages, use a [Browser], which reads and submits forms as the crawler does.
 //

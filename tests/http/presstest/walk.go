@@ -138,7 +138,8 @@ func (w *walker) post(ctx context.Context, o offer) error {
 		return fmt.Errorf("%s: %w", reload, err)
 	}
 	isGone := r.Status == http.StatusNotFound || r.Status == http.StatusForbidden
-	if r.Fault = faultOf(reload, r); r.Fault != "" && !isGone {
+	r.Fault = faultOf(reload, r)
+	if r.Fault != "" && !isGone {
 		w.report(r.Step)
 		return nil
 	}
