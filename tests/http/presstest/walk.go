@@ -1,6 +1,7 @@
 package presstest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -102,7 +103,8 @@ func (w *walker) skips(o offer) bool {
 
 // take fills in and takes an offer, and reports the step. It returns the offers of the resulting page.
 func (w *walker) take(ctx context.Context, o offer) (found []offer, isQuestion bool, err error) {
-	r, err := w.browser.follow(ctx, w.filled(o), w.CPU)
+	o = w.filled(o)
+	r, err := w.browser.follow(ctx, o, w.CPU)
 	if err != nil {
 		return nil, false, err
 	}
@@ -182,19 +184,35 @@ func (w *walker) filled(o offer) offer {
 	return o
 }
 
-// faultOf returns why an offer has ended badly, or "". It is stricter than a crawl: a 409 or a 422 is a fault unless it
-// is a question without an alert, and a job must end without an alert. A form may ask for a field that it left blank.
+// faultOf returns why an offer has ended badly, or "". It is stricter than a crawl. A 400 must ask for a field that the
+// visitor has left blank. A 409 or a 422 must be a question without an alert, and a job must end without an alert.
 func faultOf(o offer, r result) string {
 	text := gist(r.doc, r.body)
-	isDecision := r.Status == http.StatusConflict || r.Status == http.StatusUnprocessableEntity
-	mustBeSilent := isDecision || r.HasProgress
-	if !isFault(o, r.Status, r.doc) && (!mustBeSilent || text == "") {
+	isBad := isFault(o, r.Status, r.doc)
+	switch r.Status {
+	case http.StatusBadRequest:
+		isBad = isBad || !asksForBlank(*o.form, r.doc)
+	case http.StatusConflict, http.StatusUnprocessableEntity:
+		isBad = isBad || text != ""
+	}
+
+	if !isBad && (!r.HasProgress || text == "") {
 		return ""
 	}
-	if text == "" {
-		return http.StatusText(r.Status)
+	return cmp.Or(text, http.StatusText(r.Status), "unknown status")
+}
+
+// asksForBlank reports whether a page marks a field as wrong that was sent blank.
+func asksForBlank(s submission, doc *html.Node) bool {
+	for _, f := range formsOf(doc) {
+		for _, shown := range f.controls {
+			isSentBlank := func(c control) bool { return c.name == shown.name && c.isBlank() }
+			if shown.isInvalid && slices.ContainsFunc(s.controls, isSentBlank) {
+				return true
+			}
+		}
 	}
-	return text
+	return false
 }
 
 // kind is equal for offers that differ only in their page, in what a person has typed, and in ids and dates that are
