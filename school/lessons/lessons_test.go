@@ -220,14 +220,14 @@ func TestLastTwoWeeksAreTheSuggestions(t *testing.T) {
 
 func TestTeacherPicksAnyClassAndAnElectiveAsASubstitute(t *testing.T) {
 	s := newSchool(t)
-	s.AddGroup("Guru", attendance.Department, []uint64{teacher}, coach)
+	s.AddGroup("Guru", attendance.Department, []uint64{teacher}, coach) // It has no pupil to teach.
 	s.AddGroup("Konseling", attendance.Department, []uint64{budi}, homeroom)
 	s.At(monday, "09:00")
 	s.enter(coach, entry(club, monday, "1", ani))
 	for user, want := range map[uint64]string{
 		teacher: "[{{1 7A} 0} {{2 7B} 0} {{3 Pramuka} 4}]",
-		coach:   "[{{1 7A} 0} {{2 7B} 0} {{4 Guru} 0} {{3 Pramuka} 0}]",
-		admin:   "[{{1 7A} 0} {{2 7B} 0} {{4 Guru} 0} {{5 Konseling} 0} {{3 Pramuka} 0}]",
+		coach:   "[{{1 7A} 0} {{2 7B} 0} {{3 Pramuka} 0}]",
+		admin:   "[{{1 7A} 0} {{2 7B} 0} {{5 Konseling} 0} {{3 Pramuka} 0}]",
 		ani:     "[]",
 	} {
 		got, err := schooltest.Read(s.School, user, func(scope *access.Scope) ([]Offered, error) {

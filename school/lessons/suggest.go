@@ -117,7 +117,7 @@ type Offered struct {
 }
 
 // Groups returns the groups in which the caller may enter an own lesson on a day: the classes by grade, and then the
-// departments. Those of other teachers are among them if these teach there, as in an elective.
+// departments with pupils. Those of other teachers are among them if these teach there, as in an elective.
 func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	s.MarkChecked()
 	groups, err := s.AllGroups()
@@ -144,10 +144,34 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 		case may && g.Kind == attendance.Class:
 			classes = append(classes, offered)
 		case may || l.ForID != 0:
-			departments = append(departments, offered)
+			isTaught, err := hasPupils(s, g.ID, day)
+			if err != nil {
+				return nil, err
+			}
+			if isTaught {
+				departments = append(departments, offered)
+			}
 		}
 	}
 	return append(classes, departments...), nil
+}
+
+// hasPupils reports whether a pupil is a member of a group on a day. A lesson without a pupil cannot be held.
+func hasPupils(s *access.Scope, group uint64, day attendance.Day) (bool, error) {
+	people, err := s.PeopleDuring(group, day.Only())
+	if err != nil {
+		return false, err
+	}
+	for _, id := range people[store.Member] {
+		u, err := s.User(id)
+		if err != nil {
+			return false, err
+		}
+		if u.Role == attendance.Student {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // headToReplace returns the first head of a lesson's group for whom the caller may enter the lesson, or 0. It
