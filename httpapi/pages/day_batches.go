@@ -80,6 +80,9 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		if err != nil {
 			return err
 		}
+		if len(roll.Members) > attendance.MaxBatch { // One note for all of them would be refused.
+			ticksAll = false
+		}
 		day := cmp.Or(roll.Session().Day, tx.Today())
 		d.Path, d.Class = classPath(id)+"/notes", ui.Choice{ID: id, Name: roll.Group.Name}
 		d.OnlyToday, d.MayYield = !mayExcuseRoll(tx, roll, day+1), tx.Meta().Level >= attendance.SpanLevel

@@ -1,10 +1,12 @@
 package http_test
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -130,6 +132,26 @@ func TestTripOffersTheTeacherOnlyToThoseWhoMayExcuseHer(t *testing.T) {
 
 	s.form(adminID, "/groups/1/notes", "code=on_duty&pick.2=on&pick.3=on&first="+monday, http.StatusSeeOther)
 	s.wantWords(adminID, "/note-batches/1", "2 people", "Guru")
+}
+
+func TestTripOfAGroupAboveTheLimitBeginsWithoutTicks(t *testing.T) {
+	t.Parallel()
+	s := newBulkSchool(t)
+	const everybody = 3 + bulkClasses
+	s.node.setUpAll(t, attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department})
+	for class := range uint64(bulkClasses) {
+		join := attendance.Join{GroupID: everybody, DayRange: firstOfNovember.Onwards()}
+		for i := range uint64(bulkClassSize) {
+			join.Users = append(join.Users, firstPupil+class*bulkClassSize+i)
+		}
+		s.node.setUpAll(t, join)
+	}
+
+	box := fmt.Sprintf(`"pick.%d" value="on"`, firstPupil)
+	wantParts(t, s.page(adminID, "/groups/3/notes"), box+" checked")
+	page := s.page(adminID, fmt.Sprintf("/groups/%d/notes", everybody))
+	wantParts(t, page, box+">")
+	wantAbsent(t, page, box+" checked")
 }
 
 func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
