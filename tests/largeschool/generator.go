@@ -98,6 +98,11 @@ func (s *generator) beginToday() {
 	for _, id := range s.pupilsBySeat(true) {
 		arrivals = append(arrivals, attendance.CheckIn{UserID: id, Kind: attendance.In})
 	}
+	for i, id := range s.staff() {
+		if i%3 == 2 {
+			arrivals = append(arrivals, attendance.CheckIn{UserID: id, Kind: attendance.In})
+		}
+	}
 	s.do(arrivals...)
 }
 

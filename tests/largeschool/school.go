@@ -46,7 +46,7 @@ func AtSemesterEnd(pupils int) (Plan, error) {
 }
 
 // School is a planned school. The ids of its pupils begin at 1. The homeroom teachers follow, then the staffRoles, the
-// other teachers, the administrator and the graduates. A third of the pupils has arrived today.
+// other teachers, the administrator and the graduates. A third of the pupils and of the staff has arrived today.
 type School struct {
 	Plan
 	Today attendance.Day

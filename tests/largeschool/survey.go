@@ -39,7 +39,7 @@ var ranks = []struct {
 // printouts matches the pages that are made for paper. They name every person or lesson, so their size has no limit.
 var printouts = regexp.MustCompile(`^(` + strings.Join([]string{
 	`/admin/links`, `/admin/cards(/\d+)?/print`, `/class-lists`, `/month-end/[\d-]+/sheets`,
-	`/recap\?(.*&)?(all|letters)=true`, `/timesheets\?(.*&)?view=days`,
+	`/recap\?(.*&)?(all=true|group_id=\d+)`, `/timesheets\?(.*&)?view=days`,
 	`/teaching/journal\?(.*&)?(teacher|group)_id=\d+`,
 }, "|") + `)([?&]|$)`)
 
