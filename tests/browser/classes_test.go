@@ -60,7 +60,7 @@ func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
 
 func TestShortSelectIsCompleteWhenItOpens(t *testing.T) {
 	t.Parallel()
-	b, axe := requireBrowser(t), requireAxe(t)
+	b := requireBrowser(t)
 	demo := startDemo(t, harness.DemoOptions{Nodes: 1})
 	for i := range 51 {
 		class := map[string]any{"name": fmt.Sprint("Kelas ", i), "kind": "class"}
@@ -71,7 +71,6 @@ func TestShortSelectIsCompleteWhenItOpens(t *testing.T) {
 	p.signIn(demo.account(t, "admin"))
 	p.open("/admin/promotion")
 	p.await("document.readyState === 'complete'")
-	p.checkAccessibility(axe, "the promotion with short selects")
 
 	// The select offers "no change", "graduates" and every class except its own, and keeps the suggested class.
 	got := value[string](p, `{

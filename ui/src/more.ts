@@ -7,7 +7,6 @@ import { loadFormsIfAny } from "./lib/formloader";
 import { keepCutOff } from "./lib/hours";
 import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
-import { completeSelects } from "./lib/selects";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 import { showSums } from "./lib/sums";
@@ -17,7 +16,6 @@ import { throttled } from "./lib/throttle";
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
 document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);
-completeSelects();
 
 document.addEventListener("click", (event) => {
   if ((event.target as Element).closest("[data-print]")) print();
