@@ -6,6 +6,11 @@ var pastMutants = []mutant{
 		"school/register/past/events.go", "x.discard(since)", "x.discard(since + 2*reach)"),
 	pastMutant("moved-note-unseen", "the days that a note has left stay excused in the reports",
 		"school/register/past/events.go", "return min(since, before)", "return max(since, before)"),
+	{
+		name: "new-role-unseen", breaks: "a pupil who becomes a teacher keeps a pupil's cached days",
+		edits: []edit{{"school/register/past/events.go", " && after == before", " && (after == before || true)"}},
+		pkgs:  []string{"./school/register/past"}, run: "TestEventDiscardsOnlyTheDaysThatItMayChange",
+	},
 	pastMutant("late-roll-unseen", "a roll call from paper leaves unknown letters in the reports",
 		"attendance/effect.go", "c.Days(), Letters: true", "c.Days()"),
 	pastMutant("today-is-kept", "a pupil who never comes stays awaited in the reports",
