@@ -1482,7 +1482,7 @@ paths:
     delete:
       operationId: deleteAssignmentsId
       tags: [Days]
-      summary: Delete an assignment
+      summary: Delete the assignment of a schedule to a user, a group or the whole school
       x-access: {admin: allowed}
       x-problems: [fact_changed, unknown_fact]
       parameters:
@@ -1914,8 +1914,11 @@ paths:
       tags: [Days]
       summary: Discard unsent notices
       description: >-
-        A discarded notice is never sent. The front desk and the homeroom teacher may discard current notices, and the
-        notices of open items in GET /notices/pupils. Repeating the request completes any remaining work.
+        A notice is a message to a pupil's guardian. A discarded notice is never sent. The front desk and the homeroom
+        teacher may discard notices that are about today, have changed today, or have not yet expired. They may also
+        discard the notices of open items, which are the cases in GET /notices/pupils that staff must follow up because
+        the parents were not notified. If the request is interrupted, repeat it with the same idempotency key to discard
+        the remaining notices.
       x-access: {teacher: group, admin: all}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3421,8 +3424,10 @@ paths:
       description: >-
         Moves the members of a class to another class from a given day, which may be in the past. The member lists of
         earlier days are unchanged. Members who enter the old class on that day are not moved, so classes can be
-        promoted in any order. Members who move up on another day within 180 days are skipped, unless again is true.
-        Members who are deactivated on that day do not enter the new class.
+        promoted in any order. To avoid promoting a pupil twice, the request skips members who have another promotion on
+        a different day, up to 180 days before or after the given day. It also skips members who move to a higher grade
+        in another way, such as by an import, up to 60 days before or after that day. Set again to true to move these
+        members too. Members whose accounts are inactive on the given day do not enter the new class.
       x-access: {admin: allowed}
       x-problems: [group_full, no_members, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -4607,9 +4612,10 @@ paths:
       tags: [Cluster]
       summary: Create a backup
       description: >-
-        Returns a consistent copy of all decisions, taken from this node while it runs. It is encrypted with the cluster
-        key. hadir backup verifies it and hadir restore restores it. Without a leader the backup may lack the latest
-        decisions of other nodes. A node whose data is damaged returns 503 storage_unavailable.
+        Returns a consistent copy of the replicated data, taken from this node while it runs. The backup is encrypted
+        with the cluster key. The command hadir backup verifies it, and hadir restore restores it. If the cluster has no
+        leader, the backup may lack the latest changes that other nodes have committed. A node whose data is damaged
+        returns 503 storage_unavailable.
       x-access: {admin: allowed}
       x-problems: [busy]
       parameters:
@@ -4937,8 +4943,9 @@ paths:
       summary: Restore a backup into an empty cluster
       description: >-
         The cluster must be new, and all its nodes must be reachable. The backup may have any size, and is verified
-        before anything changes. If it is encrypted, the nodes must have its cluster key. Afterwards the cluster has a
-        new epoch, all sessions have ended, and the backup's passwords apply.
+        before anything changes. If it is encrypted, the nodes must have the cluster key with which it was encrypted.
+        After the restore, the cluster has a new epoch, which is the id of its event history, so clients cannot resume
+        the event stream from an earlier position. All users are signed out, and the passwords in the backup apply.
       x-access: {admin: allowed}
       x-problems: [busy, incomplete_cluster, invalid_backup, no_space, not_empty]
       requestBody:
