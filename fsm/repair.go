@@ -6,21 +6,24 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The state follows from the log, so damage in it need not end the process. A machine that meets some is suspended:
-// it changes nothing and drops the entries that raft delivers, while raft goes on storing them and voting. Repair
-// or a snapshot from the leader ends that.
+// The state can be rebuilt from the Raft log, so corruption of the state does not have to end the process. A machine
+// that detects corruption is suspended: it changes nothing and discards the entries that Raft delivers, while Raft
+// continues to store entries and to vote. The suspension ends when [Raft.Repair] or a snapshot from the leader replaces
+// the state.
 
 var (
 	// ErrSuspended means that the machine applies nothing until its damaged state is replaced.
 	ErrSuspended = errors.New("state machine waits for a repair of its state")
-	// ErrCopyAhead means that a copy has entries that raft has not delivered yet. The caller may try again.
+	// ErrCopyAhead means that the copy of the state passed to [Raft.Repair] includes entries that Raft has not yet
+	// delivered to this node. The caller may try again.
 	ErrCopyAhead = errors.New("the copy is ahead of this node's log")
 )
 
 // Suspended reports whether the machine waits for a repair.
 func (m *Machine) Suspended() bool { return m.suspended.Load() }
 
-// fail suspends the machine if the error of a write is damage and a repair is possible, and halts it otherwise.
+// fail handles the error of a write. It suspends the machine if err reports corruption and the machine is repairable.
+// Otherwise, it halts the machine.
 func (m *Machine) fail(err error) error {
 	if !m.opts.Repairable || !errors.Is(err, store.ErrCorrupt) {
 		return m.halt(applyError(err))
@@ -30,8 +33,9 @@ func (m *Machine) fail(err error) error {
 	return ErrSuspended
 }
 
-// explain returns the damage of the state if there is some, else the error of an entry. Damage may also show as a
-// missing row or as another history.
+// explain checks whether corruption caused err, the error from applying an entry. If the machine is repairable and its
+// state is corrupt, explain returns the corruption error. Otherwise, it returns err. The check is needed because
+// corruption can also appear as a missing row, or as a history that differs from the leader's.
 func (m *Machine) explain(err error) error {
 	if !m.opts.Repairable || errors.Is(err, store.ErrCorrupt) {
 		return err

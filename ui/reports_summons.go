@@ -2,15 +2,16 @@ package ui
 
 import "time"
 
-// SummonsRounds are the values of the field that says which summons of a pupil this is; 0 leaves it open.
+// SummonsRounds lists the values of the form field that marks a letter as the first, second or third summons for a
+// pupil. The value 0 leaves the number unspecified.
 var SummonsRounds = []string{"0", "1", "2", "3"}
 
 // Summons is the letter that calls the guardians of a pupil to school, with the form that changes it.
 type Summons struct {
 	Inputs
-	Dates   // of the totals
+	Dates   // period that Totals covers
 	Rounds  []string
-	Warning string // that check-ins may be missing from the attendance codes, or ""
+	Warning string // warns that the attendance codes may not include all check-ins; "" for no warning
 	Month   string // URL of the pupil's month
 
 	Pupil                  uint64
@@ -18,11 +19,11 @@ type Summons struct {
 	Guardians              []string
 
 	Totals []Miss
-	Code   Code // of the days in Months
+	Code   Code // attendance code of the days listed in Months
 	Months []SummonsMonth
-	Hidden string // number of further days in an earlier class; "" for none
+	Hidden string // number of further days with Code, in an earlier class, that the viewer may not see; "" for none
 
-	NotTaken string // the days that the totals leave out; "" for none
+	NotTaken string // dates on which attendance was not taken, which Totals excludes; "" for none
 
 	Today, Meeting, MeetingTime time.Time
 

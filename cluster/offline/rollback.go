@@ -20,7 +20,7 @@ import (
 // Formats describes the storage formats that an older binary can read.
 type Formats struct {
 	Schema   uint64 // highest schema version of state.db and snapshots
-	Level    uint32 // highest command level
+	Level    uint32 // highest command level (version of the commands in the Raft log)
 	Segments bool   // whether it can read a log in raft.wal
 }
 
@@ -54,7 +54,7 @@ func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err err
 	if err := datadir.Check(in.Dir); err != nil {
 		return done, err
 	}
-	release, err := store.LockNode(in.path(datadir.Node)) // against a start meanwhile
+	release, err := store.LockNode(in.path(datadir.Node)) // prevents the node from starting during the rollback
 	if err != nil {
 		return done, err
 	}
@@ -190,7 +190,8 @@ func levelOfEntry(logs raft.LogStore, index uint64) (uint32, error) {
 	return level, nil
 }
 
-// checkOutbox checks the undecided check-ins. They keep evidence that the level of the cluster lacks.
+// checkOutbox returns [ErrQueued] if the older binary cannot read a check-in in the node's outbox. Checking the
+// cluster's command level is not enough, because a queued check-in keeps fields that this level does not support.
 func checkOutbox(path string, to Formats) error {
 	unreadable := 0
 	_, err := store.ReadOutbox(path, func(e store.OutboxEntry) error {
@@ -206,7 +207,7 @@ func checkOutbox(path string, to Formats) error {
 		"until they are decided, and retry or dismiss the failed ones", ErrQueued, unreadable)
 }
 
-// moveLogToBolt moves the entries, which have so many bytes, from raft.wal to raft.db.
+// moveLogToBolt moves the log entries from raft.wal to raft.db. size is their total size in bytes.
 func moveLogToBolt(cfg Config, size uint64) error {
 	// bbolt leaves its pages half empty.
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(cfg.DataDir) }, 2*size); err != nil {

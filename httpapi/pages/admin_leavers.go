@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readLeaving reads the form that deactivates a user, or activates the user again.
+// readLeaving fills in the form that deactivates a user, or activates the user again.
 func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
 	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), tx.Today().String())
 	if u.Active {

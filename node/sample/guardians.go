@@ -13,7 +13,9 @@ import (
 // GatewayToken is the token of the demo's gateway.
 const GatewayToken = "hadir-demo-gateway"
 
-// Messages returns the settings for the demo's gateway. It answers as Fonnte does, so it needs no trial.
+// Messages returns the settings for the demo's simulated WhatsApp gateway. The gateway has the same request and
+// response format as the provider Fonnte, so hadir recognizes a successful response without first sending a trial
+// message.
 func (s *School) Messages() notices.Settings {
 	return notices.Settings{
 		Enabled: true, Pause: time.Second, Language: notices.Indonesian,
@@ -25,8 +27,8 @@ func (s *School) Messages() notices.Settings {
 	}
 }
 
-// addGuardians adds a mother for each pupil, and a father for the third of each class. The last of each class has no
-// number.
+// addGuardians adds a mother for each pupil, and also a father for the third pupil in each class. The mother of the
+// last pupil in each class has no phone number.
 func (b *builder) addGuardians() {
 	for _, class := range b.Groups {
 		for place, pupil := range class.Members {
@@ -54,8 +56,8 @@ func (b *builder) parentName(given []string, pupil uint64) string {
 	return given[pupil%uint64(len(given))] + " " + name[strings.LastIndex(name, " ")+1:]
 }
 
-// phoneOf returns a number that ends with the id of the pupil. No operator has the prefix 0810, so the button Contact
-// reaches no person.
+// phoneOf returns a phone number that ends with the pupil's id. No mobile network uses the prefix 0810, so the Contact
+// button cannot reach a real person.
 func phoneOf(guardian int, pupil uint64) attendance.PhoneNumber {
 	return attendance.PhoneNumber(fmt.Sprintf("62810%04d%04d", guardian, pupil))
 }

@@ -29,10 +29,12 @@ var (
 	errNoLeader = errors.New("no leader")
 )
 
-// worker checks copies.
+// worker processes the copies of queued check-ins in Redis. For each copy, it asks the origin, the node that queued the
+// check-in, whether the cluster has accepted or rejected it. If the origin is gone or has lost the check-in, the worker
+// adds it to this node's queue.
 type worker struct {
 	*Mirror
-	clusters []attendance.ClusterID // whose copies it checks, this one first
+	clusters []attendance.ClusterID // clusters whose copies it processes; this node's cluster is first
 	source   *queue.Queue
 }
 
@@ -60,12 +62,12 @@ func (w *worker) handle(ctx context.Context, t *asynq.Task) error {
 	e, orphan, err := Open(w.cfg.Keys, w.clusters, t.Payload())
 	if err != nil {
 		if name, _ := asynq.GetQueueName(ctx); name != redis.QueueOf(w.clusters[0]) {
-			return errWaits // for the key of the cluster that the backup is from
+			return errWaits // The copy is from the cluster that made the restored backup. Wait for its key.
 		}
 		return w.archive(ctx, err)
 	}
 	if w.cfg.Node.Freshness().Stale {
-		w.pause(ctx, noLeaderPause) // a node that is cut off would do nothing else
+		w.pause(ctx, noLeaderPause) // Without a pause, an isolated node would spend all its time on retries.
 		return errNoLeader
 	}
 	if !orphan {
@@ -86,8 +88,9 @@ func (w *worker) handle(ctx context.Context, t *asynq.Task) error {
 	return nil
 }
 
-// checkOrigin asks the node with the first copy whether the check-in is settled. errWaits means that it
-// still waits there; without an error, and not settled, it must be taken over.
+// checkOrigin asks the node that queued the check-in whether it is settled, that is, whether the cluster has accepted
+// or rejected it. It returns errWaits if that node still holds the check-in or cannot be asked at the moment. If it
+// returns false and a nil error, this node must take over the check-in.
 func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled bool, err error) {
 	var known store.OutboxEntry
 	if e.Receipt.Origin == w.cfg.Origin {
@@ -104,7 +107,7 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 	}
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		return false, nil // probably settled and forgotten: its key returns the decision
+		return false, nil // It was probably decided and removed. Its idempotency key returns the same decision.
 	case err != nil:
 		return false, errWaits
 	case known.Damaged != nil:
@@ -115,7 +118,8 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 	return false, errWaits
 }
 
-// nameOf returns the name of the member with an incarnation; "" when there is none.
+// nameOf returns the name of the cluster member with the given incarnation, or "" if there is none. The incarnation is
+// the last part of a server id, which has the form name-incarnation.
 func (w *worker) nameOf(incarnation string) string {
 	for _, n := range w.cfg.Node.Status().Nodes {
 		if incarnationOf(n.ID) == incarnation {

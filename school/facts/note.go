@@ -59,7 +59,7 @@ func readNote(r reader, old attendance.Content) attendance.Content {
 	return n
 }
 
-// leave reads the fields of a note but for its user and its state.
+// leave reads all fields of a note except its user and its state.
 func (r reader) leave(n *attendance.Note) {
 	r.dates(&n.Dates)
 	r.session(&n.Session)
@@ -72,8 +72,9 @@ func (r reader) leave(n *attendance.Note) {
 	r.text("text", &n.Text)
 }
 
-// hoursOfLeave reads from, until and continuous. In a night, until may be given as on a clock. A note is continuous
-// only if that changes its meaning, so that the others need no new command level.
+// hoursOfLeave reads the fields from, until and continuous. For overnight leave, until may be an ordinary clock time:
+// 22:00 to 02:00 ends on the next day. Continuous is cleared unless it changes the meaning of the note, so that other
+// notes can be stored before the cluster reaches [attendance.SpanLevel].
 func (r reader) hoursOfLeave(n *attendance.Note) {
 	parse(r, &n.From, attendance.ParseBound, invalid.New("from", invalid.NotMinute))
 	parse(r, &n.Until, attendance.ParseBound, invalid.New("until", invalid.NotMinute))
@@ -109,8 +110,9 @@ func mayRequest(role attendance.Role, n attendance.Note) bool {
 	return n.Reason == 0 && (n.Code == attendance.Sick || n.Code == attendance.Excused)
 }
 
-// movedEnd returns a note for the days that a change adds to the end of a note, or takes from it. ok is false for any
-// other change. Below LeaveLevel such a change could alter the attendance codes of earlier days, too.
+// movedEnd returns a note that covers only the days that a change adds to or removes from the end of a note. ok is
+// false for any other kind of change. It is also false while the cluster's command level is below
+// [attendance.LeaveLevel], because moving the end could then alter the attendance codes of earlier days as well.
 func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance.Note, ok bool) {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	days = after
@@ -121,8 +123,9 @@ func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance
 	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
 }
 
-// checkStart returns a problem if a new last day would move the start of a note. On Monday's night, leave from 02:00
-// begins on Tuesday. As a span of several days, it would begin on Monday at 02:00.
+// checkStart returns an error if changing the last day of a note would also move its start. For example, in a night
+// session that begins on Monday, leave from 02:00 starts on Tuesday. If the note became a continuous span of several
+// days, it would start on Monday at 02:00 instead.
 func checkStart(s *access.Scope, old, changed attendance.Content) error {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	keepsStart := before.First == after.First && before.From == after.From
@@ -149,8 +152,9 @@ type NoteAct struct {
 	State attendance.NoteState
 }
 
-// NoteActs returns the changes of a note's state that the caller may make. change is the event of its last change, or
-// zero if that was pruned. To undo an approval makes the note a request again; to undo its entry withdraws it.
+// NoteActs returns the state changes that the caller may make to a note. change is the event of the note's last change,
+// or zero if that event was pruned. Undoing an approval turns the note back into a request. Undoing the creation of a
+// note withdraws it.
 func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []NoteAct {
 	var acts []NoteAct
 	switch {
@@ -174,16 +178,18 @@ func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []Not
 	})
 }
 
-// mayHaveBeenEdited reports whether the last change of an approved note may be other than its entry or its approval.
-// Below LeaveLevel a note has no rank that tells them apart.
+// mayHaveBeenEdited reports whether the last change to an approved note may have been an edit, rather than its creation
+// or approval. An edit sets the note's Rank. Below [attendance.LeaveLevel], notes have no Rank, so any update may have
+// been an edit.
 func mayHaveBeenEdited(s *access.Scope, n attendance.Note, change attendance.Event) bool {
 	return n.Rank != 0 || (change.Type == attendance.FactUpdated && s.Meta().Level < attendance.LeaveLevel)
 }
 
-// mayHaveBeenRequested reports whether a note is of a kind that its subject can enter.
+// mayHaveBeenRequested reports whether a note is neither group leave nor a departure, which only staff enter.
 func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
 
-// LateNote returns a note about a user's late arrival in a session, with the latest reason among the user's facts.
+// LateNote returns an approved note for a user's late arrival in a session. Its text is copied from the last approved
+// late note in f that covers the same day and session, if there is one.
 func LateNote(f attendance.JudgeInput, user uint64, day attendance.Day, session uint8) attendance.Note {
 	note := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Session: session,
@@ -199,8 +205,8 @@ func LateNote(f attendance.JudgeInput, user uint64, day attendance.Day, session 
 	return note
 }
 
-// ChangeNote changes the fields of a note that a form has. It is refused unless the note still has the seq that the
-// caller saw.
+// ChangeNote updates the fields of a note that are present in f. seq is the sequence number of the version that the
+// caller last read. The update is refused if the note has changed since then.
 func ChangeNote(ctx context.Context, c *access.Caller, key string, id, seq uint64, f Form) error {
 	old, err := base(ctx, c, key, Ref{attendance.NoteFact, id})
 	if err != nil {
@@ -215,8 +221,8 @@ func ChangeNote(ctx context.Context, c *access.Caller, key string, id, seq uint6
 	return err
 }
 
-// Depart enters a note with which a person leaves school. Without a time of its own it begins now, or when the first
-// request under the key arrived.
+// Depart creates a note that records that a person is leaving school. If n has no start time and its day is in
+// progress, the leave starts now. A retry with the same idempotency key reuses the start time of the first request.
 func Depart(ctx context.Context, c *access.Caller, key string, n attendance.Note) (attendance.Fact, error) {
 	if !n.From.Set {
 		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -230,8 +236,9 @@ func Depart(ctx context.Context, c *access.Caller, key string, n attendance.Note
 	return Replace(ctx, c, key, 0, n)
 }
 
-// departsAt returns the time of the note that a key has stored, or else the present one. It returns no time if the day
-// of the note is not running.
+// departsAt returns the start time of the note that was already stored under the idempotency key. If there is no such
+// note, it returns the current time, or an unset bound if the user's current session does not belong to the first day
+// of n.
 func departsAt(s *access.Scope, p attendance.Principal, key string, n attendance.Note) (attendance.Bound, error) {
 	first, err := firstEvent(s, p, key)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 
 // search is a search query for people.
 type search struct {
-	folded string // for addresses and identifiers
-	key    string // for names
+	folded string // case-folded query, for email addresses and identifiers
+	key    string // query normalized by [names.Key], for names
 
 	byWords bool // names match as in [names.FindWords]
 }
@@ -27,7 +27,9 @@ func newSearch(text string) search {
 	return search{folded: attendance.Fold(strings.TrimSpace(text)), key: names.Key(text)}
 }
 
-// fit returns how well a user fits, by the key of their name, a part of their address, or a whole identifier.
+// fit returns how well the query matches a user. It tries the name, then a whole identifier, then a part of the email
+// address, and finally, if byWords is set, the separate words of the name. name must be the user's name as normalized
+// by [names.Key].
 func (q search) fit(u attendance.User, name string) names.Fit {
 	if fit := names.Find(q.key, name); fit != names.None || q.folded == "" {
 		return fit
@@ -50,7 +52,7 @@ func (q search) fit(u attendance.User, name string) names.Fit {
 type rank struct {
 	active bool
 	fit    names.Fit
-	name   string // its key
+	name   string // normalized by [names.Key]
 	id     uint64
 }
 
@@ -102,8 +104,9 @@ type Found struct {
 	More  bool
 }
 
-// eachUser calls visit with every visible user. An index for the filter may leave out those whom it rejects.
-// Cards and PINs are as in [Users], except for the front desk, which looks up the owner of a found card.
+// eachUser calls visit for each user whom the caller may see. If an index exists for f, it may skip users who do not
+// match f, but visit must still apply the filter. Card numbers and PINs are masked as in [Users], except for the front
+// desk, which needs them to look up the owner of a found card.
 func eachUser(s *access.Scope, f UserFilter, visit func(attendance.User)) error {
 	read := shownPage
 	if s.IsFrontDesk() {
@@ -191,8 +194,9 @@ func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(
 	return found.Users, next, nil
 }
 
-// GroupsByName returns a page of the groups that a filter selects, in the order of a school. After a group that is
-// gone, the list begins again. It searches names by words.
+// GroupsByName returns a page of the groups that match f, in natural order of class names (see [grade.Sort]). The page
+// follows the group with the id after. If that group is no longer in the list, the page starts at the beginning. Names
+// are matched word by word, as in [grade.FitsWords].
 func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]attendance.Group, uint64, error) {
 	groups, err := s.VisibleGroups()
 	if err != nil {
@@ -210,8 +214,9 @@ func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]at
 // maxMatches is the number of people that a search offers.
 const maxMatches = 20
 
-// Search returns the active people whom a text fits and whom keep accepts, the best first. A nil keep accepts all.
-// It searches names by words, and an exact match hides no other: Rahmat also finds Rahmat Hidayat.
+// Search returns the active users who match text and for whom keep returns true, with the best match first. A nil keep
+// accepts all users. Names are matched word by word, as in [names.FindWords]. An exact match does not exclude partial
+// matches: "Rahmat" also finds Rahmat Hidayat.
 func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Found, error) {
 	named, _, err := mentioned(s, text)
 	if err != nil {
@@ -236,9 +241,13 @@ func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Foun
 	return best.read(s.ReadTx)
 }
 
-// Match returns for each text the users whom it may mean, active ones first: the one with that #id, the active one with
-// that sign-in name, those with exactly that name, or else all whom it fits. Someone who has left hides no active
-// person. It reads the users at most once. It does not search by words, because callers act on a single match.
+// Match returns, for each text, the users to whom it may refer, with active users first. A text of the form #id matches
+// only the user with that id. Any other text matches the active user with that sign-in name, or else the users with
+// exactly that name, or else all partial matches. If only deactivated users match exactly and an active user matches
+// partially, the partial matches are included.
+//
+// Match scans the users at most once. It does not match names word by word, because callers act on the result when
+// there is exactly one match.
 func Match(s *access.Scope, texts ...string) ([]Found, error) {
 	all, open := make([]Found, len(texts)), make(map[int]*candidates)
 	for i, text := range texts {
@@ -273,7 +282,7 @@ func Match(s *access.Scope, texts ...string) ([]Found, error) {
 // candidates contains the users who match one text passed to Match.
 type candidates struct {
 	search
-	leaver     uint64 // who has the text as their sign-in name; 0 for none
+	leaver     uint64 // id of the deactivated user whose sign-in name is the text; 0 for none
 	exact, all top
 }
 
@@ -289,7 +298,8 @@ func (c *candidates) add(u attendance.User, r rank) {
 	}
 }
 
-// best returns the exact matches, unless there are none, or they have all left and an active person fits.
+// best returns the exact matches. It returns all matches instead if there is no exact match, or if only deactivated
+// users match exactly and an active user matches partially.
 func (c *candidates) best() *top {
 	if len(c.exact.ranks) > 0 && c.exact.ranks[0].active == c.all.ranks[0].active {
 		return &c.exact
@@ -297,7 +307,8 @@ func (c *candidates) best() *top {
 	return &c.all
 }
 
-// mentioned returns the visible user whose [Mention] a text is, or the zero user. byID reports that the text is an #id.
+// mentioned returns the user whom text identifies by sign-in name or by #id (see [Mention]). It returns the zero user
+// if there is no such user, or if the caller may not see them. byID reports whether text has the form #id.
 func mentioned(s *access.Scope, text string) (u attendance.User, byID bool, err error) {
 	number, marked := strings.CutPrefix(text, "#")
 	id, notNumber := strconv.ParseUint(number, 10, 63)

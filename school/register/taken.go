@@ -8,7 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file determines whether a group's roll call is taken in its running session. All pages use it.
+// This file determines whether a group's roll call has been taken in its current session, a scheduled part of the
+// school day. All pages use these functions. A gate is the place where people check in on arrival, such as a card
+// reader at the entrance. A member is unknown if neither a check-in nor a teacher has shown whether they have come; see
+// [Member.IsUnknown].
 
 // readCalledAt returns when the roll call of the running session was saved; 0 for none.
 func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
@@ -32,8 +35,9 @@ func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
 //
 // The result is the time of the first mark, even if the roll call reached the server later or was saved again.
 //
-// Without a roll call, lessons count once teachers have marked three members for each unknown member. A first lesson of
-// the whole class thus serves as its roll call, and a lesson of half the class does not.
+// If no roll call was saved, lesson attendance counts as one once teachers have marked at least three times as many
+// members as remain unknown. A first lesson with the whole class therefore serves as its roll call, but a lesson with
+// half the class does not.
 func (r Roll) TakenAt() attendance.Millis {
 	first := r.CalledAt
 	observed := 0
@@ -53,9 +57,9 @@ func (r Roll) TakenAt() attendance.Millis {
 	return first
 }
 
-// IsWanted reports whether a teacher has yet to take the roll call. With a gate, it is wanted while a member is
-// unknown. Without one, it is wanted from the opening of the session, unless all have leave, even after check-ins by
-// phone.
+// IsWanted reports whether a teacher still needs to take the roll call. If the school has a gate, an untaken roll call
+// is needed while any member is unknown. A class without a gate needs one as soon as the session opens, even if pupils
+// have checked in by phone, unless all members are on leave.
 func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 
 // WantedSession returns the session whose roll call is wanted, or zero.
@@ -84,7 +88,7 @@ func (r Roll) IsUntaken() bool {
 // count as present when they save a roll call or a lesson.
 func (r Roll) dependsOnRoll() bool { return r.NoGate && r.Group.Kind == attendance.Class }
 
-// IsDue reports whether the session of a member has opened, or the roll call is taken ahead of that.
+// IsDue reports whether the session of at least one member has opened, or the roll call was saved before it opened.
 func (r Roll) IsDue() bool {
 	isDue := func(m Member) bool { return m.Session.Number != 0 && m.Code != attendance.NoSchool && !m.IsLater }
 	return r.CalledAt != 0 || slices.ContainsFunc(r.Members, isDue)

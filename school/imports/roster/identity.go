@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 )
 
-// This file decides whether a line is about the user who has its number. A mistyped number must not hand the days, the
-// card and the guardians of one person to another.
+// This file decides whether a line of an import file describes the same person as the stored user with the same
+// identifier. A mistyped identifier must not transfer one person's attendance history, card and guardians to another.
 
 // agreement is the result of comparing one attribute between a line and a user.
 type agreement int
@@ -23,16 +23,18 @@ const (
 // likeness records what a line and a user have in common, besides the number by which they were matched.
 type likeness struct {
 	respelled bool // see isRespelled
-	firstName bool // it stays, as in a married name
-	numbers   bool // a second number agrees, or the id of Dapodik, which is never typed
-	// misplaced is set if the names of the file are those of the stored people only without the change.
+	firstName bool // the first name is unchanged, as when a surname changes on marriage
+	numbers   bool // a second identifier matches, or the Dapodik id does, which is never typed by hand
+	// misplaced is set if the other names in the file suggest that the line belongs to another user, rather than that
+	// this user was renamed. See isMisplaced.
 	misplaced bool
 
 	class, parents, sex agreement
 }
 
-// isOnePerson reports whether a line with another name is about the user. The more of the name changes, the more else
-// must agree. A new class alone says nothing, because each school year changes it.
+// isOnePerson reports whether a line describes the user even though their names differ. The more the names differ, the
+// more of the other attributes must match. A different class alone is not evidence of a different person, because
+// pupils change class every school year.
 func (l likeness) isOnePerson() bool {
 	switch {
 	case l.misplaced:
@@ -48,11 +50,12 @@ func (l likeness) isOnePerson() bool {
 	case l.numbers:
 		return l.parents == agrees || l.class != differs
 	}
-	return l.parents == agrees && l.class == agrees // A sibling has the parents, and a classmate the class.
+	return l.parents == agrees && l.class == agrees // Siblings share parents, and classmates share a class.
 }
 
-// checkPerson returns an invalid.Field if a line is about another person than the user who has its identifier of a
-// kind. It warns of a new name that the line leaves in doubt.
+// checkPerson returns an invalid.Field error if line e describes someone other than u, the user with whom it was
+// matched by an identifier of the kind by. If it accepts a new name but the line does not clearly confirm that this is
+// the same person, it adds a warning to e.
 func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.IdentifierKind) error {
 	isRenamed := !sameName(u.Name, e.user.Name)
 	if !isRenamed && len(p.stored.byName[nameKey(u.Name)]) < 2 {
@@ -69,7 +72,7 @@ func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.Identif
 
 	isConfirmed := l.numbers || l.parents == agrees
 	switch {
-	case p.basic && len(guardians) == 0: // The address alone identifies such a user.
+	case p.basic && len(guardians) == 0: // A basic import identifies such a user by email address alone.
 	case !isRenamed && l.parents == differs && !l.numbers:
 		return invalid.New(by.String(), invalid.OtherParents, u.Name)
 	case !isRenamed:
@@ -113,15 +116,19 @@ func (p *planner) compare(e *entry, u attendance.User, guardians []attendance.Gu
 	return l, nil
 }
 
-// isMisplaced reports whether a user has a line of their own under the old name, or another user needs the line with
-// the new one. Two lines with swapped numbers have both signs.
+// isMisplaced reports whether an apparent change of name is probably a line with the wrong identifier. There are two
+// signs of this. The first is that the file has a line with the old name for every stored user of that name, so the
+// user appears on another line. The second is that stored users already have the new name and the file has no more
+// lines with that name than there are such users, so the line belongs to one of them. Two lines with swapped
+// identifiers show both signs.
 func (p *planner) isMisplaced(oldName, newName string) bool {
 	from, to := nameKey(oldName), nameKey(newName)
 	hasOwnLine := len(p.lines[from]) > 0 && len(p.lines[from]) >= len(p.stored.byName[from])
 	return hasOwnLine || len(p.stored.byName[to]) > 0 && len(p.lines[to]) <= len(p.stored.byName[to])
 }
 
-// sharesNumbers reports whether a line has two different identifiers of a user, or their id of Dapodik.
+// sharesNumbers reports whether the line and u have the same Dapodik id, or share at least two distinct identifier
+// values.
 func (e *entry) sharesNumbers(u attendance.User) bool {
 	shared := make(map[string]bool)
 	for _, kind := range matchKinds {
