@@ -19,6 +19,7 @@ import (
 //     decides the round if the two need each other's vote, as the survivors of three nodes do.
 //   - A candidate repeats a pre-vote request that has failed. raft would wait for the whole election timeout, which
 //     must be long enough for a ballot.
+//   - A candidate forgets its leader when it asks for pre-votes. raft would refuse all rivals while it remembers one.
 //
 // A pre-vote binds no node, so none of these rules affects safety.
 
@@ -101,7 +102,9 @@ func (t *RaftTransport) RequestVote(
 func (t *RaftTransport) RequestPreVote(
 	id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
 ) error {
-	t.round.Store(args)
+	if t.round.Swap(args) != args {
+		t.forgetLeader(args)
+	}
 	for {
 		err := t.requestPreVoteOnce(id, target, args, resp)
 		if err == nil && (resp.Granted || resp.Term > args.Term) || !t.isRunning(args) {
@@ -122,6 +125,27 @@ func (t *RaftTransport) requestPreVoteOnce(
 	defer t.crossings.begin(id, args)()
 	return t.retryDead(func() error {
 		return t.NetworkTransport.RequestPreVote(id, t.route(id, target), args, resp)
+	})
+}
+
+// forgetLeader clears the leader that a candidate still remembers at the start of a pre-vote round.
+//
+// A node that has lost a forced election learns of the winner, but remains a candidate until its timer expires. Only a
+// follower's timeout clears the leader in raft v1.8.0, so if the winner fails meanwhile, the candidate reports it
+// forever. A heartbeat without a sender makes the node a follower without a leader. raft ignores that heartbeat if a
+// later term has begun, and the next heartbeat of a running leader overrides it.
+func (t *RaftTransport) forgetLeader(round *raft.RequestPreVoteRequest) {
+	if !t.isRunning(round) {
+		return
+	}
+	if _, leader := t.raft.Load().LeaderWithID(); leader == "" {
+		return
+	}
+
+	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}
+	t.enqueue(raft.RPC{
+		Command:  &raft.AppendEntriesRequest{RPCHeader: header, Term: round.Term - 1},
+		RespChan: make(chan raft.RPCResponse, 1),
 	})
 }
 

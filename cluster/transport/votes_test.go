@@ -93,3 +93,23 @@ func TestBetterCandidateRefusesACrossingPreVoteOnce(t *testing.T) {
 		}
 	}
 }
+
+// The winner of term 2 sends one heartbeat to the loser of a forced election, and then fails.
+func TestLoserOfAForcedElectionForgetsASilentLeader(t *testing.T) {
+	loser := startRaft(t, mustKeys(t, testKeys(t, 1)...), "n1.x", []raft.Server{
+		{ID: "n1.x", Address: "127.0.0.1:1"}, {ID: "n2.x", Address: raft.ServerAddress(reserve(t, 1)[0])},
+	}, "")
+	eventually(t, "the election begins", loser.trans.Elect)
+
+	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte("n2.x"), Addr: []byte("n2:1")}
+	responses := make(chan raft.RPCResponse, 1)
+	loser.trans.enqueue(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: header, Term: 2}, RespChan: responses})
+	if got := <-responses; got.Error != nil || !got.Response.(*raft.AppendEntriesResponse).Success {
+		t.Fatalf("the heartbeat got %+v, %v", got.Response, got.Error)
+	}
+
+	eventually(t, "the node has no leader", func() bool {
+		_, leader := loser.raft.LeaderWithID()
+		return leader == ""
+	})
+}
