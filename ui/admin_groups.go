@@ -43,6 +43,7 @@ type ClassRow struct {
 	Name         string
 	Heads        []Person // the field of the table changes the first
 	Chosen       string   // id in that field; "" for none
+	Was          string   // id in that field when the form was opened
 	Pupils       int
 	NoPhone      int // pupils without a guardian's number
 	Cards, Links Lacking

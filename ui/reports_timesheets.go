@@ -39,7 +39,8 @@ type TimesheetTab struct {
 // Timesheet is a summary, or the sheet of one person.
 type Timesheet struct {
 	sheet.Table
-	NoGroup bool // the person has no letters on these days
+	NoGroup bool   // the person has no attendance codes on these days
+	Part    string // says on paper that the table is only a part of a summary; "" for a whole table
 
 	// A phone shows these in place of the table.
 	Totals []Chip

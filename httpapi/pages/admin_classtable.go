@@ -78,10 +78,13 @@ func readClassRow(tx *access.Scope, class people.Coming, in ui.Inputs) (ui.Class
 		row.Heads = append(row.Heads, uiPerson(u))
 	}
 	if len(row.Heads) > 0 {
-		row.Chosen = fmt.Sprint(row.Heads[0].ID)
+		row.Was = fmt.Sprint(row.Heads[0].ID)
 	}
+	row.Chosen = row.Was
+
+	// A returned form keeps both values. With a newer Was, an untouched row would undo another administrator's change.
 	if field := fmt.Sprint("head.", class.ID); in.Values.Has(field) {
-		row.Chosen = in.Values.Get(field)
+		row.Chosen, row.Was = in.Values.Get(field), in.Values.Get(fmt.Sprint("was.", class.ID))
 	}
 	return row, nil
 }

@@ -37,7 +37,7 @@ func readDutiesPage(r *request, d *ui.Duties) error {
 	return r.readState(func(tx *access.Scope) error {
 		err := errors.Join(readTeachers(tx, d), readClassChoices(tx, d), readVacancies(tx, d), readDuties(tx, d))
 		if !d.Values.Has("first") {
-			d.Values = url.Values{"first": {tx.Today().String()}}
+			d.Values = url.Values{"first": {tx.Today().String()}, ui.ExpandField: d.Values[ui.ExpandField]}
 		}
 		return err
 	})

@@ -184,6 +184,9 @@ func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d 
 		summary.List, d.Parts = choosePart(choice, list, describe, timesheetsPath, timesheetParams(report.Selection)...)
 		first := (d.Parts.Number - 1) * maxPerPart
 		summary.Table = summary.Slice(first, first+len(summary.List))
+		if d.Parts.IsDivided() {
+			summary.Part = lang.Text("timesheets.part", d.Parts.Number, len(d.Parts.All), len(list))
+		}
 		d.Sheets = []ui.Timesheet{summary}
 		return
 	}

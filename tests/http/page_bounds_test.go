@@ -159,6 +159,25 @@ func TestShortSelectIsCompletedWithoutJavaScript(t *testing.T) {
 	wantParts(t, selectOf(t, refused, "to.4"), `value="9" selected`)
 }
 
+func TestShortSelectOfAVacantDutyIsCompletedWithoutJavaScript(t *testing.T) {
+	t.Parallel()
+	const teachers, field = 1_300, "teacher.principal.0.0"
+	s := newSchool(t)
+	var bodies []attendance.Body
+	for i := range teachers {
+		name := fmt.Sprint("Guru ", i)
+		bodies = append(bodies, attendance.PutUser{Name: name, Role: attendance.Teacher, Active: new(true)})
+	}
+	for entry := range slices.Chunk(bodies, attendance.MaxCommands) {
+		s.node.setUpAll(t, entry...)
+	}
+
+	option := fmt.Sprintf(`value="%d"`, firstPupil)
+	wantAbsent(t, selectOf(t, s.page(adminID, "/admin/duties"), field), option)
+	expanded := s.form(adminID, "/admin/duties/fill", field+"=&expand="+field, http.StatusOK)
+	wantParts(t, selectOf(t, string(expanded.body), field), option)
+}
+
 func TestGroupLeaveListsThePeopleOfOpenClasses(t *testing.T) {
 	t.Parallel()
 	s := newLargeSchool(t)
@@ -259,6 +278,7 @@ func TestSummaryOfManyStaffComesInParts(t *testing.T) {
 	var rows []int
 	for path := "/timesheets?group_id=3"; path != ""; {
 		page := s.page(adminID, path)
+		wantParts(t, page, fmt.Sprintf("Part %d of 2. The totals in the last part cover all 450 people.", len(rows)+1))
 		rows = append(rows, strings.Count(page, `<td class="name"><a `))
 		path = nextPartOf(page)
 	}

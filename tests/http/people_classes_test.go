@@ -118,6 +118,11 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 		t.Errorf("teachers are %s, want %s", got, want)
 	}
 	wantParts(t, s.page(adminID, "/admin/groups"), `name="was.1" value="1"`, `name="was.2" value="2"`)
+
+	// Another administrator opened the table before these changes. Her returned form must not undo them.
+	returned := s.posted("/admin/groups/heads", "was.1=2&head.1=2&head.2=&expand=head.2", http.StatusOK)
+	wantParts(t, returned, `name="was.1" value="2"`)
+	wantAbsent(t, returned, `name="was.2"`)
 }
 
 func TestAddToTheClassMeansTheSameForEveryDate(t *testing.T) {
