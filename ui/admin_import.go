@@ -22,7 +22,7 @@ type RecentImport struct {
 	At   time.Time
 }
 
-// ImportJob is the progress of an import, its failure, or its report.
+// ImportJob shows the progress of an import, its failure, or its report.
 type ImportJob struct {
 	Inputs
 	Href     string
@@ -75,10 +75,10 @@ type ImportRow struct {
 	LeftOut         string // the text of a cell that is not imported
 }
 
-// ManyDeactivated is the share of the school that an import deactivates.
+// ManyDeactivated reports how many people an import deactivates, out of how many.
 type ManyDeactivated struct{ Count, Of int }
 
-// ImportReading is how a file was understood, as a form that changes it.
+// ImportReading is a form that shows how an imported file was interpreted, and lets the user correct that.
 type ImportReading struct {
 	Fault          Reason // of the header; zero for none
 	Tables         []ImportTable
@@ -87,14 +87,14 @@ type ImportReading struct {
 	IgnoreHeadings bool
 }
 
-// WhosePhone is the question about columns of numbers whose titles name no owner.
+// WhosePhone asks whose phone numbers some columns contain, if their titles do not say so.
 type WhosePhone struct {
 	Columns []string
 	Owner   string // "" until it is answered
 	Owners  []string
 }
 
-// ImportTable is a list of people in a file, with what its headings say.
+// ImportTable is one list of people in an imported file, with the role and class that its headings state.
 type ImportTable struct {
 	Sheet       string
 	Line, Rows  int

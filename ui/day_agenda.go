@@ -2,13 +2,14 @@ package ui
 
 import "time"
 
-// Agenda is the first page of a teacher. It begins with what waits for her.
+// Agenda is a teacher's home page. It begins with her open tasks.
 type Agenda struct {
 	Inputs
 
-	// Roll is the whole page while it is not taken in a school without a gate; otherwise nil.
+	// Roll is a roll call that is not yet taken in a school without a gate, and fills the whole page. Otherwise it is
+	// nil.
 	Roll    *RollCall
-	StandIn *Covering // of that roll
+	StandIn *Covering // of that roll call
 
 	Own   OwnDay
 	Board AgendaBoard
@@ -45,7 +46,7 @@ type AgendaBoard struct {
 	Untaken      []Untaken // the latest first
 	Requests     []LeaveRequest
 	MoreRequests ByClass
-	Doubtful     []Link // pupils who were seen, and then missed twice
+	Doubtful     []Link // pupils who were seen, and then marked absent twice
 	Untold       Untold
 	Classes      []OwnClass
 	Teaches      bool // lessons are on
@@ -70,12 +71,12 @@ type OwnClass struct {
 	MayCall bool
 	StandIn *Covering // nil without one
 
-	ByRoll   bool // the session has opened, and only the roll can show who has come
+	ByRoll   bool // the session has opened, and only the roll call can show who has come
 	IsWanted bool
 	TakenAt  time.Time
 }
 
-// Covering has the names of a stand-in, of the teacher who is away, and of the person who has arranged that.
+// Covering names a stand-in, the absent teacher, and the person who has assigned the stand-in.
 type Covering struct {
 	Teacher, For, By string // the last two are "" if unknown
 	IsOwn            bool   // the user is the stand-in

@@ -13,7 +13,7 @@ type Night struct {
 	Groups     []string // empty on a page of one group
 }
 
-// Card is a group with one cell for each member.
+// Card shows a group's attendance, with one cell for each member.
 type Card struct {
 	Count
 	ID    uint64
@@ -22,9 +22,9 @@ type Card struct {
 	Start time.Time // of the session; zero unless members come later
 	// IsClass is false for a department.
 	IsClass bool
-	// IsUntaken puts "not taken" in place of the figures.
+	// IsUntaken shows "not taken" instead of the counts.
 	IsUntaken bool
-	// Packed sends the cells as one attribute, for a script. Parsing 1 500 elements takes half a frame.
+	// Packed sends the cells as one attribute, for JavaScript to expand. Parsing 1 500 elements takes half a frame.
 	Packed bool
 	// IsSample marks a card of the page of components. Its group may not exist.
 	IsSample bool
@@ -33,7 +33,7 @@ type Card struct {
 // StartsLater reports whether the group has nothing to show but the start of its session.
 func (c Card) StartsLater() bool { return c.Later > 0 && c.Missing() == 0 && c.Arrived() == 0 }
 
-// Dashboard has the attendance of today.
+// Dashboard shows today's attendance.
 type Dashboard struct {
 	Inputs
 	Live
@@ -78,7 +78,7 @@ func (d Dashboard) Legend() (codes []Code) {
 	return codes
 }
 
-// Summary has the figures of all classes.
+// Summary contains the counts of all classes together.
 type Summary struct {
 	Count
 	Share Share
@@ -86,13 +86,13 @@ type Summary struct {
 	IsOff bool   // the day has no school
 }
 
-// Chips returns the figures that lead to a list of people, unless they are 0.
+// Chips returns the non-zero counts that link to a list of people.
 func (s Summary) Chips() []Tally {
 	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, s.visitors()}
 	return append(s.Only(partOrder...), slices.DeleteFunc(apart, func(t Tally) bool { return t.Count == 0 })...)
 }
 
-// StaffToday has the attendance of teachers and other staff.
+// StaffToday shows today's attendance of teachers and other staff.
 type StaffToday struct {
 	Count
 	Share
@@ -106,7 +106,7 @@ type StaffMember struct {
 	Href string // of the person's day
 }
 
-// Chart has the arrivals of each minute.
+// Chart shows the number of arrivals in each minute.
 type Chart struct {
 	Bars     []uint64 // from From to To
 	From, To time.Time
@@ -135,17 +135,17 @@ func NewChart(arrivals map[int]uint64) *Chart {
 	return c
 }
 
-// Groups has selected members of all classes.
+// Groups lists the members of all classes who match a filter.
 type Groups struct {
 	Live
-	Show  string // the name of a figure of Count, or all, arrived, missing, away or leave
+	Show  string // the name of a number in Count, or all, arrived, missing, away or leave
 	Rolls []Roll
 
 	Part        string // the address from which the page refreshes
 	Start, More string // of the first and of the next page; "" for none
 }
 
-// Group has the attendance of one group today.
+// Group shows today's attendance of one group.
 type Group struct {
 	Live
 	Count
@@ -156,7 +156,7 @@ type Group struct {
 	Coming ComingClass // without pupils from the first day on
 }
 
-// Roll is a list of members of a group.
+// Roll is a class list: the members of a group with their attendance.
 type Roll struct {
 	ID      uint64
 	Name    string

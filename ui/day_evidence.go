@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Evidence is what shows that a person was present at a check-in.
+// Evidence describes what shows that a person was really present at a check-in.
 type Evidence struct {
 	Labels []Label // empty if By is the only evidence
 	By     string  // name of another user who made the check-in; "" for none
@@ -33,7 +33,7 @@ type Remote struct {
 	Why  Label // remote or outside
 }
 
-// Doubts is the page of what looks like cheating today.
+// Doubts is the page that lists today's signs of cheating.
 type Doubts struct {
 	Live
 	Admin, HasPlaces bool
@@ -41,7 +41,7 @@ type Doubts struct {
 	Expanded         uint64 // the line of a long list that a refresh keeps open; 0 for none
 }
 
-// DoubtList has the people with one kind of doubt: shared, new, early, outside, remote, skipping or no_lesson.
+// DoubtList lists the people with one kind of doubt: shared, new, early, outside, remote, skipping or no_lesson.
 type DoubtList struct {
 	Kind   string
 	People []Doubt

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// FrontDesk is the desk of the teacher on duty.
+// FrontDesk is the page of the teacher on front desk duty.
 type FrontDesk struct {
 	Inputs // of today's hours
 	Board  DeskBoard
@@ -43,7 +43,7 @@ type DeskBoard struct {
 	IsWhole   bool // the lists name everybody
 }
 
-// DeskReport has the whole lists of the front desk, for paper.
+// DeskReport contains the front desk's complete lists, for printing.
 type DeskReport struct {
 	DeskBoard
 	Prints bool // the page opens the print dialog
@@ -90,7 +90,7 @@ func (l DeskList) Tail() DeskList {
 	return l
 }
 
-// DeskAction is a person who needs the front desk. It has Pupil, Untold, or both.
+// DeskAction is a person who needs the front desk's attention. Pupil, Untold, or both are set.
 type DeskAction struct {
 	User    uint64
 	Pupil   *Pupil
@@ -110,10 +110,10 @@ type Inside struct {
 	People  int
 	Rooms   []Room
 	Unsure  []Sought // who may have left without a check-out; People omits them
-	Unknown []Sought // with the letter ?; People omits them
+	Unknown []Sought // attendance is not taken; People omits them
 }
 
-// Room has the members of a group who are at school.
+// Room lists the members of a group who are at school.
 type Room struct {
 	Name   string // "" for people without a group
 	People []Sought
@@ -123,6 +123,6 @@ type Room struct {
 type Sought struct {
 	Name, Class string
 	LastTick    Seen      // zero if a check-in is newer
-	NotInClass  time.Time // when a teacher has missed the person; zero for never
+	NotInClass  time.Time // when a teacher has marked the person absent; zero for never
 	Remote      Remote    // the check-in on which the place in the list rests
 }

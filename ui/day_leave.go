@@ -29,7 +29,7 @@ type NoteEnd struct {
 	Action string
 }
 
-// BatchRow is one note for many people, on a desk.
+// BatchRow is the row that represents one note for many people in a list.
 type BatchRow struct {
 	Note
 	People int
@@ -55,7 +55,7 @@ type BatchGroup struct {
 	IsShort  bool       // Members is omitted, and a button requests it
 }
 
-// BatchBox is the box of a person or a group.
+// BatchBox is the checkbox of a person or a group.
 type BatchBox struct {
 	Field, Name string
 	Picked      bool
@@ -78,7 +78,7 @@ type BatchPerson struct {
 	Others            []Note // the other leave of the person on those days
 }
 
-// PermitSlip is the paper with which a person leaves school.
+// PermitSlip is the printed permit with which a person leaves school.
 type PermitSlip struct {
 	Inputs
 	Note        Note

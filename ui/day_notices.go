@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// NoticeCounts are today's messages to guardians in figures.
+// NoticeCounts counts today's messages to guardians, by state.
 type NoticeCounts struct {
 	Held, Waiting, Sent, Expired int
 
@@ -11,13 +11,13 @@ type NoticeCounts struct {
 	IsCloudAPI bool // a sent message is only known to be accepted
 }
 
-// NoticeLine is the line of the front desk about those messages.
+// NoticeLine is the line on the front desk page that summarizes today's messages to guardians.
 type NoticeLine struct {
 	NoticeCounts
 	HasGateway bool
 }
 
-// Notices is the page of today's messages.
+// Notices is the page with today's messages to guardians.
 type Notices struct {
 	Inputs
 	NoticeCounts
@@ -39,14 +39,14 @@ type Notices struct {
 	WithoutNumber int
 }
 
-// PupilsOfClass has the names of some pupils.
+// PupilsOfClass contains the names of some pupils of one class.
 type PupilsOfClass struct {
 	Group  uint64
 	Class  string
 	Pupils []string
 }
 
-// HeldNotices are messages that one decision sends or discards.
+// HeldNotices is a set of held messages that one decision sends or discards.
 type HeldNotices struct {
 	PupilsOfClass
 	Count   int
@@ -54,7 +54,7 @@ type HeldNotices struct {
 	Reasons []NoticeHold
 }
 
-// NoticeHold is a reason for the hold. It selects the text hold.REASON.
+// NoticeHold is a reason why messages are held. It selects the text hold.REASON.
 type NoticeHold struct {
 	Reason, Name string
 	Since        time.Time

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Reviews has the check-ins that wait for the decision of an admin, oldest first.
+// Reviews lists the check-ins that wait for an administrator's decision, oldest first.
 type Reviews struct {
 	Inputs
 	List
@@ -15,7 +15,7 @@ type Reviews struct {
 	MoreToDecide ByClass
 }
 
-// Outage is the claims of several phones for about the same time.
+// Outage groups the offline check-ins that several phones claim for about the same time.
 type Outage struct {
 	First, Last time.Time // claimed times
 	Delivered   time.Time // of the last one to arrive

@@ -10,10 +10,10 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Lang is the tag of a language of package texts. An unknown one has the texts of the default.
+// Lang is the tag of a language in package texts. An unknown tag selects the default language.
 type Lang string
 
-// The languages that the program itself chooses.
+// The languages that the binary itself chooses.
 const (
 	Indonesian Lang = texts.Default
 	English    Lang = "en" // for the operator of a hosted school
@@ -60,7 +60,7 @@ func (l Lang) Guide() string { return l.Text("language.guide") }
 // Text returns the text with a key, filled with values; "" for an unknown key.
 func (l Lang) Text(key string, values ...any) string { return l.language().Text(key, values...) }
 
-// Letter returns the letter of a code.
+// Letter returns the one-letter abbreviation of an attendance code.
 func (Lang) Letter(code string) string { return Code(code).Letter() }
 
 // Month returns a month with its year.
@@ -81,7 +81,7 @@ func (l Lang) LongDate(t time.Time) string { return l.language().LongDate(t) }
 func (l Lang) Decimal(n float64) string { return l.language().Decimal(n) }
 
 // PaperLang is the language of a report that is shown or printed. Some of its words differ from those in CSV and XLSX
-// files, which cannot change because programs read them.
+// files, which cannot change because other software reads them.
 type PaperLang struct{ Lang }
 
 // paperKeys maps the key of a text in files to its replacement on pages.

@@ -2,14 +2,14 @@ package ui
 
 import "time"
 
-// MonthCard leads from a first page to the month's end.
+// MonthCard links from a home page to the month-end page.
 type MonthCard struct {
 	Month          time.Time
 	Href           string
 	Closed, Groups int
 }
 
-// ChangedMonths lists on a first page the closed months that differ from their last revisions.
+// ChangedMonths is the list on a home page of the closed months that differ from their last revisions.
 type ChangedMonths struct {
 	Months    []DraftMonth
 	Unchecked int // the number of closed sheets that may also differ
@@ -22,7 +22,7 @@ type DraftMonth struct {
 	Href   string
 }
 
-// MonthHint leads a homeroom teacher to the recap of her class, while its last month can be repaired.
+// MonthHint links a homeroom teacher to her class's recap, while the last month can still be corrected.
 type MonthHint struct {
 	Link
 	Month    time.Time
@@ -35,7 +35,7 @@ type MonthEnd struct {
 	Inputs
 	Month       time.Time
 	Path, Recap string // URLs of the page, and of the list of its sheets
-	Warning     string // that check-ins may be missing from the letters, or ""
+	Warning     string // that check-ins may be missing from the attendance codes, or ""
 	School      SchoolRecap
 	Departments int  // with a timesheet
 	LastMonth   Link // zero once Month is over
@@ -67,18 +67,19 @@ func (m MonthEnd) Groups() int { return m.Closed + m.Waiting }
 // Prints reports whether the month has sheets to print.
 func (m MonthEnd) Prints() bool { return m.School.Classes+m.Departments > 0 }
 
-// OpenThing is a group or a person with some days to settle. It has no link unless the user can do that.
+// OpenThing is a group or a person with days that need attention before the month is closed. It has a link only if the
+// user can resolve them.
 type OpenThing struct {
 	Link
 	Dates string
 }
 
-// MonthPapers has one part of the sheets of a month, for printing.
+// MonthPapers contains one part of a month's sheets, for printing.
 type MonthPapers struct {
 	Inputs
 	Month, Now, AsOf time.Time
 	Path             string // of the month's end
-	Warning          string // that check-ins may be missing from the letters, or ""
+	Warning          string // that check-ins may be missing from the attendance codes, or ""
 	Sheets           []Paper
 	Parts            PrintParts
 	HasDrafts        bool

@@ -17,7 +17,7 @@ type Timesheets struct {
 	IsPaused  bool   // the school has kept no attendance of its staff on some of the days
 	Tabs      []TimesheetTab
 	Today     StaffToday // zero unless the page is a summary that includes today
-	Untaken   []Untaken  // the rolls that the user can take to decide a ?
+	Untaken   []Untaken  // the roll calls that the user can take to resolve a "?"
 	Sheets    []Timesheet
 	Parts     PrintParts
 	TooLarge  bool // for one file

@@ -23,7 +23,7 @@ import (
 //go:embed templates assets css all:dist
 var files embed.FS
 
-// Pages are the parsed templates and the assets.
+// Pages contains the parsed templates and the assets.
 type Pages struct {
 	// A language takes 2.5 MB, and most schools use one, so it is parsed at its first use.
 	templates map[Lang]func() (*template.Template, error)
@@ -33,7 +33,7 @@ type Pages struct {
 	isHosted  bool
 }
 
-// New parses the templates and loads the assets. It fails only for a faulty build.
+// New parses the templates and loads the assets. It fails only if the build is broken.
 func New() (*Pages, error) { return newPages(availableBundles(), false) }
 
 // hostedPrefix begins the keys of the texts that replace others at a hosted school.
@@ -121,7 +121,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text(key, written...)
 		},
-		// figure returns the title of a figure of a Count, or of another filter of members.
+		// figure returns the title of a number in a Count, or of another filter of members.
 		"figure": func(name string) (string, error) {
 			if name == string(Present) {
 				return text("board.on_time")
@@ -190,7 +190,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 }
 
 // scriptTexts returns the function texts of the templates, which returns the texts whose keys have one of some
-// prefixes, as JSON for a script. It keeps each result, because finding them reads all texts of the language.
+// prefixes, as JSON for JavaScript. It keeps each result, because finding them reads all texts of the language.
 func scriptTexts(lang Lang) func(prefixes ...string) (string, error) {
 	var kept sync.Map // by the prefixes, which are constants of the templates
 	return func(prefixes ...string) (string, error) {
@@ -231,7 +231,7 @@ func zoneName(t time.Time) string {
 	return fmt.Sprintf("UTC%+03d:%02d", offset/3600, max(offset, -offset)/60%60)
 }
 
-// options are those of a select. The key of a value's text is Texts, a dot and the value.
+// options is the data of a select element. The key of a value's text is Texts, a dot and the value.
 type options struct {
 	Texts, Chosen string
 	Values        []string

@@ -109,8 +109,8 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	return readFirstAtRisk(r, d)
 }
 
-// readFirstRoll reads the roll that is the whole page in a school without a gate: the first that the teacher has yet to
-// take today. She can put it off, and is not asked while she has a stand-in.
+// readFirstRoll reads the first roll call that the teacher has yet to take today. In a school without a gate, that roll
+// call fills the whole page. She can postpone it, and is not asked while she has a stand-in.
 func (s *Site) readFirstRoll(r *request, d *ui.Agenda) error {
 	if r.query.Flag("later") {
 		return nil
@@ -138,7 +138,7 @@ func (s *Site) readFirstRoll(r *request, d *ui.Agenda) error {
 	})
 }
 
-// readWantedRoll reads the form of a roll, unless the teacher cannot save it.
+// readWantedRoll reads the form of a roll call, unless the teacher cannot save it.
 func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 	session := roll.WantedSession()
 	call, err := register.ReadRollCall(tx, roll.Group.ID, session.Day, session.Number)
@@ -152,7 +152,7 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
 }
 
-// todaysGroup is a group of which a teacher is in charge, or in which she stands in.
+// todaysGroup is a group that a teacher is in charge of, or covers as a stand-in.
 type todaysGroup struct {
 	id      uint64
 	standIn *ui.Covering // nil without one
@@ -265,10 +265,10 @@ const (
 // recentFor is how long a settled row stays in view, so that its decision can be undone.
 const recentFor attendance.Millis = 15 * 60_000
 
-// addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
-// above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
-// Those with the letter ? share one row. Without a gate, the rows are the result of the roll, so all excused ones stay.
-// Those who have only checked in remotely come last.
+// addOwnClass adds a group with its missing members, longest absence first. A member whose request is listed above gets
+// no second row. A member who was just excused keeps the row for a while, so that a wrong tap can be undone. Members
+// whose attendance is not taken share one row. Without a gate, the rows show the result of the roll call, so all
+// excused members stay. Members who have only checked in remotely come last.
 func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
@@ -334,7 +334,8 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	return nil
 }
 
-// readDuties reads the figures of the school for a teacher with a duty, and for the front desk the first who need it.
+// readDuties reads the school's counts for a teacher with a duty. For the front desk, it also reads the first people
+// who need attention.
 func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 	duties, err := access.DutiesAt(b.tx.ReadTx, b.tx.Viewer, b.tx.Now())
 	if err != nil {

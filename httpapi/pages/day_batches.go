@@ -67,8 +67,8 @@ func chooseOthers(ofAll page[ui.NewBatch]) action[ui.NewBatch] {
 	}
 }
 
-// readClassBatch reads the form for one group. A new form ticks all members, unless the URL of an earlier release sets
-// the parameter pick. Members who have leave are ticked only if the new note can yield to that leave.
+// readClassBatch reads the form for one group. A new form selects all members, unless the URL of an earlier release
+// sets the parameter pick. Members who have leave are selected only if the new note can yield to that leave.
 func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -94,7 +94,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 			}
 			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), tx.NameInClass(m.ID, m.Name))
 			seat.Picked = seat.Picked || (ticksAll && (d.MayYield || !m.Excused()))
-			if m.Excused() { // The form asks whether the new note replaces that letter.
+			if m.Excused() { // The form asks whether the new note replaces that attendance code.
 				seat.Code = codeOf(m.Mark)
 			}
 			group.Members = append(group.Members, seat)
@@ -137,7 +137,7 @@ func mayExcuseRoll(tx *access.Scope, roll register.Roll, day attendance.Day) boo
 	return slices.ContainsFunc(roll.Members, func(m register.Member) bool { return mayExcuse(tx, m.ID, day) })
 }
 
-// boxOf returns a box of a form, which is ticked if it was sent so.
+// boxOf returns a checkbox, which is checked if the form was submitted with it checked.
 func boxOf(in ui.Inputs, field, name string) ui.BatchBox {
 	return ui.BatchBox{Field: field, Name: name, Picked: in.IsPicked(field)}
 }

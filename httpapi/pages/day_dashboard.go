@@ -89,8 +89,8 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	return readOutlook(r, today, d)
 }
 
-// readWaiting reads what waits for the caller: classes whose roll is wanted, and requests. The filled button is that
-// of the first class that needs a stand-in, or else that of the first request.
+// readWaiting reads the caller's open tasks: classes whose roll call is due, and leave requests. The primary button
+// belongs to the first class that needs a stand-in, or else to the first request.
 func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dashboard) (err error) {
 	if d.Untaken, err = readWantedRolls(tx, classes); err != nil {
 		return err
@@ -139,8 +139,8 @@ func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 	return nil
 }
 
-// readClasses returns the rolls of the classes that the caller may see, and those of the other
-// groups. Without pupils, as in a company, all groups count as classes.
+// readClasses returns the member lists that the caller may see, split into classes and other groups. Without pupils, as
+// in a company, all groups count as classes.
 func (s *Site) readClasses(tx *access.Scope) (classes, others []register.Roll, err error) {
 	rolls, err := s.Rolls.All(tx)
 	if err != nil {
@@ -262,8 +262,8 @@ func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) (
 // peoplePerPage is the number of people after whom a list of classes continues on the next page.
 const peoplePerPage = 500
 
-// readGroups reads the people that a figure of the dashboard counts, by class. A cursor is the place of a class among
-// all, so a page keeps its start while the people change.
+// readGroups reads the people behind one count on the dashboard, by class. The cursor is a class's position among all
+// classes, so a page keeps its start while the people change.
 func (s *Site) readGroups(r *request, d *ui.Groups) error {
 	d.Show = cmp.Or(readFilter(r.query), "all")
 	first := r.query.ID("cursor")
@@ -328,7 +328,7 @@ func byUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
 }
 
-// uiToday returns a member of today's lists, with the code under which the figures count them.
+// uiToday returns a member of today's lists, with the code under which the dashboard counts them.
 func uiToday(tx *access.Scope, m register.Member) ui.Member {
 	member := uiMemberOn(tx, m.Session.Day, tx.NameInClass(m.ID, m.Name), m.Lessons.Flag(m.Mark))
 	if partOf(m) == ui.Later {
@@ -346,7 +346,7 @@ func uiMemberOn(tx *access.Scope, day attendance.Day, name string, m attendance.
 	return member
 }
 
-// uiMember returns a mark as the pages show it. A school whose pupils do not check out misses no check-out.
+// uiMember returns a mark as the pages show it. It hides a missing check-out if the school's pupils do not check out.
 func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 	if m.Flags&attendance.NoCheckOut != 0 && !settings.PupilsCheckOut(tx.ReadTx) {
 		m.Flags &^= attendance.NoCheckOut

@@ -30,7 +30,7 @@ type listed struct {
 	changed attendance.Millis // see lastChange
 }
 
-// deskList has the members of one list of the front desk.
+// deskList contains the members in one of the front desk's lists.
 type deskList struct {
 	members []listed
 	batches []ui.BatchRow
@@ -47,8 +47,8 @@ type deskLists struct {
 	late, actions, absent, notYet, leave, notes, early, teachers, others deskList
 }
 
-// sortIntoLists sorts the members of some rolls into the lists. The first ones, up to counted, are those whom the
-// school's figures count, so the late, the absent and those on leave agree with the figures.
+// sortIntoLists distributes the members of some groups among the lists. The parameter counted is the number of leading
+// members that the school's totals include, so the lists of late, absent and excused members agree with those totals.
 func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	seen := 0
 	var noted []listed
@@ -95,8 +95,8 @@ func (l *deskLists) sortCounted(one listed) {
 	}
 }
 
-// sortNoted lists a member whose note has not set their letter. A batch has one row: a trip that is among the leave
-// also counts there its people who have checked in.
+// sortNoted lists a member whose note has not determined their attendance code. A batch gets one row: if a trip is
+// already in the leave list, that row also counts the participants who have checked in.
 func (l *deskLists) sortNoted(one listed) {
 	var amongLeave, rest []attendance.Fact
 	for _, f := range one.Notes {

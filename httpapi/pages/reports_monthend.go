@@ -38,7 +38,7 @@ func pathMonth(r *request) (attendance.DayRange, error) {
 	return month, nil
 }
 
-// readMonthEnd reads the school's figure, what is open, and how far the month is closed.
+// readMonthEnd reads the school's attendance rate, the open items, and how many groups have closed the month.
 func (s *Site) readMonthEnd(r *request, d *ui.MonthEnd) error {
 	month, err := pathMonth(r)
 	if err != nil {

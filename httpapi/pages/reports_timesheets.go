@@ -153,7 +153,7 @@ func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.G
 	return append(tabs, tab("", viewer, 0))
 }
 
-// linkTimesheets links the adjacent periods, the other view, and the letters of a department.
+// linkTimesheets links the adjacent periods, the other view, and a department's recap of attendance codes.
 func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 	previous, next := sel.Adjacent()
 	d.Previous, d.Next = timesheetsOf(previous), timesheetsOf(next)
