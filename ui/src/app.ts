@@ -1,4 +1,4 @@
-// The script of every page.
+// The code of every page. Most pages get it as a part of more.ts.
 import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";

@@ -1,4 +1,6 @@
-// What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
+// The script of most pages: app.ts, and what the check-in page leaves out because it has to load on a weak signal.
+// A page loads only one of the two bundles, so that it downloads their common modules once.
+import "./app";
 import { keptClasses } from "./lib/classes";
 import { pageClock } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
