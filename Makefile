@@ -138,9 +138,11 @@ demo: build ## Common: start three nodes and a sample school on this machine (DE
 GOTEST  := go run ./tests/tools/gotest
 SLOWEST := ./cluster ./tests/http ./tests/system ./tests/browser ./tests/compat/promises
 
+# Without PKG or FULL, exhaustive tests check a sample. Compiling and linking take more than a third of the time.
 .PHONY: test
-test: assets $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages)
-	@$(GOTEST) $(if $(PKG),,-only plain) $(if $(DATE),-date $(DATE)) -- \
+test: assets $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages; FULL=1: all cases)
+	@HADIR_TEST_SAMPLE=$(if $(PKG)$(FULL),0,1) $(GOTEST) $(if $(PKG),,-only plain) $(if $(DATE),-date $(DATE)) -- \
+		'-toolexec=env $(FAST_COMPILER)' \
 		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./...)'
 
 # The tests of upgrades need other programs. Compiling those beside a browser would starve it.

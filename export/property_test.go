@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/exporttest"
 	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
@@ -24,7 +25,7 @@ import (
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
 	cases := 20
-	if testing.Short() || raceEnabled {
+	if longtest.IsSample() || raceEnabled {
 		cases = 6
 	}
 	if n := number(t, "HADIR_CASES"); n > 0 {

@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/pb"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
@@ -166,7 +167,7 @@ const defaultCases = 300
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
 	cases := defaultCases
-	if testing.Short() {
+	if longtest.IsSample() {
 		cases = defaultCases / 5
 	}
 	if total := number(t, "HADIR_CASES"); total > 0 {

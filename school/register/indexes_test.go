@@ -234,6 +234,7 @@ func (x *indexes) equal(what string, got, want any) {
 }
 
 func TestIndexesEqualFreshOnesAfterRestoresPruningAndTimeCorrections(t *testing.T) {
+	longtest.NotInSample(t)
 	t.Parallel()
 	schools := uint64(3)
 	if longtest.Enabled(t) {

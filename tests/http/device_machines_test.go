@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -155,6 +156,7 @@ func TestFiftyEightLinesSent15TimesAre58Decisions(t *testing.T) {
 }
 
 func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
+	longtest.NotInSample(t)
 	t.Parallel()
 	w := newWall(t).add()
 	w.setClock(monday, "07:00")

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // fetchPage returns a page as the administrator's browser receives it, and whether it was compressed.
@@ -62,6 +63,7 @@ func TestPagesAreCompressedUnlessTheyShowASecret(t *testing.T) {
 
 // A guess can be a text or a number, in a closed parameter or in a variable of the path.
 func TestNoCompressedPageEchoesAGuess(t *testing.T) {
+	longtest.NotInSample(t)
 	t.Parallel()
 	s := newCompressionSchool(t)
 	echoes := func(target, guess string) bool {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // watchedSite is a site in English. It checks that no response shows the machine, or has a form for it.
@@ -47,6 +48,7 @@ func (s watchedSite) Fork(f func(presstest.Site) error) error {
 
 // The first school has moved in with a domain, a tunnel and a private gateway. The second is still a copy.
 func TestNoLinkLeadsAHostedSchoolToItsMachine(t *testing.T) {
+	longtest.NotInSample(t)
 	t.Parallel()
 	for s, users := range map[*livedSchool][]int{
 		newLivedSchool(t, true): {adminID, teacherID, aniID},

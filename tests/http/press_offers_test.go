@@ -40,11 +40,18 @@ var notOffered = map[string]string{
 }
 
 // TestEveryLinkAndFormOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has
-// the rules. As a long test, it presses more of each family, and the choices of each list.
+// the rules. As a long test, it presses more of each family, and the choices of each list. A sample visits one
+// of the schools.
 func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	t.Parallel()
 	seen := &crawls{isWide: longtest.Enabled(t), routes: make(map[string]bool)}
-	withGate, withoutGate := newLivedSchool(t, true), newLivedSchool(t, false)
+	withGate := newLivedSchool(t, true)
+	if longtest.IsSample() {
+		seen.crawl(t, "with a gate", withGate.site, withGate.visitors(seen.isWide))
+		return
+	}
+
+	withoutGate := newLivedSchool(t, false)
 	restored := newRestoredSchool(t)
 	withoutGate.site.query = foreignParams // So each page also shows that it ignores them.
 	admin := map[string]presstest.Visitor{"administrator": restored.user(managedNode.URL, adminID)}

@@ -28,7 +28,7 @@ var ciStandIns = map[string]string{
 	"dpkg-query": "echo installed",
 	"linger":     "echo $$; exec >&-; read -r line <&3",
 	"make": `echo "ran make $*"
-echo "seed $HADIR_SEED, flags $GOFLAGS"
+echo "seed $HADIR_SEED, flags $GOFLAGS, full $FULL"
 if [ "$*" = "$LINGER" ]; then exec 4>&1; echo "lingering $(linger &)"; fi
 [ "$*" != "$FAIL" ]`,
 }
@@ -113,7 +113,7 @@ func TestCIRunsEveryPhaseInOrderAtAnyElapsedTime(t *testing.T) {
 
 func TestCITakesItsSeedFromTheCommitAndNoResultFromTheCache(t *testing.T) {
 	output, _ := runCI(t, "GOFLAGS=-trimpath")
-	if want := "ran make test\nseed 256, flags -trimpath -count=1\n"; !strings.Contains(output, want) {
+	if want := "ran make test\nseed 256, flags -trimpath -count=1, full 1\n"; !strings.Contains(output, want) {
 		t.Errorf("the output lacks %q:\n%s", want, output)
 	}
 }

@@ -176,7 +176,8 @@ var All = []Suite{
 
 // Full lists the steps of make test-full. The ordinary tests come first, because they find most bugs soonest.
 var Full = slices.Concat(
-	targets("test", "test-system", "test-race"),
+	[]Suite{call("test", "test", "FULL=1")},
+	targets("test-system", "test-race"),
 	All,
 	targets("cases", "fuzz", "mutants", "test-compose"),
 )

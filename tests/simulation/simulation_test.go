@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
@@ -59,6 +60,7 @@ func TestSimulation(t *testing.T) {
 
 // TestRareClockErrors repeats plans that random seeds rarely produce.
 func TestRareClockErrors(t *testing.T) {
+	longtest.NotInSample(t)
 	runPlan(t, "an error shrinks to drift", newErringPlans(179930498)[0], newCoverage())
 	runPlan(t, "a slow clock starts at the time of queued cards", newErringPlans(7102)[2], newCoverage())
 	runPlan(t, "the leader is replaced just after a step", newPlan(148674878), newCoverage())
@@ -70,6 +72,10 @@ func TestRareClockErrors(t *testing.T) {
 func runSeed(t *testing.T, seed uint64, c *coverage) {
 	runPlan(t, fmt.Sprint(seed), newPlan(seed), c)
 	runPlan(t, fmt.Sprint(seed, " alone"), newPlanAlone(seed), c)
+	if longtest.IsSample() {
+		return
+	}
+
 	runPlan(t, fmt.Sprint(seed, " slow"), newSlowPlan(seed), c)
 	for i, p := range newErringPlans(seed) {
 		runPlan(t, fmt.Sprint(seed, " erring ", i+1), p, c)
