@@ -266,7 +266,8 @@ func adminPages() map[string]any {
 			Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}},
 			List: ui.List{Older: "/o"},
 			Table: ui.ClassTable{
-				HasGate: true, Staff: ui.Selects{Options: []ui.Choice{{ID: 1, Name: bad}}}, Classes: 2, Pupils: 3, First: at,
+				HasGate: true, Staff: ui.Selects{Options: []ui.Choice{{ID: 1, Name: bad}}},
+				Classes: 2, Pupils: 3, First: at,
 				Rows: []ui.ClassRow{{ID: 1, Name: bad, Heads: people, Pupils: 3, NoPhone: 1}, {ID: 2}},
 			},
 		},

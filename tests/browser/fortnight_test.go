@@ -89,7 +89,7 @@ func TestDevicesStayRightFromAnUpgradeToALateRestore(t *testing.T) {
 	f.restartDevices(func(b *chromium.Browser) { b.Close() })
 	for _, d := range []*ownDevice{f.kiosk, f.pupil, f.teacher} {
 		if got := value[string](d.tab, assetsVersion); got != f.assets {
-			t.Errorf("the offline page for %s has the assets %q, want those of the new release, %q", d.home, got, f.assets)
+			t.Errorf("the offline page for %s has the assets %q, want %q", d.home, got, f.assets)
 		}
 	}
 	f.arrive(wednesday, "stored")

@@ -78,7 +78,7 @@ func wantPupils(t testing.TB, name, page string, want int) {
 	}
 }
 
-// wantLongList requires that a page names some pupils, also after its first class is opened. It returns the latter page.
+// wantLongList requires that a page names some pupils, also after its first class is opened. It returns that page.
 func (s school) wantLongList(path string, pupils int) string {
 	s.t.Helper()
 	page := s.page(adminID, path)

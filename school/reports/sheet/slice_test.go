@@ -13,7 +13,9 @@ func TestOnlyTheLastSliceHasTotalsAndSignatures(t *testing.T) {
 		first, end int
 		want       string
 	}{
-		{0, 2, "[row 0 row 1 ] 0"}, {2, 5, "[row 2 row 3 row 4 sum] 1"}, {0, 5, "[row 0 row 1 row 2 row 3 row 4 sum] 1"},
+		{0, 2, "[row 0 row 1 ] 0"},
+		{2, 5, "[row 2 row 3 row 4 sum] 1"},
+		{0, 5, "[row 0 row 1 row 2 row 3 row 4 sum] 1"},
 	} {
 		part := whole.Slice(tc.first, tc.end)
 		var cells []string
