@@ -72,7 +72,7 @@ func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.Identif
 
 	isConfirmed := l.numbers || l.parents == agrees
 	switch {
-	case p.basic && len(guardians) == 0: // A basic import identifies such a user by email address alone.
+	case p.basic && len(guardians) == 0: // The address alone identifies such a user.
 	case !isRenamed && l.parents == differs && !l.numbers:
 		return invalid.New(by.String(), invalid.OtherParents, u.Name)
 	case !isRenamed:
