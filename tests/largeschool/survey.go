@@ -48,6 +48,7 @@ var decisions = []string{
 	"This request cannot be accepted. The same check-in was made a few minutes ago.",
 	"Not saved: this lesson was entered or changed before.",
 	"Already in another class.",
+	"Nothing was changed. Correct the marked fields. Choose at least one teacher.", // The survey left each list blank.
 }
 
 // Action is a link or a button that a role has used.

@@ -58,11 +58,11 @@ func (r *run) crowd(ctx context.Context) error {
 	return r.noteJobs(ctx)
 }
 
-// threeReports returns actions that repeat the guardians' slips, a month's sheets and the semester's workbook.
+// threeReports returns actions that repeat the guardians' slips, a month's sheets and the semester's report.
 func (r *run) threeReports(ctx context.Context) (actions []func() error, err error) {
 	for _, address := range []string{
 		"/admin/links", "/month-end/" + r.LastMonth() + "/sheets",
-		fmt.Sprintf("/api/v1/recap?view=totals&format=xlsx&from=%d-01-01&to=%s", r.Now.Year(), r.Today),
+		fmt.Sprintf("/recap?view=totals&from=%d-01-01&to=%s", r.Now.Year(), r.Today),
 	} {
 		b, err := r.browser(ctx, largeschool.Administrator)
 		if err != nil {
