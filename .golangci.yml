@@ -163,6 +163,7 @@ linters:
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/tests/ports
             - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "export sees nothing beside or above itself"}
         internal:
