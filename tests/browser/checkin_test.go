@@ -90,7 +90,7 @@ func TestCheckInNeedsNoStorage(t *testing.T) {
 	p := newPhone(t, b, demo.Client.Base, user)
 	value[bool](p, "IDBObjectStore.prototype.put = () => { throw new Error('full'); }, true")
 	p.click(checkInButton)
-	p.await("location.pathname === '/check-in' && document.querySelector('.receipt[data-look=accepted]')")
+	p.await("document.querySelector('.receipt[data-look=accepted]:not(#receipt)')") // The server has rendered it.
 	onlyRecord(t, demo, user)
 }
 
