@@ -69,7 +69,17 @@ var exceptions = []exception{
 	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
 	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
 	{"0.4.0", storage, unsureAfterRestore, "a pupil whose check-in a restore may have lost was absent"},
+
+	{"0.6.0", storage, `^restore: ` + newFlagInStoredDay, absentAfterRestore},
+	{"0.6.0", storage, doubtedInJournal, absentAfterRestore},
 }
+
+const absentAfterRestore = "a pupil stayed absent although a restore may have lost a late arrival or a sick note"
+
+// doubtedInJournal matches the cells of the journal that change when two absences in today's lesson become unsure.
+const doubtedInJournal = `^restore: GET /lessons\?\S+format=csv\S*: \[\]\.(8 was A, is A\?|` +
+	`15 was (4, is 3|6, is 5)|16 was (0, is 1|2, is 0)|17 was 0, is 2|` +
+	`18 was .*, Student 24 \(A\?\), Student 25 \(A\?\))$`
 
 // unsureAfterRestore matches the cells of the journal that change when two marks of today's lesson become unsure. A
 // lesson of 0.4.0 has no observations, so only the gate has shown those absences.

@@ -197,11 +197,12 @@ func (g *guard) compareRestored(node *site) {
 	g.compareOpenMonth("restore", node)
 	g.compareAccess("restore", node, s.device)
 	g.compareScript("restore", node, http.StatusUnauthorized)
+	g.confirmAbsence(node)
 	g.compareFamilies("restore", node)
 	g.compareOutside("restore", node)
 	g.compareStandIn("restore", node, accessOnDuty)
 	g.compareObservations("restore", node)
-	g.compareConfirmedEntries("restore", node)
+	g.compareConfirmedEntries("restore", node, codesAfterRestore)
 	g.compareQueuedForm("restore", node)
 }
 
@@ -230,7 +231,7 @@ func (g *guard) upgrade() {
 	g.compareFamilies("upgrade", s.site)
 	g.compareOutside("upgrade", s.site)
 	g.compareStandIn("upgrade", s.site, accessOnDuty)
-	g.compareConfirmedEntries("upgrade", s.site)
+	g.compareConfirmedEntries("upgrade", s.site, codesWithKeptEntries)
 
 	// A deletion is announced a week before it begins.
 	s.stop()

@@ -31,6 +31,8 @@ const (
 
 	// codesWithKeptEntries are the attendance codes of the class with the confirmed form and the confirmed scan.
 	codesWithKeptEntries = "HAHT"
+	// codesAfterRestore differ, because a restore makes an earlier absence in a lost session unknown.
+	codesAfterRestore = "H?HT"
 )
 
 func (k keptEntries) rollCallPath() string { return fmt.Sprintf("/groups/%d/roll-call", k.class) }
@@ -138,7 +140,7 @@ func (s *school) confirmAfterBackup() {
 
 // compareConfirmedEntries resends the entries that the release has confirmed. Each must count exactly once, whether the
 // site still contains it or has lost it in a restore.
-func (g *guard) compareConfirmedEntries(when string, at *site) {
+func (g *guard) compareConfirmedEntries(when string, at *site, want string) {
 	if !since(g.release, "0.6.0") {
 		return
 	}
@@ -151,8 +153,8 @@ func (g *guard) compareConfirmedEntries(when string, at *site) {
 	if r := at.call(k.confirmedScan); r.status != http.StatusCreated || field(r.body, "receipt") == nil {
 		g.add(programs, "%s: a resent card scan gets no receipt: %s", when, r)
 	}
-	if got := at.lettersOf(k.class, k.date); got != codesWithKeptEntries {
-		g.add(storage, "%s: resent entries give the attendance codes %s, want %s", when, got, codesWithKeptEntries)
+	if got := at.lettersOf(k.class, k.date); got != want {
+		g.add(storage, "%s: resent entries give the attendance codes %s, want %s", when, got, want)
 	}
 	if records := list(at.read(nil, fmt.Sprint("/attendances?user_id=", k.pupils[3])), "items"); len(records) != 1 {
 		g.add(storage, "%s: a resent card scan has %d records, want 1", when, len(records))

@@ -260,6 +260,21 @@ func (g *guard) compareFamilies(when string, at *site) {
 	g.compareNotices(when, at)
 }
 
+// confirmAbsence records the absence behind the held message again. A restore has made it unknown, which withdraws
+// the message until a person confirms the absence.
+func (g *guard) confirmAbsence(at *site) {
+	if !since(g.release, "0.3.0") {
+		return
+	}
+	at.awaitState(toldLater, "withdrawn")
+	correction := object{
+		"user_id": pupil(toldLater), "date": at.now().Format(time.DateOnly), "code": "absent", "reason": "confirmed",
+	}
+	if r := at.call(newRequest("POST /corrections", correction)); !r.ok() {
+		g.add(storage, "restore: an absence cannot be confirmed: %s", r)
+	}
+}
+
 // compareNotices lifts the hold of all notices. Only the message that the release has held may then be sent.
 func (g *guard) compareNotices(when string, at *site) {
 	s := g.school
