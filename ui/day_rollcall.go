@@ -29,6 +29,7 @@ type RollCall struct {
 	IsSchoolsFirstDay bool // the whole school begins then, and not only this class
 
 	Conflicts []Conflict
+	Parts     PrintParts // of a group that is too large for one form
 
 	RollForm
 }

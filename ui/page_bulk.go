@@ -12,7 +12,7 @@ type BulkJob struct {
 	Progress
 }
 
-// PrintParts links to the parts of a long printout. A printout with a single part shows no links.
+// PrintParts links to the parts of a long printout or roll call. A single part shows no links.
 type PrintParts struct {
 	All        []PrintPart
 	Number     int  // of the part that is shown, from 1

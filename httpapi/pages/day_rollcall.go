@@ -24,13 +24,14 @@ const (
 	maxRollForm   = 256 << 10 // bytes; holds five fields for each of attendance.MaxMissing members
 )
 
-// rollCallPath returns the URL of the roll call of a group in a session.
-func rollCallPath(group uint64, day attendance.Day, session uint8) string {
-	return address(classPath(group)+"/roll-call", "date", day.String(), "session", fmt.Sprint(session))
+// rollCallPath returns the URL of the roll call of a group in a session. params are further pairs of its query.
+func rollCallPath(group uint64, day attendance.Day, session uint8, params ...string) string {
+	params = slices.Concat([]string{"date", day.String(), "session", fmt.Sprint(session)}, params)
+	return address(classPath(group)+"/roll-call", params...)
 }
 
 func (s *Site) rollCallRoutes() []auth.Route {
-	p := newPage(s, "class", readRollCall, "date", "session", "all")
+	p := newPage(s, "class", readRollCall, withParts("date", "session", "all")...)
 	class := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(rollCallRoute, class, p.show).FromHome(),
@@ -48,7 +49,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
 	ticksAll := r.query.Flag("all") || d.Values.Has("all")
-	overruled, left := r.readOverruled(), r.readRanges("left")
+	overruled, left, part := r.readOverruled(), r.readRanges("left"), r.readPartChoice()
 
 	sent, err := sentAnswers(d.Values)
 	if err != nil { // The action has reported the error, or no form was sent.
@@ -66,6 +67,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
 			return err
 		}
+		call, d.Parts = chooseRollPart(call, part, sent)
 		return fillRollCall(tx, call, sent, ticksAll, d)
 	})
 }
@@ -107,7 +109,7 @@ func fillRollCall(
 func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) {
 	session := call.Session
 	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
-	d.Action = rollCallPath(d.ID, session.Day, session.Number)
+	d.Action = rollCallPath(d.ID, session.Day, session.Number, partParams(d.Parts.Number)...)
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
 	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
@@ -356,7 +358,7 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 }
 
 // afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,
-// or members have left, it leads back to the form, which names those members.
+// or members have left, it leads back to the form, which names those members. A part leads to the next part.
 func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
@@ -370,9 +372,12 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 
 		overruled := r.readOverruled().openIn(call) // The form of one conflict passes the others on.
 		overruled.addForm(in.values, t, call, tx.Now())
-		switch skipped := t.Skipped(call); {
+		skipped, nextPart := t.Skipped(call), nextRollPart(call, t)
+		switch {
 		case len(overruled)+len(skipped) > 0:
-			then = done(rollCallRoute, "called", overruled.params(call.Session, skipped)...)
+			then = done(rollCallRoute, "called", append(overruled.params(call.Session, skipped), partParams(nextPart)...)...)
+		case nextPart != 0:
+			then = done(rollCallRoute, "called_part", append(sessionParams(call), partParams(nextPart)...)...)
 		case call.IsOver && t.Day < tx.Today():
 			then = in.orReturn("called", done("/groups/{id}", "called_earlier"))
 		default:

@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxPerPart is the number of people in one part of a printout. It is a multiple of cardsPerSheet and slipsPerSheet.
+// maxPerPart is the number of people in one part of a printout or a roll call. It is a multiple of cardsPerSheet and
+// slipsPerSheet.
 const maxPerPart = 400
 
 const (
