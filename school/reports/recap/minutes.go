@@ -23,16 +23,23 @@ func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
 	return r.toClose && g.Kind == attendance.Department && slices.ContainsFunc(s.Rows, isStaff)
 }
 
-// addMinutes adds to each row the minutes of its days in the group, as its timesheet has them.
+// addMinutes adds to each row the minutes of its days in the group, as its timesheet has them. The rows must be
+// ascending by id.
 func (r reader) addMinutes(s *Sheet) error {
 	register, err := r.Register(r.Days.Widen(2)) // See attendance.Worked.
 	if err != nil {
 		return err
 	}
 
+	users := make([]uint64, len(s.Rows))
+	for i, row := range s.Rows {
+		users[i] = row.ID
+	}
+	register.Prefetch(users)
+
 	now, revisions := r.Now(), NewRevisions(r.ReadTx)
-	for i := range s.Rows {
-		_, facts, err := register.Read(s.Rows[i].ID)
+	for i, user := range users {
+		_, facts, err := register.Read(user)
 		if err != nil {
 			return err
 		}
