@@ -220,7 +220,7 @@ func asksForBlank(s submission, doc *html.Node) bool {
 func (o offer) kind(keywords []string) string {
 	query := o.url.Query()
 	for name := range query {
-		if value := query.Get(name); value == "" || strings.HasPrefix(value, "/") { // A path is a way back.
+		if value := query.Get(name); value == "" || strings.HasPrefix(value, "/") { // A path is a return address.
 			query.Del(name)
 		}
 	}
