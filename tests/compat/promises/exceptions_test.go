@@ -70,6 +70,8 @@ var exceptions = []exception{
 	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
 	{"0.4.0", storage, unsureAfterRestore, "a pupil whose check-in a restore may have lost was absent"},
 
+	{"0.5.0", storage, `^restore: ` + newFlagInStoredDay, absentAfterRestore},
+	{"0.5.0", storage, doubtedInJournal, absentAfterRestore},
 	{"0.6.0", storage, `^restore: ` + newFlagInStoredDay, absentAfterRestore},
 	{"0.6.0", storage, doubtedInJournal, absentAfterRestore},
 }
