@@ -33,7 +33,7 @@ const (
 
 // These bound the clicks and filled fields of the administrator.
 const (
-	maxSetupActions   = 69
+	maxSetupActions   = 71 // includes opening and printing a second part of the cards
 	maxNewYearActions = 25
 )
 
@@ -273,10 +273,21 @@ func (y *schoolYear) importHolidays(from, to time.Time, single ...time.Time) {
 	y.admin.follow(`form[action="/admin/calendar/import"] button.main`)
 }
 
-// printCards prints the missing cards, from the page of cards.
+// printCards prints every part of the missing cards, from the page of cards.
 func (y *schoolYear) printCards() {
+	const nextPart = "#parts a[rel=next]"
 	v := y.admin
 	v.follow("main button.main")
+	y.printPart()
+	for v.has(nextPart) {
+		v.follow(nextPart)
+		y.printPart()
+	}
+}
+
+// printPart prints the cards on the page, and records their holders.
+func (y *schoolYear) printPart() {
+	v := y.admin
 	v.print()
 
 	const holders = `[...document.querySelectorAll(".idcard .holder")].map((p) => p.textContent)`
