@@ -40,6 +40,9 @@ func (c Cache) Build(ctx context.Context, out io.Writer) (err error) {
 		return fmt.Errorf("cannot use the cache directory: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
+	if err := c.removeAbandoned(work); err != nil {
+		return fmt.Errorf("cannot clean the cache directory: %w", err)
+	}
 
 	_, err = fmt.Fprintf(out, "Building the JavaScript with Node, once for this version of hadir.\n"+
 		"npm downloads the libraries and tools for that. The result goes to %s.\n", c.Dir)
@@ -77,15 +80,25 @@ func checkNode(ctx context.Context) error {
 	return nil
 }
 
-// newWorkDir creates the directory of one build, and removes the directories of killed builds. It is in the cache,
-// because a rename needs one file system, and /tmp may forbid running esbuild.
+// newWorkDir creates the directory of one build. It is in the cache, because a rename needs one file system, and /tmp
+// may forbid running esbuild.
 func (c Cache) newWorkDir() (string, error) {
 	if err := os.MkdirAll(c.Dir, 0o700); err != nil {
 		return "", err
 	}
+	return os.MkdirTemp(c.Dir, workPrefix)
+}
+
+// removeAbandoned removes the directories of killed builds. It measures their age against the new directory work,
+// because the clock of a network file system can differ from this machine's.
+func (c Cache) removeAbandoned(work string) error {
+	own, err := os.Stat(work)
+	if err != nil {
+		return err
+	}
 	entries, err := os.ReadDir(c.Dir)
 	if err != nil {
-		return "", err
+		return err
 	}
 
 	for _, entry := range entries {
@@ -94,16 +107,16 @@ func (c Cache) newWorkDir() (string, error) {
 			continue // Another build has just removed it.
 		}
 		if err != nil {
-			return "", err
+			return err
 		}
-		if !strings.HasPrefix(entry.Name(), workPrefix) || time.Since(info.ModTime()) < abandonedAfter {
+		if !strings.HasPrefix(entry.Name(), workPrefix) || own.ModTime().Sub(info.ModTime()) < abandonedAfter {
 			continue
 		}
 		if err := os.RemoveAll(filepath.Join(c.Dir, entry.Name())); err != nil {
-			return "", err
+			return err
 		}
 	}
-	return os.MkdirTemp(c.Dir, workPrefix)
+	return nil
 }
 
 // bundle copies the sources into work, and builds work/dist.

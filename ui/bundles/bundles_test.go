@@ -144,8 +144,11 @@ func TestInterruptedBuildLeavesNothing(t *testing.T) {
 func TestBuildRemovesOnlyTheDirectoriesOfKilledBuilds(t *testing.T) {
 	install(t, workingNode, "exit 0")
 	cache := cacheOf(t.TempDir(), "source")
-	lastWeek := time.Now().AddDate(0, 0, -7)
-	for name, at := range map[string]time.Time{"build-killed": lastWeek, "build-runs": time.Now(), "other": lastWeek} {
+	info, err := os.Stat(cache.Dir)
+	must(t, err)
+	now := info.ModTime() // by the clock of the file system
+	lastWeek := now.AddDate(0, 0, -7)
+	for name, at := range map[string]time.Time{"build-killed": lastWeek, "build-runs": now, "other": lastWeek} {
 		must(t, os.MkdirAll(filepath.Join(cache.Dir, name, "node_modules"), 0o700))
 		must(t, os.Chtimes(filepath.Join(cache.Dir, name), at, at))
 	}
