@@ -24,10 +24,9 @@ const (
 	maxRollForm   = 256 << 10 // bytes; holds five fields for each of attendance.MaxMissing members
 )
 
-// rollCallPath returns the URL of the roll call of a group in a session. params are further pairs of its query.
-func rollCallPath(group uint64, day attendance.Day, session uint8, params ...string) string {
-	params = slices.Concat([]string{"date", day.String(), "session", fmt.Sprint(session)}, params)
-	return address(classPath(group)+"/roll-call", params...)
+// rollCallPath returns the URL of the roll call of a group in a session.
+func rollCallPath(group uint64, day attendance.Day, session uint8) string {
+	return address(classPath(group)+"/roll-call", "date", day.String(), "session", fmt.Sprint(session))
 }
 
 func (s *Site) rollCallRoutes() []auth.Route {
@@ -109,7 +108,7 @@ func fillRollCall(
 func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) {
 	session := call.Session
 	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
-	d.Action = rollCallPath(d.ID, session.Day, session.Number, partParams(d.Parts.Number)...)
+	d.Action = address(classPath(d.ID)+"/roll-call", append(sessionParams(call), partParams(d.Parts.Number)...)...)
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
 	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
