@@ -374,7 +374,8 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 		skipped, nextPart := t.Skipped(call), nextRollPart(call, t)
 		switch {
 		case len(overruled)+len(skipped) > 0:
-			then = done(rollCallRoute, "called", append(overruled.params(call.Session, skipped), partParams(nextPart)...)...)
+			params := append(overruled.params(call.Session, skipped), partParams(nextPart)...)
+			then = done(rollCallRoute, "called", params...)
 		case nextPart != 0:
 			then = done(rollCallRoute, "called_part", append(sessionParams(call), partParams(nextPart)...)...)
 		case call.IsOver && t.Day < tx.Today():
