@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"sync/atomic"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -19,7 +20,7 @@ const classes = 36
 
 var november = schooltest.Monday.Month()
 
-// school calls before ahead of each command of a caller.
+// school calls before ahead of each command of a caller. A closing sends several commands concurrently.
 type school struct {
 	*schooltest.School
 	admin  uint64
@@ -99,10 +100,9 @@ func TestMoreOpenThingsThanAcceptedCloseNothing(t *testing.T) {
 
 func TestClosingContinuesAfterItWasCutOff(t *testing.T) {
 	s := newSchool(t)
-	commands := 0
+	var commands atomic.Int32
 	s.before = func() error {
-		commands++
-		if commands > 10 {
+		if commands.Add(1) > 10 {
 			return cluster.ErrNoLeader
 		}
 		return nil
@@ -121,8 +121,11 @@ func TestClosingContinuesAfterItWasCutOff(t *testing.T) {
 
 func TestSecondPressMayOvertakeTheFirst(t *testing.T) {
 	s := newSchool(t)
+	var isPressedAgain atomic.Bool
 	s.before = func() error {
-		s.before = nil
+		if isPressedAgain.Swap(true) {
+			return nil
+		}
 		return s.close(6 * classes)
 	}
 	s.Must(s.close(6 * classes))
