@@ -264,6 +264,17 @@ func endsOn(st ui.Step, path string) bool {
 	return path == own || (hasResult && isBelow(path, result))
 }
 
+// endsTask reports whether the page shows the result of an action. Of a printout in parts, only the last part does.
+func (r *request) endsTask() bool {
+	if r.inputs == nil {
+		return false
+	}
+	if r.parts.IsDivided() {
+		return r.parts.Next() == ""
+	}
+	return r.inputs.Form.Done != ""
+}
+
 // addNextStep names the next step of the checklist on a page on which an administrator has just worked on a step.
 // The pages with a checklist have it already, and a page names no step of its own.
 func (s *Site) addNextStep(r *request) error {

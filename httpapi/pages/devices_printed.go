@@ -59,6 +59,7 @@ func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
 
 		d.Missing = lacking(d.Path, people.WithoutPrintedCard(all...))
 		groups, d.Parts = chooseGroups(choice, all, d.Path, append(same, "class", r.query.Text("class"))...)
+		r.parts = d.Parts
 		for _, g := range groups {
 			labelNumberless(tx, g.People)
 		}

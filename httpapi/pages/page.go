@@ -51,6 +51,9 @@ type request struct {
 	// days is set by a page that shows the attendance of other days than today. The frame then warns if a pending time
 	// correction affects one of them.
 	days attendance.DayRange
+
+	// parts is set by a printout that can be a step of the checklist; see endsTask.
+	parts ui.PrintParts
 }
 
 // action processes a submitted form, and returns the next step. If it returns an error, next is ignored, and the page
@@ -182,7 +185,7 @@ func (p page[T]) send(r *request, d *T) error {
 	if err := p.fill(r, d); err != nil || r.Status() != 0 {
 		return err
 	}
-	if r.inputs != nil && r.inputs.Form.Done != "" {
+	if r.endsTask() {
 		if err := p.site.addNextStep(r); err != nil {
 			return err
 		}
