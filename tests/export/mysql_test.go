@@ -2,6 +2,8 @@ package export_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -275,8 +277,9 @@ func TestMigrationWaitsForTheLockOfOlderReleases(t *testing.T) {
 
 	r := start(t, newSchool(t, 10), url)
 	r.waitFor("the exporter waits for the lock", func(report.Status) bool {
-		return queryCount(t, server.DB(), `SELECT COUNT(*) FROM information_schema.processlist
-			WHERE user = 'locked' AND state = 'User lock'`) > 0
+		states, err := server.Sessions(t.Context(), "locked")
+		must(t, err)
+		return slices.Contains(slices.Collect(maps.Values(states)), "User lock")
 	})
 
 	_, err = older.ExecContext(t.Context(), "DO RELEASE_LOCK(?)", lock)

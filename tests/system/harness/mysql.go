@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/go-sql-driver/mysql"
@@ -145,14 +144,45 @@ func (m *MySQL) Exec(ctx context.Context, statements ...string) error {
 	return nil
 }
 
+// Sessions returns the state of each session of an account, by the session's id.
+//
+// It does not read information_schema.processlist, which fails on MySQL 9 while any statement contains an emoji.
+func (m *MySQL) Sessions(ctx context.Context, account string) (map[string]string, error) {
+	rows, err := m.db.QueryContext(ctx, "SHOW PROCESSLIST")
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	columns, err := rows.Columns() // MariaDB has more columns than MySQL.
+	if err != nil {
+		return nil, err
+	}
+
+	row := make(map[string]*sql.NullString)
+	var cells []any
+	for _, name := range columns {
+		row[name] = new(sql.NullString)
+		cells = append(cells, row[name])
+	}
+	states := make(map[string]string)
+	for rows.Next() {
+		if err := rows.Scan(cells...); err != nil {
+			return nil, err
+		}
+		if row["User"].String == account {
+			states[row["Id"].String] = row["State"].String
+		}
+	}
+	return states, rows.Err()
+}
+
 // EndSessions ends the sessions of an account.
 func (m *MySQL) EndSessions(ctx context.Context, account string) error {
-	var ids sql.NullString
-	const query = "SELECT GROUP_CONCAT(id) FROM information_schema.processlist WHERE user = ?"
-	if err := m.db.QueryRowContext(ctx, query, account).Scan(&ids); err != nil || !ids.Valid {
+	sessions, err := m.Sessions(ctx, account)
+	if err != nil {
 		return err
 	}
-	for id := range strings.SplitSeq(ids.String, ",") {
+	for id := range sessions {
 		const endedAlready = 1094
 		if err := m.Exec(ctx, "KILL "+id); err != nil && !errors.Is(err, &mysql.MySQLError{Number: endedAlready}) {
 			return err
