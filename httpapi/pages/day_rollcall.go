@@ -48,7 +48,8 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
 	ticksAll := r.query.Flag("all") || d.Values.Has("all")
-	overruled, left, part := r.readOverruled(), r.readRanges("left"), r.readPartChoice()
+	overruled, left := r.readOverruled(), r.readRanges("left")
+	part := r.readPartChoice()
 
 	sent, err := sentAnswers(d.Values)
 	if err != nil { // The action has reported the error, or no form was sent.

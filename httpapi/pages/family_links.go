@@ -73,7 +73,8 @@ func (s *Site) fillLinks(r *request, sel people.Selection, d *ui.GuardianLinks) 
 		}
 
 		shown, parts := chooseGroups(choice, all, d.Path, onlyParam, only)
-		d.Missing, d.Parts, r.parts = lacking(d.Path, unlinked), parts, parts
+		d.Missing = lacking(d.Path, unlinked)
+		d.Parts, r.parts = parts, parts
 		groups, err = readGroupSlips(tx, shown)
 		return err
 	})

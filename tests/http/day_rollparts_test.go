@@ -70,7 +70,8 @@ func TestRollCallOfALargeGroupIsTakenInParts(t *testing.T) {
 	s.wantCode(last, "not_yet")
 
 	form, action = s.tickPart(next, 10)
-	if next = form.set(last, "absent").saveTo(action); !strings.HasPrefix(next, "/groups/1?did=called&") {
+	next = form.set(last, "absent").saveTo(action)
+	if !strings.HasPrefix(next, "/groups/1?did=called&") {
 		t.Errorf("the last part leads to %s, want the class", next)
 	}
 	s.setClock(monday, "18:00")
