@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"sync"
 	"syscall"
 	"testing"
@@ -14,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/judge"
 	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
@@ -86,6 +89,24 @@ func testInterruptedDemo(t *testing.T, signal syscall.Signal) {
 	must(t, err)
 	if len(files) > 0 {
 		t.Errorf("left behind: %v", files)
+	}
+}
+
+// The port after those of a demo belongs to another test, which may not have started its server yet.
+func TestRedisOfAFullDemoStaysWithinTheReservedPorts(t *testing.T) {
+	t.Parallel()
+	needs.Programs(t, "redis", "redis-server")
+	count := harness.DemoPorts(1)
+	first, err := ports.Free(count)
+	must(t, err)
+	d := startDemo(t, harness.DemoOptions{Nodes: 1, Port: first, Full: true})
+
+	found, err := d.Proc.Stdout.Await(within(t, 20*time.Second), regexp.MustCompile(`Redis +127\.0\.0\.1:(\d+),`))
+	must(t, err)
+	port, err := strconv.Atoi(found[1])
+	must(t, err)
+	if last := first + count - 1; port < first || port > last {
+		t.Errorf("Redis listens on port %d, want one of %d … %d", port, first, last)
 	}
 }
 

@@ -55,8 +55,9 @@ type DemoOptions struct {
 	BuildUI bool
 }
 
-// DemoPorts returns how many ports a demo uses: one for the load balancer, and three for each node.
-func DemoPorts(nodes int) int { return 1 + 3*nodes }
+// DemoPorts returns how many consecutive ports a demo uses: one for the load balancer, three for each node, and one for
+// the Redis of a full demo. A test that opens the demo to a tunnel must also reserve a port for --outside-addr.
+func DemoPorts(nodes int) int { return 1 + 3*nodes + 1 }
 
 // StartDemo starts a demo and waits until all nodes are ready.
 func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
