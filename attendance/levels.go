@@ -176,4 +176,8 @@ const (
 	LostTimeLevel = 18
 	// LargeClosingLevel allows a [Closing] of more than 100 people.
 	LargeClosingLevel = 18
+	// BothListsLevel allows a member to be in both RollCall.Missing and RollCall.Present.
+	BothListsLevel = 18
+	// UnchangedRowLevel makes a time correction keep an absent mark that a later save of the roll call did not change.
+	UnchangedRowLevel = 18
 )

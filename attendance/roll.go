@@ -70,6 +70,9 @@ func (b PutRoll) People() []uint64 {
 }
 
 func (b PutRoll) level() uint32 {
+	if len(Minus(b.Call.Present, b.Call.Missing)) < len(b.Call.Present) {
+		return BothListsLevel
+	}
 	if b.needsSavedAtLevel() {
 		return SavedAtLevel
 	}

@@ -35,6 +35,10 @@ type RollCall struct {
 	// Present lists the members who were marked present, ascending, if IsObserved. No observation is stored for a
 	// member who is already known to be at school, so a time correction needs this list to move the roll call to
 	// another day.
+	//
+	// A member is also in Missing if the form showed as present someone whom an earlier save marked absent, and the
+	// teacher left the row unchanged. After the session, for example, it shows a member with the flag NotInClass so.
+	// Such a member counts as missing, unless a time correction separates the two saves.
 	Present []uint64
 
 	// SavedAt is when the teacher saved the form on the phone, if IsObserved. It is 0 if unknown.

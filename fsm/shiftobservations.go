@@ -231,7 +231,7 @@ func (r *replay) complete(
 	if !r.keepsEarlier() {
 		rows = slices.DeleteFunc(rows, func(o attendance.Observed) bool { return !isAlike(o) })
 	}
-	if saw == 0 || slices.ContainsFunc(rows, isAlike) {
+	if saw == 0 || slices.ContainsFunc(rows, isAlike) || r.leavesAbsentMark(x, user, rows) {
 		return rows, nil
 	}
 	if saw == attendance.Absent {
@@ -245,6 +245,16 @@ func (r *replay) complete(
 		return rows, err
 	}
 	return append(rows, attendance.Observed{Observation: o}), nil
+}
+
+// leavesAbsentMark reports whether a user has an absent mark in the session, and a save did not change the user's row.
+// If that form showed the user as present, the reason was other evidence, which may be from the wrong day.
+//
+// For example, on Tuesday the clock shows Monday evening. The teacher marks Ani absent, and then saves again for Budi.
+// The second form shows Ani as present, because she scanned her card on Monday. She stays absent on Tuesday.
+func (r *replay) leavesAbsentMark(x form, user uint64, rows attendance.Observations) bool {
+	isAbsent := func(o attendance.Observed) bool { return o.Saw == attendance.Absent }
+	return r.level >= attendance.UnchangedRowLevel && len(x.changes[user]) == 0 && slices.ContainsFunc(rows, isAbsent)
 }
 
 func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) {

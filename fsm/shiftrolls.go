@@ -64,6 +64,9 @@ func (a *applier) deriveRoll(h history) error {
 			}
 		}
 		if h.counts(s) {
+			// A member of both Missing and Present stays missing only if the previous save of this session says so.
+			previous, _ := f.Content.(attendance.RollCall)
+			call.Missing = attendance.Minus(call.Missing, attendance.Minus(call.Present, previous.Missing))
 			f.Content = call
 		}
 	}
@@ -89,11 +92,11 @@ func (rolls) listed(s save) map[uint64]attendance.Code {
 	}
 
 	all := make(map[uint64]attendance.Code)
-	for _, user := range call.Present {
-		all[user] = attendance.Present
-	}
 	for _, user := range call.Missing {
 		all[user] = attendance.Absent
+	}
+	for _, user := range call.Present { // If Missing has the user too, it only repeats an earlier save.
+		all[user] = attendance.Present
 	}
 	return all
 }

@@ -237,20 +237,81 @@ func TestTimeCorrectionsOfOneRollCallGiveTheTrueCodesInAnyOrder(t *testing.T) {
 		})
 
 		w.wantLetters(answers, m.trueLetters)
-		w.wantLastSaves(m, answers, func(day attendance.Day) (missing [][]uint64) {
-			w.read(func(r *store.ReadTx) error {
-				all, err := r.RollCalls(1, day.Only())
-				if err != nil {
-					return err
-				}
-				for _, f := range all {
-					missing = append(missing, f.Content.(attendance.RollCall).Missing)
-				}
-				return nil
-			})
-			return missing
-		})
+		w.wantLastSaves(m, answers, w.missingInRolls)
 	})
+}
+
+// missingInRolls returns the list of missing pupils of each roll call of a day.
+func (w week) missingInRolls(day attendance.Day) (missing [][]uint64) {
+	w.read(func(r *store.ReadTx) error {
+		all, err := r.RollCalls(1, day.Only())
+		if err != nil {
+			return err
+		}
+		for _, f := range all {
+			missing = append(missing, f.Content.(attendance.RollCall).Missing)
+		}
+		return nil
+	})
+	return missing
+}
+
+// The pupil checks in late, and the first save marks her absent. The two later forms show her as present, and list her
+// as missing, too.
+func TestMemberOfBothListsStaysMissingOnlyOnTheDayOfTheAbsentMark(t *testing.T) {
+	t.Parallel()
+	for really, want := range map[[3]attendance.Day]string{
+		{0, 1, 1}: "TH? [[2]] [[]] []",
+		{0, 1, 2}: "THH [[2]] [[]] [[]]",
+		{1, 1, 1}: "?T? [] [[2]] []",
+	} {
+		for _, order := range allOrders {
+			w := newWeek(t, 1)
+			w.live(misdating{really: really}, order, func(n int, day attendance.Day) {
+				if n == 0 {
+					w.do(attendance.CheckIn{UserID: firstPupil, Kind: attendance.In})
+				}
+				roll := w.rollOf(day)
+				roll.Call.IsObserved, roll.Call.Missing = true, []uint64{firstPupil}
+				if n == 0 {
+					roll.Observations = w.observe([]string{"A"}, n, day)
+				} else {
+					roll.Call.Present = []uint64{firstPupil}
+				}
+				w.done(roll)
+			})
+
+			got := w.letters(firstPupil)
+			for day := range attendance.Day(3) {
+				got += fmt.Sprint(" ", w.missingInRolls(w.monday+day))
+			}
+			if got != want {
+				t.Errorf("saves on the days %d, corrected in the order %v: got %s, want %s", really, order, got, want)
+			}
+		}
+	}
+}
+
+func TestUnchangedRowKeepsAnAbsentMarkFromItsLevelOn(t *testing.T) {
+	t.Parallel()
+	const first = attendance.UnchangedRowLevel
+	for level, want := range map[uint32]string{first - 1: "?T?", first: "?A?"} {
+		w := newWeek(t, 1)
+		w.level = level
+		w.live(misdating{really: [3]attendance.Day{1, 1, 1}}, allOrders[0], func(n int, day attendance.Day) {
+			roll := w.rollOf(day)
+			roll.Call.IsObserved = true
+			if n == 0 {
+				roll.Call.Missing, roll.Observations = []uint64{firstPupil}, w.observe([]string{"A"}, n, day)
+			} else {
+				roll.Call.Present = []uint64{firstPupil}
+			}
+			w.done(roll)
+		})
+		if got := w.letters(firstPupil); got != want {
+			t.Errorf("level %d gives %s, want %s", level, got, want)
+		}
+	}
 }
 
 func (w week) lessonsOn(day attendance.Day) (all []attendance.Fact) {

@@ -301,6 +301,18 @@ func TestRollCallCountsOnlyProvenAttendanceCodes(t *testing.T) {
 	s.want(changes, "Agus took the roll for X-1 | 1 sick, 1 absent, 1 not in class")
 }
 
+func TestRollCallCountsAMemberOfBothListsOnce(t *testing.T) {
+	s := newSchool(t)
+	s.At(schooltest.Monday, "06:50")
+	s.CheckIn(attendance.In, budi)
+	s.begin = s.Meta().Seq
+
+	call := attendance.RollCall{GroupID: x1, Day: schooltest.Monday, Session: 1, IsObserved: true}
+	call.Missing, call.Present = []uint64{budi}, []uint64{ani, budi}
+	s.do(agus, attendance.PutRoll{Seq: s.Meta().Seq, Call: call, Reason: "roll call"})
+	s.want(changes, "Agus took the roll for X-1 | 1 present, 1 not in class")
+}
+
 func TestMessagesOfOneMorningAreOneAct(t *testing.T) {
 	s := newSchool(t)
 	send := func(user uint64, end attendance.NoticeState) {

@@ -210,7 +210,7 @@ func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 	}
 
 	counts := make(map[attendance.Code]int)
-	for _, user := range call.Present {
+	for _, user := range attendance.Minus(call.Present, call.Missing) {
 		if entered[user] == attendance.Late {
 			counts[attendance.Late]++
 		} else {

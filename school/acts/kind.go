@@ -153,7 +153,7 @@ func concerned(e attendance.Event) []uint64 {
 	}
 	switch c := contentOf(e).(type) {
 	case attendance.RollCall:
-		return slices.Concat(c.Present, c.Missing)
+		return attendance.Union(c.Present, c.Missing)
 	case attendance.Lesson:
 		return c.Pupils()
 	}

@@ -51,6 +51,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}
 		row.list(&roll, isMissing)
+		if isMissing && row.isLeftPresent(c) && level >= attendance.BothListsLevel {
+			listPresent(&roll.Call, row.ID) // A time correction needs to know what the form showed.
+		}
 		seated = append(seated, row.ID)
 	}
 
@@ -139,7 +142,16 @@ func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
 	if s.oldTick.IsTick() {
 		roll.Observations.Added = append(roll.Observations.Added, s.oldTick)
 	}
-	if len(roll.Call.Present) < attendance.MaxMissing {
-		roll.Call.Present = append(roll.Call.Present, s.ID)
+	listPresent(&roll.Call, s.ID)
+}
+
+func listPresent(call *attendance.RollCall, user uint64) {
+	if len(call.Present) < attendance.MaxMissing {
+		call.Present = append(call.Present, user)
 	}
+}
+
+// isLeftPresent reports whether the form showed the member as present or late, and the teacher has not contradicted it.
+func (s Row) isLeftPresent(c Change) bool {
+	return s.Answer.isThere() && cmp.Or(c.Answer, c.Was, s.Answer).isThere()
 }

@@ -264,6 +264,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.LargeClosingLevel {
 		w.largeClosing()
 	}
+	if level >= attendance.BothListsLevel {
+		w.bothLists()
+	}
 	return w.log
 }
 

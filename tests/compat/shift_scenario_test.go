@@ -34,6 +34,34 @@ func (w *writer) stretches() {
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
 }
 
+// bothLists covers a roll call that lists a pupil as missing and present, and a time correction that moves it to the
+// next day.
+func (w *writer) bothLists() {
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Gita", Role: attendance.Student, Active: new(true)}).ID
+	group := attendance.PutGroup{Name: "Kantin", Kind: attendance.Class, AddMembers: []uint64{pupil}}
+	class := w.mustDo(admin, "", group).ID
+	today, _ := attendance.DefaultParams().Zone.Day(w.now)
+	daily := attendance.Version{Since: today}
+	for i := range daily.Week {
+		daily.Week[i] = []attendance.Hours{attendance.NewHours(7*60, 14*60)}
+	}
+	schedule := attendance.Schedule{Name: "Harian", Versions: []attendance.Version{daily}}
+	hours := attendance.Assignment{GroupID: class, DayRange: today.Onwards()}
+	hours.ScheduleID = w.mustDo(admin, "", attendance.PutFact{Content: schedule}).ID
+	w.mustDo(admin, "", attendance.PutFact{Content: hours})
+
+	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
+	w.mustDo(admin, "missing", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
+
+	shift := attendance.Shift{First: w.meta().Seq + 1, By: day, State: attendance.ShiftRunning}
+	call.Present = []uint64{pupil}
+	w.mustDo(admin, "both-lists", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
+	shift.Last, shift.Span = w.meta().Seq, attendance.Span{From: w.meta().Clock, Until: w.meta().Clock + 1}
+
+	w.now += day
+	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+}
+
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,
 // a duplicate and an unknown card, and a time correction that is proposed and carried out.
 func (w *writer) shifts() {

@@ -46,6 +46,16 @@ var stoodStill = []struct {
 		want: [2]string{"A H H H H H H H", "H T H H H H H H"},
 	},
 	{
+		name: "the form shows as present those who skipped the day before", group: of(8),
+		monday: "06:50 in a-h; 07:10 roll a=A b=A c=A", tuesday: "06:50 in b; 06:50 in d-h; 07:05 roll c=never",
+		want: [2]string{"H H H H H H H H", "H H A H H H H H"},
+	},
+	{
+		name: "a second save shows the absent ones as present, because of their cards", group: of(8),
+		monday: "06:50 in a-h; 07:10 roll a=A", tuesday: "06:50 in c-h; 07:05 roll a=A b=A; 07:10 roll c=A",
+		want: [2]string{"H H H H H H H H", "A A H H H H H H"},
+	},
+	{
 		name: "the desk enters a note and a correction", group: of(8),
 		monday: "06:50 in a-h", tuesday: "06:50 in c-h; 07:20 leave a S; 07:20 correct b T",
 		want: [2]string{"H H H H H H H H", "S T H H H H H H"},
@@ -114,6 +124,23 @@ func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
 				p.day++
 			}
 		})
+	}
+}
+
+// On Tuesday, the clock shows Monday morning. Both pupils scanned their cards on Monday, and have none on Tuesday.
+func TestTimeCorrectionKeepsTheLastAnswerForAPupilWithACardOnTheWrongDay(t *testing.T) {
+	t.Parallel()
+	p := newPlay(t, of(8), "06:40 in a-h; 06:50")
+	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
+	shift.From = p.Now()
+	p.run("07:02 roll a=A b=A; 07:04 roll a=H", 0)
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+
+	p.day++
+	p.jumpTo(18 * 60)
+	p.Do(attendance.PutShift{Shift: shift})
+	if got, want := p.allLetters(), "H A H H H H H H"; got != want {
+		t.Errorf("Tuesday has %s, want %s", got, want)
 	}
 }
 

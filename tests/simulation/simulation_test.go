@@ -67,6 +67,7 @@ func TestRareClockErrors(t *testing.T) {
 	runPlan(t, "nodes sleep while their clocks disagree", newErringPlans(281)[3], newCoverage())
 	runPlan(t, "the median drifts back just before a step", newErringPlans(122104709)[3], newCoverage())
 	runPlan(t, "a slow clock seems ahead of a mistyped year", newErringPlans(5066)[3], newCoverage())
+	runPlan(t, "a misdated form shows a pupil who seemed to skip", newErringPlans(50000041)[0], newCoverage())
 }
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {
