@@ -90,12 +90,12 @@ func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
 
 // A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
 func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
-	const releasedLevel = 17
+	const releasedLevel = 18
 	released := map[FactKind]uint32{
 		ScheduleFact: 6, AssignmentFact: 6, SpecialDayFact: 6, NoteFact: 6, CorrectionFact: 6,
 		DutyFact: 7, RollCallFact: 7, ClosingFact: 8, PlaceFact: 11,
 		GuardianFact: 14, NoticeFact: 14, LinkFact: 14,
-		LessonFact: 15, ObservationFact: 16,
+		LessonFact: 15, ObservationFact: 16, EarlierTotalsFact: 18,
 	}
 	for _, k := range FactKinds() {
 		put, del := Command{Body: PutFact{Content: k.Empty()}}.Level(), Command{Body: DeleteFact{Kind: k}}.Level()

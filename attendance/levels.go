@@ -164,7 +164,7 @@ const (
 	SavedAtLevel = 17
 )
 
-// Level 18 is not released yet.
+// Level 18 was released in 0.7.0.
 const (
 	// EarlierTotalsLevel adds [EarlierTotals].
 	EarlierTotalsLevel = 18

@@ -15,7 +15,7 @@ import (
 // rollbackCmd prepares the data of a stopped node for an older release.
 type rollbackCmd struct {
 	Dir string `arg:"" help:"Data directory of the stopped node."`
-	To  string `required:"" help:"Version to roll back to, such as 0.6.0." placeholder:"VERSION"`
+	To  string `required:"" help:"Version to roll back to, such as 0.7.0." placeholder:"VERSION"`
 }
 
 // Run implements the command.

@@ -43,13 +43,17 @@ var All = []Release{
 		Version: "0.6.0", Commit: "0980337641677ce36220213bee0e26ddc9ee8d87",
 		Schema: 3, Level: 17, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.7.0", Commit: "44fb1616d6449df2cd767faea4cef58dcb90e50c",
+		Schema: 3, Level: 18, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.7.0"
+const Current = "0.8.0-dev"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
-const Date = "2027-01-04"
+const Date = ""
 
 // Newest returns the latest release.
 func Newest() Release { return All[len(All)-1] }

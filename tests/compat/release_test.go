@@ -36,6 +36,7 @@ var frozen = map[uint32]string{
 	15: "155caee778cb06ac7e90dbe3fa37f709edc97cda194336527e7cf8b476aaa865",
 	16: "6b8200aac55bac656be7c78dd6cc8cfbf8c06714d3ac9c0c5d6ea6599df4aad7",
 	17: "deb4e610d91d465a29565625e69896b987c76759056cbace7c76c569f688cabd",
+	18: "5f466a94bc96e4ce7c8206c61fd84e974066bd383860beb38e02086b402b24f5",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -97,6 +98,7 @@ var releasedFeatures = map[uint32][]string{
 		"NonTeaching", "Observation", "PasswordGuard", "SentHome", "Staff", "StandIn",
 	},
 	17: {"Leaver", "SavedAt"},
+	18: {"BothLists", "EarlierTotals", "FirstCounted", "LargeClosing", "LostTime", "SecondClass", "UnchangedRow"},
 }
 
 // featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only

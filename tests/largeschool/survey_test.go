@@ -18,7 +18,7 @@ import (
 //
 //	HADIR_SURVEY_PUPILS=15000   the size of the school (default 1500)
 //	HADIR_SURVEY_DATA=folder    keeps the generated school for later runs
-//	HADIR_SURVEY_RELEASE=0.6.0  surveys a release instead of this source
+//	HADIR_SURVEY_RELEASE=0.7.0  surveys a release instead of this source
 //	HADIR_SHIFT_BIN=path        surveys a binary that was built with the overlay of tests/timeshift
 func TestEveryLinkAndFormWorksInALargeSchool(t *testing.T) {
 	longtest.Only(t)
