@@ -5,10 +5,10 @@
 //
 // # Files
 //
-// The structs of a page are in one file, such as admin_duties.go. The prefix of a file name is its area, as in
-// httpapi/pages: day (the school day), reports, servers, devices, family (guardians) or admin (setting up the school).
-// Files with the prefix page contain what all pages share, such as the layout, forms, languages and assets. Files
-// without a prefix contain the renderer (ui.go), the menus and the general pages.
+// The structs of a page are in one file, such as admin_duties.go. The page's template and its handler have the same
+// file name, whose prefix is one of the areas that package httpapi/pages lists. Files with the prefix page contain what
+// all pages share, such as the layout, forms, languages and assets. Files without a prefix contain the renderer
+// (ui.go), the menus and the general pages.
 //
 // # Invariants
 //

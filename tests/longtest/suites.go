@@ -86,7 +86,7 @@ var All = []Suite{
 			"httpapi/pages/devices_paired.go school/access/activity"),
 	long("open-pages", "./tests/browser", "TestDevicesStayRightFromAnUpgradeToALateRestore").
 		checks("ui/src ui/page_assets.go school/resend school/checkin school/register store/losses.go " +
-			"store/turnouts.go httpapi/pages/day_resend*.go httpapi/pages/devices_*.go"),
+			"store/turnouts.go httpapi/pages/offline_resend*.go httpapi/pages/devices_*.go"),
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),
@@ -116,14 +116,14 @@ var All = []Suite{
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollCallAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
 		"TestPhoneResendsLessonsInOrderAndShowsARefusal", "TestTeachersFirstPageWithoutAGate").
-		checks("school/lessons ui/day_lesson.go ui/css ui/templates ui/src httpapi/pages/day_lesson*.go " +
-			"httpapi/pages/day_deviceday.go httpapi/pages/day_resend*.go school/resend"),
+		checks("school/lessons ui/lesson_*.go ui/css ui/templates ui/src httpapi/pages/lesson_*.go " +
+			"httpapi/pages/offline_*.go school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
-		checks("ui/src/stage ui/src/cluster.ts ui/templates/stage.html ui/css/cluster.css demo/*.go demo/front " +
+		checks("ui/src/stage ui/src/cluster.ts ui/templates/servers_stage.html ui/css/cluster.css demo/*.go demo/front " +
 			"cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
 	long("replicas", "./tests/browser", "TestReplicasPageKeepsACutAfterAReloadAndTheRowsOfADeadNode").
-		checks("ui/src/replicas ui/src/replicas.ts ui/templates/replicas.html ui/css/replicas.css ui/css/cluster.css " +
+		checks("ui/src/replicas ui/src/replicas.ts ui/templates/servers_replicas.html ui/css/replicas.css ui/css/cluster.css " +
 			"httpapi/pages/servers_replicas.go"),
 	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
 		checks("ui/css ui/templates ui/texts tests/browser/tour"),
