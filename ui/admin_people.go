@@ -5,70 +5,9 @@ import (
 	"time"
 )
 
-// People is a page of the list of people.
-type People struct {
-	Inputs
-	List
-	Query, Role, Active string // filter
-	Classes             []Choice
-	Lacks               []LackFilter
-	Rows                []PersonRow
-	Total               int    // of all pages
-	Action              string // URL of the form with the checkboxes
-	HasGate             bool
-}
-
-// LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.
-type LackFilter struct {
-	Lack  string // class, phone or card
-	Count int
-	Href  string // turns the filter on, or off
-	IsOn  bool
-}
-
-// PersonRow is a person in the list of people.
-type PersonRow struct {
-	Person
-	Number    string
-	Groups    []Membership // the present and planned classes, or else the departments of a member of the staff
-	Today     Member       // zero without an attendance code
-	Guardians []Guardian   // those with a number
-	IsPicked  bool
-
-	NoClass, NoPhone, NoCard bool
-}
-
-// Picked contains the people who were selected in the list.
-type Picked struct {
-	IDs     []uint64
-	People  []Person // to whom the action applies
-	Skipped []SkippedPerson
-	List    string // address of the list, with its filters
-	Action  string // address of a further form about them
-}
-
-// SkippedPerson is a selected person to whom an action does not apply.
-type SkippedPerson struct {
-	ID   uint64
-	Name string // "" for an unknown id
-	Why  string // unknown, left, staff or in_class
-}
-
 // ClassFields contains the form fields that assign pupils to a class.
 type ClassFields struct {
 	Classes []Choice
-}
-
-// MovePage asks for the class of some pupils, and then shows the result.
-type MovePage struct {
-	Inputs
-	ClassFields
-	Picked Picked
-	Action string
-	Class  string    // to which they were moved; "" before that
-	On     time.Time // from which day
-
-	Unplanned []Person // who have lost a later class or a last day by it
 }
 
 // PersonForm contains the form fields that describe a person.

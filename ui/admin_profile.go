@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Profile is the page with the settings that apply to the whole school. It shows the letterhead in its [Frame].
 type Profile struct {
@@ -9,4 +12,24 @@ type Profile struct {
 	Limits []Tally // by the name of their field; 0 for one that is off
 
 	CountsFrom time.Time // zero unless a day is chosen
+}
+
+// Access is the page with the school's address, and with its settings for access from the internet.
+type Access struct {
+	Address Address
+	Home    FromHome
+}
+
+// Condition returns the address in use, and whether guardians reach the school from home.
+func (a Access) Condition(lang Lang) Condition {
+	_, host, _ := strings.Cut(a.Address.InUse(), "://")
+	switch {
+	case a.Address.HasAlert():
+		return Trouble(host, lang.Text("stand.domain_alert"))
+	case a.Home.Origin != "":
+		return Fine(host, lang.Text("stand.from_home"))
+	case a.Home.Way != "closed":
+		return Trouble(host, lang.Text("stand.home_unchecked"))
+	}
+	return Idle(host, lang.Text("stand.not_from_home"))
 }

@@ -87,20 +87,3 @@ func nodeHue(name string) int {
 	last, _ := utf8.DecodeLastRuneInString(name)
 	return (int(last) + 2) % hues
 }
-
-// Online is the list of people who are connected.
-type Online struct {
-	Inputs
-	People      int // also those beyond Rows
-	Connections int
-	Rows        []OnlinePerson
-	More        bool // there are more people than these
-}
-
-// OnlinePerson is a person with at least one open stream.
-type OnlinePerson struct {
-	ID    uint64
-	Name  string
-	Nodes []string
-	Times int // number of connections
-}

@@ -1,40 +1,11 @@
 package ui
 
 import (
-	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
 	"time"
 )
-
-// LateSlip is the printed slip that admits a late pupil to the class, with the form for the reason.
-type LateSlip struct {
-	Inputs
-	Subject
-	Member // without a code if the person was not late
-	Class  string
-	Day    time.Time
-	Reason string
-	Nth    int  // late day of the month; 0 if that is unknown
-	May    bool // the user may enter a reason
-	Prints bool // the page opens the print dialog
-
-	Arrives bool   // the pupil is missing, and the form records an arrival at about Member.In
-	Missing *Pupil // the row of that pupil
-
-	IsCorrected bool // the pupil's attendance code stays after the arrival
-}
-
-// Reasons returns the usual reasons. Each selects the text latereason.REASON.
-func (LateSlip) Reasons() []string {
-	return []string{"traffic", "overslept", "rain", "vehicle", "family"}
-}
-
-// Chosen returns the reason that the form shows: the one that was just refused, or else the stored one.
-func (s LateSlip) Chosen() string {
-	return cmp.Or(s.Values.Get("reason"), s.Values.Get("text"), s.Reason)
-}
 
 // PersonDay is one day of a person, with its notes and corrections.
 type PersonDay struct {

@@ -43,12 +43,6 @@ type DeskBoard struct {
 	IsWhole   bool // the lists name everybody
 }
 
-// DeskReport contains the front desk's complete lists, for printing.
-type DeskReport struct {
-	DeskBoard
-	Prints bool // the page opens the print dialog
-}
-
 // DeskList is a list of the front desk.
 type DeskList struct {
 	Count   int // of people; may be more than Shown

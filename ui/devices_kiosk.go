@@ -2,6 +2,3 @@ package ui
 
 // Kiosk is the page at the gate. It is the same for all kiosks; its JavaScript fetches the data of the device.
 type Kiosk struct{}
-
-// Gate is the screen that shows gate codes. Its JavaScript computes them.
-type Gate struct{}

@@ -73,16 +73,6 @@ type CardFace struct {
 // From returns the card as the school of a page issues it.
 func (c PrintedCard) From(f Frame) CardFace { return CardFace{c, f.School, f.Letterhead} }
 
-// Reissue is the page on which a pupil gets a new card.
-type Reissue struct {
-	Inputs
-	Pupil   Person
-	Day     string // today, to which the page leads back
-	HasGate bool
-	Card    PrintedCard // zero for none
-	HasChip bool        // the pupil also has a card for a reader
-}
-
 // Barcodes is the page that sets whether cards with a NIS or a NISN are accepted.
 type Barcodes struct {
 	Inputs

@@ -17,9 +17,3 @@ type Banner struct {
 	At     time.Time
 	Number int // minutes until the start, or percent
 }
-
-// Pairing is the form for the pairing code of a display or a kiosk.
-type Pairing struct {
-	Path  string
-	Error string // key of the error text; "" for none
-}

@@ -21,20 +21,6 @@ type FamilyProblem struct {
 	IsUnsaved  bool   // a form was sent without a valid link
 }
 
-// FamilyAsk is the page for a guardian's phone that is not yet linked to a child.
-type FamilyAsk struct {
-	Inputs
-	OffersKey  bool   // the school sends a link to a guardian's number
-	IsKeyEnded bool   // the phone has come with a key that is spent, old or wrong
-	SentTo     string // the number for which a key has just been requested, as it was typed
-}
-
-// FamilyKey is the page with the button that redeems a guardian's one-time key. It shows nothing about the children.
-type FamilyKey struct {
-	Inputs
-	Code string
-}
-
 // FamilyLive describes how recent and complete the data on a guardian's page is.
 type FamilyLive struct {
 	Live       Live
@@ -53,36 +39,6 @@ type FamilyToday struct {
 	Reported Code      // of a request for the whole day that awaits a decision
 	SentHome time.Time // when the child was sent home ill; zero for never
 }
-
-// FamilyHome is the page with the children that a guardian's phone is linked to.
-type FamilyHome struct {
-	Inputs
-	FamilyLive
-	Cards     []FamilyCard
-	Report    *FamilyReport // nil unless its sheet is open
-	OffersKey bool          // see FamilyAsk
-}
-
-// FamilyCard is a child on FamilyHome.
-type FamilyCard struct {
-	FamilyToday
-	Week     []FamilyDay     // the last school days
-	Requests []FamilyRequest // about today or later
-
-	Coming []ComingDay // the next school days
-	Chosen int         // the index of the one that a report is most likely about
-	// Continued is the code of the request that ends just before the chosen day. One button then adds that day.
-	Continued Code
-}
-
-// Next returns the chosen day.
-func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
-
-// Near returns the two days that a report offers at once. The chosen one is among them.
-func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }
-
-// Ends returns the days on which a report from the chosen day on may end.
-func (c FamilyCard) Ends() []ComingDay { return c.Coming[c.Chosen+1 : min(len(c.Coming), c.Chosen+5)] }
 
 // FamilyDay is a school day with the code of each session.
 type FamilyDay struct {

@@ -1,15 +1,5 @@
 package ui
 
-import "time"
-
-// SickReport is the short form with which a member of the staff reports sick.
-type SickReport struct {
-	Inputs
-	Days    []ComingDay
-	Chosen  string    // the value of one of the days
-	Covered time.Time // the first day that is left out because it has leave; zero for none
-}
-
 // LeaveRequest is a note in a list of requests.
 type LeaveRequest struct {
 	Note

@@ -2,39 +2,6 @@ package ui
 
 import "time"
 
-// Teaching lists a teacher's lessons on one day, and suggests the lessons that she has probably yet to enter.
-type Teaching struct {
-	Day  time.Time
-	Rows []TeachingRow // by start
-}
-
-// TeachingRow is a lesson or a suggestion.
-type TeachingRow struct {
-	Href           string // of the form; "" if the user may not change the lesson
-	Subject, Group string
-	Substitute     string // who has held it for the user; "" for none
-	Periods        string // such as 3–4; "" for an activity
-	From           time.Time
-
-	State                  string // "" for a suggestion
-	Pupils, There, Skipped int
-}
-
-// TeachingPage shows the lessons of one day, with links to other classes and days.
-type TeachingPage struct {
-	Inputs
-	Teaching
-	Groups    []Link
-	Electives []Link    // of other teachers, for a substitute
-	Days      []DayLink // today first
-}
-
-// DayLink links to the same page for another day.
-type DayLink struct {
-	Day  time.Time
-	Href string
-}
-
 // Lesson is the form of a lesson. It uses the same rows as a roll call.
 type Lesson struct {
 	Inputs
@@ -77,28 +44,4 @@ type Period struct {
 type Outside struct {
 	Lesson   Extent
 	Sessions []Hours // empty on a day off
-}
-
-// Bells is the page of the bell times.
-type Bells struct {
-	Inputs
-	IsOn   bool      // lessons are on
-	Breaks int       // how many the form has
-	Days   []BellDay // Monday to Sunday, and then the days with special hours
-
-	Teachers, NonTeaching []StaffBox // the active users with the role teacher
-	Picked                []uint64   // the people who were selected in a refused form
-}
-
-// StaffBox is the checkbox of a member of staff.
-type StaffBox struct {
-	Person
-	IsPicked bool
-}
-
-// BellDay sums up the periods of a day.
-type BellDay struct {
-	IsSpecial   bool
-	Count       int
-	From, Until time.Time
 }

@@ -6,9 +6,6 @@ type AdminMenu struct {
 	Groups []MenuGroup
 }
 
-// Me is the menu with a user's personal pages, and with the pages that no other tab lists.
-type Me struct{ Groups []MenuGroup }
-
 // MenuGroup is a list of links. Its key selects the text menu.KEY.
 type MenuGroup struct {
 	Key   string

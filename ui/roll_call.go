@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"time"
-
-	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
 // RollCall is the form on which a teacher marks who is in the room, or who was there on an earlier day.
@@ -150,13 +148,4 @@ func (s Seat) Reasons() (all []Why) {
 		all = append(all, Why{answer, code})
 	}
 	return all
-}
-
-// ClassLists are blank lists for a roll call on paper.
-type ClassLists struct {
-	Inputs
-	ID          uint64 // of the group; 0 for all classes
-	Lists       []sheet.Table
-	Parts       PrintParts
-	MayPrintAll bool
 }

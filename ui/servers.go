@@ -102,14 +102,6 @@ func (s Servers) names(matches func(Server) bool) (names []string) {
 	return names
 }
 
-// FindServers is the page that takes the new address of another server.
-type FindServers struct {
-	Servers Servers
-	Found   string // name of the server that was just found; empty for none
-	Typed   string // the address that led to none
-	Miss    string // selects the text findmiss.KEY; empty for none
-}
-
 // AddServer is the page that creates the token for a new server.
 type AddServer struct {
 	Inputs
@@ -128,12 +120,4 @@ type RemoveServer struct {
 	Inputs
 	Server    Server
 	LeavesTwo bool // two voters would remain, and no copy to take its place
-}
-
-// SetupJoin is the setup form that joins an existing school with a token.
-type SetupJoin struct {
-	Token    string         // as it was pasted
-	Refusal  string         // selects the text joinstop.KEY; empty for none
-	Addr     string         // that the refusal is about
-	Obstacle *SetupObstacle // optional
 }

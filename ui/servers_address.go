@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Address is the page that configures the school's domain and its certificate.
 type Address struct {
@@ -44,28 +47,22 @@ type PortFault struct {
 	Grave  bool
 }
 
-// Certificate is the page that installs the school's own certificate authority (CA) on a phone.
-type Certificate struct {
-	Fingerprint  string // "" if the node has no such CA
-	Name         string // under which phones list it
-	HasRootKey   bool   // Android lets its key sign any site
-	URL, PageURL string
-	SignInURL    string // URL with the user name of a password slip; "" unless a slip has led here
-	DomainURL    string // needs no installation; "" without a domain
-	Code         QR     // of PageURL
-}
-
-// Authority is the page that replaces the school's own certificate authority (CA).
-type Authority struct {
-	Inputs
-	Name       string // "" if the node has no such CA
-	Version    uint64
-	HasRootKey bool
-	PageURL    string // of the page Certificate, over plain HTTP
-}
-
 // QR is a QR code: an SVG path on a square of Size modules.
 type QR struct {
 	Size int
 	Path string
+}
+
+// InUse returns the address that phones open.
+func (a Address) InUse() string {
+	if a.IsProxied {
+		return cmp.Or(a.URL, a.DomainURL)
+	}
+	return cmp.Or(a.DomainURL, a.URL)
+}
+
+// HasAlert reports whether the domain's page shows an error.
+func (a Address) HasAlert() bool {
+	isAstray := a.Astray != nil && !a.Astray.IsDeliberate
+	return a.Expired || a.Managed && (a.Sealed || len(a.Ports) > 0 || !a.IsCopy && (a.Failure != nil || isAstray))
 }

@@ -53,3 +53,11 @@ type SetupDone struct {
 	NewKey   bool      // that backup had another key, or none
 	Sheet    bool      // this browser has founded the school, and prints its recovery sheet next
 }
+
+// SetupJoin is the setup form that joins an existing school with a token.
+type SetupJoin struct {
+	Token    string         // as it was pasted
+	Refusal  string         // selects the text joinstop.KEY; empty for none
+	Addr     string         // that the refusal is about
+	Obstacle *SetupObstacle // optional
+}

@@ -221,8 +221,3 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	}
 	return ui.DocType{Text: text}
 }
-
-func readComponents(_ *request, d *ui.Components) error {
-	*d = ui.NewComponents()
-	return nil
-}

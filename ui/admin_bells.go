@@ -1,0 +1,27 @@
+package ui
+
+import "time"
+
+// Bells is the page of the bell times.
+type Bells struct {
+	Inputs
+	IsOn   bool      // lessons are on
+	Breaks int       // how many the form has
+	Days   []BellDay // Monday to Sunday, and then the days with special hours
+
+	Teachers, NonTeaching []StaffBox // the active users with the role teacher
+	Picked                []uint64   // the people who were selected in a refused form
+}
+
+// StaffBox is the checkbox of a member of staff.
+type StaffBox struct {
+	Person
+	IsPicked bool
+}
+
+// BellDay sums up the periods of a day.
+type BellDay struct {
+	IsSpecial   bool
+	Count       int
+	From, Until time.Time
+}

@@ -1,0 +1,51 @@
+package ui
+
+// CalendarPreview shows the entries of a calendar file before they are imported.
+type CalendarPreview struct {
+	Inputs
+	Notes        []Remark   // how the file was read
+	Order        *DateOrder // nil unless the file leaves it open
+	New, Skipped []Holiday
+	Unlisted     int  // further skipped lines
+	IsNational   bool // the entries are the national holidays with a fixed date
+}
+
+// DateOrder is the order of day and month in which a file was read.
+type DateOrder struct {
+	Assumed string // day or month
+	Example string // a date of the file
+	IsOpen  bool   // the person has to choose
+	Copy    string // of the file, to read it again
+}
+
+// Holiday is one entry of a calendar file.
+type Holiday struct {
+	Dates
+	Name   string
+	Sheet  string
+	Line   int
+	Value  string // of its checkbox
+	Picked bool
+	Why    Remark // it is skipped or not selected
+}
+
+// Remark is a message about a calendar file. It is either a code with its arguments, or a Reason.
+type Remark struct {
+	Code   string
+	Args   []string
+	Reason Reason
+}
+
+// Arg returns a value, or "" beyond the last one.
+func (r Remark) Arg(i int) string {
+	if i >= len(r.Args) {
+		return ""
+	}
+	return r.Args[i]
+}
+
+// CalendarFile is the form that uploads a calendar.
+type CalendarFile struct {
+	Inputs
+	FileError Remark // why an uploaded file is refused
+}

@@ -1,0 +1,34 @@
+package ui
+
+// People is a page of the list of people.
+type People struct {
+	Inputs
+	List
+	Query, Role, Active string // filter
+	Classes             []Choice
+	Lacks               []LackFilter
+	Rows                []PersonRow
+	Total               int    // of all pages
+	Action              string // URL of the form with the checkboxes
+	HasGate             bool
+}
+
+// LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.
+type LackFilter struct {
+	Lack  string // class, phone or card
+	Count int
+	Href  string // turns the filter on, or off
+	IsOn  bool
+}
+
+// PersonRow is a person in the list of people.
+type PersonRow struct {
+	Person
+	Number    string
+	Groups    []Membership // the present and planned classes, or else the departments of a member of the staff
+	Today     Member       // zero without an attendance code
+	Guardians []Guardian   // those with a number
+	IsPicked  bool
+
+	NoClass, NoPhone, NoCard bool
+}

@@ -1,0 +1,31 @@
+package ui
+
+import "time"
+
+// Picked contains the people who were selected in the list.
+type Picked struct {
+	IDs     []uint64
+	People  []Person // to whom the action applies
+	Skipped []SkippedPerson
+	List    string // address of the list, with its filters
+	Action  string // address of a further form about them
+}
+
+// SkippedPerson is a selected person to whom an action does not apply.
+type SkippedPerson struct {
+	ID   uint64
+	Name string // "" for an unknown id
+	Why  string // unknown, left, staff or in_class
+}
+
+// MovePage asks for the class of some pupils, and then shows the result.
+type MovePage struct {
+	Inputs
+	ClassFields
+	Picked Picked
+	Action string
+	Class  string    // to which they were moved; "" before that
+	On     time.Time // from which day
+
+	Unplanned []Person // who have lost a later class or a last day by it
+}

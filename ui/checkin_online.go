@@ -1,0 +1,18 @@
+package ui
+
+// Online is the list of people who are connected.
+type Online struct {
+	Inputs
+	People      int // also those beyond Rows
+	Connections int
+	Rows        []OnlinePerson
+	More        bool // there are more people than these
+}
+
+// OnlinePerson is a person with at least one open stream.
+type OnlinePerson struct {
+	ID    uint64
+	Name  string
+	Nodes []string
+	Times int // number of connections
+}

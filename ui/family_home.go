@@ -1,0 +1,31 @@
+package ui
+
+// FamilyHome is the page with the children that a guardian's phone is linked to.
+type FamilyHome struct {
+	Inputs
+	FamilyLive
+	Cards     []FamilyCard
+	Report    *FamilyReport // nil unless its sheet is open
+	OffersKey bool          // see FamilyAsk
+}
+
+// FamilyCard is a child on FamilyHome.
+type FamilyCard struct {
+	FamilyToday
+	Week     []FamilyDay     // the last school days
+	Requests []FamilyRequest // about today or later
+
+	Coming []ComingDay // the next school days
+	Chosen int         // the index of the one that a report is most likely about
+	// Continued is the code of the request that ends just before the chosen day. One button then adds that day.
+	Continued Code
+}
+
+// Next returns the chosen day.
+func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
+
+// Near returns the two days that a report offers at once. The chosen one is among them.
+func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }
+
+// Ends returns the days on which a report from the chosen day on may end.
+func (c FamilyCard) Ends() []ComingDay { return c.Coming[c.Chosen+1 : min(len(c.Coming), c.Chosen+5)] }

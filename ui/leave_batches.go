@@ -1,0 +1,50 @@
+package ui
+
+// BatchRow is the row that represents one note for many people in a list.
+type BatchRow struct {
+	Note
+	People int
+}
+
+// NewBatch is the form for one note for many people.
+type NewBatch struct {
+	Inputs
+	Path      string
+	Class     Choice // zero on the page of all groups
+	Groups    []BatchGroup
+	OnlyToday bool // the user acts as the front desk
+	MayYield  bool // the cluster has the command level for it
+	HasOthers bool // the user has more groups than Class
+}
+
+// BatchGroup is a group with its members, each of which can be picked.
+type BatchGroup struct {
+	BatchBox
+	Members  []BatchBox
+	Teachers []BatchBox // The box of the group excludes them.
+	Open     bool       // a member is picked, or the user has asked for the members
+	IsShort  bool       // Members is omitted, and a button requests it
+}
+
+// BatchBox is the checkbox of a person or a group.
+type BatchBox struct {
+	Field, Name string
+	Picked      bool
+	Code        Code // of a person who has leave already
+}
+
+// Batch is one note for many people.
+type Batch struct {
+	Inputs
+	Note      Note // Seq is that of the batch
+	People    []BatchPerson
+	More      ByClass // the people without a row
+	MayChange bool
+}
+
+// BatchPerson is a person of a Batch, with their own note.
+type BatchPerson struct {
+	Name, Class, Href string
+	Note              Note
+	Others            []Note // the other leave of the person on those days
+}
