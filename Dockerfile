@@ -11,13 +11,13 @@
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS web
 ARG NPM_CONFIG_REGISTRY
 WORKDIR /src/ui
-COPY ui/package.json ui/package-lock.json ./
-RUN --mount=type=cache,target=/root/.npm npm ci --no-audit --no-fund
+COPY ui/.npmrc ui/package.json ui/package-lock.json ./
+RUN --mount=type=cache,target=/root/.npm npm ci
 COPY ui/build.mjs ui/tsconfig.json ./
 COPY ui/build ./build
 COPY ui/css ./css
 COPY ui/src ./src
-RUN mkdir dist && npm run -s build && node build/licenses.mjs > /npm-licenses.txt
+RUN mkdir dist && npm run build && node build/licenses.mjs > /npm-licenses.txt
 
 FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS build
 ARG GOPROXY

@@ -85,13 +85,13 @@ UI_SOURCES := $(wildcard ui/src/*.ts ui/src/*/*.ts ui/css/*.css ui/build/*.mjs) 
 ifneq ($(HAVE_NPM),)
 assets: ui/dist/app.css ## Generator: build the JavaScript and CSS (needs Node)
 
-ui/node_modules/.installed: ui/package.json ui/package-lock.json
+ui/node_modules/.installed: ui/.npmrc ui/package.json ui/package-lock.json
 	@echo "Downloading the tools that build the JavaScript and CSS."
-	cd ui && npm ci --silent --no-audit --no-fund
+	cd ui && npm ci
 	@touch $@
 
 ui/dist/app.css: $(UI_SOURCES) ui/node_modules/.installed
-	cd ui && npm run -s build
+	cd ui && npm run build
 else
 assets:
 	@echo "assets: Node is not installed, the pages will have no scripts"
@@ -232,7 +232,7 @@ cases: ## Test: run the property tests with 200,000 cases
 
 .PHONY: test-ui
 test-ui: assets
-	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s test; else echo "left out: the scripts' tests, Node is not installed"; fi
+	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run test; else echo "left out: the scripts' tests, Node is not installed"; fi
 
 .PHONY: upgrade-test
 upgrade-test: ## Test: test compatibility, upgrade and rollback (HADIR_UPGRADE_FROM: a version, or all)
@@ -267,7 +267,7 @@ check-format:
 
 .PHONY: check-ui
 check-ui: assets
-	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s check; else echo "left out: the scripts' types, Node is not installed"; fi
+	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run check; else echo "left out: the scripts' types, Node is not installed"; fi
 	@if grep -nE '"(resolved|funding)"|https?:' {ui,$(ESLINT)}/package-lock.json; then \
 		echo "a lock file holds addresses: run npm run lock in its folder"; exit 1; \
 	fi
@@ -335,8 +335,8 @@ export PATH := $(CURDIR)/$(RUFF)/bin:$(PATH)
 .PHONY: linters
 linters: $(if $(HAVE_NPM),$(ESLINT)/node_modules/.installed) $(if $(shell command -v micromamba),$(RUFF)/bin/ruff)
 
-$(ESLINT)/node_modules/.installed: $(ESLINT)/package.json $(ESLINT)/package-lock.json
-	cd $(ESLINT) && npm ci --silent --no-audit --no-fund
+$(ESLINT)/node_modules/.installed: $(ESLINT)/.npmrc $(ESLINT)/package.json $(ESLINT)/package-lock.json
+	cd $(ESLINT) && npm ci
 	@touch $@
 
 # The package asks for Python, which the program does not need.

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/ui/bundles"
 )
 
-//go:generate npm ci --ignore-scripts
+//go:generate npm ci
 //go:generate node build.mjs
 
 // sources contains all that build.mjs needs, so that a binary without bundles can build them.

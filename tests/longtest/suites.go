@@ -74,7 +74,8 @@ var All = []Suite{
 			"docs/operate/three-hosts.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableBinary").
 		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/page_assets.go " +
-			"ui/page_bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/dist docs/operate/source.md"),
+			"ui/page_bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/.npmrc ui/dist " +
+			"docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
 		checks("node/desktop cmd/hadir/desktop.go */*_windows.go */*/*_windows.go"),

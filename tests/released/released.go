@@ -67,7 +67,9 @@ func WithJavaScript(t *testing.T, version string) string {
 	return shared(t, r.Commit+"-javascript", func(program string) {
 		tree := checkOut(t, r)
 		ui := filepath.Join(tree, "ui")
-		must(t, run(t.Context(), ui, "npm", "ci", "--no-audit", "--no-fund"))
+		// With the npm settings of an earlier release, NODE_ENV=production would omit the build tools.
+		must(t, run(t.Context(), root(t), "cp", "ui/.npmrc", ui))
+		must(t, run(t.Context(), ui, "npm", "ci"))
 		must(t, run(t.Context(), ui, "npm", "run", "build"))
 		buildRelease(t, r, tree, program)
 	})

@@ -128,10 +128,8 @@ func (c Cache) bundle(ctx context.Context, work string, out io.Writer) error {
 		return err
 	}
 
-	// The tools are development dependencies, which NODE_ENV=production would omit. Without a network, the default
-	// delays between retries would add up to minutes.
-	err := run(ctx, work, out, "npm", "ci", "--include=dev", "--include=optional", "--ignore-scripts",
-		"--loglevel=error", "--fetch-retry-mintimeout=1000", "--fetch-retry-maxtimeout=2000")
+	// npm reads its settings from the file .npmrc among the sources.
+	err := run(ctx, work, out, "npm", "ci")
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
