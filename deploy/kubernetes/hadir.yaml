@@ -1,5 +1,7 @@
 # An example: three nodes on three machines of a Kubernetes cluster, without Redis
-# and MySQL. Create the secrets and the settings first:
+# and MySQL. In the NetworkPolicy below, replace YOUR-INGRESS-NAMESPACE and
+# YOUR-INGRESS-NAME with the namespace and the label of your ingress pods. Until then,
+# the ingress cannot reach hadir. Then create the secrets and the settings:
 #
 #   hadir keygen cluster.key
 #   kubectl create secret generic hadir --from-file=cluster.key --from-file=admin.password
@@ -79,9 +81,9 @@ spec:
   ingress:
     - from:
         - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: ingress-nginx}
+            matchLabels: {kubernetes.io/metadata.name: YOUR-INGRESS-NAMESPACE}
           podSelector:
-            matchLabels: {app.kubernetes.io/name: ingress-nginx}
+            matchLabels: {app.kubernetes.io/name: YOUR-INGRESS-NAME}
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: monitoring}
           podSelector:

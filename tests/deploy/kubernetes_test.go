@@ -86,6 +86,15 @@ func TestKubernetesTrustsOnlyTheIngress(t *testing.T) {
 	}
 }
 
+func TestKubernetesAsksForTheNameOfTheIngress(t *testing.T) {
+	steps, objects, _ := strings.Cut(file(t, manifest), "\napiVersion:")
+	placeholder := regexp.MustCompile(`YOUR-INGRESS-[A-Z]+`)
+	asked, used := placeholder.FindAllString(steps, -1), placeholder.FindAllString(objects, -1)
+	if len(used) == 0 || !slices.Equal(asked, used) {
+		t.Errorf("the steps name the placeholders %q, and the objects contain %q", asked, used)
+	}
+}
+
 // TestKubernetesLeadsAMachineToTheListenerOfANode follows an upload through the objects of the manifest.
 func TestKubernetesLeadsAMachineToTheListenerOfANode(t *testing.T) {
 	service := specOf(t, "Service", "hadir-machines")
