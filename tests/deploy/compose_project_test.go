@@ -71,7 +71,11 @@ func copyClone(t *testing.T, name string) *composeClone {
 		return strings.HasPrefix(v, "HADIR_") || strings.HasPrefix(v, "COMPOSE_") || strings.HasPrefix(v, "MAKE")
 	})
 	must(t, os.CopyFS(filepath.Join(c.dir, "deploy"), os.DirFS(filepath.Join(root, "deploy"))))
-	for _, name := range []string{"compose.yaml", "docker-compose.yml", ".env.example", "Dockerfile", "Makefile"} {
+	for _, name := range []string{
+		"compose.yaml", "docker-compose.yml", ".env.example", "Dockerfile",
+		"Makefile", "tests/tests.mk", "tests/tools/checks.mk", "tests/bench/bench.mk",
+	} {
+		must(t, os.MkdirAll(filepath.Join(c.dir, filepath.Dir(name)), 0o700))
 		c.write(name, file(t, name))
 	}
 	return c

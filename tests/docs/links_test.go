@@ -37,14 +37,14 @@ func TestNoPageSendsAReaderToThePathOfTheModule(t *testing.T) {
 	}
 }
 
-// allPages returns the Markdown files of the top folder and of the manual.
+// allPages returns the Markdown files of the top folder and of the manual, and the index of the tests.
 func allPages(t *testing.T) []string {
 	t.Helper()
 	top, err := fs.Glob(os.DirFS(root), "*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return append(top, manualPages(t)...)
+	return slices.Concat(top, manualPages(t), []string{testIndex})
 }
 
 // manualPages returns the Markdown files below docs.

@@ -18,11 +18,28 @@ var (
 func TestManualNamesOnlyFilesAndTestsThatExist(t *testing.T) {
 	t.Parallel()
 	names := sourceNames(t)
-	for _, page := range manualPages(t) {
+	for _, page := range append(manualPages(t), testIndex) {
 		for _, m := range sourceName.FindAllStringSubmatch(read(t, page), -1) {
 			if !names[m[1]] {
 				t.Errorf("%s names %s, which the repository lacks", page, m[1])
 			}
+		}
+	}
+}
+
+// testIndex is the page that lists the folders of tests.
+const testIndex = "tests/README.md"
+
+func TestIndexOfTheTestsNamesEveryFolder(t *testing.T) {
+	entries, err := fs.ReadDir(os.DirFS(root), "tests")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	index := read(t, testIndex)
+	for _, entry := range entries {
+		if entry.IsDir() && !strings.Contains(index, "`"+entry.Name()+"`") {
+			t.Errorf("%s lacks the folder %s", testIndex, entry.Name())
 		}
 	}
 }

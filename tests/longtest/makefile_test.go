@@ -18,12 +18,35 @@ const printArguments = `#!/bin/sh
 printf '<%s>\n' "$@" "$GOBIN" "$HADIR_BIN" "$HADIR_MYSQLD"
 `
 
+// makefiles returns the paths of the Makefile and of the files that it includes.
+func makefiles(t *testing.T) []string {
+	t.Helper()
+	paths := []string{"Makefile"}
+	for _, include := range regexp.MustCompile(`(?m)^include (\S+)$`).FindAllStringSubmatch(read(t, "Makefile"), -1) {
+		paths = append(paths, include[1])
+	}
+	return paths
+}
+
+// readMakefiles returns the text of the Makefile and of the files that it includes.
+func readMakefiles(t *testing.T) string {
+	t.Helper()
+	var text strings.Builder
+	for _, path := range makefiles(t) {
+		text.WriteString(read(t, path))
+	}
+	return text.String()
+}
+
 func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
 	needs.Programs(t, "make", "make", "bash")
 	temp, err := filepath.EvalSymlinks(t.TempDir())
 	must(t, err)
 	clone := filepath.Join(temp, "Tugas Jum'at é (2)")
-	files := map[string]string{"Makefile": read(t, "Makefile"), "internal/release/release.go": ""}
+	files := map[string]string{"internal/release/release.go": ""}
+	for _, name := range makefiles(t) {
+		files[name] = read(t, name)
+	}
 	for name := range strings.FieldsSeq("path/go path/micromamba path/install deploy/dist.sh") {
 		files[name] = printArguments
 	}
@@ -61,14 +84,24 @@ func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
 }
 
 // A target would vanish from the list if its description named no known group.
-func TestHelpListsEveryDescribedTarget(t *testing.T) {
+func TestHelpListsTheCommonTargetsAndHelpAllListsEveryDescribedTarget(t *testing.T) {
 	needs.Programs(t, "make", "make", "bash")
-	out, err := exec.CommandContext(t.Context(), "make", "-s", "-C", root, "help").Output()
+	common, err := exec.CommandContext(t.Context(), "make", "-s", "-C", root).Output()
+	must(t, err)
+	all, err := exec.CommandContext(t.Context(), "make", "-s", "-C", root, "help-all").Output()
 	must(t, err)
 
-	for _, target := range regexp.MustCompile(`(?m)^([a-z-]+):.*## `).FindAllStringSubmatch(read(t, "Makefile"), -1) {
-		if !strings.Contains(string(out), "\n  "+target[1]+" ") {
-			t.Errorf("make help lacks %s", target[1])
+	if !strings.Contains(string(common), "make help-all") {
+		t.Errorf("make without a target does not name make help-all:\n%s", common)
+	}
+	for _, target := range regexp.MustCompile(`(?m)^([a-z-]+):.*## (\w*)`).FindAllStringSubmatch(readMakefiles(t), -1) {
+		name, group := target[1], target[2]
+		row := "\n  " + name + " "
+		if !strings.Contains(string(all), row) {
+			t.Errorf("make help-all lacks %s", name)
+		}
+		if listed := strings.Contains(string(common), row); listed != (group == "Common") {
+			t.Errorf("make help lists %s of the group %s: %t", name, group, listed)
 		}
 	}
 }
@@ -81,9 +114,9 @@ func commandTargets(makefile string) (names []string) {
 	return names
 }
 
-// Scripts may call any target, even one that make help does not list.
+// Scripts may call any target, even one that make help-all does not list.
 func TestMakeTargetsOfReleasesStillExist(t *testing.T) {
-	current := commandTargets(read(t, "Makefile"))
+	current := commandTargets(readMakefiles(t))
 	for _, r := range release.All {
 		// In CI the clone belongs to another user. git cat-file executes nothing from it.
 		makefile, err := exec.CommandContext(t.Context(),

@@ -65,7 +65,7 @@ var All = []Suite{
 		checks("attendance/*.go school/register school/facts school/lessons school/parents/notices tests/presence"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
-		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
+		checks("deploy/deb deploy/systemd deploy/dist.sh deploy/deploy.mk Makefile node/setup node/local"),
 	long("hosting", "./tests/system", "TestTwentyHostedSchoolsOutliveAKillAndTheirServer",
 		"TestHostRecoversItsRemoteASchoolAndItself", "TestSchoolOnThreeHostsOutlivesOne").
 		with("systemd", "systemd-container", "dbus", "e2fsprogs", "rclone").
@@ -157,9 +157,9 @@ var All = []Suite{
 		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
 			"tests/compat/promises tests/released"),
 	call("builds", "dist", "build-other-systems", "check-peers").alias("dist", "other-systems").
-		checks("deploy/dist.sh deploy/licenses.sh deploy/deb go.mod ui/package.json ui/build/licenses.mjs " +
-			"tests/bench/peers client/api client/bench tests/bench/slow tests/system/harness " +
-			"*/*/*_other.go */*/*_unix.go"),
+		checks("deploy/dist.sh deploy/deploy.mk deploy/licenses.sh deploy/deb go.mod ui/package.json " +
+			"ui/build/licenses.mjs tests/bench/peers client/api client/bench tests/bench/slow " +
+			"tests/system/harness */*/*_other.go */*/*_unix.go"),
 	call("go-alone", "test-go-alone").
 		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/page_assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").

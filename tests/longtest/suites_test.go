@@ -146,7 +146,7 @@ func TestNoTestDecidesByItselfWhetherItIsLong(t *testing.T) {
 }
 
 func TestSuitesShareNoNameOrTestAndCallExistingTargets(t *testing.T) {
-	makefile := read(t, "Makefile")
+	makefile := readMakefiles(t)
 	seen := make(map[string]bool)
 	for _, s := range Full {
 		for _, name := range slices.Concat([]string{s.Name}, s.Aliases, s.Tests) {

@@ -77,7 +77,7 @@ func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebbl
 	return p
 }
 
-// build returns the path of the Pebble binary, whose version the Makefile pins.
+// build returns the path of the Pebble binary, whose version tests/tests.mk pins.
 func build() (string, error) {
 	module, err := exec.Command("go", "env", "GOMOD").Output()
 	if err != nil {
