@@ -28,8 +28,8 @@ func (s *Site) groupRoutes() []auth.Route {
 		post(groupsPath+"/heads", access.Admins, list.form(saveHeads)), // It precedes {id}, which would match.
 		get(groupsPath+"/{id}", access.Admins, p.show),
 		post(groupsPath+"/{id}", access.Admins, p.form(editGroup)),
-		post(groupsPath+"/{id}/join", access.Admins, p.form(joinGroup)),
-		post(groupsPath+"/{id}/leave", access.Admins, p.form(leaveGroup)),
+		post(groupsPath+"/{id}/join", access.Admins, p.form(askingAboutPast(groupsPath+"/{id}", joinGroup))),
+		post(groupsPath+"/{id}/leave", access.Admins, p.form(askingAboutPast(groupsPath+"/{id}", leaveGroup))),
 		post(groupsPath+"/{id}/delete", access.Admins, p.form(deleteGroup)),
 	}
 }
@@ -227,9 +227,6 @@ func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	removal := people.Removal{Group: id, Users: ids, Since: since}
-	if question, err := askAboutPast(r, in, groupPath(id), removal); err != nil || question != nil {
-		return question, err
-	}
 	return done(groupPath(id), "changed"), people.Remove(r.Context(), r.Caller, in.keyFor("remove"), removal)
 }
 
@@ -294,9 +291,6 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	}
 
 	b.KeepsClasses = answer == "stay"
-	if question, err := askAboutPast(r, in, groupPath(b.GroupID), people.Commands{b}); err != nil || question != nil {
-		return question, err
-	}
 	return done(groupPath(b.GroupID), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 

@@ -65,9 +65,6 @@ func deactivate(r *request, in *form, id uint64) (next, error) {
 		return nil, err
 	}
 	departure := people.Departure{User: id, LastDay: lastDay}
-	if question, err := askAboutPast(r, in, userPath(id), departure); err != nil || question != nil {
-		return question, err
-	}
 
 	isDeactivated, err := people.Depart(r.Context(), r.Caller, key, departure)
 	if err != nil {
@@ -86,9 +83,6 @@ func readmit(r *request, in *form, id uint64) (_ next, err error) {
 		if back.Since, err = readDay(in.values, "since"); err != nil {
 			return nil, err
 		}
-	}
-	if question, err := askAboutPast(r, in, userPath(id), back); err != nil || question != nil {
-		return question, err
 	}
 	return done(userPath(id), "changed"), people.Readmit(r.Context(), r.Caller, in.keyFor("activate"), back)
 }

@@ -27,10 +27,10 @@ func (s *Site) peopleRoutes() []auth.Route {
 	add := newPage(s, "admin", readNewPerson, "role")
 	return []auth.Route{
 		get(peoplePath, access.Admins, list.show),
-		post(peoplePath, access.Admins, add.form(s.createUser)),
+		post(peoplePath, access.Admins, add.form(askingAboutPast(peoplePath, s.createUser))),
 		get(peoplePath+"/new", access.Admins, add.show),
 		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
-		post(movePath, access.Admins, s.movePage().form(movePicked)),
+		post(movePath, access.Admins, s.movePage().form(askingAboutMove)),
 	}
 }
 
@@ -83,9 +83,6 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	}
 	if err := r.readState(func(tx *access.Scope) error { return people.CheckNewcomer(tx.ReadTx, b) }); err != nil {
 		return nil, withOwner(r, &d.PersonForm, err)
-	}
-	if question, err := askAboutPast(r, in, peoplePath, admission); err != nil || question != nil {
-		return question, err
 	}
 
 	got, err := s.People.Admit(r.Context(), r.Caller, in.key, admission)
@@ -317,10 +314,6 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	id, err := r.PathID()
 	if err := cmp.Or(err, in.Done()); err != nil {
 		return nil, err
-	}
-	join := attendance.Join{GroupID: class, Users: []uint64{id}, DayRange: on.Onwards()}
-	if question, err := askAboutPast(r, in, userPath(id), people.Commands{join}); err != nil || question != nil {
-		return question, err
 	}
 
 	cancelled, err := people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)

@@ -87,7 +87,7 @@ func (a *API) deletePromotion(r *auth.Request) error {
 		return err
 	}
 	return act(r, func(key string) error {
-		return changeLists(r, key, people.Commands{attendance.UndoPromotion{From: id}}, func() error {
+		return changeLists(r, key, people.Undos{id}, func() error {
 			return people.UndoPromotion(r.Context(), r.Caller, key, id)
 		})
 	})

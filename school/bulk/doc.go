@@ -9,6 +9,8 @@
 //   - A task reads what is left to do each time it runs, or uses the idempotency key of its form. It can therefore be
 //     repeated after an interruption, and can run twice at the same time.
 //   - A job has the permissions that its owner has when it runs.
+//   - A change of past days is confirmed before its job starts. The job's owner has no [access.Caller.Confirmation], so
+//     a resumed job always continues, even if a day has ended or a month was closed meanwhile.
 //   - A refusal, such as a missing reason, is the outcome of a job. Only a failure of the cluster is retried.
 //
 // # Trade-offs

@@ -70,6 +70,9 @@ func (t Task) needsJob(ctx context.Context, c *access.Caller) (needs bool, err e
 }
 
 func (t Task) start(ctx context.Context, all admin.Jobs, c *access.Caller, from Origin) (id string, _ error) {
+	if err := t.checkPast(ctx, c); err != nil {
+		return "", err
+	}
 	// A job outlives its session, so this is the last check of that session.
 	if err := c.Confirm(ctx); err != nil {
 		return "", err

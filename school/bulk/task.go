@@ -84,6 +84,17 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	return o
 }
 
+// checkPast makes the check with which run begins, for a task that a job will run without the caller's confirmation.
+func (t Task) checkPast(ctx context.Context, c *access.Caller) error {
+	switch t.Kind {
+	case Promote:
+		return people.CheckPast(ctx, c, t.Key, t.Promotions)
+	case UndoPromotions:
+		return people.CheckPast(ctx, c, t.Key, people.Undos(t.Classes))
+	}
+	return nil
+}
+
 func (x Closing) run(ctx context.Context, c *access.Caller) Outcome {
 	if !x.Anyway && c.Incomplete().On(x.Month) != 0 {
 		return Outcome{IsIncomplete: true}

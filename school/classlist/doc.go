@@ -7,8 +7,8 @@
 // [Impact] of either contains the past school days that would change, and the closed months that contain those days.
 // [LateCheckIns] reports only the closed months.
 //
-// A page saves a change only after a [Confirmation] covers its impact. The API saves it immediately, and reports the
-// closed months that a membership change affects.
+// A use case refuses the change of a page with an [UnconfirmedError] until a [Confirmation] covers its impact. The API
+// saves a change immediately, and reports the closed months that a membership change affects.
 //
 // The state machine does not repeat this check. If a month is closed between the check and the change, its report is
 // marked as differing from its last revision.

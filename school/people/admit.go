@@ -108,6 +108,10 @@ func (a Admission) draft(s *access.Scope, d *classlist.Draft) error {
 // Admit checks the group, and then stores the user, the membership and the guardian, each in one decision. After an
 // error, a call with the same key continues with the same user.
 func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admission) (got Admitted, err error) {
+	if err := CheckPast(ctx, c, key, a); err != nil {
+		return got, err
+	}
+
 	var firstDay attendance.Day
 	if a.Move.Class != 0 || a.Department != 0 {
 		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -126,14 +130,14 @@ func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admi
 
 	if a.Move.Class != 0 {
 		a.Move.Users = []uint64{u.ID}
-		if _, err := MovePupils(ctx, c, key+".class", a.Move); err != nil {
+		if _, err := movePupils(ctx, c, key+".class", a.Move); err != nil {
 			return got, err
 		}
 		got.InGroup = true
 	}
 	if a.Department != 0 {
 		b := attendance.Join{GroupID: a.Department, Users: []uint64{u.ID}, DayRange: firstDay.Onwards()}
-		if err := Join(ctx, c, key+".department", b); err != nil {
+		if _, err := c.Change(ctx, key+".department", b); err != nil {
 			return got, err
 		}
 		got.InGroup = true

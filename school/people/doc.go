@@ -5,4 +5,7 @@
 //
 // A change that exceeds the maximum command size is split into steps, and only the last step uses the request's key.
 // Until that step is decided, a retry resumes where the previous attempt stopped.
+//
+// A change of memberships that may be backdated begins with [CheckPast]. It checks the whole change once, before the
+// first step, so the caller gets one question and no refusal between two steps.
 package people

@@ -103,7 +103,7 @@ func leaving(group, user uint64, part store.Part, day attendance.Day) attendance
 // joinAll decides commands that differ in group, first user or part, under keys derived from key.
 func joinAll(ctx context.Context, c *access.Caller, key string, joins []attendance.Join) error {
 	for i, b := range joins {
-		err := Join(ctx, c, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0], ".", b.AsTeachers), b)
+		_, err := c.Change(ctx, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0], ".", b.AsTeachers), b)
 		switch {
 		case err != nil && i > 0:
 			return partly(key, err)

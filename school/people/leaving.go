@@ -32,6 +32,9 @@ func (r Removal) draft(_ *access.Scope, d *classlist.Draft) error {
 
 // Remove stores a removal. After an error, a call with the same key continues.
 func Remove(ctx context.Context, c *access.Caller, key string, r Removal) error {
+	if err := CheckPast(ctx, c, key, r); err != nil {
+		return err
+	}
 	return joinAll(ctx, c, key, r.joins())
 }
 
@@ -71,6 +74,10 @@ func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
 // Depart stores a departure, and deactivates the user unless the last day is after today. After an error, a call with
 // the same key continues.
 func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
+	if err := CheckPast(ctx, c, key, x); err != nil {
+		return false, err
+	}
+
 	var joins []attendance.Join
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		isDeactivated = x.LastDay <= s.Today()
@@ -162,6 +169,10 @@ func (r Return) draft(s *access.Scope, d *classlist.Draft) error {
 
 // Readmit stores a return, and activates the user. After an error, a call with the same key continues.
 func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error {
+	if err := CheckPast(ctx, c, key, r); err != nil {
+		return err
+	}
+
 	var joins []attendance.Join
 	if err := c.Find(ctx, func(s *access.Scope) error {
 		joins = r.joins(s.Meta().Level)

@@ -100,6 +100,9 @@ func ReadJoin(in *input.Body, group uint64) (attendance.Join, error) {
 
 // Join adds users to a group for a period.
 func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) error {
+	if err := CheckPast(ctx, c, key, Commands{b}); err != nil {
+		return err
+	}
 	_, err := c.Change(ctx, key, b)
 	return err
 }

@@ -154,7 +154,15 @@ func (m *Moved) add(u attendance.User, stays []Membership, today attendance.Day)
 
 // MovePupils makes a move in one decision. It skips the pupils who are in the class on its day, so they keep their
 // plans, and a repeated call changes nothing. If they have left it again since, the repeated call returns a problem.
-func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (moved Moved, err error) {
+func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (Moved, error) {
+	if err := CheckPast(ctx, c, key, m); err != nil {
+		return Moved{}, err
+	}
+	return movePupils(ctx, c, key, m)
+}
+
+// movePupils stores a move that has passed [CheckPast], alone or as a step of a larger change.
+func movePupils(ctx context.Context, c *access.Caller, key string, m Move) (moved Moved, err error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		moved, err = m.plan(s)
 		return err

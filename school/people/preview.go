@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 // ListChange is a change of memberships that may take effect before today.
@@ -28,6 +29,21 @@ func Preview(ctx context.Context, c *access.Caller, change ListChange) (impact c
 		return err
 	})
 	return impact, err
+}
+
+// CheckPast returns a [classlist.UnconfirmedError] if a change alters past days or closed months that
+// [access.Caller.Confirmation] does not cover. Other errors name the key.
+//
+// The functions that store a change call it themselves. Other packages need it only before they start a job.
+func CheckPast(ctx context.Context, c *access.Caller, key string, change ListChange) error {
+	if c.Confirmation == nil {
+		return nil
+	}
+	impact, err := Preview(ctx, c, change)
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	return c.Confirmation.Check(impact)
 }
 
 // Commands is a [ListChange] that consists of commands; see [classlist.Apply].

@@ -138,6 +138,10 @@ type Promoted struct {
 
 // Promote promotes the only class of p, and returns the result.
 func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (Promoted, error) {
+	if err := CheckPast(ctx, c, key, p); err != nil {
+		return Promoted{}, err
+	}
+
 	commands, stayed, err := p.readPlan(ctx, c)
 	if err != nil {
 		return Promoted{}, problem.NotDone(key, err)
@@ -153,6 +157,10 @@ func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (P
 // PromoteClasses promotes several classes, and returns the pupils who stay because they move up on another day. A class
 // without members is an error only if all are. It marks the exceptions as repeaters.
 func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) (stayed []uint64, err error) {
+	if err := CheckPast(ctx, c, key, p); err != nil {
+		return nil, err
+	}
+
 	commands, stayed, err := p.readPlan(ctx, c)
 	if err != nil {
 		return nil, problem.NotDone(key, err)
@@ -304,14 +312,33 @@ func (m move) isOtherPromotion(b attendance.Promote, earlier []attendance.Promot
 	})
 }
 
+// Undos is a [ListChange] that undoes the last promotion of each class whose id it contains.
+type Undos []uint64
+
+func (classes Undos) draft(_ *access.Scope, d *classlist.Draft) error {
+	for _, from := range classes {
+		if err := classlist.Apply(d, attendance.UndoPromotion{From: from}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // UndoPromotion undoes the last promotion of a class.
 func UndoPromotion(ctx context.Context, c *access.Caller, key string, from uint64) error {
+	if err := CheckPast(ctx, c, key, Undos{from}); err != nil {
+		return err
+	}
 	_, err := c.Change(ctx, key, attendance.UndoPromotion{From: from})
 	return err
 }
 
 // UndoPromotions undoes the last promotion of several classes. A class without one is an error only if all are.
 func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes []uint64) error {
+	if err := CheckPast(ctx, c, key, Undos(classes)); err != nil {
+		return err
+	}
+
 	byClass := make(map[uint64]attendance.Body)
 	for _, from := range classes {
 		byClass[from] = attendance.UndoPromotion{From: from}

@@ -108,6 +108,10 @@ func (users Settlement) draft(s *access.Scope, d *classlist.Draft) error {
 
 // SettleStrays stores a settlement. After an error, the same call continues.
 func SettleStrays(ctx context.Context, c *access.Caller, key string, users Settlement) error {
+	if err := CheckPast(ctx, c, key, users); err != nil {
+		return err
+	}
+
 	var commands []attendance.Body
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		commands, err = users.plan(s)

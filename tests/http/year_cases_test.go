@@ -203,6 +203,27 @@ func TestQuestionAboutThePastRepeatsNoPassword(t *testing.T) {
 	wantAbsent(t, page, "perahu")
 }
 
+func TestQuestionAboutThePastLeadsBackToItsForm(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.closeNovember()
+	for _, c := range [][3]string{
+		{"/admin/people/move?q=Ani", "pick.3=on&class=2&first_day=2026-11-25", "/admin/people?q=Ani"},
+		{"/admin/people/3/class", "class=2&on=2026-11-25", "/admin/people/3"},
+		{"/admin/groups/1/leave", "pick.3=on&out_since=2026-11-25", "/admin/groups/1"},
+	} {
+		wantParts(t, s.posted(c[0], c[1], http.StatusOK), `name="past_since"`, `href="`+c[2]+`"`)
+	}
+}
+
+func TestQuestionAboutAPromotionRepeatsTheNamesAsTyped(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.closeNovember()
+	page := s.posted("/admin/promotion", "on=2026-11-25&to.1=2&who=budi", http.StatusOK)
+	wantParts(t, page, `name="past_since"`, `name="who" value="budi"`)
+}
+
 func TestAPINamesTheClosedMonthsThatItChanges(t *testing.T) {
 	t.Parallel()
 	s, importer := newImportingSchool(t)
