@@ -3,6 +3,7 @@ package pages
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -13,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
@@ -185,8 +187,12 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	case d.Seen != fingerprint(before.Params):
 		r.Problem, status = problem.CodeNotNow, http.StatusConflict
 		d.Seen, d.Form.Problem = fingerprint(before.Params), "changed_meanwhile"
-	case in.text("step") == "apply" && in.confirmation().Covers(impact):
-		return done(paramsPath, "params_set"), changeSettings(r, in.key, before, after)
+	case in.text("step") == "apply":
+		r.Confirmation = new(in.confirmation())
+		err := changeSettings(r, in.key, before, after)
+		if _, asks := errors.AsType[classlist.UnconfirmedError](err); !asks { // The preview contains the question.
+			return done(paramsPath, "params_set"), err
+		}
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.
 	return stay(status), nil
@@ -205,15 +211,21 @@ func uiSettingChange(c settings.Change, lang ui.Lang) ui.Change {
 
 // changeSettings stores the changes. Once a switch has changed, the pages no longer suggest changing it.
 func changeSettings(r *request, key string, before, after settings.Values) error {
-	for _, c := range before.Changes(after) {
+	changes := before.Changes(after)
+	for _, c := range changes {
 		if err := checkTurn(r, c.Switch, c.After.IsYes()); err != nil {
 			return err
 		}
+	}
+	if err := admin.ChangeSettings(r.Context(), r.Caller, key, before, after); err != nil {
+		return err
+	}
+	for _, c := range changes {
 		if err := endOffer(r, c.Switch); err != nil {
 			return err
 		}
 	}
-	return admin.ChangeSettings(r.Context(), r.Caller, key, before, after)
+	return nil
 }
 
 // checkTurn returns the problem of a switch that the caller may not turn yet.

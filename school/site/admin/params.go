@@ -23,8 +23,13 @@ func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v sett
 	return v, nil
 }
 
-// ChangeSettings stores those settings in which after differs. After an error, the same call continues.
+// ChangeSettings stores those settings in which after differs. It stores none of them if the caller has yet to confirm
+// a change of past days. After an error, the same call continues.
 func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, after settings.Values) (err error) {
+	if err := checkPast(ctx, c, key, after.Params); err != nil {
+		return err
+	}
+
 	for _, command := range before.Commands(after) {
 		if command.Op() == attendance.OpSetParams {
 			_, err = c.Change(ctx, key, command)
@@ -57,6 +62,19 @@ func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (
 	return impact, err
 }
 
+// checkPast returns a [classlist.UnconfirmedError] if other parameters alter past days or closed months that
+// [access.Caller.Confirmation] does not cover. Other errors name the key.
+func checkPast(ctx context.Context, c *access.Caller, key string, p attendance.Params) error {
+	if c.Confirmation == nil {
+		return nil
+	}
+	impact, err := PreviewParams(ctx, c, p)
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	return c.Confirmation.Check(impact)
+}
+
 // ReadCountsFrom reads a body with a value of attendance.Params.CountsFrom.
 func ReadCountsFrom(in *input.Body) (attendance.Day, error) {
 	const field = "counts_from"
@@ -76,14 +94,8 @@ func SetCountsFrom(ctx context.Context, c *access.Caller, key string, day attend
 		return v.Params, err
 	}
 	v.CountsFrom = day
-	if c.Confirmation != nil {
-		impact, err := PreviewParams(ctx, c, v.Params)
-		if err != nil {
-			return v.Params, err
-		}
-		if err := c.Confirmation.Check(impact); err != nil {
-			return v.Params, err
-		}
+	if err := checkPast(ctx, c, key, v.Params); err != nil {
+		return v.Params, err
 	}
 
 	_, err = c.Change(ctx, key, attendance.SetParams{Params: v.Params})
