@@ -122,56 +122,59 @@ func nodeName(hostname, random string) string {
 }
 
 // Advertise returns the address at which others reach a bound address of this machine now. For an address on all
-// interfaces, that is Host as long as the machine has it, and else the first of [Hosts].
+// interfaces, the host is the first of these that exists:
+//
+//  1. Host, if the machine has that address.
+//  2. The machine's address in the subnet of Host, as after a new DHCP lease.
+//  3. The first of [Hosts].
+//  4. Host, which is the address that is most likely to return.
+//  5. The loopback address.
+//
+// The result must never be stored. After a power cut, a machine may start before the school's switch, and then has
+// only the address of another network, such as a virtual machine's NAT adapter.
 func (c Choices) Advertise(bound string) (string, error) {
 	host, port, err := net.SplitHostPort(bound)
 	if err != nil || !isAnyHost(host) {
 		return bound, err
 	}
-	usual, virtual, err := interfaceHosts()
+	usual, virtual, err := interfaceAddrs()
 	if err != nil {
 		return "", err
 	}
-	return net.JoinHostPort(chooseHost(c.Host, orVirtual(usual, virtual), virtual), port), nil
+	return net.JoinHostPort(chooseHost(c.Host, usual, virtual), port), nil
 }
 
-// RememberHost stores the present address of the machine, if it has one. After a power cut a PC often starts before
-// the router, and then announces that address. The address of a VPN, which may be the only one then, is not stored.
-func (c *Choices) RememberHost(dir string) error {
-	usual, virtual, err := interfaceHosts()
-	if err != nil {
-		return err
+func chooseHost(stored string, usual, virtual []*net.IPNet) string {
+	ip := net.ParseIP(stored)
+	isStored := func(addr *net.IPNet) bool { return addr.IP.Equal(ip) }
+	present := orVirtual(usual, virtual)
+	if len(present) == 0 || slices.ContainsFunc(slices.Concat(usual, virtual), isStored) {
+		return cmp.Or(stored, loopback)
 	}
-	return c.remember(dir, chooseHost(c.Host, usual, virtual))
-}
 
-func (c *Choices) remember(dir, host string) error {
-	if host == c.Host || host == loopback {
-		return nil
+	for _, addr := range present {
+		if addr.Contains(ip) {
+			return addr.IP.String()
+		}
 	}
-	c.Host = host
-	return Save(dir, *c)
-}
-
-func chooseHost(stored string, usual, virtual []string) string {
-	if len(usual) > 0 && !slices.Contains(usual, stored) && !slices.Contains(virtual, stored) {
-		return usual[0]
-	}
-	// Without a network, the stored address is the most likely one to come back.
-	return cmp.Or(stored, loopback)
+	return present[0].IP.String()
 }
 
 // Hosts returns the IPv4 addresses at which other computers may reach this machine, private ones first.
 func Hosts() ([]string, error) {
-	usual, virtual, err := interfaceHosts()
+	usual, virtual, err := interfaceAddrs()
 	if err != nil {
 		return nil, err
 	}
-	return orVirtual(usual, virtual), nil
+	var hosts []string
+	for _, addr := range orVirtual(usual, virtual) {
+		hosts = append(hosts, addr.IP.String())
+	}
+	return hosts, nil
 }
 
 // orVirtual returns the usual addresses, or the virtual ones if no others exist.
-func orVirtual(usual, virtual []string) []string {
+func orVirtual(usual, virtual []*net.IPNet) []*net.IPNet {
 	if len(usual) == 0 {
 		return virtual
 	}
@@ -182,13 +185,13 @@ func orVirtual(usual, virtual []string) []string {
 var virtualName = regexp.MustCompile(`(?i)^(docker|br-|virbr|vboxnet|virtualbox|vmnet|vmware|vethernet|lx[cd]br|cni|` +
 	`podman|u?tun|wg|tailscale|zt)`)
 
-// interfaceHosts returns the IPv4 addresses of the connected interfaces.
-func interfaceHosts() (usual, virtual []string, err error) {
+// interfaceAddrs returns the IPv4 addresses of the connected interfaces, with their subnet masks.
+func interfaceAddrs() (usual, virtual []*net.IPNet, err error) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot list the network interfaces: %w", err)
 	}
-	var public []string
+	var public []*net.IPNet
 	for _, in := range interfaces {
 		if in.Flags&net.FlagRunning == 0 {
 			continue
@@ -202,11 +205,11 @@ func interfaceHosts() (usual, virtual []string, err error) {
 			switch {
 			case !ok || network.IP.To4() == nil || !network.IP.IsGlobalUnicast():
 			case virtualName.MatchString(in.Name):
-				virtual = append(virtual, network.IP.String())
+				virtual = append(virtual, network)
 			case network.IP.IsPrivate():
-				usual = append(usual, network.IP.String())
+				usual = append(usual, network)
 			default:
-				public = append(public, network.IP.String())
+				public = append(public, network)
 			}
 		}
 	}

@@ -48,7 +48,8 @@ type Choices struct {
 	HTTPAddr   string `json:"http_addr"`
 	PeerAddr   string `json:"peer_addr"`
 	GossipAddr string `json:"gossip_addr"`
-	// Host is the IP address at which this machine was reached during the setup. Optional: see [Choices.Advertise].
+	// Host is the IP address at which this machine was reached during the setup. Only the operator changes it
+	// afterwards. It is optional: see [Choices.Advertise].
 	Host string   `json:"host,omitempty"`
 	Join []string `json:"join,omitempty"`
 	// Founding is the request to found a cluster. The node removes it once the cluster exists, so that it founds no

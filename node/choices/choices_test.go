@@ -103,34 +103,28 @@ func TestTakenPortIsSkippedUnlessItWasGiven(t *testing.T) {
 }
 
 func TestAdvertisedHostFollowsTheMachine(t *testing.T) {
-	usual, virtual := []string{"192.168.1.7", "10.0.0.7"}, []string{"172.17.0.1"}
-	for _, tc := range []struct {
-		stored string
-		usual  []string
-		want   string
+	subnet := func(ip string) *net.IPNet { return &net.IPNet{IP: net.ParseIP(ip), Mask: net.CIDRMask(24, 32)} }
+	nat, school, docker := subnet("10.0.2.15"), subnet("192.168.1.7"), subnet("172.17.0.1")
+	both, virtual := []*net.IPNet{nat, school}, []*net.IPNet{docker}
+	for name, tc := range map[string]struct {
+		stored         string
+		usual, virtual []*net.IPNet
+		want           string
 	}{
-		{"", usual, "192.168.1.7"},
-		{"10.0.0.7", usual, "10.0.0.7"},
-		{"172.17.0.1", usual, "172.17.0.1"},
-		{"192.168.1.99", usual, "192.168.1.7"},
-		{"192.168.1.99", nil, "192.168.1.99"},
-		{"", nil, loopback},
+		"nothing is stored":      {"", both, virtual, "10.0.2.15"},
+		"stored address":         {"192.168.1.7", both, virtual, "192.168.1.7"},
+		"stored virtual address": {"172.17.0.1", both, virtual, "172.17.0.1"},
+		"stored second address":  {"192.168.1.8", []*net.IPNet{school, subnet("192.168.1.8")}, nil, "192.168.1.8"},
+		"switch is off":          {"192.168.1.7", []*net.IPNet{nat}, virtual, "10.0.2.15"},
+		"new lease":              {"192.168.1.99", both, virtual, "192.168.1.7"},
+		"new router":             {"192.168.0.99", []*net.IPNet{school}, virtual, "192.168.1.7"},
+		"only a virtual network": {"192.168.1.7", nil, virtual, "172.17.0.1"},
+		"no network":             {"192.168.1.7", nil, nil, "192.168.1.7"},
+		"no network or address":  {"", nil, nil, loopback},
 	} {
-		if got := chooseHost(tc.stored, tc.usual, virtual); got != tc.want {
-			t.Errorf("%+v: got %s", tc, got)
+		if got := chooseHost(tc.stored, tc.usual, tc.virtual); got != tc.want {
+			t.Errorf("%s: got %s, want %s", name, got, tc.want)
 		}
-	}
-}
-
-func TestLastAddressOutlivesAStartWithoutNetwork(t *testing.T) {
-	dir, c := t.TempDir(), Choices{Node: "n1", HTTPAddr: ":8080", PeerAddr: ":7400", GossipAddr: ":7946"}
-	for _, host := range []string{"192.168.1.7", "192.168.1.8", loopback} {
-		if err := c.remember(dir, host); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if stored, err := Load(dir); err != nil || stored.Host != "192.168.1.8" {
-		t.Errorf("stored %+v, %v", stored, err)
 	}
 }
 

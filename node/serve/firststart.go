@@ -173,11 +173,6 @@ func (o *Options) applyChoices() error {
 		return err
 	}
 	o.Chosen = &c
-	if o.isPC() {
-		if err := c.RememberHost(o.DataDir); err != nil {
-			return err
-		}
-	}
 	o.NodeID = cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
 	o.HTTPAddr = cmp.Or(o.ifGiven("http-addr", o.HTTPAddr), c.HTTPAddr)
 	o.PeerAddr = cmp.Or(o.ifGiven("peer-addr", o.PeerAddr), c.PeerAddr)
