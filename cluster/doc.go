@@ -47,8 +47,13 @@
 // records whether the node has been a member. A voter that has lost its log has forgotten its votes, and must not
 // bootstrap again under the same id.
 //
+// A member cannot change its name, because the cluster would take the new server id for a removed server. The caller of
+// [Start] therefore checks the name first (package offline).
+//
 // If two processes run on copies of one data directory, the process with the higher generation wins. The other members
-// close their connections to the older process and refuse new connections, which makes that process stop.
+// close their connections to the older process and refuse new connections, which makes that process stop. A copy's own
+// start raises its generation, so an outdated copy is detected only if the original has started again since the copy
+// was made.
 //
 // # Address changes
 //

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/gossip"
 	"github.com/hadir-school/hadir/cluster/raftlog"
 	"github.com/hadir-school/hadir/cluster/transport"
@@ -273,6 +274,11 @@ func (f *founder) explain(p plan, seen int) {
 
 // bootstrap writes the first configuration, which is the same on every founder.
 func (f *founder) bootstrap(p plan) error {
+	// The others may have founded the cluster with a set that this node announced before it was renamed.
+	if err := datadir.CheckName(f.cfg.DataDir, f.cfg.Name, transport.NamesOf(p.set, f.own.Incarnation())); err != nil {
+		return err
+	}
+
 	// In this order: the founders, the cluster's id, the log, the membership. A node that stops
 	// before the log has an entry founds again with the same set; one that was a member never
 	// does.

@@ -1,5 +1,6 @@
 // Package offline operates on the data directory of a stopped node. [Inspect] reads the directory, [Rollback] prepares
 // it for an older binary, and [Recover] turns the last surviving node of a cluster into a single-node cluster.
+// [CheckName] runs before each start, and refuses a name that contradicts the directory.
 //
 // # Recovery
 //

@@ -1,6 +1,10 @@
 package transport
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/hashicorp/raft"
+)
 
 // ServerID returns the raft server id of a node: its name and the incarnation of its data
 // directory. A node with an emptied disk is therefore another server.
@@ -12,6 +16,17 @@ func NodeName(id string) string {
 		return id[:i]
 	}
 	return id
+}
+
+// NamesOf returns the names under which a configuration lists the data directory with an incarnation. There are two
+// names if a node was admitted, was renamed before it received a log, and was admitted again.
+func NamesOf(c raft.Configuration, incarnation string) (names []string) {
+	for _, s := range c.Servers {
+		if name, found := strings.CutSuffix(string(s.ID), ServerID("", incarnation)); found {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // Protocol is the ALPN name of a protocol on the peer port. The name ends in a version number, which increases when the

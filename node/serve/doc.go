@@ -4,7 +4,7 @@
 // # Startup
 //
 //  1. The options, key file, time zone, administrator account and certificate are validated before anything is
-//     changed. Invalid usage exits with code 2.
+//     changed. So is the node's name, which must match the data directory. Invalid usage exits with code 2.
 //  2. The HTTP and debug listeners are bound, so a port conflict is reported before the data directory is created.
 //     Browsers and /readyz now receive a "starting" response, and other requests wait.
 //  3. [cluster.Start] opens the data directory, and starts peer RPC, gossip and Raft.

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/offline"
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/node/setup"
@@ -57,6 +58,9 @@ func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*s
 	if err := o.applyHosting(); err != nil {
 		return nil, err
 	}
+	if err := o.checkName(); err != nil {
+		return nil, err
+	}
 	if err := o.storeHostedJoin(); err != nil {
 		return nil, err
 	}
@@ -77,6 +81,24 @@ func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*s
 	}
 	p.setup = done
 	return p, nil
+}
+
+// checkName refuses a name that contradicts the data directory. It must precede every write, because a start counts
+// even if it fails later: a clone that raises the generation would retire its original.
+func (o *Options) checkName() error {
+	c, err := choices.Load(o.DataDir)
+	if errors.Is(err, choices.ErrNone) {
+		return offline.CheckName(o.DataDir, o.NodeID)
+	} else if err != nil {
+		return err
+	}
+	return offline.CheckName(o.DataDir, o.chosenName(c))
+}
+
+// chosenName returns the name of a node that was set up. Only a flag overrides the stored name, and the host name does
+// not.
+func (o *Options) chosenName(c choices.Choices) string {
+	return cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
 }
 
 // awaitSetup serves the setup until it ends. The result is zero if the node needs none.
@@ -173,7 +195,7 @@ func (o *Options) applyChoices() error {
 		return err
 	}
 	o.Chosen = &c
-	o.NodeID = cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
+	o.NodeID = o.chosenName(c)
 	o.HTTPAddr = cmp.Or(o.ifGiven("http-addr", o.HTTPAddr), c.HTTPAddr)
 	o.PeerAddr = cmp.Or(o.ifGiven("peer-addr", o.PeerAddr), c.PeerAddr)
 	o.GossipAddr = cmp.Or(o.ifGiven("gossip-addr", o.GossipAddr), c.GossipAddr)

@@ -24,7 +24,7 @@ const (
 
 // ExitCode returns the exit code for an error.
 func ExitCode(err error) int {
-	if _, usage := errors.AsType[*UsageError](err); usage {
+	if _, usage := errors.AsType[*UsageError](err); usage || errors.Is(err, datadir.ErrOtherName) {
 		return ExitUsage
 	}
 	if errors.Is(err, datadir.ErrRetired) {

@@ -1,0 +1,70 @@
+package offline
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+	"slices"
+
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
+)
+
+// CheckName returns [datadir.ErrOtherName] if the cluster knows the data in dir under another node name. It changes
+// nothing. It returns [store.ErrLocked] while a node runs on dir, and the error of [datadir.Check] if the stored name
+// would not help either.
+//
+// Other errors are left to the start of the node, which reports a damaged file or repairs it.
+func CheckName(dir, name string) error {
+	own, err := store.InspectNode(filepath.Join(dir, datadir.Node))
+	if errors.Is(err, store.ErrLocked) {
+		return err
+	}
+	if err != nil || own.Cluster.IsZero() {
+		return nil //nolint:nilerr // the node is new, or its start reports the error
+	}
+
+	// The members in state.db are quick to read, and confirm the name at almost every start.
+	applied := appliedNames(dir, own.Incarnation)
+	if slices.Contains(applied, name) {
+		return nil
+	}
+
+	// state.db may be missing, damaged or behind, so Raft's own files decide if they name this node.
+	known := raftNames(dir, own.Incarnation)
+	if len(known) == 0 {
+		known = applied
+	}
+	if err := datadir.CheckName(dir, name, known); err != nil {
+		return cmp.Or(datadir.Check(dir), err)
+	}
+	return nil
+}
+
+// appliedNames returns the names of an incarnation in state.db, or nil if that file is unreadable.
+func appliedNames(dir, incarnation string) (names []string) {
+	err := store.InspectState(filepath.Join(dir, datadir.State), func(tx *store.ReadTx) error {
+		members, err := fsm.DecodeConfiguration(tx.Configuration())
+		names = transport.NamesOf(members, incarnation)
+		return err
+	})
+	if err != nil {
+		return nil
+	}
+	return names
+}
+
+// raftNames returns the names of an incarnation in the latest configuration of the snapshots and the log. It returns
+// nil if those files are unreadable.
+func raftNames(dir, incarnation string) []string {
+	in := Inspection{Dir: dir, Sizes: map[string]int64{}}
+	if err := in.readSnapshots(in.path(datadir.Snapshots)); err != nil {
+		return nil
+	}
+	if err := in.readLog(in.path(datadir.Log)); err != nil {
+		return nil
+	}
+	return transport.NamesOf(in.Configuration, incarnation)
+}
