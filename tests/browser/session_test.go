@@ -66,6 +66,7 @@ func TestPagesAtTheEndOfASession(t *testing.T) {
 	t.Run("a roll call is sent after signing in", s.rollCallIsSent)
 	t.Run("a live page stays only with unsaved input", s.livePageStaysWithInput)
 	t.Run("a form survives its buttons and a lost connection", s.formSurvivesItsButtons)
+	t.Run("an old iPhone runs the action of the pressed button", s.oldIPhoneKeepsTheButton)
 	t.Run("signing out clears the other tabs", s.signOutClearsTabs)
 	t.Run("a guardian's sign-out clears the other tabs", s.guardianSignOutClearsTabs)
 }
@@ -94,6 +95,17 @@ func (s sessionSchool) formIsSavedOnce(t *testing.T) {
 	if len(found.Items) != 1 {
 		t.Errorf("the form has created %d people, want 1", len(found.Items))
 	}
+}
+
+// On iOS 15.0 to 15.3, a submit event has the submitter null.
+func (s sessionSchool) oldIPhoneKeepsTheButton(t *testing.T) {
+	const save = `form[action="/admin/people"] button.main`
+	p, _ := s.openAsAdmin(t, "/admin/people/new")
+	value[any](p, fmt.Sprintf(`Object.defineProperty(SubmitEvent.prototype, "submitter", { get: () => null });
+		Object.assign(document.querySelector(%q), { formAction: "/me", formMethod: "get", formNoValidate: true });
+		null`, save))
+	p.clickWhenLoaded(save)
+	p.await(`location.pathname === "/me"`)
 }
 
 func (s sessionSchool) rollCallIsSent(t *testing.T) {
@@ -229,7 +241,7 @@ func (p *tab) submitFormsWithoutSession() int {
 	for i, action := range actions {
 		form := fmt.Sprintf("edited[%d]", i)
 		before := value[string](p, "valuesOf("+form+")")
-		value[any](p, form+".requestSubmit(), null")
+		value[any](p, form+".requestSubmit("+form+".querySelector('button:not([type=button])')), null")
 		p.await(signInDialog)
 		p.click("#sign-in-again [type=button]")
 		if after := value[string](p, form+".isConnected ? valuesOf("+form+") : ''"); after != before {

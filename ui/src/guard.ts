@@ -15,13 +15,13 @@ let hasAsked = false; // after a refresh has found the session ended
 function hold(event: SubmitEvent): void {
   const form = event.target as HTMLFormElement;
   if (event.defaultPrevented || form === released || !form.matches(guarded)) return;
-  if (event.submitter === undefined) return; // An old browser does not report the button.
+  if (!event.submitter) return; // Old browsers do not report the button, whose action may differ from the form's.
 
   event.preventDefault();
   if (!held.has(form)) void checkAndSubmit(form, event.submitter);
 }
 
-async function checkAndSubmit(form: HTMLFormElement, button: HTMLElement | null): Promise<void> {
+async function checkAndSubmit(form: HTMLFormElement, button: HTMLElement): Promise<void> {
   document.querySelector("#form-offline")?.remove();
   held.add(form);
   markSent(form);
@@ -32,8 +32,7 @@ async function checkAndSubmit(form: HTMLFormElement, button: HTMLElement | null)
   if (session === "ended") return;
   if (session === "offline") return showOffline(form);
   released = form;
-  if (button) button.click();
-  else if (form.dispatchEvent(new Event("submit", { bubbles: true, cancelable: true }))) form.submit();
+  button.click();
   released = undefined;
 }
 
