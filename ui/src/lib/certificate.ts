@@ -4,9 +4,12 @@ import { probeScope } from "./shell";
 
 export type Certificate = "trusted" | "missing";
 
-/** isCertificateError excludes the security errors that a hotspot's page or a browser without storage causes. */
-function isCertificateError({ name, message }: Error): boolean {
-  return name === "SecurityError" && !/MIME|redirect|insecure/i.test(message);
+/**
+ * isCertificateError recognizes Chromium's message. A proxy's sign-in page and a browser without storage cause other
+ * security errors. Their messages may quote the probe's scope, which contains the word "certificate".
+ */
+export function isCertificateError({ name, message }: Error): boolean {
+  return name === "SecurityError" && message.includes("certificate error");
 }
 
 async function probe(): Promise<Certificate | undefined> {
