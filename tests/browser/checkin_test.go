@@ -82,15 +82,23 @@ func TestOfflineCheckInIsSentLater(t *testing.T) {
 	onlyClaim(t, demo, user)
 }
 
-// TestCheckInNeedsNoStorage checks in on a phone that cannot store the check-in. The page must send its form.
+// TestCheckInNeedsNoStorage checks in on a phone that cannot store the check-in. The page must send it
+// from memory, and must not call it saved meanwhile.
 func TestCheckInNeedsNoStorage(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	user := demo.student(t)
 	p := newPhone(t, b, demo.Client.Base, user)
 	value[bool](p, "IDBObjectStore.prototype.put = () => { throw new Error('full'); }, true")
+	value[any](p, hangRequests)
+	value[any](p, recordLooks)
 	p.click(checkInButton)
-	p.await("document.querySelector('.receipt[data-look=accepted]:not(#receipt)')") // The server has rendered it.
+	p.await("window.isHanging")
+	value[bool](p, `document.dispatchEvent(new Event("resume"))`)
+	p.awaitReceipt("accepted")
+	if looks := value[[]string](p, "looks"); slices.Contains(looks, "waiting") || !slices.Contains(looks, "refused") {
+		t.Errorf("the receipt had the looks %v", looks)
+	}
 	onlyRecord(t, demo, user)
 }
 

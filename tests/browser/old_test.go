@@ -10,7 +10,7 @@ import (
 // oldBrowser removes features that the oldest supported browsers lack.
 const oldBrowser = `delete AbortSignal.timeout; delete String.prototype.replaceAll; delete Array.prototype.at;
 	delete Element.prototype.replaceChildren; delete HTMLFormElement.prototype.requestSubmit;
-	delete Navigator.prototype.locks; delete Navigator.prototype.storage; delete Navigator.prototype.wakeLock;`
+	delete Navigator.prototype.storage; delete Navigator.prototype.wakeLock;`
 
 func TestStubbornPhoneChecksIn(t *testing.T) {
 	longtest.Only(t)
@@ -23,7 +23,7 @@ func TestStubbornPhoneChecksIn(t *testing.T) {
 		{"no storage", "Storage.prototype.setItem = undefined", receipt},
 		{"error at the start", "JSON.parse = undefined", plainForm},
 		{"error while sending", "delete window.AbortController", plainForm},
-		{"no disk", "IDBFactory.prototype.open = undefined", plainForm},
+		{"no disk", "IDBFactory.prototype.open = undefined", receipt},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			page, err := newDevice(t, b, chromium.Phone).Page() // The errors of this page are expected.

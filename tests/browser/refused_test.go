@@ -14,7 +14,7 @@ var refusals = map[string]string{
 		const refuse = () => { throw new DOMException("The operation is insecure.", "SecurityError"); };
 		const hide = (owner, names) => names.forEach((name) => Object.defineProperty(owner, name, { get: refuse }));
 		hide(window, ["WebSocket", "localStorage", "sessionStorage", "indexedDB", "caches", "AudioContext"]);
-		hide(Navigator.prototype, ["serviceWorker", "storage", "locks", "wakeLock", "geolocation", "vibrate"]);
+		hide(Navigator.prototype, ["serviceWorker", "storage", "wakeLock", "geolocation", "vibrate"]);
 	}`,
 	"used": `{
 		function refuse() { throw new DOMException("The operation is insecure.", "SecurityError"); }
@@ -22,7 +22,7 @@ var refusals = map[string]string{
 		window.WebSocket = window.AudioContext = Storage.prototype.setItem = IDBFactory.prototype.open = refuse;
 		Navigator.prototype.vibrate = Geolocation.prototype.watchPosition = refuse;
 		ServiceWorkerContainer.prototype.register = StorageManager.prototype.persist = reject;
-		LockManager.prototype.request = WakeLock.prototype.request = reject;
+		WakeLock.prototype.request = reject;
 		CacheStorage.prototype.open = CacheStorage.prototype.delete = reject;
 	}`,
 }

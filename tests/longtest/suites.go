@@ -107,7 +107,8 @@ var All = []Suite{
 			"tests/schoolday"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
-		"TestTripOfAClassTakesTwoTapsAndIsOneRow", "TestRefusedPartsOfTheBrowserStopNoPage").
+		"TestTripOfAClassTakesTwoTapsAndIsOneRow", "TestRefusedPartsOfTheBrowserStopNoPage",
+		"TestPhoneChecksInWhileAFrozenTabBlocksItsDisk", "TestKioskDeliversCardsWhileAFrozenTabBlocksItsDisk").
 		checks("ui/src school/checkin"),
 	long("browsers", "./tests/browser", "TestMorningWithOutagesInFirefox", "TestMorningWithOutagesInWebKit").
 		with(otherBrowsers...).alias("firefox", "webkit").

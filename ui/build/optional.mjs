@@ -2,7 +2,6 @@
 // Add a feature only if its use is guarded, or if the page works without it.
 export const optional = new Map(Object.entries({
   // Scripts.
-  "navigator.locks": "two tabs may send one check-in, under the same key",
   "navigator.storage": "the browser may evict the data",
   ".persist": "the browser may evict the data",
   "navigator.vibrate": "no vibration",

@@ -5,13 +5,14 @@ import { pageClock } from "./lib/clock";
 import { differs, watchClock } from "./lib/compare";
 import { optional } from "./lib/optional";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
-import { type Profile, recall, remember } from "./lib/profile";
+import { type Profile, recall, remember, watchUser } from "./lib/profile";
 import { locationOf, type Place, watchWhileVisible } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
 import {
   codeOf, type Decision, decisionOf, detailsOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
 } from "./lib/receipt";
 import { currentServer } from "./lib/school";
+import { SpareStore } from "./lib/spare";
 import { follow, followNode, type Watcher } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
@@ -61,6 +62,7 @@ Alpine.data("checkin", () => ({
       remember(profile);
     }
     const { user: owner } = profile;
+    const hasUserLeft = watchUser(owner);
     const clock = pageClock();
     const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data };
     let place: Place = { state: "seeking" };
@@ -69,7 +71,7 @@ Alpine.data("checkin", () => ({
     let current: CheckIn | undefined; // shown on the receipt
     let sending = false;
     let wasPressed = false; // Browsers refuse to vibrate before the user has touched the page.
-    let broken = false; // the script or the disk has failed
+    let broken = false; // the script has failed
     let sendPlainly: (() => void) | undefined; // the form that was pressed, until its first attempt has ended
     let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
     if (scan && scan.until < clock.now()) scan = undefined;
@@ -92,7 +94,8 @@ Alpine.data("checkin", () => ({
       const d = (current.answer ?? {}) as Decision;
       const at = d.attendance?.first_seen_at ?? d.received_at ?? current.body.client_time;
       const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
-      const now = broken && current.state === "waiting" ? "refused" : lookOf(current, sending, letter);
+      const isAtRisk = broken || (!sending && !store.isSafe(current.key));
+      const now = isAtRisk && current.state === "waiting" ? "refused" : lookOf(current, sending, letter);
       let detail = `checkin.${now}.text`;
       const why = d.reason ?? d.code;
       if (why === "claim_exists" || why === "claim_expired" || why === "unproven_place") detail = `checkin.${why}`;
@@ -122,12 +125,15 @@ Alpine.data("checkin", () => ({
     const chosenNode = data["node"]; // only in a demo
     const checkIns = `${chosenNode ? `/n/${chosenNode}` : ""}/api/v1/checkins`;
     const deps = browser(checkIns, responseTimeout, proofHeaders);
+    const store = new SpareStore(deps.store, () => performance.now());
     const outbox = new Outbox(
       {
         ...deps,
+        store,
         school: () => profile.school,
         seemsOffline: () => !navigator.onLine || !online,
         send: async (checkIn) => {
+          if (hasUserLeft()) return void location.replace("/"); // The request would check in the next user.
           const reply = await deps.send(checkIn);
           if (reply) lastResponse = clock.now();
           if (reply?.status === 401) location.assign("/");
@@ -177,7 +183,7 @@ Alpine.data("checkin", () => ({
       sendPlainly = async () => {
         sendPlainly = undefined;
         if (!navigator.onLine) return; // The form might fail, so the stored check-in must stay.
-        await added.then((checkIn) => (checkIn.body === body ? deps.store.remove(checkIn.key) : undefined)).catch(console.error);
+        await added.then((checkIn) => (checkIn.body === body ? store.remove(checkIn.key) : undefined)).catch(console.error);
         form.submit();
       };
       current = await added;
@@ -188,7 +194,7 @@ Alpine.data("checkin", () => ({
     this.checkIn = async (event) => {
       if (sending) return;
       await press(event.target as HTMLFormElement).catch((error: unknown) => {
-        console.error(error); // such as a phone that cannot store it
+        console.error(error);
         submit(event);
       });
     };
@@ -245,7 +251,7 @@ Alpine.data("checkin", () => ({
 
     document.querySelector(".today")?.addEventListener("hadir:shown", show);
     optional(() => navigator.storage?.persist());
-    optional(() => outbox.drain().then(count)); // Without a disk, a press sends the plain form.
+    optional(() => outbox.drain().then(count));
     for (const [target, name] of [[document, "visibilitychange"], [window, "pageshow"], [window, "online"]] as const) {
       target.addEventListener(name, () => void outbox.drain());
     }

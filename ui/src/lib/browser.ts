@@ -28,15 +28,6 @@ export function browser(path: string, timeout: number, headers?: (checkIn: Check
     },
     now: () => Date.now(),
     random: () => Math.random(),
-    exclusive: async <T>(work: () => Promise<T>) => {
-      let result: Promise<T> | undefined;
-      try {
-        await navigator.locks.request(`hadir-drain${path}`, { ifAvailable: true }, (lock) => lock && (result = work()));
-      } catch {
-        result ??= work(); // The browser has no locks, or refuses them. An error of the work is in its result.
-      }
-      return result;
-    },
     later: (ms, work) => setTimeout(work, ms),
   };
 }

@@ -3,7 +3,7 @@
 //
 // Each card has a receipt, which names its event. Only the receipt for the resent card replaces it. So a reload, a lost
 // response or a second restore needs no further state.
-import { openStore } from "./disk";
+import { openStore, withTimeout } from "./disk";
 import type { Body, Direction, Reply } from "./outbox";
 import { belongsTo, type Labelled, labelled, type Server } from "./school";
 
@@ -56,7 +56,7 @@ export interface Deps {
 }
 
 export function cardStore(): CardStore {
-  const cards = openStore("hadir-confirmed-cards", "cards", { keyPath: "key" });
+  const cards = withTimeout(openStore("hadir-confirmed-cards", "cards", { keyPath: "key" }));
   return {
     after: (key) => cards<Card[]>("readonly", (store) => store.getAll(IDBKeyRange.lowerBound(key, true), pageSize)),
     put: (card) => cards("readwrite", (store) => store.put(card), "strict"),

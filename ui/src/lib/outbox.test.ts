@@ -21,7 +21,7 @@ type Reply = { status: number; retryAfter?: number; answer?: unknown } | "lost" 
 
 let disk: Disk;
 let sent: CheckIn[];
-let replies: Reply[];
+let replies: Array<Reply | Promise<Reply>>;
 let timers: Array<() => void>;
 let states: string[];
 let stored: boolean; // whether each check-in was on disk when it was sent
@@ -33,7 +33,7 @@ function page(later = 0, seemsOffline = false, school?: string): Outbox {
       send: async (checkIn) => {
         stored &&= disk.rows.has(checkIn.key);
         sent.push(structuredClone(checkIn));
-        const reply = replies.shift() ?? "lost";
+        const reply = await (replies.shift() ?? "lost");
         if (reply === "lost") return undefined;
         if (reply instanceof Error) throw reply;
         return { retryAfter: 0, answer: undefined, ...reply };
@@ -42,7 +42,6 @@ function page(later = 0, seemsOffline = false, school?: string): Outbox {
       seemsOffline: () => seemsOffline,
       school: () => school,
       random: () => 0.5,
-      exclusive: (work) => work(),
       changed: (checkIn) => states.push(checkIn.state),
       failed: (error) => states.push(String(error)),
       later: (_, work) => timers.push(work),
@@ -228,4 +227,39 @@ test("a queued check-in is known as such after a reload", async () => {
   await settled();
   await page().drain();
   expect(sent.map((c) => c.wasQueued)).toEqual([undefined, true]);
+});
+
+test("a page sends the check-ins of a frozen page, which only repeats them when it wakes up", async () => {
+  let wake = (_: Reply): void => undefined;
+  replies = [new Promise((done) => (wake = done)), ...Array(4).fill({ status: 201 })];
+  const frozen = page();
+  const keys = [(await frozen.add({ ...body, card: "1" })).key, (await frozen.add({ ...body, card: "2" })).key];
+  await settled();
+  await page().drain();
+  expect([sent.slice(1).map((c) => c.key), disk.rows.size]).toEqual([keys, 0]);
+
+  wake("lost");
+  await settled();
+  expect([sent.slice(3).map((c) => c.key), disk.rows.size]).toEqual([keys, 0]);
+  expect(await frozen.undecided()).toEqual([]);
+});
+
+test.each(["made", "repeated"])("a page gets the decision of a check-in that it has %s and another page has sent", async (how) => {
+  const visible = page();
+  if (how === "repeated") await page().add(body);
+  await visible.add(body);
+  await settled();
+  replies = [{ status: 201 }, { status: 201 }];
+  await page().drain();
+  states = [];
+  await visible.drain();
+  expect(states).toEqual(["decided"]);
+});
+
+test("a page gets the decision of a check-in that another page has sent as offline", async () => {
+  replies = [{ status: 422, answer: { code: "key_reused" } }, { status: 202, answer: { status: "review" } }];
+  const checkIn = await page().add(body);
+  await settled();
+  expect(sent.map((c) => c.body.offline)).toEqual([undefined, true]);
+  expect(checkIn.answer).toEqual({ status: "review" });
 });

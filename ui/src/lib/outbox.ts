@@ -2,8 +2,8 @@
 // body, before it is sent, and stays until it is decided. After a crash or a lost
 // response the same key and body are sent again, and the cluster counts them once.
 //
-// Only one page of a browser sends at a time, oldest first. Check-ins that the server
-// refuses for good are kept and shown.
+// Every open page sends, oldest first, and never waits for another page: the browser may
+// have frozen that page. Check-ins that the server refuses for good are kept and shown.
 import { wait } from "./backoff";
 import type { Location } from "./place";
 import { ulid } from "./ulid";
@@ -60,7 +60,6 @@ export interface Deps {
   seemsOffline?(): boolean; // only a hint, because a server on the same machine is reachable without a network
   now(): number;
   random(): number;
-  exclusive<T>(work: () => Promise<T>): Promise<T | undefined>; // undefined if another page has the lock
   changed(checkIn: CheckIn): void;
   failed(error: unknown): void; // of the disk or the script: waiting for a network will not help
   later(ms: number, work: () => void): void;
@@ -75,11 +74,16 @@ export interface Limits {
 const phone: Limits = { maxWait: 60_000, maxDelay: 30_000 };
 const repeatWithin = 5 * 60_000; // a later check-in may be for another session
 
+const isUndecided = ({ state }: CheckIn): boolean => state === "waiting" || state === "recorded";
+
 export class Outbox {
   private failed = 0;
   private draining = false;
   private again = false;
   private scheduled = false; // a retry
+  // These undecided check-ins have been reported to this page, by key. Another page may send and delete them. This page
+  // then still sends them, because it needs the decision for its receipt.
+  private readonly reported = new Map<string, CheckIn>();
 
   constructor(private readonly deps: Deps, private readonly owner: number, private readonly limits = phone) {}
 
@@ -92,13 +96,14 @@ export class Outbox {
     const repeats = (c: CheckIn): boolean => c.body.type === body.type && c.body.card === body.card && now - c.madeAt < repeatWithin;
     const waiting = (await this.undecided()).find((c) => c.state === "waiting" && repeats(c));
     if (waiting) {
+      this.reported.set(waiting.key, waiting);
       void this.drain();
       return waiting;
     }
     const checkIn: CheckIn = { key: ulid(now), owner: this.owner, body, gateCode, madeAt: now, tries: 0, state: "waiting", status: 0 };
     checkIn.school = this.deps.school?.();
     await this.deps.store.put(checkIn);
-    this.deps.changed(checkIn);
+    this.report(checkIn);
     void this.drain();
     return checkIn;
   }
@@ -107,7 +112,8 @@ export class Outbox {
   async undecided(): Promise<CheckIn[]> {
     const school = this.deps.school?.();
     const isOwn = (c: CheckIn): boolean => c.owner === this.owner && (!c.school || !school || c.school === school);
-    return (await this.deps.store.all()).filter((c) => isOwn(c) && (c.state === "waiting" || c.state === "recorded"));
+    const stored = (await this.deps.store.all()).map((c) => [c.key, c] as const);
+    return [...new Map([...stored, ...this.reported]).values()].filter((c) => isOwn(c) && isUndecided(c));
   }
 
   /** settle stores a decision that did not come as the response to send. */
@@ -129,7 +135,7 @@ export class Outbox {
     try {
       do {
         this.again = false;
-        await this.deps.exclusive(() => this.sendAll());
+        await this.sendAll();
       } while (this.again);
     } catch (error) {
       this.retry(0);
@@ -146,13 +152,12 @@ export class Outbox {
       const wasRecorded = checkIn.state === "recorded";
       if (wasRecorded && this.again) return;
       checkIn.tries += 1;
-      await this.deps.store.put(checkIn).catch(console.error); // a full disk must not hold it back
       const reply = await this.deliver(checkIn);
       if (!reply) return this.retry(0);
       checkIn.status = reply.status;
       const state = outcome(reply.status, reply.answer);
       if (state === "later") {
-        this.deps.changed(checkIn);
+        this.report(checkIn);
         return this.retry(reply.retryAfter * 1000);
       }
       if (state !== "refused") this.failed = 0;
@@ -166,7 +171,8 @@ export class Outbox {
   /**
    * deliver sends a check-in. If it has waited, it is marked as offline, or else its delivery would count as the arrival.
    * After a failed attempt, it is marked at once if the phone seems to be offline.
-   * If an earlier attempt did reach the server, the key belongs to the unmarked body, which then gets the decision.
+   * The key belongs to the body that reached the server first, from any page. If that body differs in the mark, it is
+   * sent again to get the decision.
    */
   private async deliver(checkIn: CheckIn): ReturnType<Deps["send"]> {
     if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > this.limits.maxDelay) checkIn.body = { ...checkIn.body, offline: true };
@@ -175,8 +181,8 @@ export class Outbox {
       checkIn.body = { ...checkIn.body, offline: true };
       await this.deps.store.put(checkIn).catch(console.error); // maxDelay marks it at the latest
     }
-    if (!checkIn.body.offline || (reply?.answer as { code?: unknown } | undefined)?.code !== "key_reused") return reply;
-    checkIn.body = { ...checkIn.body, offline: false };
+    if ((reply?.answer as { code?: unknown } | undefined)?.code !== "key_reused") return reply;
+    checkIn.body = { ...checkIn.body, offline: !checkIn.body.offline };
     return this.deps.send(checkIn);
   }
 
@@ -186,6 +192,12 @@ export class Outbox {
     // The server keeps decisions. All else is kept here.
     if (state === "decided") await this.deps.store.remove(checkIn.key);
     else await this.deps.store.put(checkIn);
+    this.report(checkIn);
+  }
+
+  private report(checkIn: CheckIn): void {
+    if (isUndecided(checkIn)) this.reported.set(checkIn.key, checkIn);
+    else this.reported.delete(checkIn.key);
     this.deps.changed(checkIn);
   }
 

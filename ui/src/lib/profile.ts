@@ -23,3 +23,13 @@ export function recall(): Profile | undefined {
 export function forget(): void {
   storage.remember("profile", {});
 }
+
+/**
+ * watchUser returns a function that reports whether a user has since signed out, or been replaced, in another tab.
+ * Without storage, that function always returns false.
+ */
+export function watchUser(user: number): () => boolean {
+  const isLast = (): boolean => recall()?.user === user;
+  const wasLast = isLast();
+  return () => wasLast && !isLast();
+}

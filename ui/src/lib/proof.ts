@@ -36,16 +36,23 @@ export function scanOf(fragment: string): Scan | undefined {
 
 const ecdsa = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 
-let keys: ReturnType<typeof openStore> | undefined;
+const keys = openStore("hadir-phone", "keys");
 
-/** keyPair returns the keys of this browser. It creates them once, and the private one cannot be exported. */
+const storedKeyPair = (): Promise<CryptoKeyPair | undefined> => keys("readonly", (store) => store.get("own"));
+
+/**
+ * keyPair returns the keys of this browser. It creates them once, and the private key cannot be exported. If two pages
+ * create keys at the same time, both use the pair that was stored first.
+ */
 async function keyPair(): Promise<CryptoKeyPair> {
-  keys ??= openStore("hadir-phone", "keys");
-  const stored = await keys<CryptoKeyPair | undefined>("readonly", (store) => store.get("own"));
+  const stored = await storedKeyPair();
   if (stored) return stored;
+
   const created = await crypto.subtle.generateKey(ecdsa, false, ["sign"]);
-  await keys("readwrite", (store) => store.add(created, "own"), "strict"); // only one page sends at a time
-  return created;
+  await keys("readwrite", (store) => store.add(created, "own"), "strict").catch(console.warn);
+  const first = await storedKeyPair();
+  if (!first) throw new Error("cannot store the keys");
+  return first;
 }
 
 async function sign(text: string): Promise<string> {
