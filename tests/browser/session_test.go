@@ -241,7 +241,8 @@ func (p *tab) submitFormsWithoutSession() int {
 	for i, action := range actions {
 		form := fmt.Sprintf("edited[%d]", i)
 		before := value[string](p, "valuesOf("+form+")")
-		value[any](p, form+".requestSubmit("+form+".querySelector('button:not([type=button])')), null")
+		button := "[..." + form + ".elements].find(({ type }) => type === 'submit')"
+		value[any](p, form+".requestSubmit("+button+"), null")
 		p.await(signInDialog)
 		p.click("#sign-in-again [type=button]")
 		if after := value[string](p, form+".isConnected ? valuesOf("+form+") : ''"); after != before {
