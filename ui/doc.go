@@ -18,6 +18,7 @@
 //   - A binary built with only the Go toolchain contains the sources of the JavaScript, which [BuildScripts] builds
 //     into a cache. Until then, it serves the style sheets from their sources, and no JavaScript. A template calls
 //     "scripted" before it offers a feature that requires JavaScript.
+//   - The indentation of a template never reaches a page. page_layout.go says which line breaks become spaces.
 //   - Templates contain no inline scripts or styles, so the content security policy can forbid both.
 //
 // # Trade-offs

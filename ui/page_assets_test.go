@@ -75,8 +75,10 @@ func TestTemplatesLinkOnlyWhatTheBinaryHas(t *testing.T) {
 	guarded := regexp.MustCompile(`\{\{(- )?with asset "\w+\.js"\}\}<script type="module" src="\{\{\.\}\}">|` +
 		`<link rel="stylesheet" href="\{\{asset "\w+\.css"\}\}">|` +
 		`\{\{if scripted\}\}<button[^>]* data-print>`)
+	lineBreakBeforeTag := regexp.MustCompile(`\}\}\n\t*<`)
 	needsGuard := regexp.MustCompile(`.*(<script|stylesheet|data-print).*`)
 	eachTemplate(t, func(template, source string) {
+		source = lineBreakBeforeTag.ReplaceAllString(source, "}}<")
 		for _, line := range needsGuard.FindAllString(guarded.ReplaceAllString(source, ""), -1) {
 			t.Errorf("%s: a program without scripts may lack what this line needs: %s", template, line)
 		}

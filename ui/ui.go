@@ -65,7 +65,7 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
 			reports := &memo{templates: m.templates} // A large report does not displace the rows of open pages.
 			m.templates.Funcs(template.FuncMap{"memo": m.render, "chart": reports.render, "each": reports.renderEach})
-			return m.templates.ParseFS(files, "templates/*.html")
+			return parseTemplates(m.templates)
 		})
 	}
 	if _, err := p.templates[Indonesian](); err != nil {

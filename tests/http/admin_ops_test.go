@@ -24,7 +24,7 @@ func TestQueuePage(t *testing.T) {
 	t.Parallel()
 	w, _, _ := newOpsWorld(t)
 	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach",
-		"800 ms · 99% at most 4 s", ">Ani\n",
+		"800 ms · 99% at most 4 s", ">Ani ",
 		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, queuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
 		`name="seq" value="7"`)
 	_, silent, found := strings.Cut(page, "not responding</span>")

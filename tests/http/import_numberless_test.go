@@ -32,7 +32,7 @@ func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	body := w.wantPage(w.get(adminID, w.preview(namesAndClasses)), http.StatusOK,
-		"<dt>Siswa baru</dt>\n<dd>3</dd>", "<dt>Guru baru</dt>\n<dd>1</dd>", "memuat 4 orang baru tanpa nomor")
+		"<dt>Siswa baru</dt><dd>3</dd>", "<dt>Guru baru</dt><dd>1</dd>", "memuat 4 orang baru tanpa nomor")
 	wantAbsent(t, body, texttest.Phrase(t, "import.created.admin", "Admin baru"))
 
 	first := w.importFile(namesAndClasses, "generate_passwords=true")

@@ -196,8 +196,8 @@ func TestPageShowsClocksThatDifferAndAsks(t *testing.T) {
 	for _, doubt := range []siteclock.Doubt{"", siteclock.Split} {
 		s.setStatus(func(s *cluster.Status) { s.Time.Doubt, s.Nodes[1].ClockAhead = doubt, -15*time.Hour })
 		wantParts(t, s.open("/admin/clock"), "cannot know which one is right", `data-device-time="needed"`,
-			"server n1\n<p><strong>Monday, 23 November 2026, 06:58",
-			"server n2\n<p><strong>Sunday, 22 November 2026, 15:58")
+			"server n1<p><strong>Monday, 23 November 2026, 06:58",
+			"server n2<p><strong>Sunday, 22 November 2026, 15:58")
 	}
 }
 

@@ -141,7 +141,7 @@ var All = []Suite{
 		"TestJournalIsAccessibleAndPrintsWithItsSignatures",
 		"TestTimesheetAndSummaryOfFiftyPrintOnOnePage", "TestWallFollowsArrivalsUntilItIsRevoked",
 		"TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet", "TestFirstPageWithAChecklistIsAccessible").
-		checks("ui/css ui/templates ui/src"),
+		checks("ui/css ui/templates ui/page_layout.go ui/src"),
 	long("verdict", "./tests/system", "TestHealthStatusAgreesWithACheckInUnderEveryFault").
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
