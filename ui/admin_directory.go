@@ -1,5 +1,7 @@
 package ui
 
+import "slices"
+
 // People is a page of the list of people.
 type People struct {
 	Inputs
@@ -31,4 +33,9 @@ type PersonRow struct {
 	IsPicked  bool
 
 	NoClass, NoPhone, NoCard bool
+}
+
+// HasUsualPhones reports whether the guardians' numbers need no attention: none is missing, and each is a mobile.
+func (r PersonRow) HasUsualPhones() bool {
+	return !r.NoPhone && !slices.ContainsFunc(r.Guardians, func(g Guardian) bool { return !g.IsMobile })
 }

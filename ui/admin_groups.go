@@ -16,7 +16,7 @@ type GroupList struct {
 	Query, Only string     // filter
 	Table       ClassTable
 	Rows        []AdminGroup // the departments
-	Offers      []ReplaceOffer
+	Offers      ReplaceOffers
 }
 
 // ClassTable shows what each class still lacks, with the form for the homeroom teachers.
@@ -72,7 +72,7 @@ type GroupPage struct {
 	Who, As, Since           string // values in the form that adds people
 	Today                    string
 	Matches                  []Match
-	Offers                   []ReplaceOffer
+	Offers                   ReplaceOffers
 	HasGate                  bool
 	HasHistory               bool // the group has had members or lessons
 	Archives                 bool // a deletion keeps the history; not until an upgrade is finished

@@ -113,7 +113,7 @@ type PersonAccount struct {
 	Strays           []Stray // the person, in planned promotions
 	Created, Updated time.Time
 	Groups           []Membership
-	Offers           []ReplaceOffer
+	Offers           ReplaceOffers
 	Classes          []AdminGroup
 	Class, On        string // values in the form that moves a pupil
 

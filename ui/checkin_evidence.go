@@ -41,12 +41,18 @@ type Doubts struct {
 	Expanded         uint64 // the line of a long list that a refresh keeps open; 0 for none
 }
 
+// HasPeople reports whether any list names a person.
+func (d Doubts) HasPeople() bool { return slices.ContainsFunc(d.Lists, DoubtList.HasPeople) }
+
 // DoubtList lists the people with one kind of doubt: shared, new, early, outside, remote, skipping or no_lesson.
 type DoubtList struct {
 	Kind   string
 	People []Doubt
 	More   ByClass // the people without a row
 }
+
+// HasPeople reports whether the list names a person, with or without a row.
+func (l DoubtList) HasPeople() bool { return len(l.People) > 0 || len(l.More.Lines) > 0 }
 
 // Doubt is a person in Doubts, with flagged check-ins or with a mark.
 type Doubt struct {

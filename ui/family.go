@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // FamilyEntry is the page on which a new device opens a guardian's link. It shows nothing about the child.
 type FamilyEntry struct {
@@ -38,6 +41,21 @@ type FamilyToday struct {
 	Unsure   bool      // check-ins may be missing, so a mark is NotYet instead of Absent
 	Reported Code      // of a request for the whole day that awaits a decision
 	SentHome time.Time // when the child was sent home ill; zero for never
+}
+
+// HasCode reports whether a session of the day has the attendance code.
+func (t FamilyToday) HasCode(code Code) bool {
+	return slices.ContainsFunc(t.Marks, func(m Member) bool { return m.Code == code })
+}
+
+// WasSeen reports whether a session of the day has a time of arrival or departure.
+func (t FamilyToday) WasSeen() bool {
+	return slices.ContainsFunc(t.Marks, func(m Member) bool { return !m.In.IsZero() || !m.Out.IsZero() })
+}
+
+// HasCome reports whether the child attends a session of the day. An unconfirmed check-in does not count.
+func (t FamilyToday) HasCome() bool {
+	return slices.ContainsFunc(t.Marks, func(m Member) bool { return m.IsAttending() && !m.IsUnconfirmed })
 }
 
 // FamilyDay is a school day with the code of each session.
@@ -86,6 +104,11 @@ type FamilyChild struct {
 	MaxDays          int    // of a request
 
 	OffersArrivals, GetsArrivals bool // a message at each arrival and departure
+}
+
+// HasReachedLimit reports whether a total of the semester has reached the school's limit.
+func (c FamilyChild) HasReachedLimit() bool {
+	return slices.ContainsFunc(c.SemesterTotals, func(t SemesterTotal) bool { return t.Reached })
 }
 
 // SemesterTotal is a total of the semester beside the school's limit. Without a code, it is the share of missed days.

@@ -1,5 +1,7 @@
 package ui
 
+import "slices"
+
 // ReplaceAll is the page that asks before it replaces the links or the printed cards of a group.
 type ReplaceAll struct {
 	Inputs
@@ -14,4 +16,12 @@ type ReplaceOffer struct {
 	ID                 uint64
 	Name               string
 	HasLinks, HasCards bool
+}
+
+// ReplaceOffers are the offers of one page.
+type ReplaceOffers []ReplaceOffer
+
+// HasCards reports whether an offer includes printed cards.
+func (offers ReplaceOffers) HasCards() bool {
+	return slices.ContainsFunc(offers, func(o ReplaceOffer) bool { return o.HasCards })
 }

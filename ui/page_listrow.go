@@ -75,4 +75,15 @@ var partFuncs = map[string]any{
 		r.Chips = append(r.Chips, Chip{Text: text, Tone: tone})
 		return r
 	},
+	"unfolded": rowsAboveFold,
+}
+
+// rowsAboveFold returns how many rows of a list stand above its folded rest. The fold takes a row itself, so it hides
+// at least two.
+func rowsAboveFold(rows int) int {
+	const shown = 5
+	if rows <= shown+1 {
+		return rows
+	}
+	return shown
 }

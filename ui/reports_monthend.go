@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // MonthCard links from a home page to the month-end page.
 type MonthCard struct {
@@ -20,6 +23,17 @@ type DraftMonth struct {
 	Month  time.Time
 	Groups []string
 	Href   string
+}
+
+// maxDraftGroups is the number of groups that the row of a DraftMonth names.
+const maxDraftGroups = 6
+
+// FirstGroups returns the names of the groups, with an ellipsis in place of those beyond maxDraftGroups.
+func (m DraftMonth) FirstGroups() string {
+	if len(m.Groups) > maxDraftGroups {
+		return strings.Join(m.Groups[:maxDraftGroups], ", ") + ", …"
+	}
+	return strings.Join(m.Groups, ", ")
 }
 
 // MonthHint links a homeroom teacher to her class's recap, while the last month can still be corrected.

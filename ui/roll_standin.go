@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // StandIn is the page that chooses who takes the roll call of a class in place of its teacher.
 type StandIn struct {
@@ -16,6 +19,11 @@ type StandIn struct {
 	Named              []Duty
 	Open               Dates       // the days of a new stand-in; zero if all have one
 	Candidates, Others []Candidate // the first few, and the rest
+}
+
+// IsOtherPicked reports whether the chosen teacher is among Others, which the page then unfolds.
+func (s StandIn) IsOtherPicked() bool {
+	return slices.ContainsFunc(s.Others, func(c Candidate) bool { return c.Picked })
 }
 
 // Candidate is a teacher who could stand in.

@@ -17,3 +17,11 @@ type FromHome struct {
 	Fault   string // of Origin
 	Refused string // of the address that was typed
 }
+
+// TicksMembers reports whether the checkbox for AdmitsMembers is ticked. A refused form keeps the user's choice.
+func (h FromHome) TicksMembers() bool {
+	if h.Values.Has("way") {
+		return h.Values.Has("members")
+	}
+	return h.AdmitsMembers
+}
