@@ -30,6 +30,9 @@ func (s *site) browser(email, password string) string {
 	return cookiesOf(s.call(newRequest("POST /sign-in", form, atPage(""))))
 }
 
+// adminBrowser signs the administrator in with the form, and returns the cookies.
+func (s *site) adminBrowser() string { return s.browser(harness.AdminEmail, harness.AdminPassword) }
+
 // open requests a page and follows redirects.
 func (s *site) open(path, cookie string) (r response, root *html.Node) {
 	const maxRedirects = 5
@@ -97,7 +100,7 @@ func (s *site) settingsForm(path, cookie string) url.Values {
 
 // saveSettings changes the given settings, skipping any that the binary lacks.
 func (s *site) saveSettings(changes map[string]string) {
-	cookie := s.browser(harness.AdminEmail, harness.AdminPassword)
+	cookie := s.adminBrowser()
 	form := s.settingsForm(settingsPath, cookie)
 	for name, value := range changes {
 		if form.Has(name) {
@@ -110,7 +113,7 @@ func (s *site) saveSettings(changes map[string]string) {
 
 // settings returns the settings, which only their pages show.
 func (s *site) settings() object {
-	all, cookie := object{}, s.browser(harness.AdminEmail, harness.AdminPassword)
+	all, cookie := object{}, s.adminBrowser()
 	for _, path := range []string{settingsPath, letterheadPath, barcodesPath, fromHomePath} {
 		for name, values := range s.settingsForm(path, cookie) {
 			all[name] = values[0]

@@ -5,8 +5,9 @@
 //
 // The tests run the same scenario, called the story, against the released binary and the current binary, and compare
 // the responses. The current binary then restores the release's backup, and starts on the release's data directories.
-// Further tests upgrade a school that was set up in the browser, restore it from its nightly backup, and upgrade a
-// hosted school that has sent one-time keys to a guardian. HADIR_UPGRADE_FROM selects the releases.
+// Further tests upgrade a school that was set up in the browser, restore it from its nightly backup, upgrade a hosted
+// school that has sent one-time keys to a guardian, and upgrade a school after a time correction and after a restore.
+// HADIR_UPGRADE_FROM selects the releases.
 //
 // Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
 // attendance codes may differ only between absent (A) and unknown (?).
@@ -73,10 +74,10 @@ func (g *guard) run(sv services) {
 		"released": func(g *guard) {
 			g.liveWithRelease(sv, described)
 			old = g.school
-			restored := g.restore()
-			g.upgrade() // meanwhile the restored node waits for the nodes that have queued check-ins
+			restored, reference := g.restore(), g.restoreWithRelease()
+			g.upgrade() // meanwhile the restored nodes wait for the nodes that have queued check-ins
 			if restored != nil {
-				g.compareRestored(restored)
+				g.compareRestored(restored, g.expectedAfterRestore(reference))
 			}
 		},
 		"current": func(g *guard) { again = g.liveAgain(sv, described) },
@@ -86,6 +87,9 @@ func (g *guard) run(sv services) {
 	}
 	if since(g.release, "0.5.0") {
 		parts["hosted"] = func(g *guard) { g.followKeys(sv.zone) }
+	}
+	if since(g.release, "0.7.0") {
+		parts["lost time"] = func(g *guard) { g.followLostTime(sv) }
 	}
 
 	var running sync.WaitGroup
@@ -184,8 +188,47 @@ func (g *guard) restore() *site {
 	return node
 }
 
-// compareRestored compares a restored node with the release. Only Redis has given it the queued check-ins.
-func (g *guard) compareRestored(node *site) {
+// restoreWithRelease lets the release restore its own backup into a new node. It returns nil before 0.7.0, the first
+// release whose restore makes an absence in a lost session unknown.
+func (g *guard) restoreWithRelease() *site {
+	if !since(g.release, "0.7.0") {
+		return nil
+	}
+	node := g.school.replacement(g.old)
+	node.start(g.old, 0)
+	_, err := node.command(g.old, "restore", g.school.stored.backup)
+	node.check(err)
+	return node
+}
+
+// expectedAfterRestore returns the reads that a restore must produce. The days and lessons that include the lost
+// session come from reference, the release's own restore, unless that is nil. Closed months never come from there.
+func (g *guard) expectedAfterRestore(reference *site) object {
+	s := g.school
+	reads := afterRestore(s.stored.backedUp)
+	if reference == nil {
+		return reads
+	}
+
+	reference.signIn()
+	g.compareQueued("restore by the release", reference)
+	reference.awaitComplete()
+	for path := range reads {
+		hasAbsences := strings.HasPrefix(path, "/days?") || strings.HasPrefix(path, "/lessons?")
+		if !hasAbsences || slices.Contains(s.signed, path) {
+			continue
+		}
+		reads[path] = reference.read(nil, path)
+		if refused := text(reads[path], "refused"); refused != "" {
+			g.t.Fatalf("the release refuses GET %s after its restore: %s", path, refused)
+		}
+	}
+	reference.stop()
+	return reads
+}
+
+// compareRestored compares a restored node with the expected reads. Only Redis has given it the queued check-ins.
+func (g *guard) compareRestored(node *site, reads object) {
 	s := g.school
 	node.signIn()
 	g.compareQueued("restore", node)
@@ -193,8 +236,9 @@ func (g *guard) compareRestored(node *site) {
 		g.add(storage, "restore: the exported outbox is refused: %v: %s", err, out)
 	}
 	awaitUpkeep(node)
-	g.compareReads("restore", node, afterRestore(s.stored.backedUp))
+	g.compareReads("restore", node, reads)
 	g.compareOpenMonth("restore", node)
+	g.compareFirstCounted("restore", node)
 	g.compareAccess("restore", node, s.device)
 	g.compareScript("restore", node, http.StatusUnauthorized)
 	g.confirmAbsence(node)
@@ -219,6 +263,7 @@ func (g *guard) upgrade() {
 	awaitUpkeep(s.site)
 	g.compareReads("upgrade", s.site, s.stored.reads)
 	g.compareOpenMonth("upgrade", s.site)
+	g.compareFirstCounted("upgrade", s.site)
 	g.comparePages()
 	g.compareStream()
 	g.compareScreens()

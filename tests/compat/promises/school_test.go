@@ -103,7 +103,12 @@ func (s *school) exchange(q request) (response, bool) {
 // catchUp waits until the first node shows every change. In some releases that is a moment after the response.
 func (s *school) catchUp() {
 	s.t.Helper()
-	s.call(newRequest("GET /tokens?limit=1&consistency=strong", nil))
+	s.catchUpAt(s.Nodes[0])
+}
+
+func (s *school) catchUpAt(n *harness.Node) {
+	s.t.Helper()
+	s.call(newRequest("GET /tokens?limit=1&consistency=strong", nil, atNode(n)))
 }
 
 // try sends a request and keeps its response.
@@ -173,6 +178,9 @@ func (s *school) checkIn(label, token string, body object, options ...option) re
 // job starts a job, waits for its end, and keeps its result.
 func (s *school) job(label, line string, body any) response {
 	s.t.Helper()
+	for _, n := range s.Nodes { // Any node may run the job, and a dry run reads that node's own state.
+		s.catchUpAt(n)
+	}
 	r, sent := s.exchange(newRequest(line, body))
 	if !sent {
 		return r

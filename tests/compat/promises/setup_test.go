@@ -173,7 +173,7 @@ func (g *guard) followSetup(zone *time.Location) {
 	was.nightly = p.awaitBackup()
 	was.file = readFile(g.t, was.nightly)
 
-	was.cookie = p.browser(harness.AdminEmail, harness.AdminPassword)
+	was.cookie = p.adminBrowser()
 	was.sheet = p.sheet(was.cookie)
 	was.certificate = p.certificate()
 	was.keyFile = readFile(g.t, filepath.Join(p.Nodes[0].Dir, "cluster.key"))
@@ -199,7 +199,7 @@ func (p *pc) found() (s smallSchool) {
 	var err error
 	s.disk, err = filepath.EvalSymlinks(p.t.TempDir())
 	must(p.t, err)
-	p.submit("/admin/backups/folder", p.browser(harness.AdminEmail, harness.AdminPassword),
+	p.submit("/admin/backups/folder", p.adminBrowser(),
 		url.Values{"node": {text(p.choices(), "node")}, "dir": {s.disk}})
 	p.awaitBackup()
 
@@ -230,7 +230,7 @@ func (g *guard) upgradePC(p *pc, was smallSchool) {
 		}
 	}
 
-	p.submit("/admin/backups/now", p.browser(harness.AdminEmail, harness.AdminPassword), url.Values{})
+	p.submit("/admin/backups/now", p.adminBrowser(), url.Values{})
 	if !strings.HasPrefix(p.awaitBackup(), was.disk) {
 		g.add(storage, "%s: its backup folder is lost", when)
 	}

@@ -75,13 +75,20 @@ type site struct {
 
 // site prepares a site of three nodes, and starts none.
 func (sv services) site(t *testing.T, name, program string) *site {
-	s := &site{t: t, zone: sv.zone, client: newClient(nil), redis: redistest.Start(t), hooks: newReceiver(t)}
+	s := sv.siteOf(t, program, 3)
+	s.hooks = newReceiver(t)
+	s.connect = func() { sv.connect(s, name) }
+	return s
+}
+
+// siteOf prepares a site without exports or a webhook, and starts none of its nodes.
+func (sv services) siteOf(t *testing.T, program string, nodes int) *site {
+	s := &site{t: t, zone: sv.zone, client: newClient(nil), redis: redistest.Start(t)}
 	s.args = []string{
 		"--time-zone", sv.zone.String(), "--raft-multiplier", "2", "--min-free-mib", "16",
 		"--snapshot-kib", "2", "--trailing-logs", "16",
 	}
-	s.connect = func() { sv.connect(s, name) }
-	s.prepare(program, 3)
+	s.prepare(program, nodes)
 	return s
 }
 

@@ -79,8 +79,6 @@ func (s *school) enterOpenMonth() {
 	s.enterSampleDays("open month", s.openMonth)
 }
 
-var shiftOffer = regexp.MustCompile(`name="offer" value="([^"]+)"`)
-
 // shiftMorning lets four pupils come at 06:50, while the clock shows 11:00 or later. An administrator corrects that.
 func (s *school) shiftMorning() {
 	from := s.now()
@@ -94,26 +92,8 @@ func (s *school) shiftMorning() {
 	}
 	s.expect("letters under a wrong clock", s.lettersOf(s.room.id, s.date(0)), want)
 
-	admin := s.browsers["admin"]
-	s.submit("/admin/clock/suggest", admin,
-		url.Values{"dated_from": {from.Format(momentLayout)}, "dated_until": {s.now().Format(momentLayout)}})
-	s.catchUp()
-	page, _ := s.open("/admin/clock", admin)
-	offer := shiftOffer.FindSubmatch(page.raw)
-	if offer == nil {
-		s.t.Fatalf("/admin/clock offers no shift: %s", page)
-	}
-	s.submit("/admin/clock/shift", admin, url.Values{"offer": {string(offer[1])}, "really": {s.date(0) + "T06:50"}})
-
-	var events []any
-	s.await("the end of the shift", func() error {
-		events = s.events()
-		if !slices.ContainsFunc(events, func(e any) bool { return text(e, "data", "action") == "clock.shifted" }) {
-			return fmt.Errorf("the last event is %v", events[len(events)-1])
-		}
-		return nil
-	})
-	s.awaitComplete() // A node notices the end of a time correction a moment later.
+	s.proposeCorrection(from.Format(momentLayout), s.now().Format(momentLayout))
+	events := s.correctTime(s.date(0) + "T06:50")
 
 	withdrawn := slices.DeleteFunc(events, func(e any) bool { return text(e, "type") != "attendance.withdrawn" })
 	s.expect("records that a shift withdraws", fmt.Sprint(len(withdrawn)), "4")
@@ -131,6 +111,36 @@ func (s *school) shiftMorning() {
 	for _, id := range s.room.pupils {
 		s.keep(fmt.Sprintf("/days?user_id=%d&from=%s&to=%s", id, s.lastMonth(1), s.date(0)))
 	}
+}
+
+// proposeCorrection proposes a time correction for the entries between two moments.
+func (s *school) proposeCorrection(from, until string) {
+	s.submit("/admin/clock/suggest", s.adminBrowser(), url.Values{"dated_from": {from}, "dated_until": {until}})
+	s.catchUp()
+}
+
+var shiftOffer = regexp.MustCompile(`name="offer" value="([^"]+)"`)
+
+// correctTime accepts the proposed time correction with the true moment of its first entry. It waits for the end of
+// the correction, and returns all events.
+func (s *school) correctTime(really string) (events []any) {
+	admin := s.adminBrowser()
+	page, _ := s.open("/admin/clock", admin)
+	offer := shiftOffer.FindSubmatch(page.raw)
+	if offer == nil {
+		s.t.Fatalf("/admin/clock proposes no time correction: %s", page)
+	}
+	s.submit("/admin/clock/shift", admin, url.Values{"offer": {string(offer[1])}, "really": {really}})
+
+	s.await("the end of the time correction", func() error {
+		events = s.events()
+		if !slices.ContainsFunc(events, func(e any) bool { return text(e, "data", "action") == "clock.shifted" }) {
+			return fmt.Errorf("the last event is %v", events[len(events)-1])
+		}
+		return nil
+	})
+	s.awaitComplete() // A node notices the end of a time correction a moment later.
+	return events
 }
 
 // momentLayout is that of a field of the type datetime-local.

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // keptEntries holds the entries that phones and a kiosk keep about one day of a class. Browsers send them in the format
@@ -76,7 +75,10 @@ func (k keptEntries) arrivalOfTeacher(at *site) string {
 	return ""
 }
 
-var pageEpoch = regexp.MustCompile(`data-history="([^"]+)"`)
+var (
+	pageEpoch  = regexp.MustCompile(`data-history="([^"]+)"`)
+	pageSchool = regexp.MustCompile(`data-school="([^"]+)"`)
+)
 
 // fillRollCall returns a form as a user's phone saves it at a time of day. The answers are indexed like the pupils.
 func (s *school) fillRollCall(user int, clock string, answers map[int]string) url.Values {
@@ -94,6 +96,14 @@ func (s *school) fillRollCall(user int, clock string, answers map[int]string) ur
 		"taken_at": {fmt.Sprint(savedAt.UnixMilli())}, "origin_time": {fmt.Sprint(s.now().UnixMilli())},
 		"origin_user": {fmt.Sprint(user)}, "origin_epoch": {string(epoch[1])},
 	}
+	if since(s.release, "0.7.0") { // A later binary must derive the same identity, or it refuses the form.
+		identity := pageSchool.FindSubmatch(page.raw)
+		if identity == nil {
+			s.t.Fatalf("the roll call's page contains no school identity: %s", page)
+		}
+		form.Set("origin_school", string(identity[1]))
+	}
+
 	for n, answer := range answers {
 		id := fmt.Sprint(k.pupils[n])
 		form.Set("was."+id, "")
@@ -168,7 +178,7 @@ func (g *guard) compareQueuedForm(when string, at *site) {
 		return
 	}
 	k := g.school.kept
-	g.deliverForm(when, at, at.browser(harness.AdminEmail, harness.AdminPassword), k.queuedForm)
+	g.deliverForm(when, at, at.adminBrowser(), k.queuedForm)
 
 	const want = "HSHT"
 	if got := at.lettersOf(k.class, k.date); got != want {

@@ -21,6 +21,7 @@ type cast struct {
 	browsers                     map[string]string // cookies by role
 	room                         classroom
 	kept                         keptEntries
+	partialRevision              string // path of a revision that omits the start of its month
 	families
 }
 
@@ -80,6 +81,8 @@ func (s *school) live() {
 	s.changeGroups()
 	s.backdate()
 	s.saveRollCalls()
+	s.startMidSemester()
+	s.closeLargeClass()
 	s.importPeople()
 	s.closeMonth()
 	s.counsel()
@@ -88,6 +91,7 @@ func (s *school) live() {
 	s.tellParents()
 	s.comeFromHome()
 	s.readAsEveryone()
+	s.searchByWords()
 	s.requestStatus()
 	s.operate()
 	s.readOwnWrites()
@@ -168,12 +172,16 @@ func deletionsIn(events []any, oldestYear int) (d deletions) {
 	return d
 }
 
-// found sets the school up.
-func (s *school) found() {
+// readDocument reads the OpenAPI document of the running binary, and selects the document that the client follows.
+func (s *school) readDocument() {
 	s.own = newDocument(s.call(newRequest("GET /openapi.json", nil)).body)
 	s.api = s.describe(s.own)
 	s.used["GET /openapi.json"] = true
+}
 
+// found sets the school up.
+func (s *school) found() {
+	s.readDocument()
 	s.class = int(number(list(s.read(nil, "/groups"), "items")[0], "id"))
 	s.ani = s.do("create a pupil", "POST /users",
 		object{"name": aniName, "email": aniEmail, "role": "student", "password": password}).id()
@@ -200,7 +208,7 @@ func (s *school) configure() {
 
 	s.do("count from a day", "PATCH /settings", object{"counts_from": fmt.Sprint(s.now().Year()-7, "-07-01")})
 	s.keep("/settings")
-	admin := s.browser(harness.AdminEmail, harness.AdminPassword)
+	admin := s.adminBrowser()
 	s.submit(letterheadPath, admin, url.Values{"place": {"Bogor"}, "principal": {"Bu Sri"}})
 	s.submit(barcodesPath, admin, url.Values{"admit": {"true"}})
 }
@@ -216,7 +224,7 @@ func (s *school) signInPeople() {
 	s.teacherSession = text(signedIn.body, "token")
 	s.session("wrong password", aniEmail, "wrong "+password)
 	s.browsers = map[string]string{
-		"admin":   s.browser(harness.AdminEmail, harness.AdminPassword),
+		"admin":   s.adminBrowser(),
 		"teacher": s.browser(harness.TeacherEmail, harness.StudentPassword),
 		"pupil":   s.browser(harness.StudentEmail(0), harness.StudentPassword),
 	}

@@ -81,22 +81,30 @@ func (l *listener) close() {
 	}
 }
 
-// requestStatus requests the node's status over the stream, and keeps the frame as a view.
+// requestStatus requests the node's status over the stream, and keeps the frames as views.
 func (s *school) requestStatus() {
-	if !since(s.release, "0.6.0") {
-		return
+	if since(s.release, "0.6.0") {
+		s.view("frame status", s.statusFrame(s.Admin.Token))
 	}
-	conn, err := s.Admin.Dial(within(s.t), websocket.Dialer{}, nil, nil)
+	if since(s.release, "0.7.0") {
+		s.view("frame status of a pupil", s.statusFrame(s.pupilSession))
+	}
+}
+
+// statusFrame opens a stream with a token, and returns the response to a status request.
+func (s *school) statusFrame(token string) (frame any) {
+	client := s.Admin
+	client.Token = token
+	conn, err := client.Dial(within(s.t), websocket.Dialer{}, nil, nil)
 	s.check(err)
 	defer conn.Close()
 	must(s.t, conn.SetReadDeadline(time.Now().Add(patience)))
 	s.check(conn.WriteJSON(object{"t": "status"}))
 
-	var frame any
 	for text(frame, "t") != "status" {
 		s.check(conn.ReadJSON(&frame))
 	}
-	s.view("frame status", frame)
+	return frame
 }
 
 // position is a position in the stream, with the frames that follow it.
