@@ -81,6 +81,14 @@ type layout4 interface {
 	canonLayout4(c codec) Content
 }
 
+// layout5 is content with fields that follow those of layout 4, from MentionLevel on.
+type layout5 interface {
+	// hasLayout5 reports whether one of them is set.
+	hasLayout5() bool
+	// canonLayout5 is canon for them.
+	canonLayout5(c codec) Content
+}
+
 // completed is content to which the receiving node adds something.
 type completed interface {
 	// chosen returns the content without it, so that a retry has the same hash.
@@ -100,6 +108,11 @@ func hasLayout3(c Content) bool {
 func hasLayout4(c Content) bool {
 	l, ok := c.(layout4)
 	return ok && l.hasLayout4()
+}
+
+func hasLayout5(c Content) bool {
+	l, ok := c.(layout5)
+	return ok && l.hasLayout5()
 }
 
 // FactKind is the type of a fact. The values are append-only.
@@ -231,7 +244,7 @@ func (f Fact) canon(c codec) Detail {
 	if c.r == nil {
 		kind = f.Kind()
 	}
-	version := c.layout(hasAppended(f.Content), hasLayout3(f.Content), hasLayout4(f.Content))
+	version := c.layout(hasAppended(f.Content), hasLayout3(f.Content), hasLayout4(f.Content), hasLayout5(f.Content))
 	c.fields(&f.ID, &f.Seq, (*uint8)(&kind))
 	if c.r != nil {
 		f.Content = kind.Empty()
@@ -247,8 +260,11 @@ func (f Fact) canon(c codec) Detail {
 	if l, ok := f.Content.(layout3); ok && version >= 3 {
 		f.Content = l.canonLayout3(c)
 	}
-	if l, ok := f.Content.(layout4); ok && version == 4 {
+	if l, ok := f.Content.(layout4); ok && version >= 4 {
 		f.Content = l.canonLayout4(c)
+	}
+	if l, ok := f.Content.(layout5); ok && version >= 5 {
+		f.Content = l.canonLayout5(c)
 	}
 
 	switch version {
@@ -258,6 +274,8 @@ func (f Fact) canon(c codec) Detail {
 		c.requireExtension(hasLayout3(f.Content))
 	case 4:
 		c.requireExtension(hasLayout4(f.Content))
+	case 5:
+		c.requireExtension(hasLayout5(f.Content))
 	}
 	return f
 }

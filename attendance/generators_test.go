@@ -397,6 +397,10 @@ func validContents(t *rapid.T) []Content {
 			Slot: Slot{validID(t), validID(t), day, start, start + 45}, Title: "IPA", State: LessonHeld,
 			Late: []uint64{2}, Observations: validObservations(t),
 		},
+		Lesson{
+			Slot: Slot{validID(t), validID(t), day, start, start + 45}, Title: "IPA", State: LessonHeld,
+			Present: []uint64{1, 2}, Unmentioned: []uint64{2},
+		},
 		validObservations(t).Added[0],
 		EarlierTotals{validID(t), Dates{february, february + 9}, Missed{3, 2, 1}},
 	}
@@ -513,6 +517,7 @@ func validBody(t *rapid.T, op Op) Body {
 			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
 			roll.Call.Present = validIDs(t)
 			roll.Call.SavedAt = rapid.SampledFrom([]Millis{0, 1e12}).Draw(t, "saved at")
+			roll.Call.Unmentioned = rapid.SampledFrom([][]uint64{nil, call.Missing}).Draw(t, "unmentioned")
 		}
 		return roll
 	case OpPutClockRun:

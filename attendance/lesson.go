@@ -73,6 +73,10 @@ type Lesson struct {
 
 	// Observations is set only in a command, by the receiving node.
 	Observations ObservationChanges
+
+	// Unmentioned lists the pupils whom a change through the API did not name, ascending. They keep their places in the
+	// lists, so a time correction does not move them with that change. The receiving node sets it.
+	Unmentioned []uint64
 }
 
 // LeaveReport is a teacher's statement that a missing pupil is sick or excused.
@@ -220,7 +224,8 @@ func (l Lesson) checkPeriods() error {
 }
 
 func (l Lesson) checkLists() error {
-	if err := cmp.Or(checkIDs(l.Present), checkIDs(l.Late), checkIDs(l.Missing)); err != nil {
+	err := cmp.Or(checkIDs(l.Present), checkIDs(l.Late), checkIDs(l.Missing), checkIDs(l.Unmentioned))
+	if err != nil {
 		return err
 	}
 
@@ -236,6 +241,8 @@ func (l Lesson) checkLists() error {
 		return invalid.New("state", invalid.Conflict, "present, late, missing")
 	case all == 0 && l.State == LessonHeld:
 		return invalid.New("present", invalid.Missing)
+	case len(Minus(l.Unmentioned, l.Pupils())) > 0:
+		return errors.New("an unmentioned pupil is not listed")
 	}
 	return nil
 }
@@ -285,7 +292,17 @@ func (l Lesson) canonLayout4(c codec) Content {
 	return l
 }
 
+func (l Lesson) hasLayout5() bool { return len(l.Unmentioned) > 0 }
+
+func (l Lesson) canonLayout5(c codec) Content {
+	c.fields(&l.Unmentioned)
+	return l
+}
+
 func (l Lesson) level() uint32 {
+	if l.hasLayout5() {
+		return MentionLevel
+	}
 	if l.At != 0 || l.hasLayout4() {
 		return SavedAtLevel
 	}
@@ -297,6 +314,7 @@ func (l Lesson) level() uint32 {
 
 func (l Lesson) chosen() Content {
 	l.At, l.Observations = 0, ObservationChanges{}
+	l.Unmentioned = nil
 	l.Reports = slices.Clone(l.Reports)
 	for i, r := range l.Reports {
 		l.Reports[i] = LeaveReport{UserID: r.UserID, Code: r.Code}
@@ -313,9 +331,9 @@ func DecodeSlot(b []byte) (Slot, error) {
 }
 
 func (r *Reader) slot() Slot {
-	r.Version(1)
-	r.Uint() // id
-	r.Uint() // seq
+	r.Version(5) // Every layout begins with the same fields.
+	r.Uint()     // id
+	r.Uint()     // seq
 	if FactKind(r.Uint8()) != LessonFact {
 		r.fail("fact is not a lesson")
 	}

@@ -10,7 +10,7 @@ package attendance
 // one node on 0.3.0 stays at level 14, below [LessonLevel], so it cannot store lessons yet.
 //
 // A released level never changes. All features of the next release share the following level.
-const Level uint32 = 18
+const Level uint32 = 19
 
 // Levels 2 to 13 were released in 0.2.0. Release 0.1.0 uses level 1.
 const (
@@ -180,4 +180,11 @@ const (
 	BothListsLevel = 18
 	// UnchangedRowLevel makes a time correction keep an absent mark that a later save of the roll call did not change.
 	UnchangedRowLevel = 18
+)
+
+// Level 19 is not released yet.
+const (
+	// MentionLevel adds RollCall.Unmentioned and Lesson.Unmentioned. A time correction moves only what a save said
+	// about each person. That rule replaces the rule of [UnchangedRowLevel].
+	MentionLevel = 19
 )

@@ -70,6 +70,9 @@ func (b PutRoll) People() []uint64 {
 }
 
 func (b PutRoll) level() uint32 {
+	if b.Call.hasLayout5() {
+		return MentionLevel
+	}
 	if len(Minus(b.Call.Present, b.Call.Missing)) < len(b.Call.Present) {
 		return BothListsLevel
 	}
@@ -132,11 +135,19 @@ func (b *PutRoll) fields(c codec) {
 		c.fields(&b.Call.Present)
 	}
 
-	if b.needsSavedAtLevel() || (c.r != nil && len(c.r.b) > 0) {
-		c.fields(&b.Call.SavedAt)
-		b.Observations.origins(c)
-		c.requireExtension(b.needsSavedAtLevel())
+	hasMore := func() bool { return c.r != nil && len(c.r.b) > 0 }
+	if !b.needsSavedAtLevel() && !b.Call.hasLayout5() && !hasMore() {
+		return
 	}
+	c.fields(&b.Call.SavedAt)
+	b.Observations.origins(c)
+
+	if !b.Call.hasLayout5() && !hasMore() {
+		c.requireExtension(b.needsSavedAtLevel())
+		return
+	}
+	c.fields(&b.Call.Unmentioned)
+	c.requireExtension(b.Call.hasLayout5())
 }
 
 func (b PutRoll) wire() message { return &pb.PutRoll{Roll: encode(b.fields)} }

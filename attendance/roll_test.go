@@ -10,3 +10,16 @@ func TestOnlyAMemberOfBothListsNeedsItsLevel(t *testing.T) {
 		}
 	}
 }
+
+// A node of 0.7.0 cannot decode the list.
+func TestUnmentionedPeopleNeedTheirLevel(t *testing.T) {
+	ids := []uint64{1}
+	for _, body := range []Body{
+		PutRoll{Call: RollCall{IsObserved: true, Missing: ids, Unmentioned: ids}},
+		PutFact{Content: Lesson{Missing: ids, Unmentioned: ids}},
+	} {
+		if got := (Command{Body: body}).Level(); got != MentionLevel {
+			t.Errorf("%+v has level %d, want %d", body, got, MentionLevel)
+		}
+	}
+}

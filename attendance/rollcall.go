@@ -43,6 +43,11 @@ type RollCall struct {
 
 	// SavedAt is when the teacher saved the form on the phone, if IsObserved. It is 0 if unknown.
 	SavedAt Millis
+
+	// Unmentioned lists the members of Missing and Present about whom this save says nothing, ascending, if IsObserved.
+	// They are listed because of an earlier save or other evidence, so a time correction does not move them. Examples
+	// are the absent members of another part of a large group, and a member whose answer has lost a conflict.
+	Unmentioned []uint64
 }
 
 // Observation derives a member's observation from a roll call that has no stored observations. Saw is Absent for a
@@ -96,12 +101,14 @@ func (r RollCall) check() error {
 		return errors.New("the list of those present is too long, or the roll call is not observed")
 	case r.SavedAt != 0 && !r.IsObserved:
 		return errors.New("only an observed roll call has a time of saving")
+	case r.hasLayout5() && (!r.IsObserved || len(Minus(r.Unmentioned, Union(r.Missing, r.Present))) > 0):
+		return errors.New("an unmentioned member is not listed, or the roll call is not observed")
 	case r.At != 0:
 		return errors.New("the state machine sets the time of a roll call")
 	}
 	return cmp.Or(
 		CheckDay("date", r.Day), checkRange("session", r.Session, 1, MaxSessions), checkIDs(r.Missing),
-		checkIDs(r.Present), checkRange("taken_at", r.SavedAt, 0, MaxMillis),
+		checkIDs(r.Present), checkIDs(r.Unmentioned), checkRange("taken_at", r.SavedAt, 0, MaxMillis),
 	)
 }
 
@@ -128,5 +135,12 @@ func (r RollCall) hasLayout4() bool { return r.SavedAt != 0 }
 
 func (r RollCall) canonLayout4(c codec) Content {
 	c.fields(&r.SavedAt)
+	return r
+}
+
+func (r RollCall) hasLayout5() bool { return len(r.Unmentioned) > 0 }
+
+func (r RollCall) canonLayout5(c codec) Content {
+	c.fields(&r.Unmentioned)
 	return r
 }

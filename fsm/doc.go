@@ -139,6 +139,8 @@
 //     further proposed corrections from them (clockrun.go).
 //   - A roll call, lesson or note is rebuilt from all of its saved versions, each with its most recently corrected
 //     time. The order of several time corrections therefore does not matter (shiftsaves.go).
+//   - From [attendance.MentionLevel] on, a save moves only what it said about each person. A row for which it stored
+//     nothing counts as listed, unless the person is already marked in the correct session (shiftobservations.go).
 //
 // # Retention and erasure
 //

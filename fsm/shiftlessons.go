@@ -78,11 +78,20 @@ func (a *applier) rightLesson(from history, slot attendance.Slot) (id uint64, ha
 func (a *applier) deriveLesson(h history) (err error) {
 	f := attendance.Fact{ID: h.stored.ID}
 	var first attendance.Millis
-	for _, s := range h.saves {
-		if !h.counts(s) {
+	var previous attendance.Lesson
+	for i, s := range h.saves {
+		if !h.holds(s) {
 			continue
 		}
 		l, _ := s.Content.(attendance.Lesson)
+		if h.isRearranged(i) {
+			l = rebaseLesson(l, previous)
+		}
+		previous = l
+		if !h.counts(s) {
+			continue
+		}
+
 		if s.replacedBy == 0 {
 			first = cmp.Or(first, s.takenAt())
 		}
@@ -102,6 +111,17 @@ func (a *applier) deriveLesson(h history) (err error) {
 	return a.saveDerived(h, f)
 }
 
+// rebaseLesson returns a save of a lesson whose unmentioned pupils are listed as in the previous save of its right day.
+func rebaseLesson(l, previous attendance.Lesson) attendance.Lesson {
+	rebase := func(list, before []uint64) []uint64 {
+		kept := attendance.Minus(before, attendance.Minus(before, l.Unmentioned))
+		return attendance.Union(attendance.Minus(list, l.Unmentioned), kept)
+	}
+	l.Present, l.Late = rebase(l.Present, previous.Present), rebase(l.Late, previous.Late)
+	l.Missing, l.Unmentioned = rebase(l.Missing, previous.Missing), nil
+	return l
+}
+
 // lessons is the observer for lessons. A pupil has at most one observation per lesson.
 type lessons struct{ *applier }
 
@@ -115,6 +135,9 @@ func (lessons) listed(s save) map[uint64]attendance.Code {
 	}
 	return all
 }
+
+// isAboutAll is true, because a pupil whom a lesson does not list is not part of it.
+func (lessons) isAboutAll(save) bool { return true }
 
 func (x lessons) observe(
 	s save, user uint64, saw attendance.Code, at attendance.Millis,

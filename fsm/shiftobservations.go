@@ -13,6 +13,8 @@ type observer interface {
 	owns(f attendance.Fact, o attendance.Observation) bool
 	// listed returns what the lists of a save have for each of its people.
 	listed(s save) map[uint64]attendance.Code
+	// isAboutAll reports whether a save also speaks for the people whom it does not list.
+	isAboutAll(s save) bool
 	// observe returns the observation of a save at a time. ok is false if the person has no such session.
 	observe(s save, user uint64, saw attendance.Code, at attendance.Millis) (_ attendance.Observation, ok bool, _ error)
 	// isAlike reports whether two answers are the same but for details.
@@ -134,21 +136,22 @@ func (r *replay) before(f attendance.Fact, user uint64, stored attendance.Observ
 // derive returns the observations of a user after all saves.
 //
 // A form stores only what is not known already. So the lists of a save complete its observations if it was made on the
-// wrong day, or on top of a save of another day.
+// wrong day, or on top of a save of another day. Such a save gives no observation to a user whom it does not mention.
 func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance.Observations, err error) {
 	days, followsOther := r.session.Day.Only(), false
 	for _, x := range r.forms {
 		days.Since = min(days.Since, x.dated.Day, x.right.Day)
 		days.Until = max(days.Until, x.dated.Day+1, x.right.Day+1)
 		followsOther = followsOther || !r.holds(x.save)
-		if !r.counts(x.save) {
+		isMisled := followsOther || x.hasMoved()
+		if !r.countsFor(x, user) || (isMisled && x.omits(user) && len(rows) == 0) {
 			continue
 		}
 
 		if rows, err = r.applyChanges(x, user, rows); err != nil {
 			return nil, err
 		}
-		if !followsOther && !x.hasMoved() {
+		if !isMisled || x.omits(user) {
 			continue
 		}
 		if rows, err = r.complete(x, user, rows, days); err != nil {
@@ -156,6 +159,21 @@ func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance
 		}
 	}
 	return rows, nil
+}
+
+// countsFor reports whether a save counts for a user. A save that has moved yields to a later save only for the people
+// whom that save mentions.
+//
+// For example, part 1 of Tuesday's roll call is saved under Monday. The clock is fixed, and the teacher saves part 2.
+// After the time correction, Tuesday has both parts.
+func (r *replay) countsFor(x form, user uint64) bool {
+	if r.level < attendance.MentionLevel {
+		return r.counts(x.save)
+	}
+	return r.holds(x.save) && !slices.ContainsFunc(r.forms, func(later form) bool {
+		isAbout := r.isAboutAll(later.save) || later.listed[user] != 0 || len(later.changes[user]) > 0
+		return r.yields(x.save, later.save) && isAbout && !later.omits(user)
+	})
 }
 
 // applyChanges repeats what a save has done to the observations of a user.
@@ -231,7 +249,7 @@ func (r *replay) complete(
 	if !r.keepsEarlier() {
 		rows = slices.DeleteFunc(rows, func(o attendance.Observed) bool { return !isAlike(o) })
 	}
-	if saw == 0 || slices.ContainsFunc(rows, isAlike) || r.leavesAbsentMark(x, user, rows) {
+	if saw == 0 || slices.ContainsFunc(rows, isAlike) || r.leavesMark(x, user, rows) {
 		return rows, nil
 	}
 	if saw == attendance.Absent {
@@ -247,14 +265,19 @@ func (r *replay) complete(
 	return append(rows, attendance.Observed{Observation: o}), nil
 }
 
-// leavesAbsentMark reports whether a user has an absent mark in the session, and a save did not change the user's row.
-// If that form showed the user as present, the reason was other evidence, which may be from the wrong day.
+// leavesMark reports whether a user is already marked in the session, and a save did not change the user's row. If that
+// form showed another answer, the reason was other evidence, which may be from the wrong day.
 //
 // For example, on Tuesday the clock shows Monday evening. The teacher marks Ani absent, and then saves again for Budi.
 // The second form shows Ani as present, because she scanned her card on Monday. She stays absent on Tuesday.
-func (r *replay) leavesAbsentMark(x form, user uint64, rows attendance.Observations) bool {
-	isAbsent := func(o attendance.Observed) bool { return o.Saw == attendance.Absent }
-	return r.level >= attendance.UnchangedRowLevel && len(x.changes[user]) == 0 && slices.ContainsFunc(rows, isAbsent)
+func (r *replay) leavesMark(x form, user uint64, rows attendance.Observations) bool {
+	if r.level < attendance.UnchangedRowLevel || len(x.changes[user]) > 0 {
+		return false
+	}
+	if r.level < attendance.MentionLevel {
+		return slices.ContainsFunc(rows, func(o attendance.Observed) bool { return o.Saw == attendance.Absent })
+	}
+	return len(rows) > 0
 }
 
 func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) {

@@ -54,7 +54,7 @@ func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok boo
 // deriveRoll stores the last save of a session as its roll call, with the observations of all its saves.
 func (a *applier) deriveRoll(h history) error {
 	f := attendance.Fact{ID: h.stored.ID}
-	for _, s := range h.saves {
+	for i, s := range h.saves {
 		call, _ := s.Content.(attendance.RollCall)
 		if s.replacedBy != 0 {
 			call.Day, call.Session = s.right.Day, s.right.Session
@@ -63,9 +63,15 @@ func (a *applier) deriveRoll(h history) error {
 				call.SavedAt = s.right.At
 			}
 		}
-		if h.counts(s) {
+
+		previous, _ := f.Content.(attendance.RollCall)
+		if a.level >= attendance.MentionLevel && h.holds(s) {
+			if call.IsObserved && h.isRearranged(i) {
+				call = rebaseRoll(call, previous)
+			}
+			f.Content = call
+		} else if h.counts(s) {
 			// A member of both Missing and Present stays missing only if the previous save of this session says so.
-			previous, _ := f.Content.(attendance.RollCall)
 			call.Missing = attendance.Minus(call.Missing, attendance.Minus(call.Present, previous.Missing))
 			f.Content = call
 		}
@@ -74,6 +80,17 @@ func (a *applier) deriveRoll(h history) error {
 		return err
 	}
 	return a.saveDerived(h, f)
+}
+
+// rebaseRoll returns a save of a roll call with the lists that it has on top of the previous save of its right session.
+// A member stays missing unless the save has found them.
+func rebaseRoll(call, previous attendance.RollCall) attendance.RollCall {
+	call.Present = attendance.Minus(call.Present, call.Unmentioned)
+	found := attendance.Minus(call.Present, call.Missing)
+	missed := attendance.Minus(call.Missing, attendance.Union(call.Present, call.Unmentioned))
+
+	call.Missing, call.Unmentioned = attendance.Union(missed, attendance.Minus(previous.Missing, found)), nil
+	return call
 }
 
 // rolls is the observer for roll calls. A member may be marked both present and absent, for example after leaving the
@@ -99,6 +116,12 @@ func (rolls) listed(s save) map[uint64]attendance.Code {
 		all[user] = attendance.Present
 	}
 	return all
+}
+
+// isAboutAll is true only for a bare list of the missing, which applies to the whole group.
+func (rolls) isAboutAll(s save) bool {
+	call, _ := s.Content.(attendance.RollCall)
+	return !call.IsObserved
 }
 
 func (r rolls) observe(

@@ -27,6 +27,17 @@ func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session 
 
 func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
 
+// omits reports whether a save lists a user without saying anything about them.
+func (s save) omits(user uint64) (isOmitted bool) {
+	switch c := s.Content.(type) {
+	case attendance.RollCall:
+		_, isOmitted = slices.BinarySearch(c.Unmentioned, user)
+	case attendance.Lesson:
+		_, isOmitted = slices.BinarySearch(c.Unmentioned, user)
+	}
+	return isOmitted
+}
+
 // takenAt returns the time of a form that has waited on a phone for at least a minute, and 0 for any other save.
 func (s save) takenAt() (at attendance.Millis) {
 	if call, ok := s.Content.(attendance.RollCall); ok {
@@ -74,14 +85,19 @@ type history struct {
 // holds reports whether a save belongs to the session.
 func (h history) holds(s save) bool { return isSameSession(s.right, h.session) }
 
-// counts reports whether the fact follows from a save. One that has moved here yields to what a person has entered
-// again in the meantime.
-func (h history) counts(s save) bool {
-	isEnteredAgain := func(later save) bool {
-		return h.holds(later) && !later.hasMoved() && s.Seq < later.Seq && later.Seq < s.replacedBy
-	}
-	return h.holds(s) && !(s.hasMoved() && slices.ContainsFunc(h.saves, isEnteredAgain))
+// yields reports whether s has moved to the session, and a person made the later save there before the time correction.
+func (h history) yields(s, later save) bool {
+	return s.hasMoved() && h.holds(later) && !later.hasMoved() && s.Seq < later.Seq && later.Seq < s.replacedBy
 }
+
+// counts reports whether a save belongs to the session, and yields to no later save.
+func (h history) counts(s save) bool {
+	return h.holds(s) && !slices.ContainsFunc(h.saves, func(later save) bool { return h.yields(s, later) })
+}
+
+// isRearranged reports whether the save with index i, or an earlier save, has left or joined the session. The lists of
+// that save may then repeat what was said in another session.
+func (h history) isRearranged(i int) bool { return slices.ContainsFunc(h.saves[:i+1], save.hasMoved) }
 
 // add adds or replaces a save.
 func (h *history) add(s save) {

@@ -295,7 +295,7 @@ func TestMemberOfBothListsStaysMissingOnlyOnTheDayOfTheAbsentMark(t *testing.T) 
 func TestUnchangedRowKeepsAnAbsentMarkFromItsLevelOn(t *testing.T) {
 	t.Parallel()
 	const first = attendance.UnchangedRowLevel
-	for level, want := range map[uint32]string{first - 1: "?T?", first: "?A?"} {
+	for level, want := range map[uint32]string{first - 1: "?T?", first: "?A?", attendance.MentionLevel: "?A?"} {
 		w := newWeek(t, 1)
 		w.level = level
 		w.live(misdating{really: [3]attendance.Day{1, 1, 1}}, allOrders[0], func(n int, day attendance.Day) {

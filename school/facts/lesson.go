@@ -117,7 +117,7 @@ func (r reader) line(field string, to *string) {
 }
 
 // pupils reads the lists. A list replaces the stored one, and its pupils leave the lists that the body lacks. The
-// pupils in sick and excused are missing, and get a report.
+// pupils in sick and excused are missing, and get a report. The pupils whom the body does not name are unmentioned.
 func (r reader) pupils(l *attendance.Lesson) {
 	sick, _ := r.IDs("sick", attendance.MaxLessonPupils)
 	excused, _ := r.IDs("excused", attendance.MaxLessonPupils)
@@ -140,6 +140,7 @@ func (r reader) pupils(l *attendance.Lesson) {
 	}
 
 	l.Missing = attendance.Union(l.Missing, reported)
+	l.Unmentioned = attendance.Minus(l.Pupils(), named)
 	for _, user := range reported {
 		report := attendance.LeaveReport{UserID: user, Code: attendance.Excused}
 		if slices.Contains(sick, user) {
@@ -178,6 +179,9 @@ func completeLesson(
 
 	if form.TakenAt != 0 && s.Meta().Level >= attendance.SavedAtLevel {
 		l.At = form.savedAt(s, l.Slot, 0)
+	}
+	if s.Meta().Level < attendance.MentionLevel || l.Day != before.Day { // A new date applies to all pupils.
+		l.Unmentioned = nil
 	}
 	if s.Meta().Level >= attendance.ObservationLevel {
 		l.Observations, err = observeLesson(s, old, l, form)

@@ -33,7 +33,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	roll.Call.ByName, roll.Call.IsObserved = true, level >= attendance.ObservationLevel
 	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
 
-	var seated []uint64
+	var seated, mentioned []uint64
 	for _, row := range r.Rows {
 		c, ok := t.changeOf(row)
 		if !ok {
@@ -46,10 +46,16 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 			roll.Call.SavedAt = min(cmp.Or(roll.Call.SavedAt, row.person.now), row.person.now)
 		}
 
+		observed := len(roll.Observations.Added)
 		isMissing, isDecided := t.deriveRow(&roll, row, c)
 		if !isDecided {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}
+		isFirstMark := len(row.own) == 0 && len(roll.Observations.Added) > observed
+		if isFirstMark || c.says(!isMissing || row.isLeftPresent(c)) {
+			mentioned = append(mentioned, row.ID)
+		}
+
 		row.list(&roll, isMissing)
 		if isMissing && row.isLeftPresent(c) && level >= attendance.BothListsLevel {
 			listPresent(&roll.Call, row.ID) // A time correction needs to know what the form showed.
@@ -58,6 +64,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	}
 
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
+	if level >= attendance.MentionLevel {
+		roll.Call.Unmentioned = attendance.Minus(attendance.Union(roll.Call.Missing, roll.Call.Present), mentioned)
+	}
 	slices.Sort(roll.Withdrawn)
 	roll.Observations.Deleted = attendance.Union(roll.Observations.Deleted, nil)
 	roll.Observations = roll.Observations.AtLevel(level)
@@ -154,4 +163,14 @@ func listPresent(call *attendance.RollCall, user uint64) {
 // isLeftPresent reports whether the form showed the member as present or late, and the teacher has not contradicted it.
 func (s Row) isLeftPresent(c Change) bool {
 	return s.Answer.isThere() && cmp.Or(c.Answer, c.Was, s.Answer).isThere()
+}
+
+// says reports whether the teacher's answer, or else the row that she left unchanged, says that the member is in the
+// room or not, as isThere specifies. An API client says nothing about a member whom it does not name.
+func (c Change) says(isThere bool) bool {
+	answer := cmp.Or(c.Answer, c.Was)
+	if answer == Unknown && !c.Shown {
+		return false
+	}
+	return isThere == (answer.isThere() || answer == Came)
 }

@@ -267,6 +267,10 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.BothListsLevel {
 		w.bothLists()
 	}
+	if level >= attendance.MentionLevel {
+		w.level = attendance.MentionLevel
+		w.unmentioned()
+	}
 	return w.log
 }
 

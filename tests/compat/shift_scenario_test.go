@@ -34,13 +34,10 @@ func (w *writer) stretches() {
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
 }
 
-// bothLists covers a roll call that lists a pupil as missing and present, and a time correction that moves it to the
-// next day.
-func (w *writer) bothLists() {
-	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Gita", Role: attendance.Student, Active: new(true)}).ID
-	group := attendance.PutGroup{Name: "Kantin", Kind: attendance.Class, AddMembers: []uint64{pupil}}
-	class := w.mustDo(admin, "", group).ID
-	today, _ := attendance.DefaultParams().Zone.Day(w.now)
+// dailyClass creates a class that has school every day from today on.
+func (w *writer) dailyClass(name string, pupils ...uint64) (class uint64, today attendance.Day) {
+	class = w.mustDo(admin, "", attendance.PutGroup{Name: name, Kind: attendance.Class, AddMembers: pupils}).ID
+	today, _ = attendance.DefaultParams().Zone.Day(w.now)
 	daily := attendance.Version{Since: today}
 	for i := range daily.Week {
 		daily.Week[i] = []attendance.Hours{attendance.NewHours(7*60, 14*60)}
@@ -49,6 +46,14 @@ func (w *writer) bothLists() {
 	hours := attendance.Assignment{GroupID: class, DayRange: today.Onwards()}
 	hours.ScheduleID = w.mustDo(admin, "", attendance.PutFact{Content: schedule}).ID
 	w.mustDo(admin, "", attendance.PutFact{Content: hours})
+	return class, today
+}
+
+// bothLists covers a roll call that lists a pupil as missing and present, and a time correction that moves it to the
+// next day.
+func (w *writer) bothLists() {
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Gita", Role: attendance.Student, Active: new(true)}).ID
+	class, today := w.dailyClass("Kantin", pupil)
 
 	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
 	w.mustDo(admin, "missing", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
@@ -57,6 +62,36 @@ func (w *writer) bothLists() {
 	call.Present = []uint64{pupil}
 	w.mustDo(admin, "both-lists", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
 	shift.Last, shift.Span = w.meta().Seq, attendance.Span{From: w.meta().Clock, Until: w.meta().Clock + 1}
+
+	w.now += day
+	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+}
+
+// unmentioned covers a roll call and a lesson whose second saves are about one of two pupils, and a time correction that
+// moves those saves to the next day.
+func (w *writer) unmentioned() {
+	var pupils []uint64
+	for _, name := range []string{"Kiki", "Lala"} {
+		pupil := attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)}
+		pupils = append(pupils, w.mustDo(admin, "", pupil).ID)
+	}
+	class, today := w.dailyClass("Aula", pupils...)
+
+	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: pupils, IsObserved: true}
+	w.mustDo(admin, "", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
+	l := attendance.Lesson{HasPeriods: true, First: 1, Last: 1, Title: "IPA", State: attendance.LessonHeld}
+	l.Slot = attendance.Slot{GroupID: class, TeacherID: admin.ID, Day: today, From: 420, Until: 465}
+	l.Missing = pupils
+	first := w.mustDo(admin, "", attendance.PutFact{Content: l})
+
+	shift := attendance.Shift{First: w.meta().Seq + 1, By: day, State: attendance.ShiftRunning}
+	shift.From = w.meta().Clock
+	call.Present, call.Missing = pupils[:1], pupils[1:]
+	l.Present, l.Missing = pupils[:1], pupils[1:]
+	call.Unmentioned, l.Unmentioned = pupils[1:], pupils[1:]
+	w.mustDo(admin, "part", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})
+	w.mustDo(admin, "one-list", attendance.PutFact{ID: first.ID, Seq: first.Seq, Content: l})
+	shift.Last, shift.Until = w.meta().Seq, w.meta().Clock+1
 
 	w.now += day
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})

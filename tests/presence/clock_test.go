@@ -80,6 +80,41 @@ var stoodStill = []struct {
 		monday: "07:10 roll all a=A", tuesday: "07:05 roll a=H b=never", afterwards: "07:10 roll all c=A",
 		want: [2]string{"A H H H H H H H", "H H A H H H H H"},
 	},
+	{
+		name: "only one part is saved", group: of(8),
+		monday: "07:10 roll all a=A h=A", tuesday: "07:05 part a-d b=never",
+		want: [2]string{"A H H H H H H A", "A A H H ? ? ? ?"},
+	},
+	{
+		name: "the second part finds one who was absent the day before", group: of(8),
+		monday: "07:10 roll all g=A h=A", tuesday: "07:05 part a-d b=never; 07:06 part e-h h=H",
+		want: [2]string{"H H H H H H A A", "H A H H H H A H"},
+	},
+	{
+		name: "the second part is saved after the clock is set", group: of(8),
+		monday: "07:10 roll all h=A", tuesday: "07:05 part a-d b=never", afterwards: "07:10 part e-h all e=A",
+		want: [2]string{"H H H H H H H A", "H A H H A H H H"},
+	},
+	{
+		name: "the API names one pupil", group: of(8),
+		monday: "07:10 roll all a=A h=A", tuesday: "07:05 marks a=H",
+		want: [2]string{"A H H H H H H A", "H ? ? ? ? ? ? ?"},
+	},
+	{
+		name: "all_present yields to a correction of the day before", group: of(8),
+		monday: "07:10 roll all; 07:20 correct a A", tuesday: "07:05 marks all",
+		want: [2]string{"A H H H H H H H", "? H H H H H H H"},
+	},
+	{
+		name: "the API changes one list of a lesson of the day before", group: of(8),
+		monday: "07:20 L1 all a=A", tuesday: "07:20 edit L1 b=T",
+		want: [2]string{"A H H H H H H H", "? T ? ? ? ? ? ?"},
+	},
+	{
+		name: "the API changes the topic of a misdated lesson", group: of(8),
+		monday: "07:20 L1 all a=A", tuesday: "07:20 L1 a=H b=A; 07:25 edit L1",
+		want: [2]string{"A H H H H H H H", "H A H H H H H H"},
+	},
 }
 
 func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
@@ -141,6 +176,30 @@ func TestTimeCorrectionKeepsTheLastAnswerForAPupilWithACardOnTheWrongDay(t *test
 	p.Do(attendance.PutShift{Shift: shift})
 	if got, want := p.allLetters(), "H A H H H H H H"; got != want {
 		t.Errorf("Tuesday has %s, want %s", got, want)
+	}
+}
+
+// On Tuesday, the clock shows Monday at 07:00, and the form waits on the phone. Monday's absent mark from 07:10 seems to
+// be the later answer, and replaces the form's present mark.
+func TestTimeCorrectionDoesNotMoveTheWinnerOfAConflict(t *testing.T) {
+	t.Parallel()
+	p := newPlay(t, of(8), "07:00")
+	e := entry{by: p.homeroom, ticksAll: true}
+	kept := p.keep(p.begin(fmt.Sprintf("/groups/%d/roll-call", p.id), nil, e), e.by)
+	p.run("07:10 roll all a=A; 07:20", 0)
+
+	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
+	shift.From = p.Now()
+	p.send(kept)
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+
+	p.jumpTo(42 * 60)
+	p.Do(attendance.PutShift{Shift: shift})
+	for _, want := range []string{"A H H H H H H H", "? H H H H H H H"} {
+		if got := p.allLetters(); got != want {
+			t.Errorf("%s has %s, want %s", p.day, got, want)
+		}
+		p.day++
 	}
 }
 

@@ -2,12 +2,14 @@ package presence_test
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"slices"
 	"strings"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/http/presstest"
 )
 
@@ -47,6 +49,46 @@ type lesson struct {
 func (s *school) takeRoll(c class, session int, e entry) (hasAsked bool) {
 	s.T.Helper()
 	return s.fill(fmt.Sprintf("/groups/%d/roll-call?date=%s&session=%d", c.id, s.day, session), nil, e)
+}
+
+// takePart saves a roll call with only the rows of some members, as one part of a large group does.
+func (s *school) takePart(c class, members []uint64, e entry) {
+	s.T.Helper()
+	f := s.begin(fmt.Sprintf("/groups/%d/roll-call?date=%s", c.id, s.day), nil, e)
+	for pupil, a := range e.answers {
+		s.Must(setAnswer(f, pupil, a))
+	}
+
+	kept := s.keep(f, e.by)
+	for _, id := range attendance.Minus(c.members, members) {
+		for _, field := range []string{"was.", "pick.", "why.", "all.", "evidence_"} {
+			kept.fields.Del(fmt.Sprint(field, id))
+		}
+	}
+	s.send(kept)
+}
+
+// postMarks saves a roll call through the API.
+func (s *school) postMarks(c class, e entry) {
+	s.T.Helper()
+	marks := []object{}
+	for pupil, a := range e.answers {
+		marks = append(marks, object{"user_id": pupil, "code": codeOf(string(a))})
+	}
+	body := object{"group_id": c.id, "date": s.day.String(), "marks": marks, "all_present": e.ticksAll}
+	s.call(e.by, "POST /roll-calls", body, nil)
+}
+
+// patchLesson changes the topic of a lesson through the API, and replaces only the lists that the answers need.
+func (s *school) patchLesson(c class, subject string, e entry) {
+	s.T.Helper()
+	body := object{"topic": "Fractions"}
+	for _, pupil := range slices.Sorted(maps.Keys(e.answers)) {
+		name := map[answer]string{ticked: "present", late: "late", missing: "missing"}[e.answers[pupil]]
+		list, _ := body[name].([]uint64)
+		body[name] = append(list, pupil)
+	}
+	s.call(e.by, fmt.Sprint("PATCH /lessons/", s.lessons(c)[subject].id), body, nil)
 }
 
 // saveLesson enters a lesson, or changes the one with that subject. It reports whether the form has asked.

@@ -60,6 +60,9 @@ type play struct {
 //	signed WHO A                  an earlier release has closed the month with that attendance code
 //	starts 09:00, joins Z         the day has other hours, or the class a new pupil
 //	roll [pm] [all] [sure] a=A    "all" is All present, "sure" confirms a question, and a=A is an [answer]
+//	part WHO [all] a=A            a roll call whose form has only some rows
+//	marks [all] a=A               a roll call through the API; "all" is all_present
+//	edit L1 [a=A]                 the API changes the topic of a lesson, and replaces the lists of the answers
 //	L1 [all] [sure] a=A           saves or changes a lesson of the timetable; "delete L1" deletes it
 //	L1 blank                      the form opens with the periods that it proposes, and the teacher changes them
 //	teaches WHO                   a teacher saves a lesson; "teaches_from_home" does it from outside
@@ -153,6 +156,12 @@ func (p *play) do(verb string, args []string) {
 			session = 2
 		}
 		p.noteQuestion(e, p.takeRoll(p.class, session, e))
+	case "part":
+		p.takePart(p.class, p.who(args[0]), p.entry(p.homeroom, args))
+	case "marks":
+		p.postMarks(p.class, p.entry(p.homeroom, args))
+	case "edit":
+		p.patchLesson(p.class, args[0], p.entry(p.teacherOf(args[0]), args))
 	case "delete":
 		p.deleteLesson(p.class, args[0], p.teacherOf(args[0]))
 	case "silent", "heard":
