@@ -187,4 +187,7 @@ const (
 	// MentionLevel adds RollCall.Unmentioned and Lesson.Unmentioned. A time correction moves only what a save said
 	// about each person. That rule replaces the rule of [UnchangedRowLevel].
 	MentionLevel = 19
+	// OldClockLevel makes a time correction of any amount cover a card scan that was dated before a clock step, and
+	// received after it.
+	OldClockLevel = 19
 )

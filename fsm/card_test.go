@@ -15,7 +15,14 @@ const aCard = "0563537489"
 // Device 1 serves all, device 2 that group.
 func newGate(t *testing.T) *client {
 	t.Helper()
+	return newGateAt(t, attendance.Level)
+}
+
+// newGateAt is newGate at a command level.
+func newGateAt(t *testing.T, level uint32) *client {
+	t.Helper()
 	c := newClient(t)
+	c.level = level
 	c.now += attendance.DayMillis / 2
 	c.done(attendance.SetLevel{Level: c.level})
 	c.done(person(0, "admin@x", admin, true))

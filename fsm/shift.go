@@ -212,8 +212,12 @@ func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 		if err != nil {
 			return err
 		}
+		isCovered, err := a.Covers(s, later)
+		if err != nil {
+			return err
+		}
 		duplicate, _ := later.Detail.(attendance.Tap)
-		if !later.Type.IsDuplicate() || a.WasShifted(later) || s.Covers(later) {
+		if !later.Type.IsDuplicate() || a.WasShifted(later) || isCovered {
 			continue
 		}
 		if err := a.decideAgain(s, later, duplicate); err != nil {
@@ -287,7 +291,11 @@ func (a *applier) withdrawNeighbours(s attendance.Shift, tap attendance.Tap) err
 			continue
 		}
 		e, err := a.Event(n.Seq)
-		if err == nil && s.Covers(e) {
+		if err != nil {
+			return err
+		}
+		isCovered, err := a.Covers(s, e)
+		if err == nil && isCovered {
 			err = a.withdraw(s, n.Seq)
 		}
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"iter"
 	"math"
+	"slices"
 	"sort"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -124,7 +125,11 @@ func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event,
 		if err != nil {
 			return e, false, err
 		}
-		if tapTime(later) == tapTime(e) && s.Covers(e) {
+		isCovered, err := r.Covers(s, e)
+		if err != nil {
+			return e, false, err
+		}
+		if tapTime(later) == tapTime(e) && isCovered {
 			s.Last = by
 			return r.shiftedFor(s, by)
 		}
@@ -147,13 +152,42 @@ func (r *ReadTx) FirstShifted(s attendance.Shift) (_ attendance.Event, ok bool, 
 	return attendance.Event{}, false, nil
 }
 
+// Covers reports whether s covers e; see [attendance.Shift.Covers]. The time of receipt cannot confirm a device's time
+// if the clock was stepped between the corrected interval and the receipt, because the two have different errors.
+//
+// For example, at 06:30 a clock that is an hour fast is set ahead by another hour. A kiosk dates one more scan 07:30,
+// and the server receives it at 08:30. The scan must move back by an hour, although 08:30 less an hour is its time.
+func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
+	if s.Covers(e) {
+		return true, nil
+	}
+	s.By = 0 // A correction without an amount confirms no device.
+	if r.meta.Level < attendance.OldClockLevel || !s.Covers(e) {
+		return false, nil
+	}
+
+	runs, err := r.ClockRuns()
+	if err != nil {
+		return false, err
+	}
+	received := e.Seq
+	if tap, _ := e.Detail.(attendance.Tap); e.Type.AcceptsReview() {
+		received = tap.ReviewOf
+	}
+	run := slices.DeleteFunc(runs, func(x attendance.ClockRun) bool { return x.First > received }).Current()
+	return run.Step() != 0 && s.Until <= run.Began, nil
+}
+
 // isShifted reports whether a time correction covers e, and e is either a check-in that counts or may count, or a
 // change as of a day.
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
-	_, replaced := r.ResolvedBy(e.Seq)
-	if replaced || !s.Covers(e) {
+	if _, replaced := r.ResolvedBy(e.Seq); replaced {
 		return false, nil
 	}
+	if isCovered, err := r.Covers(s, e); err != nil || !isCovered {
+		return false, err
+	}
+
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		if !e.Type.MakesRecord() && !e.Type.IsDuplicate() {

@@ -271,6 +271,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.level = attendance.MentionLevel
 		w.unmentioned()
 	}
+	if level >= attendance.OldClockLevel {
+		w.oldClock()
+	}
 	return w.log
 }
 

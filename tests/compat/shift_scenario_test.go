@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // stretches covers a clock that has stood still. A node starts, and stores a roll call and a note on the wrong day. The
@@ -31,6 +32,24 @@ func (w *writer) stretches() {
 
 	shift := attendance.ClockRuns{start, step}.Offer(0, day)
 	shift.State = attendance.ShiftRunning
+	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+}
+
+// oldClock covers a fast clock that is set further ahead, and the time correction of a card that was dated by the old
+// clock. The correction's amount is the opposite of the step.
+func (w *writer) oldClock() {
+	w.mustDo(system, "", attendance.SetLevel{Level: attendance.OldClockLevel})
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Mira", Role: attendance.Student, Active: new(true)}).ID
+	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Lobi", Hash: bytes.Repeat([]byte{62}, 32)}).ID
+	step := attendance.ClockRun{First: w.meta().Seq + 1, Began: w.now + hour, After: w.now}
+	w.now += hour
+	w.mustDo(system, "", attendance.PutClockRun{ClockRun: step})
+
+	card := attendance.CheckIn{UserID: pupil, Kind: attendance.In, ClientTime: step.After}
+	card.Offline, card.ClaimTrusted = true, true
+	seq := w.propose(device(gate), "before-the-step", card, attendance.AcceptedStatus, attendance.NoReason).Seq
+	shift := attendance.Shift{First: seq, Last: seq, By: -hour, State: attendance.ShiftRunning}
+	shift.From, shift.Until = step.After, step.After+1
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
 }
 
@@ -67,15 +86,23 @@ func (w *writer) bothLists() {
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
 }
 
-// unmentioned covers a roll call and a lesson whose second saves are about one of two pupils, and a time correction that
-// moves those saves to the next day.
+// unmentioned covers a roll call and a lesson whose second saves are about one of two pupils, and a time correction
+// that moves those saves to the next day.
 func (w *writer) unmentioned() {
 	var pupils []uint64
 	for _, name := range []string{"Kiki", "Lala"} {
 		pupil := attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)}
 		pupils = append(pupils, w.mustDo(admin, "", pupil).ID)
 	}
-	class, today := w.dailyClass("Aula", pupils...)
+	class, _ := w.dailyClass("Aula", pupils...)
+	w.now += day
+	var today attendance.Day
+	if err := w.machine.State().View(func(tx *store.ReadTx) error {
+		today = tx.DayAt(w.now)
+		return nil
+	}); err != nil {
+		w.t.Fatal(err)
+	}
 
 	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: pupils, IsObserved: true}
 	w.mustDo(admin, "", attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"})

@@ -179,8 +179,8 @@ func TestTimeCorrectionKeepsTheLastAnswerForAPupilWithACardOnTheWrongDay(t *test
 	}
 }
 
-// On Tuesday, the clock shows Monday at 07:00, and the form waits on the phone. Monday's absent mark from 07:10 seems to
-// be the later answer, and replaces the form's present mark.
+// On Tuesday, the clock shows Monday at 07:00, and the form waits on the phone. Monday's absent mark from 07:10 seems
+// to be the later answer, and replaces the form's present mark.
 func TestTimeCorrectionDoesNotMoveTheWinnerOfAConflict(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "07:00")
