@@ -287,8 +287,9 @@ func (w *world) takeRoll() error {
 	}
 
 	answers := register.Answers{GroupID: class, Day: form.Session.Day, Session: form.Session.Number}
-	answers.Changes = map[uint64]register.Change{}
+	answers.Changes, answers.Opened = map[uint64]register.Change{}, map[uint64]register.OpenedRow{}
 	for _, seat := range form.Rows {
+		answers.Opened[seat.ID] = register.OpenedRow{Answer: seat.Answer} // The page sends unchanged rows, too.
 		answer := register.Absent
 		if today.came[seat.ID] != 0 {
 			answer = register.Present
