@@ -15,6 +15,31 @@ import (
 // InspectState opens the state.db at path read-only, and runs f on it. It returns ErrLocked while the node is running.
 // It can also return the errors of OpenState, of f, and of the operating system.
 func InspectState(path string, f func(*ReadTx) error) error {
+	return inspectChecked(path, func(tx *bbolt.Tx) error {
+		read, err := load(path, tx)
+		if err != nil {
+			return err
+		}
+		return f(read)
+	})
+}
+
+// InspectConfiguration returns the encoded Raft configuration of the state at path, which it does not change. It is
+// much faster than [InspectState], which decodes every event whose idempotency key is still valid.
+func InspectConfiguration(path string) (configuration []byte, _ error) {
+	err := inspectChecked(path, func(tx *bbolt.Tx) error {
+		read, err := newReadTx(tx)
+		if err != nil {
+			return corrupt(path, err)
+		}
+		configuration = read.Configuration()
+		return nil
+	})
+	return configuration, err
+}
+
+// inspectChecked is like inspect, but first validates that the file is a state that this binary can read.
+func inspectChecked(path string, f func(*bbolt.Tx) error) error {
 	return inspect(path, func(tx *bbolt.Tx) error {
 		if err := checkLength(path, tx); err != nil {
 			return err
@@ -25,11 +50,7 @@ func InspectState(path string, f func(*ReadTx) error) error {
 		if _, err := check(path, tx); err != nil {
 			return err
 		}
-		read, err := load(path, tx)
-		if err != nil {
-			return err
-		}
-		return f(read)
+		return f(tx)
 	})
 }
 

@@ -44,16 +44,16 @@ func CheckName(dir, name string) error {
 }
 
 // appliedNames returns the names of an incarnation in state.db, or nil if that file is unreadable.
-func appliedNames(dir, incarnation string) (names []string) {
-	err := store.InspectState(filepath.Join(dir, datadir.State), func(tx *store.ReadTx) error {
-		members, err := fsm.DecodeConfiguration(tx.Configuration())
-		names = transport.NamesOf(members, incarnation)
-		return err
-	})
+func appliedNames(dir, incarnation string) []string {
+	encoded, err := store.InspectConfiguration(filepath.Join(dir, datadir.State))
 	if err != nil {
 		return nil
 	}
-	return names
+	members, err := fsm.DecodeConfiguration(encoded)
+	if err != nil {
+		return nil
+	}
+	return transport.NamesOf(members, incarnation)
 }
 
 // raftNames returns the names of an incarnation in the latest configuration of the snapshots and the log. It returns
