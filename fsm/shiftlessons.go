@@ -17,6 +17,9 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	if i < 0 {
 		return nil
 	}
+	if from.saves[i].omitsAllPupils() { // It moves only together with the save that it amends; see leftOver.
+		x.right = from.session.Day
+	}
 	from.saves[i].right = store.Dating{At: x.rightTimeOf(from.saves[i]), Day: x.right}
 	moved := append([]save{from.saves[i]}, a.leftOver(from, from.saves[i])...)
 
@@ -33,14 +36,30 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	return a.redate(from, to, moved, a.deriveLesson)
 }
 
+// omitsAllPupils reports whether a save changes a lesson without naming any of its pupils. On its own, such a save
+// would become a lesson without pupils.
+func (s save) omitsAllPupils() bool {
+	l, _ := s.Content.(attendance.Lesson)
+	return len(l.Unmentioned) > 0 && len(l.Unmentioned) == len(l.Pupils())
+}
+
 // leftOver returns the later changes to a lesson that move together with a save, because they would have no effect
-// without it. A teacher who edits the topic of "Monday's" lesson on Wednesday means Tuesday's lesson.
+// without it. A teacher who edits the topic of "Monday's" lesson on Wednesday means Tuesday's lesson. A change that
+// names no pupil always follows the save before it.
 func (a *applier) leftOver(h history, moved save) (all []save) {
+	keepsEarlierSave := false
 	for _, s := range h.saves {
 		if !h.holds(s) {
 			continue
 		}
-		if day, _ := a.Params().Zone.Day(s.right.At); day == s.right.Day || s.Seq <= moved.Seq {
+		if s.Seq < moved.Seq {
+			keepsEarlierSave = true
+			continue
+		}
+
+		day, _ := a.Params().Zone.Day(s.right.At)
+		follows := s.omitsAllPupils() || (day != s.right.Day && !keepsEarlierSave)
+		if s.Seq == moved.Seq || !follows {
 			break
 		}
 		s.right.Day = moved.right.Day
@@ -111,7 +130,8 @@ func (a *applier) deriveLesson(h history) (err error) {
 	return a.saveDerived(h, f)
 }
 
-// rebaseLesson returns a save of a lesson whose unmentioned pupils are listed as in the previous save of its right day.
+// rebaseLesson returns l with each unmentioned pupil in the list that previous has for that pupil, if any. previous is
+// the preceding save on the correct day.
 func rebaseLesson(l, previous attendance.Lesson) attendance.Lesson {
 	rebase := func(list, before []uint64) []uint64 {
 		kept := attendance.Minus(before, attendance.Minus(before, l.Unmentioned))

@@ -136,7 +136,7 @@ func (r *replay) before(f attendance.Fact, user uint64, stored attendance.Observ
 // derive returns the observations of a user after all saves.
 //
 // A form stores only what is not known already. So the lists of a save complete its observations if it was made on the
-// wrong day, or on top of a save of another day. Such a save gives no observation to a user whom it does not mention.
+// wrong day, or on top of a save of another day. The lists are not used for a user whom the save does not mention.
 func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance.Observations, err error) {
 	days, followsOther := r.session.Day.Only(), false
 	for _, x := range r.forms {
@@ -144,7 +144,7 @@ func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance
 		days.Until = max(days.Until, x.dated.Day+1, x.right.Day+1)
 		followsOther = followsOther || !r.holds(x.save)
 		isMisled := followsOther || x.hasMoved()
-		if !r.countsFor(x, user) || (isMisled && x.omits(user) && len(rows) == 0) {
+		if !r.countsFor(x, user) || (x.omits(user) && !x.renewsMarks(rows, isMisled)) {
 			continue
 		}
 
@@ -159,6 +159,13 @@ func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance
 		}
 	}
 	return rows, nil
+}
+
+// renewsMarks reports whether the changes of a save apply to a user whom it does not mention. Such changes renew marks
+// that the save found, so a misled save needs marks in the correct session. The save that created a roll call found no
+// marks, and its changes are default marks that an earlier save overrules; see withDefaultMarks.
+func (x form) renewsMarks(rows attendance.Observations, isMisled bool) bool {
+	return !x.isCreation() && (!isMisled || len(rows) > 0)
 }
 
 // countsFor reports whether a save counts for a user. A save that has moved yields to a later save only for the people

@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
 )
@@ -53,6 +55,7 @@ func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok boo
 
 // deriveRoll stores the last save of a session as its roll call, with the observations of all its saves.
 func (a *applier) deriveRoll(h history) error {
+	h = withDefaultMarks(h)
 	f := attendance.Fact{ID: h.stored.ID}
 	for i, s := range h.saves {
 		call, _ := s.Content.(attendance.RollCall)
@@ -82,8 +85,31 @@ func (a *applier) deriveRoll(h history) error {
 	return a.saveDerived(h, f)
 }
 
-// rebaseRoll returns a save of a roll call with the lists that it has on top of the previous save of its right session.
-// A member stays missing unless the save has found them.
+// withDefaultMarks returns a history in which the default marks that still apply count as mentioned. An API request
+// that creates a roll call marks the members whom it omits absent by default, unless there is evidence about them. Such
+// a mark applies unless an earlier save of the correct session has mentioned the member.
+//
+// For example, Tuesday's roll call is saved under Monday. The clock is fixed, and a request reports only Ani as absent.
+// It finds no roll call, and so marks everyone absent. After the time correction, the others have the teacher's marks.
+func withDefaultMarks(h history) history {
+	h.saves = slices.Clone(h.saves)
+	var mentioned []uint64
+	for i, s := range h.saves {
+		call, _ := s.Content.(attendance.RollCall)
+		if s.isCreation() {
+			call.Unmentioned = attendance.Minus(call.Unmentioned, attendance.Minus(call.Missing, mentioned))
+			h.saves[i].Content = call
+		}
+		if h.holds(s) {
+			listed := attendance.Union(call.Missing, call.Present)
+			mentioned = attendance.Union(mentioned, attendance.Minus(listed, call.Unmentioned))
+		}
+	}
+	return h
+}
+
+// rebaseRoll returns call with the lists that it would have had if it had followed previous, the preceding save of the
+// correct session. A member whom previous lists as missing stays missing, unless call marks that member present.
 func rebaseRoll(call, previous attendance.RollCall) attendance.RollCall {
 	call.Present = attendance.Minus(call.Present, call.Unmentioned)
 	found := attendance.Minus(call.Present, call.Missing)

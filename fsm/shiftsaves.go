@@ -27,6 +27,9 @@ func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session 
 
 func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
 
+// isCreation reports whether the save created its fact, and so was made without knowledge of any other save.
+func (s save) isCreation() bool { return s.event.Type == attendance.FactCreated }
+
 // omits reports whether a save lists a user without saying anything about them.
 func (s save) omits(user uint64) (isOmitted bool) {
 	switch c := s.Content.(type) {
@@ -43,7 +46,7 @@ func (s save) takenAt() (at attendance.Millis) {
 	if call, ok := s.Content.(attendance.RollCall); ok {
 		at = call.SavedAt
 	}
-	if l, ok := s.Content.(attendance.Lesson); ok && s.event.Type == attendance.FactCreated {
+	if l, ok := s.Content.(attendance.Lesson); ok && s.isCreation() {
 		at = l.At
 	}
 	if s.event.At-at < attendance.MinuteMillis {

@@ -52,7 +52,8 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}
 		isFirstMark := len(row.own) == 0 && len(roll.Observations.Added) > observed
-		if isFirstMark || c.says(!isMissing || row.isLeftPresent(c)) {
+		isDefaultMark := !r.IsTaken && c == Change{} // The request creates the roll call, and omits the member.
+		if (isFirstMark && !isDefaultMark) || c.says(!isMissing || row.isLeftPresent(c)) {
 			mentioned = append(mentioned, row.ID)
 		}
 
@@ -165,8 +166,8 @@ func (s Row) isLeftPresent(c Change) bool {
 	return s.Answer.isThere() && cmp.Or(c.Answer, c.Was, s.Answer).isThere()
 }
 
-// says reports whether the teacher's answer, or else the row that she left unchanged, says that the member is in the
-// room or not, as isThere specifies. An API client says nothing about a member whom it does not name.
+// says reports whether the change agrees with isThere about whether the member is in the room. Without an answer, the
+// row that the teacher left unchanged decides. It is always false for a member whom an API request does not name.
 func (c Change) says(isThere bool) bool {
 	answer := cmp.Or(c.Answer, c.Was)
 	if answer == Unknown && !c.Shown {

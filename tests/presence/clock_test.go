@@ -115,6 +115,26 @@ var stoodStill = []struct {
 		monday: "07:20 L1 all a=A", tuesday: "07:20 L1 a=H b=A; 07:25 edit L1",
 		want: [2]string{"A H H H H H H H", "H A H H H H H H"},
 	},
+	{
+		name: "the API names only those present", group: of(8),
+		monday: "07:10", tuesday: "07:05 marks a-f=H",
+		want: [2]string{"? ? ? ? ? ? ? ?", "H H H H H H A A"},
+	},
+	{
+		name: "the API names one pupil after the clock is set", group: of(8),
+		monday: "07:10", tuesday: "07:05 roll all b=A", afterwards: "07:10 marks c=A",
+		want: [2]string{"? ? ? ? ? ? ? ?", "H A A H H H H H"},
+	},
+	{
+		name: "the API names two pupils in turn after the clock is set", group: of(8),
+		monday: "07:10", tuesday: "07:05 roll all b=A", afterwards: "07:10 marks c=A; 09:00 marks d=A",
+		want: [2]string{"? ? ? ? ? ? ? ?", "H A A A H H H H"},
+	},
+	{
+		name: "the API completes a misdated part", group: of(8),
+		monday: "07:10", tuesday: "07:05 part a-d all b=A", afterwards: "07:10 marks e-g=H",
+		want: [2]string{"? ? ? ? ? ? ? ?", "H A H H H H H A"},
+	},
 }
 
 func TestTimeCorrectionGivesBothDaysTheirAttendanceCodes(t *testing.T) {
@@ -201,6 +221,83 @@ func TestTimeCorrectionDoesNotMoveTheWinnerOfAConflict(t *testing.T) {
 		}
 		p.day++
 	}
+}
+
+// After Monday's roll call, the clock jumps to Tuesday. A request finds no roll call there, and marks everyone absent.
+func TestTimeCorrectionDoesNotMoveDefaultMarksOverATeachersMarks(t *testing.T) {
+	t.Parallel()
+	p := newPlay(t, of(8), "07:10 roll all a=A; 07:12")
+	p.day++
+	p.jumpTo(7*60 + 12)
+	shift := attendance.Shift{First: p.Meta().Seq + 1, By: -attendance.DayMillis, State: attendance.ShiftRunning}
+	shift.From = p.Now()
+	p.run("07:14 marks a=H", 0)
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+
+	p.jumpTo(18 * 60)
+	p.Do(attendance.PutShift{Shift: shift})
+	p.day--
+	if got, want := p.allLetters(), "H H H H H H H H"; got != want {
+		t.Errorf("Monday has %s, want %s", got, want)
+	}
+	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
+		return s.Observations(p.ids["b"], p.day.Only())
+	})
+	p.Must(err)
+	if len(all) != 1 || !all[0].IsTick() {
+		t.Errorf("an omitted pupil has %+v, want only the teacher's present mark", all)
+	}
+}
+
+// On Tuesday, the clock shows Monday evening. Each step gets its own time correction.
+func TestTimeCorrectionLeavesAChangeOfTheTopicWithItsLesson(t *testing.T) {
+	t.Parallel()
+	const lesson, topic = "16:45 L1 a=H b=A", "16:47 edit L1"
+	for _, c := range []struct {
+		monday string
+		steps  []string
+		order  []int
+		want   string // the topics of each day's lessons
+	}{
+		{"07:20 L1 all a=A", []string{topic}, []int{0}, `[["Fractions"] []]`},
+		{"07:20 L1 all a=A", []string{lesson, topic}, []int{0, 1}, `[[""] ["Fractions"]]`},
+		{"07:20 L1 all a=A", []string{lesson, topic}, []int{1, 0}, `[[""] ["Fractions"]]`},
+		{"07:20", []string{"16:45 L1 all b=A", topic}, []int{0}, `[[] ["Fractions"]]`},
+	} {
+		p := newPlay(t, of(8), c.monday+"; 16:20")
+		var shifts []attendance.Shift
+		for _, step := range c.steps {
+			s := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+			s.From, s.By = p.Now(), p.zone.At(p.day+1, 6*60+40)-p.zone.At(p.day, 16*60+20)
+			p.run(step, 0)
+			s.Last, s.Until = p.Meta().Seq, p.Now()+1
+			shifts = append(shifts, s)
+		}
+		p.jumpTo(42 * 60)
+		for _, i := range c.order {
+			p.Do(attendance.PutShift{Shift: shifts[i]})
+		}
+
+		if got := fmt.Sprintf("%q", [][]string{p.topics(p.day), p.topics(p.day + 1)}); got != c.want {
+			t.Errorf("%q in the order %v: got %s, want %s", c.steps, c.order, got, c.want)
+		}
+	}
+}
+
+// topics returns the topics of the class's lessons on a day.
+func (p *play) topics(day attendance.Day) []string {
+	topics, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (all []string, _ error) {
+		for f, err := range s.LessonsOfGroup(p.id, day.Only()) {
+			if err != nil {
+				return nil, err
+			}
+			l, _ := f.Content.(attendance.Lesson)
+			all = append(all, l.Topic)
+		}
+		return all, nil
+	})
+	p.Must(err)
+	return topics
 }
 
 func TestTimeCorrectionGivesATimeToARollCallThatSeemedToBeFromPaper(t *testing.T) {
