@@ -133,7 +133,7 @@ export interface Step {
   look: string; // a class that colours the name
 }
 
-/** hueOf returns the class that colours a node's name. nodeHue in day_records.go has the same rule. */
+/** hueOf returns the class that colours a node's name. nodeHue in checkin_records.go has the same rule. */
 export const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
 
 /** stepsOf returns the path of a check-in. A step is done only after a response or the stream confirms it. */
