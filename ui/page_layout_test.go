@@ -51,6 +51,17 @@ func TestTemplatesAreIndented(t *testing.T) {
 	})
 }
 
+// Hidden text is out of the flow. A space after it becomes another item of a flex container, and the gap before that
+// item widens the button.
+func TestNoSpaceFollowsHiddenTextInAButton(t *testing.T) {
+	trailingSpace := regexp.MustCompile(`<span class="unseen">[^<]*</span> </(a|button)>`)
+	eachTemplate(t, func(name, source string) {
+		for _, found := range trailingSpace.FindAllString(stripLayout(source), -1) {
+			t.Errorf("%s: put both end tags on one line: %s", name, found)
+		}
+	})
+}
+
 func TestBadLayoutIsFound(t *testing.T) {
 	cases := []struct{ source, want string }{
 		{"{{if .}}\na\n{{end}}", "2: indent the content of line 1"},
