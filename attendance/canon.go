@@ -53,10 +53,9 @@ func (w *Writer) String(s string) {
 }
 
 // Bytes writes a byte string after its length.
-func (w *Writer) Bytes(b []byte) {
-	w.Uint(uint64(len(b)))
-	w.b = append(w.b, b...)
-}
+func (w *Writer) Bytes(b []byte) { w.b = appendBytes(w.b, b) }
+
+func appendBytes(to, b []byte) []byte { return append(binary.AppendUvarint(to, uint64(len(b))), b...) }
 
 // IDs writes a list of ids after its length.
 func (w *Writer) IDs(ids []uint64) {
@@ -327,7 +326,7 @@ func Chain(prev Hash, event []byte) Hash {
 	h := sha256.New()
 	h.Write([]byte("hadir-chain-1"))
 	h.Write(prev[:])
-	h.Write(Erase(event))
+	h.Write(eraseInto(make([]byte, 0, 256), event)) // A check-in fits into this buffer, which stays on the stack.
 	var out Hash
 	h.Sum(out[:0])
 	return out

@@ -288,11 +288,11 @@ func (e Event) Outcome(winner Record) Outcome {
 	case Tap:
 		o.Status, o.Reason, o.At = checkInStatus[e.Type], d.Reason, d.At
 		if record, ok := e.Record(); ok {
-			o.Record = &record
+			o.Record = new(record)
 		} else if d.Winner != 0 {
 			winner.ID, winner.FirstSeenAt, winner.UpdatedAt = d.Winner, d.FirstSeenAt, d.UpdatedAt
 			winner.At = d.At - d.Delta
-			o.Record, o.Delta = &winner, d.Delta
+			o.Record, o.Delta = new(winner), d.Delta
 		}
 	case UserChange:
 		o.ID = d.User.ID

@@ -124,7 +124,7 @@ func TestErasedFactEqualsThatOfItsErasedEvent(t *testing.T) {
 	for _, c := range rapid.Custom(validContents).Example(1) {
 		f := Fact{ID: 1, Seq: 2, Content: c}
 		event := Event{Seq: 2, Type: FactCreated, Detail: f}
-		if _, personal := event.split(); len(personal) > 0 {
+		if _, personal := new(eventSplitter).split(event); len(personal) > 0 {
 			if c.Subject() == 0 {
 				t.Errorf("a %s has personal fields and no subject, by whom an erasure finds them", c.Kind())
 			}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 )
 
 // Salt is random data that is hashed with personal data, so that the data cannot be guessed from the hash. It is zero
@@ -31,7 +32,10 @@ func (s Salt) Of(seq uint64) Salt {
 	if s == (Salt{}) {
 		return s
 	}
-	sum := sha256.Sum256(binary.BigEndian.AppendUint64(s[:], seq))
+	var input [len(s) + 8]byte
+	copy(input[:], s[:])
+	binary.BigEndian.PutUint64(input[len(s):], seq)
+	sum := sha256.Sum256(input[:])
 	return Salt(sum[:len(s)])
 }
 
@@ -47,25 +51,35 @@ func (e Event) Encode() []byte {
 	if e.Salt == (Salt{}) {
 		return encode(e.canon)
 	}
-	event, personal := e.split()
+	splitter := splitters.Get().(*eventSplitter)
+	defer splitters.Put(splitter)
+	public, personal := splitter.split(e)
 	if len(personal) == 0 {
-		return event
+		return slices.Clone(public)
 	}
-	w := NewWriter(make([]byte, 0, len(event)+len(e.Salt)+len(personal)+4))
+
+	w := NewWriter(make([]byte, 0, len(public)+len(e.Salt)+len(personal)+4))
 	w.Uint(splitLayout)
-	w.Bytes(event)
+	w.Bytes(public)
 	w.Bytes(e.Salt[:])
 	return append(w.b, personal...)
 }
 
-// split returns the event in singleLayout without its personal fields, and those fields.
-func (e Event) split() (public, personal []byte) {
-	var w Writer
-	public = encode(func(c codec) {
-		c.personal = &codec{w: &w}
-		e.canon(c)
-	})
-	return public, w.b
+// eventSplitter contains the buffers for the two parts of an event. The zero value is ready to use.
+type eventSplitter struct {
+	public, personal Writer
+	personalCodec    codec
+}
+
+// splitters keeps the buffers for reuse, because every node encodes an event for every check-in.
+var splitters = sync.Pool{New: func() any { return new(eventSplitter) }}
+
+// split returns an event in singleLayout without its personal fields, and those fields. The next call overwrites both.
+func (s *eventSplitter) split(e Event) (public, personal []byte) {
+	s.public.b, s.personal.b = s.public.b[:0], s.personal.b[:0]
+	s.personalCodec.w = &s.personal
+	e.canon(codec{w: &s.public, personal: &s.personalCodec})
+	return s.public.b, s.personal.b
 }
 
 // DecodeEvent reads what Encode or Erase returned. Personal fields that were erased are zero.
@@ -104,22 +118,22 @@ func decodeEvent(b []byte, personal *codec) (e Event, _ error) {
 }
 
 // Erase returns the stored form of an event without its personal data.
-func Erase(event []byte) []byte {
+func Erase(event []byte) []byte { return eraseInto(nil, event) }
+
+// eraseInto is like Erase, but builds an erased event in the empty slice buf.
+func eraseInto(buf, event []byte) []byte {
 	r := NewReader(event)
 	if r.Uint() != splitLayout {
 		return event
 	}
 	public := r.take()
-	return encodeErased(public, sha256.Sum256(r.b))
+	return appendErased(buf, public, sha256.Sum256(r.b))
 }
 
-// encodeErased returns an event in erasedLayout.
-func encodeErased(public []byte, sum Hash) []byte {
-	w := NewWriter(make([]byte, 0, len(public)+len(sum)+4))
-	w.Uint(erasedLayout)
-	w.Bytes(public)
-	w.Bytes(sum[:])
-	return w.Data()
+// appendErased appends an event in erasedLayout to b.
+func appendErased(b, public []byte, sum Hash) []byte {
+	b = binary.AppendUvarint(b, erasedLayout)
+	return appendBytes(appendBytes(b, public), sum[:])
 }
 
 // EraseUsers returns an encoded event without its personal data, if that data belongs to one of the users. Otherwise,
@@ -144,8 +158,8 @@ func (e Event) Erased(stored []byte) []byte {
 	case splitLayout:
 		return Erase(stored)
 	}
-	if public, personal := e.split(); len(personal) > 0 { // from below saltLevel
-		return encodeErased(public, Hash{})
+	if public, personal := new(eventSplitter).split(e); len(personal) > 0 { // from below saltLevel
+		return appendErased(nil, public, Hash{})
 	}
 	return nil
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"math"
 	"slices"
 	"sort"
 
@@ -261,8 +260,8 @@ func (t *Tx) Withdraw(e attendance.Event) error {
 	tap, _ := e.Detail.(attendance.Tap)
 	t.meta.Records--
 	counters := recordCounters(e, tap)
-	for _, key := range append(counters[:], keyStat(tap.Day, statType, byte(e.Type))) {
-		t.counts[string(key)] += math.MaxUint64 // minus one
+	for _, c := range append(counters[:], decisionCounter(tap.Day, e.Type)) {
+		t.counts[c]-- // The increment may wrap around, and the stored sum is still right.
 	}
 	err := t.unlistRecord(e, tap)
 	return errors.Join(err, t.put(bucketWithdrawn, keySeq(e.Seq), []byte{1}))

@@ -332,12 +332,12 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "chain-covers-people", breaks: "deleting personal data breaks the history",
-		edits: []edit{{canon, "h.Write(Erase(event))", "h.Write(event)"}},
+		edits: []edit{{canon, "eraseInto(make([]byte, 0, 256), event)", "event"}},
 		pkgs:  ruleTests,
 	},
 	{
 		name: "one-salt", breaks: "personal data that was deleted can be guessed with the salt of another event",
-		edits: []edit{{"attendance/personal.go", "binary.BigEndian.AppendUint64(s[:], seq)", "binary.BigEndian.AppendUint64(s[:], seq-seq)"}},
+		edits: []edit{{"attendance/personal.go", "input[len(s):], seq)", "input[len(s):], seq-seq)"}},
 		pkgs:  ruleTests,
 	},
 	{
