@@ -107,8 +107,8 @@ func (n *Node) call(ctx context.Context, to transport.Target, method string, bod
 // this node behind. If the peer has seen a newer start of this data directory, this node runs on an outdated copy and
 // may have forgotten its votes, so the process stops.
 func (n *Node) noteRefusal(err error) {
-	var refusal *transport.RefusedError
-	if !errors.As(err, &refusal) {
+	refusal, isRefusal := errors.AsType[*transport.RefusedError](err)
+	if !isRefusal {
 		return
 	}
 	peer := transport.NodeName(refusal.Peer.ID)

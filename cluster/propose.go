@@ -35,10 +35,6 @@ const retryPause = 20 * time.Millisecond
 // the leader commits a check-in and crashes before it responds. If the next leader is overloaded, returning that error
 // would wrongly promise that nothing happened. A later attempt finds the key, and returns the first decision.
 func (n *Node) Propose(ctx context.Context, req Request) (Result, error) {
-	if _, err := req.Command.Size(); err != nil {
-		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
-	}
-
 	mayBeDecided := false
 	for {
 		leaderChanged := n.leaders.changed() // Subscribe first, to notice a change during the attempt.

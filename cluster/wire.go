@@ -81,7 +81,7 @@ func decodePending(b []byte, now time.Time) (*pending, error) {
 }
 
 func (d decision) encode() []byte {
-	w := attendance.NewWriter(nil)
+	w := attendance.NewWriter(make([]byte, 0, 160)) // An accepted check-in fits.
 	w.Uint(1)
 	w.Uint(uint64(codeOf(d.err)))
 	if d.err != nil {

@@ -129,15 +129,17 @@ func (all *Callers) identify(ctx context.Context, token string, now attendance.M
 	if ok && (who.Device != nil || now < who.Expires) {
 		return who, nil
 	}
+
+	var stored identity
 	_, err := all.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		who, err = holderOf(tx, token, now)
+		stored, err = holderOf(tx, token, now)
 		return err
 	})
 	if err != nil {
 		return identity{}, err
 	}
-	all.identities.add(hash, who)
-	return who, nil
+	all.identities.add(hash, stored)
+	return stored, nil
 }
 
 // holderOf returns who a device token, an API token or a session belongs to in a state.

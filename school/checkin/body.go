@@ -63,17 +63,21 @@ func readKind(in *input.Body) attendance.Kind {
 func readCard(in *input.Body) (text string, format attendance.CardFormat, card attendance.Identifier, err error) {
 	text, hasCard := in.Text("card", attendance.MaxIdentifier)
 	name, hasFormat := in.Text("card_format", attendance.MaxName)
+	if !hasCard && !hasFormat {
+		return "", "", attendance.Identifier{}, nil
+	}
+
 	format = attendance.CardFormat(name)
 	switch {
 	case hasFormat && !format.IsKnown():
 		in.Wrong("card_format", invalid.Unknown)
-	case hasFormat && !hasCard:
+	case !hasCard:
 		in.Wrong("card_format", invalid.Requires, "card")
 	case attendance.IsPrintedCode(attendance.BareCard(text)):
 		card = attendance.Identifier{Kind: attendance.PrintedCard, Value: attendance.BareCard(text)}
 	case hasFormat:
 		card, err = format.Parse(text)
-	case hasCard:
+	default:
 		card, err = attendance.ParseIdentifier(attendance.Card, text)
 	}
 	return text, format, card, err

@@ -83,6 +83,7 @@ func (b *Body) parse(text []byte) error {
 		}
 		b.raw[field] = value
 	}
+	b.taken = make([]string, 0, len(b.raw))
 	return nil
 }
 
