@@ -45,6 +45,8 @@ type Result struct {
 type Usage struct {
 	CPUSeconds float64 `json:"cpu_seconds_per_1000"` // per 1 000 answered check-ins
 	RSSMiB     float64 `json:"rss_mib"`              // at the end
+	// Allocations is the number of heap objects for each answered check-in.
+	Allocations float64 `json:"-"`
 }
 
 // Percentiles of a set of durations, in milliseconds.
@@ -73,7 +75,11 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	wg.Wait()
 	r := sum(all, time.Since(started))
 	if after, err := usage(ctx, cfg.Nodes); err == nil && r.Answered > 0 {
-		r.Usage = &Usage{(after.CPUSeconds - before.CPUSeconds) * 1000 / float64(r.Answered), after.RSSMiB}
+		r.Usage = &Usage{
+			CPUSeconds:  (after.CPUSeconds - before.CPUSeconds) * 1000 / float64(r.Answered),
+			RSSMiB:      after.RSSMiB,
+			Allocations: (after.Allocations - before.Allocations) / float64(r.Answered),
+		}
 	}
 	return r, ctx.Err()
 }

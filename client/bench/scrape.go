@@ -39,7 +39,7 @@ func scrape(ctx context.Context, as api.Client) (metrics, error) {
 	return m, nil
 }
 
-// usage returns the nodes' total CPU time since they started, in seconds, and their total memory.
+// usage returns the nodes' total CPU seconds and allocations since they started, and their total memory.
 func usage(ctx context.Context, nodes []api.Client) (all Usage, err error) {
 	for _, n := range nodes {
 		m, err := scrape(ctx, n)
@@ -47,6 +47,7 @@ func usage(ctx context.Context, nodes []api.Client) (all Usage, err error) {
 			return all, err
 		}
 		all.CPUSeconds += m.value("process_cpu_seconds_total")
+		all.Allocations += m.value("go_memstats_mallocs_total")
 		all.RSSMiB += m.value(memoryMetric) / (1 << 20)
 	}
 	return all, nil

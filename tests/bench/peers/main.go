@@ -78,6 +78,7 @@ var etcd = system{"etcd", startEtcd}
 var measurements = []measurement{
 	{name: "checkins", peer: etcd, run: checkIns, columns: []string{
 		"per second", "p50 ms", "p99 ms", "CPU s per 1000", "MiB", "without files", "flushes each", "kB written each",
+		"allocations each",
 	}},
 	{name: "stream", peer: system{"bare server", startBare}, run: stream, columns: []string{
 		"p99 ms", "p50 ms", "max ms",

@@ -53,7 +53,7 @@ func checkIns(ctx context.Context, c config, running *cluster, dir string, add f
 		}
 		each := 1 / float64(r.Answered)
 		add(fmt.Sprint(n), r.PerSecond, r.LatencyMS.P50, r.LatencyMS.P99, r.Usage.CPUSeconds, r.Usage.RSSMiB, own,
-			(after.flushes-before.flushes)*each, (after.kilobytes-before.kilobytes)*each)
+			(after.flushes-before.flushes)*each, (after.kilobytes-before.kilobytes)*each, r.Usage.Allocations)
 	}
 	return nil
 }
