@@ -122,6 +122,9 @@ type Config struct {
 	CertificatesFile string
 	// Hashers is the number of passwords that are hashed at a time. Optional: one per core.
 	Hashers int
+	// BeginWork is called at the start of each job, and of each request except a check-in. The function that it returns
+	// is called at the end. The node uses them to keep long work from delaying check-ins. Optional.
+	BeginWork func() (end func())
 	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
 	PasswordCost password.Cost
 	// ExtraRoutes are appended to the route table. The same access checks apply to them. Optional.
@@ -157,6 +160,9 @@ func (c *Config) complete() error {
 	c.Hashers = cmp.Or(c.Hashers, runtime.GOMAXPROCS(0))
 	c.PasswordCost = cmp.Or(c.PasswordCost, password.DefaultCost)
 	c.SelfCheck = cmp.Or(c.SelfCheck, selfcheck.NewClient())
+	if c.BeginWork == nil {
+		c.BeginWork = func() func() { return func() {} }
+	}
 	if c.Metrics == nil {
 		c.Metrics = metrics.New("")
 	}

@@ -21,6 +21,9 @@ var errRightsEnded = fmt.Errorf(
 // RunJob implements jobs.Runner for all jobs except webhook deliveries, with the owner's current permissions. It
 // reports the progress to the stream.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
+	end := a.BeginWork()
+	defer end()
+
 	result, err := a.runJob(ctx, id, t)
 	if errors.Is(err, jobs.ErrPermanent) { // Such an error is about the request, so its owner needs the text.
 		return result, err

@@ -127,6 +127,10 @@ func (a *API) handle(routes router, r *auth.Request) error {
 	if r.Caller != nil && r.Device != nil {
 		a.devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
 	}
+	if !route.CheckIn {
+		end := a.BeginWork()
+		defer end()
+	}
 	return route.Do(r)
 }
 

@@ -50,6 +50,7 @@ func (c *serveCmd) Run(proc *process) error {
 	p := serve.Process{
 		Version: build().Version(), Stderr: proc.stderr, Signals: proc.signals, Exit: proc.exit,
 		Guard: proc.guard, Faults: os.Getenv(demo.FaultsEnv), SourceDate: sourceDate(),
+		MayAddProcessors: os.Getenv("GOMAXPROCS") == "", // An operator sets it as a limit.
 	}
 	if !isServiceLog(proc.stdout) {
 		p.Terminal = proc.stdout

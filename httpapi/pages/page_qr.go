@@ -42,11 +42,15 @@ func drawQR(text string, level qr.Ecc) (ui.QR, error) {
 	return ui.QR{Size: size + 2*quietZone, Path: string(path)}, nil
 }
 
+// cores is the number of processors at the start. GOMAXPROCS rises during long work, but the additional processors are
+// meant for check-ins.
+var cores = runtime.GOMAXPROCS(0)
+
 // drawCodes sets the QR code of each slip. of returns a slip's URL, and the field for its code. Choosing the most
 // readable mask is slow, so drawCodes uses all cores.
 func drawCodes[T any](slips []T, of func(*T) (string, *ui.QR)) error {
 	var workers errgroup.Group
-	workers.SetLimit(runtime.GOMAXPROCS(0))
+	workers.SetLimit(cores)
 	for i := range slips {
 		url, code := of(&slips[i])
 		workers.Go(func() (err error) {

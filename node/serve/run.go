@@ -65,6 +65,8 @@ type Process struct {
 	Demo admin.Demo
 	// Faults is the file with the faults.State of a demo node; "" without faults.
 	Faults string
+	// MayAddProcessors allows the node to raise GOMAXPROCS during long work, and to reset it to the default afterwards.
+	MayAddProcessors bool
 }
 
 const (
@@ -289,6 +291,9 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	}
 	if n.Hosted == "" {
 		config.Outside = n.outside.update
+	}
+	if n.proc.MayAddProcessors {
+		config.BeginWork = newSpareProcessors(n.clock).beginWork
 	}
 	if config.Backups, err = n.newBackups(backupKeys, measure); err != nil {
 		return err
