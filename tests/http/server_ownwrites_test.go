@@ -131,6 +131,20 @@ func TestReportsIncludeTheWritesThatTheNodeHasAnswered(t *testing.T) {
 	}
 }
 
+func TestImportPreviewIncludesTheWritesThatTheNodeHasAnswered(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.node.set(func(n *fakeNode) { n.lag.missing = 1 })
+	jobs := w.config.Jobs.(*fakeJobs)
+	jobs.api = func() *httpapi.API { return w.api }
+
+	r := w.do(adminID, "POST", "/api/v1/imports?dry_run=true", "name,class\nSiti,7A\n", "Content-Type", "text/csv")
+	w.want(r, http.StatusAccepted, "")
+	if err := jobs.work(t.Context()); !errors.Is(err, cluster.ErrBehind) {
+		t.Errorf("a preview without an answered write: %v, want ErrBehind", err)
+	}
+}
+
 func TestCheckInsAndValidCredentialsNeverWait(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()

@@ -62,6 +62,8 @@ type spec struct {
 	Previewed *int `json:",omitempty"`
 	// Confirmed contains the changes of past days that a person has accepted; nil without a preview.
 	Confirmed *classlist.Confirmation `json:",omitempty"`
+	// MinIndex makes a dry run on another node reflect the decisions that the receiving node knew.
+	MinIndex uint64 `json:",omitempty"`
 }
 
 // Result is the result of a job.
@@ -164,13 +166,14 @@ func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s s
 	}); err != nil {
 		return jobs.Job{}, problem.NotDone("", err)
 	}
+	s.MinIndex = max(m.Node.Applied(), m.Node.Acknowledged())
 	return admin.StartJob(ctx, m.Jobs, c, JobKind, s, file)
 }
 
 // consistency returns how to read the state. A dry run needs no quorum.
-func (o Options) consistency() cluster.Read {
-	if o.DryRun {
-		return cluster.Read{}
+func (s spec) consistency() cluster.Read {
+	if s.DryRun {
+		return cluster.Read{MinIndex: s.MinIndex}
 	}
 	return access.Strong
 }

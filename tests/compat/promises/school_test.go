@@ -178,7 +178,7 @@ func (s *school) checkIn(label, token string, body object, options ...option) re
 // job starts a job, waits for its end, and keeps its result.
 func (s *school) job(label, line string, body any) response {
 	s.t.Helper()
-	for _, n := range s.Nodes { // Any node may run the job, and a dry run reads that node's own state.
+	for _, n := range s.Nodes { // Any node may run the job. Up to 0.7.0, a dry run does not wait for that node.
 		s.catchUpAt(n)
 	}
 	r, sent := s.exchange(newRequest(line, body))
