@@ -37,7 +37,8 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 			r.Caller = c
 		}
 	}
-	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath { // unattended
+	// An unattended screen must recover by itself.
+	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath {
 		r.Header().Set("Refresh", "10")
 	}
 	page := ui.ErrorPage{Status: p.Status(), Code: problemKey(p), Request: r.ID}

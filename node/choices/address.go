@@ -202,8 +202,10 @@ func interfaceAddrs() (usual, virtual []*net.IPNet, err error) {
 		}
 		for _, addr := range addrs {
 			network, ok := addr.(*net.IPNet)
+			if !ok || network.IP.To4() == nil || !network.IP.IsGlobalUnicast() {
+				continue
+			}
 			switch {
-			case !ok || network.IP.To4() == nil || !network.IP.IsGlobalUnicast():
 			case virtualName.MatchString(in.Name):
 				virtual = append(virtual, network)
 			case network.IP.IsPrivate():

@@ -104,7 +104,8 @@ func TestTakenPortIsSkippedUnlessItWasGiven(t *testing.T) {
 
 func TestAdvertisedHostFollowsTheMachine(t *testing.T) {
 	subnet := func(ip string) *net.IPNet { return &net.IPNet{IP: net.ParseIP(ip), Mask: net.CIDRMask(24, 32)} }
-	nat, school, docker := subnet("10.0.2.15"), subnet("192.168.1.7"), subnet("172.17.0.1")
+	nat, school := subnet("10.0.2.15"), subnet("192.168.1.7")
+	docker := subnet("172.17.0.1")
 	both, virtual := []*net.IPNet{nat, school}, []*net.IPNet{docker}
 	for name, tc := range map[string]struct {
 		stored         string

@@ -54,8 +54,11 @@ func fileSums(t *testing.T, dir string) map[string][sha256.Size]byte {
 			return err
 		}
 		content, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
 		sums[path] = sha256.Sum256(content)
-		return err
+		return nil
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -122,11 +122,11 @@ var All = []Suite{
 			"httpapi/pages/offline_*.go school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
-		checks("ui/src/stage ui/src/cluster.ts ui/templates/servers_stage.html ui/css/cluster.css demo/*.go demo/front " +
-			"cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
+		checks("ui/src/stage ui/src/cluster.ts ui/templates/servers_stage.html ui/css/cluster.css demo/*.go " +
+			"demo/front cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
 	long("replicas", "./tests/browser", "TestReplicasPageKeepsACutAfterAReloadAndTheRowsOfADeadNode").
-		checks("ui/src/replicas ui/src/replicas.ts ui/templates/servers_replicas.html ui/css/replicas.css ui/css/cluster.css " +
-			"httpapi/pages/servers_replicas.go"),
+		checks("ui/src/replicas ui/src/replicas.ts ui/templates/servers_replicas.html ui/css/replicas.css " +
+			"ui/css/cluster.css httpapi/pages/servers_replicas.go"),
 	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
 		checks("ui/css ui/templates ui/texts tests/browser/tour"),
 	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
