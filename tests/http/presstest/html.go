@@ -53,6 +53,16 @@ func textOf(root *html.Node) string {
 	return text.String()
 }
 
+// wordsOf returns the words in an element. Every tag ends a word, because pages have no white space between blocks.
+func wordsOf(root *html.Node) (words []string) {
+	for n := range root.Descendants() {
+		if n.Type == html.TextNode {
+			words = append(words, strings.Fields(n.Data)...)
+		}
+	}
+	return words
+}
+
 // isDisabled reports whether an element, or a fieldset or a group of options around it, is disabled.
 func isDisabled(n *html.Node) bool {
 	for ; n != nil; n = n.Parent {

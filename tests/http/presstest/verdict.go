@@ -62,7 +62,7 @@ func gist(doc *html.Node, body string) string {
 	var words []string
 	for n := range elements(doc) {
 		if attr(n, "role") == "alert" || attr(n, "class") == "wrong" {
-			words = append(words, strings.Fields(textOf(n))...)
+			words = append(words, wordsOf(n)...)
 		}
 	}
 	return strings.Join(words, " ")
