@@ -48,6 +48,8 @@ func (r *run) crowd(ctx context.Context) error {
 	if err := r.beside(ctx, g, "three reports", reports); err != nil {
 		return err
 	}
+	r.set("slowest of the three reports, ms", "%d", r.slowestReport.Milliseconds())
+
 	changes, err := r.threeChanges(ctx)
 	if err != nil {
 		return err
@@ -75,6 +77,7 @@ func (r *run) threeReports(ctx context.Context) (actions []func() error, err err
 					return err
 				}
 				r.note(largeschool.Action{Role: largeschool.Administrator, Step: step})
+				r.noteReport(step.Wait)
 				if step.Fault != "" {
 					break
 				}
@@ -83,6 +86,12 @@ func (r *run) threeReports(ctx context.Context) (actions []func() error, err err
 		})
 	}
 	return actions, nil
+}
+
+func (r *run) noteReport(wait time.Duration) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.slowestReport = max(r.slowestReport, wait)
 }
 
 // threeChanges returns actions that make all cards, close a month, and check a backdated import that moves every pupil.

@@ -23,8 +23,9 @@ type run struct {
 
 	links []largeschool.Action // the pages that the survey opened before their role posted a form
 
-	mu     sync.Mutex
-	failed int
+	mu            sync.Mutex
+	failed        int
+	slowestReport time.Duration // in the part crowd
 }
 
 // reset restarts the node on the data that it had after the restore.
