@@ -143,7 +143,15 @@ func TestPackageKeepsTheDataFromUpgradeToPurge(t *testing.T) {
 
 	// The only server of a school cannot be removed, so it needs --force.
 	again := strings.Replace(recipe(t, "Use a machine again", ""), "set-aside", "set-aside --force", 1)
-	wantText(t, m.run("systemctl stop hadir\n"+again), ":8088/setup?key=")
+	link = setupLink.FindString(m.run("systemctl stop hadir\n" + again))
+	wantText(t, link, ":8088/setup?key=")
+	m.run("test -s /var/lib/hadir/set-aside-*/state.db; rm -r /var/lib/hadir/set-aside-*")
+
+	// On a reverted machine, the service is already running.
+	foundSchool(t, link)
+	awaitAdmin(t, node)
+	m.run(recipe(t, "Reverted and cloned machines", ""))
+	wantText(t, m.run("systemctl restart hadir; hadir setup-link"), ":8088/setup?key=")
 	m.run("test -s /var/lib/hadir/set-aside-*/state.db")
 }
 
