@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Bells is the page of the bell times.
+// Bells is the Bell times page.
 type Bells struct {
 	Inputs
 	IsOn   bool      // lessons are on

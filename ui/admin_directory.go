@@ -2,7 +2,7 @@ package ui
 
 import "slices"
 
-// People is a page of the list of people.
+// People is one page of the People list.
 type People struct {
 	Inputs
 	List
