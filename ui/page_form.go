@@ -7,6 +7,7 @@ type Form struct {
 	Key     string   // idempotency key: the form takes effect once, however often it is sent
 	Act     string   // form of the page that was sent, such as edit or password; "" for none
 	Done    string   // code of the action that just succeeded; "" for none
+	Details string   // people, groups and days that the action has saved; "" for none
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
 

@@ -194,7 +194,7 @@ func editGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	_, err = people.ChangeGroup(r.Context(), r.Caller, in.keyFor("edit"), id, change)
-	return done(groupPath(id), "changed"), err
+	return done(groupPath(id), "group_changed").naming(details{group: id}), err
 }
 
 // deleteGroup deletes a group; its people stay.

@@ -42,6 +42,18 @@ func (w *world) postForm(user int, path, body string) reply {
 	return w.do(user, "POST", path, body, "Content-Type", formMedia)
 }
 
+// follow opens the page to which a response redirects, with the details of its success message.
+func (w *world) follow(user int, r reply) reply {
+	w.t.Helper()
+	var cookie string
+	for _, c := range r.Cookies() {
+		if strings.Contains(c.Name, "hadir_saved") {
+			cookie = c.Name + "=" + c.Value
+		}
+	}
+	return w.do(user, "GET", r.Header.Get("Location"), "", "Cookie", cookie)
+}
+
 // wantDone checks that a form redirects to a page with a result, and returns that page.
 func (w *world) wantDone(r reply, page, result string) string {
 	w.t.Helper()
@@ -49,7 +61,7 @@ func (w *world) wantDone(r reply, page, result string) string {
 	if err != nil || r.StatusCode != http.StatusSeeOther || where.Path != page || where.Query().Get("did") != result {
 		w.t.Fatalf("%s %s: %d to %q, want %s and %s: %s", r.Request.Method, r.Request.URL, r.StatusCode, where, page, result, r.body)
 	}
-	next := w.get(adminID, where.String())
+	next := w.follow(adminID, r)
 	if next.StatusCode != http.StatusOK {
 		w.t.Fatalf("%s: %d", where, next.StatusCode)
 	}
@@ -319,7 +331,7 @@ func TestGroupAdminPages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/groups", "name=&kind=club"), http.StatusBadRequest, `id="wrong-name"`, `id="wrong-kind"`)
 	page := w.wantDone(w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department"), "/admin/groups/3", "created")
 	wantParts(t, page, "TU", "kepala bagian", "Tambahkan ke bagian")
-	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "changed"), "Tata Usaha")
+	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "group_changed"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3", "name=&kind=department"), http.StatusBadRequest, `id="wrong-name"`, "<h1>Tata Usaha</h1>")
 
 	// Members are found by email, id or name. An ambiguous name changes nothing.

@@ -1,0 +1,168 @@
+package pages
+
+import (
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// details are the values that a form has saved. The success message lists them below its sentence, in the order of the
+// fields, and omits zero values. For example: "Ani Lestari · Sick · 4 Jan 2027 – 6 Jan 2027".
+//
+// Names are read without a permission check, so the ids must be those that the use case has accepted.
+type details struct {
+	name   string // of anything but an existing person or group, such as a holiday, a device or a deleted class
+	user   uint64
+	users  []uint64
+	group  uint64
+	groups []uint64
+	label  string // key of a text, such as code.sick
+
+	month attendance.Day        // any day of the month
+	days  attendance.DayRange   // may have no end
+	runs  []attendance.DayRange // further days
+	times []attendance.Minute   // one time of day, or a start and an end
+	at    attendance.Millis
+}
+
+// The details travel in a cookie. In the URL they would reach logs and the browser's history, and a link could forge
+// them. The cookie is not deleted when it is read, because JavaScript fetches some pages before it opens them.
+const (
+	detailsCookie  = "hadir_saved"
+	detailsSeconds = 60
+	maxDetails     = 600 // bytes; nginx allows 4 KiB for all headers of a response
+	maxNamed       = 3   // people or groups; further ones are counted
+)
+
+// naming adds details to the success message of then, which must end in done.
+func (then next) naming(d details) next {
+	return func(r *request) error {
+		r.details = &d
+		return then(r)
+	}
+}
+
+// sendDetails stores the details of the success message what in the browser. The form has succeeded, so an error only
+// shortens the message.
+func (r *request) sendDetails(what string) {
+	if r.details == nil {
+		return
+	}
+	var text string
+	_, err := r.site.Node.Read(r.Context(), r.latest(), func(tx *store.ReadTx) (err error) {
+		text, err = r.details.text(tx, langOf(r.Request))
+		return err
+	})
+	if err != nil {
+		r.site.Log.Warn("cannot read the names for a success message", "request", r.ID, "error", err)
+		return
+	}
+
+	if len(text) > maxDetails {
+		text = strings.ToValidUTF8(text[:maxDetails], "") + "…"
+	}
+	value := base64.RawURLEncoding.EncodeToString([]byte(r.detailsPrefix(what, r.Trace().Index) + text))
+	r.SetCookie(http.Cookie{Name: detailsCookie, Value: value, Path: "/", MaxAge: detailsSeconds})
+}
+
+// receivedDetails returns the details of the success message what, or "" if the browser has none for it.
+func (r *request) receivedDetails(what string) string {
+	cookie, err := r.HTTP.Cookie(detailsCookie)
+	if err != nil {
+		return ""
+	}
+	value, err := base64.RawURLEncoding.DecodeString(cookie.Value)
+	if err != nil {
+		return ""
+	}
+	text, ok := strings.CutPrefix(string(value), r.detailsPrefix(what, r.minIndex))
+	if !ok {
+		return ""
+	}
+	return text
+}
+
+// detailsPrefix binds details to one message and one user. Another tab or the next user of the browser therefore never
+// sees them.
+func (r *request) detailsPrefix(what string, index uint64) string {
+	return fmt.Sprintf("%s %d %d\n", what, index, r.User.ID)
+}
+
+// text returns the details as one line.
+func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
+	users, errUsers := listNames(lang, append([]uint64{d.user}, d.users...), namesOf(tx))
+	groups, errGroups := listNames(lang, append([]uint64{d.group}, d.groups...), func(id uint64) (string, error) {
+		g, err := tx.AnyGroup(id)
+		if err != nil {
+			return "", err
+		}
+		return g.Name, nil
+	})
+	if err := errors.Join(errUsers, errGroups); err != nil {
+		return "", err
+	}
+
+	parts := []string{d.name, users, groups, lang.Text(d.label)}
+	if d.month != 0 {
+		parts = append(parts, lang.Month(d.month.Time()))
+	}
+	var days, times []string
+	for _, run := range append([]attendance.DayRange{d.days}, d.runs...) {
+		days = append(days, daysText(lang, run))
+	}
+	for _, m := range d.times {
+		times = append(times, lang.Time(wallTime(m)))
+	}
+	parts = append(parts, joinSome(days, ", "), joinSome(times, "–"))
+	if d.at != 0 {
+		at := siteZone(tx.Params().Zone).local(d.at)
+		parts = append(parts, lang.Date(at), lang.Time(at))
+	}
+	return joinSome(parts, " · "), nil
+}
+
+// listNames returns the names of the first maxNamed ids, and the number of the others. It skips zeros and repetitions.
+func listNames(lang ui.Lang, ids []uint64, nameOf func(uint64) (string, error)) (string, error) {
+	slices.Sort(ids)
+	ids = slices.DeleteFunc(slices.Compact(ids), func(id uint64) bool { return id == 0 })
+
+	var names []string
+	for _, id := range ids[:min(len(ids), maxNamed)] {
+		name, err := nameOf(id)
+		if err != nil {
+			return "", err
+		}
+		names = append(names, name)
+	}
+	if len(ids) > maxNamed {
+		return lang.Text("saved.others", joinSome(names, ", "), len(ids)-maxNamed), nil
+	}
+	return joinSome(names, ", "), nil
+}
+
+// daysText returns a range of days in words, or "" if it is empty or starts with the first possible day.
+func daysText(lang ui.Lang, days attendance.DayRange) string {
+	if days.IsEmpty() || days.Since == 0 {
+		return ""
+	}
+	first := days.Since.Time()
+	if days.Until >= attendance.NoEnd {
+		return lang.Text("saved.since", lang.Date(first))
+	}
+	if days.Len() == 1 {
+		return lang.LongDate(first)
+	}
+	return lang.Date(first) + " – " + lang.Date((days.Until - 1).Time())
+}
+
+// joinSome joins the parts that are not empty.
+func joinSome(parts []string, separator string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), separator)
+}
