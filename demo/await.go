@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// awaitNodes waits until every node can decide and has the sample people. A node is ready when it
+// awaitNodes waits until each serving node can decide and has the sample people. A node is ready when it
 // can check sessions, and the session secret is the last thing that a new cluster receives. It
 // returns an error when ctx ends or a node fails to start.
 func (s *supervisor) awaitNodes(ctx context.Context) error {
@@ -23,10 +23,10 @@ func (s *supervisor) awaitNodes(ctx context.Context) error {
 	ready := map[string]bool{}
 	for {
 		late := ""
-		for i, n := range s.layout.Nodes {
+		for _, n := range serving(s.layout.info()) {
 			switch {
 			case ready[n.ID]:
-			case api.Client{HTTP: s.client, Base: s.layout.url(i)}.Ready(ctx) == nil:
+			case api.Client{HTTP: s.client, Base: n.URL}.Ready(ctx) == nil:
 				ready[n.ID] = true
 				fmt.Fprintf(s.cfg.Out, "%s is ready after %.1f s\n", n.ID, time.Since(started).Seconds())
 			default:

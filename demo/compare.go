@@ -58,6 +58,19 @@ func (m *Morning) compareSoon() {
 	})
 }
 
+// serversChanged starts a new comparison after a node has joined or left. It ends the faults of a node that has left.
+func (m *Morning) serversChanged(node string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !slices.ContainsFunc(m.cfg.Nodes(), func(n InfoNode) bool { return n.ID == node }) {
+		m.faults.end(node, time.Now())
+		m.cuts.end(node, time.Now())
+	}
+	if m.sent != nil {
+		m.compareSoon()
+	}
+}
+
 // checkRecovered returns an error while check-ins wait because of a fault.
 func (m *Morning) checkRecovered() error {
 	m.mu.Lock()
@@ -101,7 +114,7 @@ func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, e
 	var checked, unchecked []string
 	var nodes []eventTypes
 	complete = true
-	for _, n := range m.cfg.Nodes {
+	for _, n := range serving(m.cfg.Nodes()) {
 		if faults.down(n.ID) {
 			unchecked = append(unchecked, n.ID)
 			continue

@@ -30,7 +30,7 @@ func startFakeCluster(t *testing.T) *fakeCluster {
 	c := &fakeCluster{ready: map[string]time.Time{}}
 	c.Morning = NewMorning(MorningConfig{
 		Front: "http://front", Log: quiet(), Done: func(Report) {},
-		Nodes: []InfoNode{{ID: "n1", URL: "http://n1"}, {ID: "n2", URL: "http://n2"}, {ID: "n3", URL: "http://n3"}},
+		Nodes: fixedNodes("http://n1", "http://n2", "http://n3"),
 	})
 	c.http = &http.Client{Transport: c}
 	t.Cleanup(c.Close)

@@ -92,7 +92,7 @@ func RunCompose(ctx context.Context, cfg ComposeConfig) (err error) {
 func composeInfo(dir string) (nodes []InfoNode) {
 	for _, name := range composeNodes {
 		faults := filepath.Join(dir, name+faultsSuffix)
-		nodes = append(nodes, InfoNode{ID: name, URL: "http://" + name + httpPort, Faults: faults})
+		nodes = append(nodes, InfoNode{ID: name, State: Serving, URL: "http://" + name + httpPort, Faults: faults})
 	}
 	return nodes
 }
@@ -138,7 +138,7 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
 
 	d.morning = NewMorning(MorningConfig{
-		Front: nginxURL, Nodes: composeInfo(cfg.Dir), Accounts: school.Accounts, Log: cfg.Log,
+		Front: nginxURL, Nodes: d.info, Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
 		Compose: d.nodes.report,
 	})
@@ -147,6 +147,8 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	d.control.canAct = d.nodes.canAct
 	return d
 }
+
+func (d *composeDemo) info() []InfoNode { return composeInfo(d.cfg.Dir) }
 
 // serve serves the control to the nodes, and the demo's own routes to nginx.
 func (d *composeDemo) serve() error {
@@ -158,7 +160,7 @@ func (d *composeDemo) serve() error {
 		site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log,
 		repairs: d.nodes.repairAll,
 	}
-	cuts := &cuts{nodes: composeInfo(d.cfg.Dir), client: d.client, control: d.control, morning: d.morning}
+	cuts := &cuts{nodes: d.info, client: d.client, control: d.control, morning: d.morning}
 
 	// nginx also passes on the requests of browsers that no node has responded to.
 	health := healthRoutes()
@@ -168,7 +170,10 @@ func (d *composeDemo) serve() error {
 		}
 	})
 
-	handlers := map[string]http.Handler{controlPort: d.control, httpPort: routes(others, d.morning, cuts, outage)}
+	handlers := map[string]http.Handler{
+		controlPort: d.control,
+		httpPort:    routes(others, d.morning, cuts, fixedSize{}, outage),
+	}
 	for addr, handler := range handlers {
 		l, err := net.Listen("tcp", addr)
 		if err != nil {

@@ -24,7 +24,7 @@ var cutOffFaults = faults.State{Mute: true, Firewall: true, NoRedis: true}
 // cuts cuts nodes off from the other nodes, and reconnects them. It writes the files from which the nodes read their
 // faults, so it needs no access to a process or a container, and a cut outlasts a restart of its node.
 type cuts struct {
-	nodes   []InfoNode
+	nodes   func() []InfoNode
 	client  *http.Client
 	control *control
 	morning *Morning // records the cuts
@@ -78,16 +78,17 @@ func (c *cuts) serveChange(w http.ResponseWriter, r *http.Request) {
 	c.serveList(w, r)
 }
 
-// set cuts a running node off, or reconnects a node in any state. If the node does not confirm the change, set returns
-// an error, and the change still applies when the node next reads its file.
+// set cuts off a node that runs and is serving, or reconnects a node in any state. If the node does not confirm the
+// change, set returns an error, and the change still applies when the node next reads its file.
 func (c *cuts) set(ctx context.Context, id string, isCutOff bool) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	i := slices.IndexFunc(c.nodes, func(n InfoNode) bool { return n.ID == id })
+	nodes := c.nodes()
+	i := slices.IndexFunc(nodes, func(n InfoNode) bool { return n.ID == id })
 	if i < 0 {
 		return admin.ErrUnknownNode
 	}
-	if isCutOff && (len(c.nodes) == 1 || !c.isRunning(id)) {
+	if isCutOff && (len(nodes) == 1 || nodes[i].State != Serving || !c.isRunning(id)) {
 		return admin.ErrNotNow
 	}
 
@@ -95,7 +96,7 @@ func (c *cuts) set(ctx context.Context, id string, isCutOff bool) error {
 	if isCutOff {
 		state = cutOffFaults
 	}
-	if err := faults.Save(c.nodes[i].Faults, state); err != nil {
+	if err := faults.Save(nodes[i].Faults, state); err != nil {
 		return err
 	}
 	if c.changed != nil {
@@ -103,9 +104,16 @@ func (c *cuts) set(ctx context.Context, id string, isCutOff bool) error {
 	}
 
 	// Valid with an error: the node applies the change later.
-	since, err := c.await(ctx, c.nodes[i], state)
+	since, err := c.await(ctx, nodes[i], state)
 	c.morning.cutChanged(id, isCutOff, since)
 	return err
+}
+
+// isCutOff reports whether a node is cut off now.
+func (m *Morning) isCutOff(node string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.cuts.down(node)
 }
 
 func (c *cuts) isRunning(id string) bool { return c.control.states()[id] == proc.Running }

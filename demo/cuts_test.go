@@ -28,8 +28,8 @@ func TestCutIsInEffectWhenTheResponseArrives(t *testing.T) {
 		})
 		set := &fakeProcesses{state: map[string]proc.State{"node-1": proc.Running, "node-2": proc.Dead}}
 		c := &cuts{
-			nodes: nodes, client: &http.Client{Transport: node},
-			control: &control{set: set}, morning: NewMorning(MorningConfig{}),
+			nodes: func() []InfoNode { return nodes }, client: &http.Client{Transport: node},
+			control: &control{set: set}, morning: NewMorning(MorningConfig{Nodes: fixedNodes()}),
 		}
 		defer c.morning.Close()
 
@@ -58,7 +58,7 @@ func TestCutIsInEffectWhenTheResponseArrives(t *testing.T) {
 }
 
 func TestCutOutlastsARestartOfItsNode(t *testing.T) {
-	m := NewMorning(MorningConfig{})
+	m := NewMorning(MorningConfig{Nodes: fixedNodes()})
 	defer m.Close()
 	m.cutChanged("n1", true, time.Unix(1, 0))
 	m.NodeChanged(proc.Event{Info: proc.Info{Name: "n1"}, Change: proc.Killed, At: time.Unix(2, 0)})

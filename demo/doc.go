@@ -7,6 +7,8 @@
 //   - supervisor (run.go) starts and stops everything. It leaves no process running when it exits.
 //   - layout holds the ports and directories of the nodes. It is saved in the demo's directory, because Raft
 //     remembers the addresses of its members, and a restart must reuse the same ports.
+//   - roster adds and removes nodes while the demo runs. The layout records each change before it begins, so a restart
+//     of the demo finishes it.
 //   - control serves the nodes' requests to kill, freeze, thaw or start a node. It listens on loopback, and requires
 //     a token that only the nodes know. A request may arrive through the node that it kills, so control responds
 //     first and acts shortly afterwards.

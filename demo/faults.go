@@ -66,9 +66,16 @@ func (l *faultLog) applyCut(node string, isCutOff bool, at time.Time) bool {
 	if isCutOff {
 		l.add(Fault{Node: node, Kind: Cut, At: at.UTC()})
 	} else {
-		l.lasting(node).Until = new(at.UTC())
+		l.end(node, at)
 	}
 	return true
+}
+
+// end ends the lasting fault of a node, if there is one.
+func (l *faultLog) end(node string, at time.Time) {
+	if f := l.lasting(node); f != nil {
+		f.Until = new(at.UTC())
+	}
 }
 
 // add inserts a fault by its time, because an exit may be reported late.

@@ -3,6 +3,7 @@ package demo
 import (
 	"encoding/json"
 	"os"
+	"slices"
 
 	"github.com/hadir-school/hadir/internal/fsync"
 )
@@ -25,11 +26,27 @@ type InfoControl struct {
 
 // InfoNode is a node process.
 type InfoNode struct {
-	ID      string `json:"id"`
-	URL     string `json:"url"`
-	PID     int    `json:"pid"`
-	DataDir string `json:"data_dir"`
-	Faults  string `json:"faults"` // file with the faults.State of the node
+	ID      string      `json:"id"`
+	State   ServerState `json:"state"`
+	URL     string      `json:"url"`
+	PID     int         `json:"pid"`
+	DataDir string      `json:"data_dir"`
+	Faults  string      `json:"faults"` // file with the faults.State of the node
+}
+
+// ServerState says whether the load balancer includes a node. It is independent of the node's faults.
+type ServerState string
+
+// The load balancer includes only the nodes that are serving. The others can be reached by name.
+const (
+	Joining ServerState = "joining"
+	Serving ServerState = "serving"
+	Leaving ServerState = "leaving"
+)
+
+// serving returns the nodes that the load balancer includes.
+func serving(nodes []InfoNode) []InfoNode {
+	return slices.DeleteFunc(slices.Clone(nodes), func(n InfoNode) bool { return n.State != Serving })
 }
 
 // InfoAccount is an account to sign in with.

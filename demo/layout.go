@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,24 +10,59 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
+	"sync"
 
 	"github.com/hadir-school/hadir/internal/errno"
 )
 
-// layout has the ports and directories of the nodes. It is stored in the demo's directory.
+// layout has the ports and directories of the nodes. It is stored in the demo's directory. Its methods may be called
+// concurrently.
 type layout struct {
 	dir   string
-	front int          // port of the load balancer
+	front int // port of the load balancer
+
+	// Founders is the number of nodes with which the demo was created.
+	Founders int `json:"founders"`
+
+	mu    sync.Mutex
 	Nodes []nodeLayout `json:"nodes"`
+	// Last is the highest number that a node has had. A number is never reused, because the history names the nodes.
+	Last int `json:"last_node"`
 }
 
-// nodeLayout contains the ports of one node. The HTTP port is not stored: it is derived from the load balancer's port.
+// nodeLayout contains the ports of one node, and its unfinished changes.
 type nodeLayout struct {
-	ID     string `json:"id"`
-	Peer   int    `json:"peer_port"`
-	Gossip int    `json:"gossip_port"`
+	ID string `json:"id"`
+	// HTTP is 0 for a founder, whose port is derived from the load balancer's port.
+	HTTP    int  `json:"http_port,omitempty"`
+	Peer    int  `json:"peer_port"`
+	Gossip  int  `json:"gossip_port"`
+	Joining bool `json:"joining,omitempty"` // the load balancer has never included the node
+	Leaving bool `json:"leaving,omitempty"`
 }
+
+func (n nodeLayout) state() ServerState {
+	switch {
+	case n.Leaving:
+		return Leaving
+	case n.Joining:
+		return Joining
+	}
+	return Serving
+}
+
+func (n nodeLayout) isFounder() bool { return n.HTTP == 0 }
+
+// number returns 4 for the node n4.
+func (n nodeLayout) number() int {
+	number, _ := strconv.Atoi(strings.TrimPrefix(n.ID, "n")) // Only nodeName creates names.
+	return number
+}
+
+func nodeName(number int) string { return "n" + strconv.Itoa(number) }
 
 const (
 	layoutFile   = "demo.json"
@@ -35,10 +71,11 @@ const (
 
 func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 
-func (l *layout) http(i int) string     { return loopback(l.front + i + 1) }
-func (l *layout) url(i int) string      { return "http://" + l.http(i) }
-func (l *layout) data(id string) string { return filepath.Join(l.dir, id) }
-func (l *layout) log(id string) string  { return filepath.Join(l.dir, id+".log") }
+func (l *layout) httpPort(n nodeLayout) int { return cmp.Or(n.HTTP, l.front+n.number()) }
+func (l *layout) http(n nodeLayout) string  { return loopback(l.httpPort(n)) }
+func (l *layout) url(n nodeLayout) string   { return "http://" + l.http(n) }
+func (l *layout) data(id string) string     { return filepath.Join(l.dir, id) }
+func (l *layout) log(id string) string      { return filepath.Join(l.dir, id+".log") }
 
 // faults returns the file with the faults of a node.
 func (l *layout) faults(id string) string { return filepath.Join(l.dir, id+faultsSuffix) }
@@ -46,13 +83,89 @@ func (l *layout) faults(id string) string { return filepath.Join(l.dir, id+fault
 // sqlite returns the SQL copy of a node.
 func (l *layout) sqlite(id string) string { return filepath.Join(l.dir, "sql", id+".db") }
 
-// lastPort returns the highest port of the nodes, without those for tunnels.
-func (l *layout) lastPort() int {
-	last := l.front + len(l.Nodes)
-	for _, n := range l.Nodes {
-		last = max(last, n.Peer, n.Gossip)
+// list returns the current nodes, oldest first.
+func (l *layout) list() []nodeLayout {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Clone(l.Nodes)
+}
+
+// node returns the node with a name.
+func (l *layout) node(id string) (n nodeLayout, found bool) {
+	nodes := l.list()
+	i := slices.IndexFunc(nodes, func(n nodeLayout) bool { return n.ID == id })
+	if i < 0 {
+		return n, false
 	}
-	return last
+	return nodes[i], true
+}
+
+// info describes the current nodes, without their process ids.
+func (l *layout) info() (nodes []InfoNode) {
+	for _, n := range l.list() {
+		nodes = append(nodes, InfoNode{
+			ID: n.ID, State: n.state(), URL: l.url(n), DataDir: l.data(n.ID), Faults: l.faults(n.ID),
+		})
+	}
+	return nodes
+}
+
+// ports returns the ports of the nodes, without those for tunnels.
+func (l *layout) ports(nodes []nodeLayout) (ports []int) {
+	for _, n := range nodes {
+		ports = append(ports, l.httpPort(n), n.Peer, n.Gossip)
+	}
+	return ports
+}
+
+// lastPort returns the highest port of the nodes, without those for tunnels.
+func (l *layout) lastPort() int { return slices.Max(l.ports(l.list())) }
+
+// add stores a new node, which is joining. Its ports are free, and differ from those of the nodes that are down.
+func (l *layout) add() (n nodeLayout, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	n = nodeLayout{ID: nodeName(l.Last + 1), Joining: true}
+	taken := l.ports(l.Nodes)
+	for _, port := range []*int{&n.HTTP, &n.Peer, &n.Gossip} {
+		if *port, err = freePort(l.front+l.Founders+1, taken...); err != nil {
+			return n, err
+		}
+		taken = append(taken, *port)
+	}
+	l.Last++
+	return n, l.save(append(slices.Clone(l.Nodes), n))
+}
+
+// update replaces the node of the same name.
+func (l *layout) update(n nodeLayout) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	nodes := slices.Clone(l.Nodes)
+	for i := range nodes {
+		if nodes[i].ID == n.ID {
+			nodes[i] = n
+		}
+	}
+	return l.save(nodes)
+}
+
+// remove deletes a node from the layout. The node's files stay.
+func (l *layout) remove(id string) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.save(slices.DeleteFunc(slices.Clone(l.Nodes), func(n nodeLayout) bool { return n.ID == id }))
+}
+
+// save writes the layout with other nodes. After an error, it keeps the old nodes. The caller holds the lock.
+func (l *layout) save(nodes []nodeLayout) error {
+	old := l.Nodes
+	l.Nodes = nodes
+	if err := writeFile(filepath.Join(l.dir, layoutFile), l); err != nil {
+		l.Nodes = old
+		return fmt.Errorf("cannot save the list of nodes: %w", err)
+	}
+	return nil
 }
 
 // openLog opens a log file, to which a process appends.
@@ -61,15 +174,16 @@ func openLog(path string) (*os.File, error) {
 }
 
 // loadLayout reads the layout of a directory, or creates one for a new directory. It returns an
-// error if a port is taken.
+// error if a port is taken. For a demo that has grown or shrunk, nodes may be its first or its current size.
 func loadLayout(dir string, nodes, port int) (*layout, error) {
 	l := &layout{dir: dir, front: port}
 	b, err := os.ReadFile(filepath.Join(dir, layoutFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
+		l.Founders, l.Last = nodes, nodes
 		last := port + nodes
 		for i := range nodes {
-			n := nodeLayout{ID: fmt.Sprintf("n%d", i+1)}
+			n := nodeLayout{ID: nodeName(i + 1)}
 			for _, port := range []*int{&n.Peer, &n.Gossip} {
 				if last, err = freePort(last + 1); err != nil {
 					return nil, err
@@ -84,8 +198,12 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 		if err := json.Unmarshal(b, l); err != nil {
 			return nil, fmt.Errorf("cannot read %s: %w: remove it, or give another --dir", filepath.Join(dir, layoutFile), err)
 		}
-		if len(l.Nodes) != nodes {
-			return nil, fmt.Errorf("%s contains a demo of %d nodes: give --nodes %d, or another --dir", dir, len(l.Nodes), len(l.Nodes))
+		if l.Founders == 0 { // Releases up to 0.7.0 stored only the nodes.
+			l.Founders, l.Last = len(l.Nodes), len(l.Nodes)
+		}
+		if nodes != l.Founders && nodes != len(l.Nodes) {
+			return nil, fmt.Errorf("%s contains a demo of %d nodes: give --nodes %d, or another --dir",
+				dir, len(l.Nodes), len(l.Nodes))
 		}
 	}
 	return l, l.checkPorts()
@@ -93,27 +211,26 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 
 // outside returns the address of a node's listener for a tunnel. With the usual port of the load balancer, the first
 // node has the default of hadir serve. The port is bound only after the page From home has opened the way in.
-func (l *layout) outside(i int) string { return loopback(min(l.front+400+i, math.MaxUint16)) }
+func (l *layout) outside(n nodeLayout) string {
+	return loopback(min(l.front+400+n.number()-1, math.MaxUint16))
+}
 
 // checkPorts returns an error if a port is taken, before any node starts. The nodes themselves
 // would report it only in their logs.
 func (l *layout) checkPorts() error {
-	for i, n := range l.Nodes {
-		for _, p := range []struct {
-			port       int
-			udp        bool
-			dir, other string
-		}{
-			{l.front + i + 1, false, "", "--port"},
-			{n.Peer, false, " in " + l.dir, "--dir"},
-			{n.Gossip, true, " in " + l.dir, "--dir"},
-		} {
-			err := tryPort(p.port, p.udp)
+	for _, n := range l.list() {
+		for _, port := range []int{l.httpPort(n), n.Peer, n.Gossip} {
+			dir, flag := " in "+l.dir, "--dir"
+			if n.isFounder() && port == l.httpPort(n) {
+				dir, flag = "", "--port"
+			}
+			what := fmt.Sprintf("port %d for node %s of the demo%s", port, n.ID, dir)
+
+			err := tryPort(port, port == n.Gossip)
 			if errors.Is(err, errno.AddrInUse) {
-				return fmt.Errorf("port %d for node %s of the demo%s is taken: stop the program that uses it, or give another %s",
-					p.port, n.ID, p.dir, p.other)
+				return fmt.Errorf("%s is taken: stop the program that uses it, or give another %s", what, flag)
 			} else if err != nil {
-				return fmt.Errorf("port %d for node %s of the demo%s: %w", p.port, n.ID, p.dir, err)
+				return fmt.Errorf("%s: %w", what, err)
 			}
 		}
 	}
@@ -139,11 +256,12 @@ func tryPort(port int, udp bool) error {
 
 const portTries = 1000
 
-// freePort returns the first port, starting at from, that is free for TCP and UDP. Ports near the load balancer's port
-// are outside the range for outgoing connections, so a dead node finds its port free when it starts again.
-func freePort(from int) (int, error) {
+// freePort returns the first port, starting at from, that is free for TCP and UDP and is not reserved. Ports near the
+// load balancer's port are outside the range for outgoing connections, so a dead node finds its port free when it
+// starts again.
+func freePort(from int, reserved ...int) (int, error) {
 	for port := from; port < from+portTries; port++ {
-		if tryPort(port, true) == nil {
+		if !slices.Contains(reserved, port) && tryPort(port, true) == nil {
 			return port, nil
 		}
 	}

@@ -27,8 +27,8 @@ const (
 
 // MorningConfig is what NewMorning needs.
 type MorningConfig struct {
-	Front string     // URL that receives the check-ins
-	Nodes []InfoNode // to compare; only ID and URL are used
+	Front string            // URL that receives the check-ins
+	Nodes func() []InfoNode // returns the current nodes; only ID, State and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // gets the result
 	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
@@ -133,6 +133,7 @@ func (m *Morning) Report() Report {
 		r.Gap = m.gap()
 	}
 	r.Now, r.Faults = time.Now().UTC(), m.faults.merged(m.cuts)
+	r.Servers = serversOf(m.cfg.Nodes())
 	if m.cfg.Compose != nil {
 		r.Compose = m.cfg.Compose()
 	}

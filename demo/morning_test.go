@@ -34,7 +34,9 @@ func TestOnlyAdminsControlTheMorning(t *testing.T) {
 	}))
 	defer s.Close()
 	results := make(chan Report, 1)
-	m := NewMorning(MorningConfig{Front: s.URL, Nodes: []InfoNode{{ID: "n1", URL: s.URL}}, Log: quiet(), Done: func(r Report) { results <- r }})
+	m := NewMorning(MorningConfig{
+		Front: s.URL, Nodes: fixedNodes(s.URL), Log: quiet(), Done: func(r Report) { results <- r },
+	})
 	defer m.Close()
 	client := &http.Client{Transport: &http.Transport{}}
 	defer client.CloseIdleConnections()
@@ -87,7 +89,9 @@ func TestMorningStartsDuringFailover(t *testing.T) {
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(<-answers) }))
 	defer s.Close()
 	results := make(chan Report, 1)
-	m := NewMorning(MorningConfig{Front: s.URL, Log: quiet(), Done: func(r Report) { results <- r }})
+	m := NewMorning(MorningConfig{
+		Front: s.URL, Nodes: fixedNodes(), Log: quiet(), Done: func(r Report) { results <- r },
+	})
 	defer m.Close()
 	if err := m.Start(); err != nil {
 		t.Fatal(err)

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/url"
 	"os/exec"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/node/serve"
 )
@@ -29,37 +31,56 @@ func (s *supervisor) serveControl() error {
 }
 
 func (s *supervisor) startNodes() error {
-	if err := clearFaults(s.info().Nodes); err != nil {
-		return err
-	}
-	env := append(slices.Clone(s.cfg.Env), ControlURLEnv+"="+s.access.URL, ControlTokenEnv+"="+s.access.Token)
-	for i, n := range s.layout.Nodes {
-		out, err := openLog(s.layout.log(n.ID))
-		if err != nil {
+	for _, n := range s.layout.list() {
+		if err := s.startNode(n); err != nil {
 			return err
-		}
-		s.logs = append(s.logs, out)
-		spec := proc.Spec{Name: n.ID, Path: s.cfg.Program, Args: s.args(i), Env: append(slices.Clone(env), FaultsEnv+"="+s.layout.faults(n.ID)), Out: out}
-		if err := s.set.Add(spec); err != nil {
-			return fmt.Errorf("cannot start a node: %w", err)
 		}
 	}
 	return nil
 }
 
+// startNode adds a node to the load balancer and to the set of processes, and starts it without faults.
+func (s *supervisor) startNode(n nodeLayout) error {
+	s.front.Add(front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(n)}})
+	s.front.SetServing(n.ID, n.state() == Serving)
+	if err := clearFaults([]InfoNode{{ID: n.ID, Faults: s.layout.faults(n.ID)}}); err != nil {
+		return err
+	}
+	out, err := openLog(s.layout.log(n.ID))
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.logs = append(s.logs, out)
+	s.mu.Unlock()
+
+	env := slices.Concat(s.cfg.Env, []string{
+		ControlURLEnv + "=" + s.access.URL,
+		ControlTokenEnv + "=" + s.access.Token,
+		FaultsEnv + "=" + s.layout.faults(n.ID),
+	})
+	if err := s.set.Add(proc.Spec{Name: n.ID, Path: s.cfg.Program, Args: s.args(n), Env: env, Out: out}); err != nil {
+		return fmt.Errorf("cannot start a node: %w", err)
+	}
+	return nil
+}
+
 // args returns the command line of a node.
-func (s *supervisor) args(i int) []string {
-	n := s.layout.Nodes[i]
+func (s *supervisor) args(n nodeLayout) []string {
 	var seeds []string
-	for _, other := range s.layout.Nodes {
+	for _, other := range s.layout.list() {
 		seeds = append(seeds, loopback(other.Gossip))
+	}
+	founders := 0 // An added node must never found a cluster.
+	if n.isFounder() {
+		founders = s.layout.Founders
 	}
 	return slices.Concat([]string{
 		"serve", "--node-id=" + n.ID, "--data-dir=" + s.layout.data(n.ID),
-		"--http-addr=" + s.layout.http(i), "--http-advertise=" + s.layout.url(i),
+		"--http-addr=" + s.layout.http(n), "--http-advertise=" + s.layout.url(n),
 		"--peer-addr=" + loopback(n.Peer), "--gossip-addr=" + loopback(n.Gossip),
-		"--join=" + strings.Join(seeds, ","), "--bootstrap-expect=" + strconv.Itoa(len(s.layout.Nodes)),
-		"--outside-addr=" + s.layout.outside(i),
+		"--join=" + strings.Join(seeds, ","), "--bootstrap-expect=" + strconv.Itoa(founders),
+		"--outside-addr=" + s.layout.outside(n),
 		"--trusted-proxies=127.0.0.1", "--demo", "--demo-people-file=" + s.peopleFile(),
 	}, s.cfg.Serve, s.services.flags)
 }
@@ -77,6 +98,9 @@ func (s *supervisor) handleEvent(e proc.Event) {
 		s.front.MarkDown(e.Name, errors.New("process has ended"))
 	}
 	s.front.SetFrozen(e.Name, e.State == proc.Frozen)
+	if n, _ := s.layout.node(e.Name); n.Leaving {
+		return // The roster starts and ends this node, and its end is not a fault.
+	}
 	s.morning.NodeChanged(e)
 	if e.Change == proc.Started || e.Change == proc.Exited {
 		s.handleStartOrExit(e, started)
@@ -95,10 +119,12 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 	case !started:
 		fmt.Fprintf(s.cfg.Out, "%s started, pid %d\n", e.Name, e.PID)
 	case e.State == proc.Running:
-		fmt.Fprintf(s.cfg.Out, "%s started again, pid %d\n", e.Name, e.PID)
-		if err := s.writeInfo(); err != nil {
-			s.cfg.Log.Warn("cannot write info file", "error", err)
+		verb := "started again"
+		if n, _ := s.layout.node(e.Name); n.Joining {
+			verb = "is joining"
 		}
+		fmt.Fprintf(s.cfg.Out, "%s %s, pid %d\n", e.Name, verb, e.PID)
+		s.updateInfo()
 	case e.Expected && e.Err == nil:
 		fmt.Fprintf(s.cfg.Out, "%s stopped, pid %d\n", e.Name, e.PID)
 	case e.Expected:
@@ -123,7 +149,9 @@ const restartDelay = time.Second
 func (s *supervisor) restart(node string) {
 	time.AfterFunc(restartDelay, func() {
 		err := s.set.Start(node)
-		if err != nil && !errors.Is(err, proc.ErrRunning) && !errors.Is(err, proc.ErrClosed) {
+		isObsolete := errors.Is(err, proc.ErrRunning) || errors.Is(err, proc.ErrClosed) ||
+			errors.Is(err, proc.ErrUnknown)
+		if err != nil && !isObsolete {
 			s.cfg.Log.Warn("cannot restart node", "node", node, "error", err)
 		}
 	})

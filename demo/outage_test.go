@@ -38,13 +38,13 @@ func newDeadDemo(t *testing.T) deadDemo {
 
 	nodes := front.New(front.Config{Nodes: []front.Node{{ID: "n2"}}, Log: quiet(), Fallback: outage.fallback})
 	nodes.SetFrozen("n2", true)
-	morning := NewMorning(MorningConfig{})
+	morning := NewMorning(MorningConfig{Nodes: fixedNodes()})
 	t.Cleanup(func() {
 		nodes.Close()
 		morning.Close()
 		outage.control.close()
 	})
-	return deadDemo{routes(nodes, morning, &cuts{}, outage), set, outage.control, outage}
+	return deadDemo{routes(nodes, morning, &cuts{}, fixedSize{}, outage), set, outage.control, outage}
 }
 
 // send sends a request, such as "GET /", with headers such as "Accept: text/html".

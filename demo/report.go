@@ -12,6 +12,8 @@ type Report struct {
 	Now time.Time `json:"now"` // by the demo's clock
 	// Faults has the latest faults of the nodes, oldest first, also those outside a morning. It is never null.
 	Faults []Fault `json:"faults"`
+	// Servers lists the nodes that the demo runs.
+	Servers []Server `json:"servers"`
 	// Compose is set if the nodes are containers.
 	Compose *ComposeReport `json:"compose,omitempty"`
 

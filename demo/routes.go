@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"net/url"
 	"strings"
 
 	"github.com/hadir-school/hadir/demo/front"
@@ -17,7 +16,7 @@ func (s *supervisor) serve(l net.Listener) error {
 		return err
 	}
 	s.morning = NewMorning(MorningConfig{
-		Front: s.url(), Nodes: s.info().Nodes, Accounts: s.school.Accounts, Log: s.cfg.Log,
+		Front: s.url(), Nodes: s.layout.info, Accounts: s.school.Accounts, Log: s.cfg.Log,
 		Done: func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
 	})
 	if err := s.serveControl(); err != nil {
@@ -25,25 +24,23 @@ func (s *supervisor) serve(l net.Listener) error {
 	}
 
 	outage := &outagePage{site: site, control: s.control, admins: newAdmins(s.url(), s.client), log: s.cfg.Log}
-	var nodes []front.Node
-	for i, n := range s.layout.Nodes {
-		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
-	}
-	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log, Fallback: outage.fallback})
+	s.front = front.New(front.Config{Log: s.cfg.Log, Fallback: outage.fallback})
 	cuts := &cuts{
-		nodes: s.info().Nodes, client: s.client, control: s.control, morning: s.morning, changed: s.front.SetCutOff,
+		nodes: s.layout.info, client: s.client, control: s.control, morning: s.morning, changed: s.front.SetCutOff,
 	}
-	s.servers.start(l, routes(s.front, s.morning, cuts, outage), s.cfg.Log)
+	s.roster = newRoster(s, cuts)
+	s.servers.start(l, routes(s.front, s.morning, cuts, s.roster, outage), s.cfg.Log)
 	return nil
 }
 
 // routes returns the handler for the demo's address. It avoids ServeMux, which would redirect some paths instead of
 // passing them to the nodes.
-func routes(nodes http.Handler, m *Morning, c *cuts, outage *outagePage) http.Handler {
+func routes(nodes http.Handler, m *Morning, c *cuts, sizer resizer, outage *outagePage) http.Handler {
 	morning := outage.admins.only(m)
 	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))
 	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
 	cuts := outage.admins.only(c.routes())
+	servers := outage.admins.only(serverRoutes{nodes: m.cfg.Nodes, sizer: sizer}.handler())
 	phone := pupilPhone{accounts: m.cfg.Accounts, admins: outage.admins, outage: outage}
 	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
 	gateway := newGateway(outage.site)
@@ -57,6 +54,8 @@ func routes(nodes http.Handler, m *Morning, c *cuts, outage *outagePage) http.Ha
 			actions.ServeHTTP(w, r)
 		case strings.HasPrefix(path+"/", cutsPath+"/"):
 			cuts.ServeHTTP(w, r)
+		case strings.HasPrefix(path+"/", serversPath+"/"):
+			servers.ServeHTTP(w, r)
 		case path == phonePath && r.Method == http.MethodGet:
 			phone.chooseHost(w, r)
 		case path == phoneSignInPath && r.Method == http.MethodGet:

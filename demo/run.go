@@ -68,6 +68,7 @@ type supervisor struct {
 	control *control
 	access  *InfoControl // of control
 	morning *Morning
+	roster  *roster
 	servers httpServers
 	client  *http.Client
 
@@ -121,6 +122,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	s.mu.Lock()
 	s.started = true
 	s.mu.Unlock()
+	s.roster.open()
 	s.morning.BeginDay(ctx)
 	if err := s.writeInfo(); err != nil {
 		return fmt.Errorf("--info: %w", err)
@@ -178,7 +180,7 @@ func (s *supervisor) prepare() error {
 		return err
 	}
 	s.school.GatewayURL = s.url() + gatewayPath
-	for _, n := range l.Nodes {
+	for _, n := range serving(l.info()) {
 		s.school.Nodes = append(s.school.Nodes, n.ID)
 	}
 	if err := writeFile(filepath.Join(dir, layoutFile), l); err != nil {
@@ -190,15 +192,15 @@ func (s *supervisor) prepare() error {
 func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, peopleFile) }
 
 func (s *supervisor) info() Info {
-	info := Info{URL: s.url(), Control: s.access}
+	info := Info{URL: s.url(), Nodes: s.layout.info(), Control: s.access}
 	pids := map[string]int{}
 	if s.set != nil {
 		for _, p := range s.set.List() {
 			pids[p.Name] = p.PID
 		}
 	}
-	for i, n := range s.layout.Nodes {
-		info.Nodes = append(info.Nodes, InfoNode{ID: n.ID, URL: s.layout.url(i), PID: pids[n.ID], DataDir: s.layout.data(n.ID), Faults: s.layout.faults(n.ID)})
+	for i, n := range info.Nodes {
+		info.Nodes[i].PID = pids[n.ID]
 	}
 	for _, u := range s.school.Users {
 		info.Accounts = append(info.Accounts, InfoAccount{u.Email, u.Account().Password, u.Role})
@@ -215,11 +217,21 @@ func (s *supervisor) writeInfo() error {
 	return writeFile(s.cfg.Info, s.info())
 }
 
+// updateInfo rewrites the info file after a change of the nodes.
+func (s *supervisor) updateInfo() {
+	if err := s.writeInfo(); err != nil {
+		s.cfg.Log.Warn("cannot write info file", "error", err)
+	}
+}
+
 // close stops everything that was started.
 func (s *supervisor) close() error {
 	s.mu.Lock()
 	s.stopping = true
 	s.mu.Unlock()
+	if s.roster != nil {
+		s.roster.close()
+	}
 	if s.morning != nil {
 		s.morning.Close()
 	}

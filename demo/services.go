@@ -70,7 +70,7 @@ func (s *supervisor) prepareExports() error {
 		return nil
 	}
 	var err error
-	if s.services.targets, err = export.ParseTargets(urls, s.layout.Nodes[0].ID); err != nil {
+	if s.services.targets, err = export.ParseTargets(urls, s.layout.list()[0].ID); err != nil {
 		return err
 	}
 	file := filepath.Join(s.layout.dir, "export-urls")
@@ -107,7 +107,8 @@ func (s *supervisor) describeServices(ctx context.Context) (rows [][2]string) {
 		rows = append(rows, [2]string{"Redis", s.services.noRedis})
 	}
 	if s.cfg.Full {
-		rows = append(rows, [2]string{"SQLite", s.layout.sqlite(s.layout.Nodes[0].ID) + " (each node has a full copy)"})
+		file := s.layout.sqlite(s.layout.list()[0].ID)
+		rows = append(rows, [2]string{"SQLite", file + " (each node has a full copy)"})
 	}
 
 	hasMySQL := false

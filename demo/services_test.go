@@ -33,7 +33,7 @@ func startTestServices(t *testing.T, programs string, exports ...string) *superv
 func TestExportPasswordIsOnlyInAFileThatIsRemoved(t *testing.T) {
 	const mysql = "mysql://user:secret@db.example/hadir"
 	s := startTestServices(t, "", mysql)
-	if args := fmt.Sprint(s.args(0)); strings.Contains(args, "secret") || !strings.Contains(args, s.services.urlFile) {
+	if args := fmt.Sprint(s.args(s.layout.list()[0])); strings.Contains(args, "secret") || !strings.Contains(args, s.services.urlFile) {
 		t.Error(args)
 	}
 	text, err := os.ReadFile(s.services.urlFile)
@@ -62,7 +62,7 @@ func TestAbsentServiceIsDescribedWithItsRemedy(t *testing.T) {
 		if !strings.Contains(text, redis) || !strings.Contains(text, "off: add --mysql-url") {
 			t.Error(text)
 		}
-		if args := fmt.Sprint(s.args(0)); strings.Contains(args, "--redis") {
+		if args := fmt.Sprint(s.args(s.layout.list()[0])); strings.Contains(args, "--redis") {
 			t.Error(args)
 		}
 	}

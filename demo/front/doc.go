@@ -10,6 +10,7 @@
 //   - A request is never retried once its response has started.
 //   - A node that fails a request is marked down until its /healthz responds. If all nodes are marked down, all are
 //     tried anyway, because the marks may be stale.
+//   - Nodes can be added and removed at any time. A node that is not serving gets only requests that address it by id.
 //   - A frozen node accepts connections but never responds. After SetFrozen, it receives only requests that address
 //     it by id. Without that call, the first request to the node waits for RetryTimeout before it is retried. A
 //     request that cannot be retried waits much longer, because abandoning it would not undo it.

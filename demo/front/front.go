@@ -21,7 +21,7 @@ import (
 
 // Config is what New needs. Fields without "optional" are required.
 type Config struct {
-	Nodes []Node
+	Nodes []Node // optional: Add adds more
 	Log   *slog.Logger
 	// RetryTimeout bounds the wait for a response before the request is retried on another node. It
 	// must be longer than a node takes to report that there is no leader. Optional: 4 s.
@@ -48,8 +48,7 @@ var errNoNode = errors.New("no node responds")
 
 // Front is the demo's load balancer. It implements http.Handler, and Close stops its probes.
 type Front struct {
-	cfg   Config
-	nodes []*node
+	cfg Config
 	// These count the turns of the two rotations. See turn.
 	browserTurns, otherTurns atomic.Uint64
 
@@ -58,19 +57,21 @@ type Front struct {
 
 	life context.Context
 	end  context.CancelFunc
-	mu   sync.Mutex // no probe starts after life has ended
 	wg   sync.WaitGroup
+
+	mu    sync.Mutex // also ensures that no probe starts after life has ended
+	nodes []*node    // replaced as a whole, so a request can keep using its copy
 }
 
-// New returns a Front for the nodes, which are up at first.
+// New returns a Front for the nodes, which are serving and up at first.
 func New(cfg Config) *Front {
 	cfg.RetryTimeout = cmp.Or(cfg.RetryTimeout, 4*time.Second)
 	cfg.ProbeEvery = cmp.Or(cfg.ProbeEvery, 250*time.Millisecond)
 	f := &Front{cfg: cfg, quick: transport(cfg.RetryTimeout), slow: transport(slowTimeout)}
 	f.life, f.end = context.WithCancel(context.Background())
 	for _, n := range cfg.Nodes {
-		f.nodes = append(f.nodes, &node{Node: n})
-		f.SetFrozen(n.ID, false)
+		f.Add(n)
+		f.SetServing(n.ID, true)
 	}
 	f.proxy = &httputil.ReverseProxy{
 		Rewrite:       rewrite,
@@ -198,12 +199,12 @@ func (f *Front) turn(req *http.Request) uint64 {
 }
 
 // order returns the nodes to try, and how many of them are up. Those come first, and share the turns evenly. Nodes that
-// are down or cut off follow as a last resort, but do not replace a 502 or 503 from the last node that is up. Frozen
-// nodes are left out.
+// are down or cut off follow as a last resort, but do not replace a 502 or 503 from the last node that is up. Nodes
+// that are frozen or not serving are left out.
 func (f *Front) order(turn uint64) (order []*node, up int) {
 	var connected, cutOff, down []*node
-	for _, n := range f.nodes {
-		if n.untilFrozen().Err() != nil {
+	for _, n := range f.list() {
+		if !n.serving.Load() || n.untilFrozen().Err() != nil {
 			continue
 		}
 		switch {
@@ -229,22 +230,21 @@ func rotate(nodes []*node, turn uint64) []*node {
 }
 
 func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, error) {
-	for _, n := range f.nodes {
-		if n.ID == id {
-			out := withHost(req, n.URL)
-			var err error
-			if out.URL.Path, err = url.PathUnescape(path); err != nil {
-				return nil, err
-			}
-			out.URL.RawPath = path
-			out.Header.Set("X-Forwarded-Prefix", "/n/"+id)
-			if req.Method == http.MethodGet || req.Method == http.MethodHead {
-				return f.quick.RoundTrip(out)
-			}
-			return f.slow.RoundTrip(out)
-		}
+	n := f.node(id)
+	if n == nil {
+		return nil, errUnknownNode
 	}
-	return nil, errUnknownNode
+	out := withHost(req, n.URL)
+	var err error
+	if out.URL.Path, err = url.PathUnescape(path); err != nil {
+		return nil, err
+	}
+	out.URL.RawPath = path
+	out.Header.Set("X-Forwarded-Prefix", "/n/"+id)
+	if req.Method == http.MethodGet || req.Method == http.MethodHead {
+		return f.quick.RoundTrip(out)
+	}
+	return f.slow.RoundTrip(out)
 }
 
 // SplitNode splits the path /n/{id}/rest. path is escaped.

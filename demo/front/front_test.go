@@ -438,3 +438,35 @@ func TestCheckInsOfBrowsersAreSpreadEvenlyBesideOtherRequests(t *testing.T) {
 		}
 	}
 }
+
+func TestAddedNodeTakesTurnsOnlyWhileItIsServing(t *testing.T) {
+	s := newFront(t, Config{}, newBackend(t, "n1"))
+	f := s.Config.Handler.(*Front)
+	added, err := url.Parse(newBackend(t, "n2").URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []struct {
+		name   string
+		change func()
+		turns  int // of the added node, in four requests
+		byName int
+	}{
+		{"added", func() { f.Add(Node{ID: "n2", URL: added}) }, 0, http.StatusOK},
+		{"serving", func() { f.SetServing("n2", true) }, 2, http.StatusOK},
+		{"excluded", func() { f.SetServing("n2", false) }, 0, http.StatusOK},
+		{"removed", func() { f.Remove("n2") }, 0, http.StatusNotFound},
+	} {
+		step.change()
+		turns := 0
+		for range 4 {
+			if send(t, http.MethodGet, s.URL, "", "").Header.Get("X-Hadir-Node") == "n2" {
+				turns++
+			}
+		}
+		byName := send(t, http.MethodGet, s.URL+"/n/n2/", "", "").StatusCode
+		if turns != step.turns || byName != step.byName {
+			t.Errorf("%s: %d turns, status %d by name", step.name, turns, byName)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -18,12 +19,53 @@ type Node struct {
 // node is a Node with its state.
 type node struct {
 	Node
-	down   atomic.Bool // a goroutine probes it
-	cutOff atomic.Bool
+	down    atomic.Bool // a goroutine probes it
+	cutOff  atomic.Bool
+	serving atomic.Bool
 
 	mu     sync.Mutex
 	awake  context.Context // ends when the node is frozen
 	freeze context.CancelFunc
+}
+
+// Add adds a node with a new id. Until SetServing includes it, it receives only requests that address it by id.
+func (f *Front) Add(added Node) {
+	n := &node{Node: added}
+	n.setFrozen(false)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.nodes = slices.Concat(f.nodes, []*node{n})
+}
+
+// Remove forgets a node. Its current requests continue.
+func (f *Front) Remove(id string) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.nodes = slices.DeleteFunc(slices.Clone(f.nodes), func(n *node) bool { return n.ID == id })
+}
+
+// SetServing includes a node in the round robin, or excludes it.
+func (f *Front) SetServing(id string, isServing bool) {
+	if n := f.node(id); n != nil {
+		n.serving.Store(isServing)
+	}
+}
+
+// list returns the current nodes. The caller must not modify the slice.
+func (f *Front) list() []*node {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.nodes
+}
+
+// node returns the node with an id, or nil.
+func (f *Front) node(id string) *node {
+	for _, n := range f.list() {
+		if n.ID == id {
+			return n
+		}
+	}
+	return nil
 }
 
 // setFrozen notes whether the node is frozen.
@@ -47,20 +89,16 @@ func (n *node) untilFrozen() context.Context {
 // SetFrozen excludes a node that is known to be frozen, or includes it again. Requests that wait for its response go
 // to the next node at once, if they may be retried.
 func (f *Front) SetFrozen(id string, frozen bool) {
-	for _, n := range f.nodes {
-		if n.ID == id {
-			n.setFrozen(frozen)
-		}
+	if n := f.node(id); n != nil {
+		n.setFrozen(frozen)
 	}
 }
 
 // SetCutOff notes whether a node is cut off from the other nodes. Such a node can only queue check-ins and serve stale
 // reads, so the other nodes are preferred.
 func (f *Front) SetCutOff(id string, isCutOff bool) {
-	for _, n := range f.nodes {
-		if n.ID == id {
-			n.cutOff.Store(isCutOff)
-		}
+	if n := f.node(id); n != nil {
+		n.cutOff.Store(isCutOff)
 	}
 }
 
@@ -84,14 +122,12 @@ func (f *Front) markDown(n *node, cause error) {
 
 // MarkDown excludes a node at once, before a request fails.
 func (f *Front) MarkDown(id string, cause error) {
-	for _, n := range f.nodes {
-		if n.ID == id {
-			f.markDown(n, cause)
-		}
+	if n := f.node(id); n != nil {
+		f.markDown(n, cause)
 	}
 }
 
-// probe waits until a node is healthy again.
+// probe waits until a node is healthy again, or has been removed.
 func (f *Front) probe(n *node) {
 	ticker := time.NewTicker(f.cfg.ProbeEvery)
 	defer ticker.Stop()
@@ -100,6 +136,9 @@ func (f *Front) probe(n *node) {
 		case <-f.life.Done():
 			return
 		case <-ticker.C:
+		}
+		if f.node(n.ID) != n {
+			return
 		}
 	}
 	n.down.Store(false)

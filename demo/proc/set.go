@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -46,6 +47,20 @@ func (s *Set) Add(spec Spec) error {
 	s.children = append(s.children, &child{spec: spec, state: Dead})
 	s.mu.Unlock()
 	return s.Start(spec.Name)
+}
+
+// Remove forgets a child that does not run. An unknown name is not an error.
+func (s *Set) Remove(name string) error {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.child(name)
+	if c != nil && c.state != Dead {
+		return fmt.Errorf("%s: %w", name, ErrRunning)
+	}
+	s.children = slices.DeleteFunc(s.children, func(other *child) bool { return other == c })
+	return nil
 }
 
 // Start starts children that do not run, one after another. It returns at the first error.

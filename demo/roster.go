@@ -1,0 +1,329 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/school/site/admin"
+)
+
+// changePause is the time between two attempts to finish a change.
+const changePause = 250 * time.Millisecond
+
+// roster adds and removes the nodes of a supervisor, one at a time. It implements resizer.
+//
+// The layout records a change before the change begins. A goroutine then repeats the remaining steps until they
+// succeed, so the change outlasts a failover, a fault of its node, and a restart of the demo.
+type roster struct {
+	*supervisor
+	cuts *cuts
+
+	changing sync.Mutex // held while a change begins
+	isOpen   bool       // the demo has started, and is not stopping
+	pause    func()     // stops the goroutine of the current change, and waits for it
+}
+
+func newRoster(s *supervisor, c *cuts) *roster {
+	return &roster{supervisor: s, cuts: c, pause: func() {}}
+}
+
+// open allows changes, and resumes the change that an earlier run of the demo has left unfinished.
+func (r *roster) open() {
+	r.changing.Lock()
+	defer r.changing.Unlock()
+	r.isOpen = true
+	for _, n := range r.layout.list() {
+		r.resume(n, r.session(""))
+	}
+}
+
+// close stops the current change, and refuses further ones.
+func (r *roster) close() {
+	r.changing.Lock()
+	defer r.changing.Unlock()
+	r.isOpen = false
+	r.pause()
+}
+
+// session returns a client of the load balancer.
+func (r *roster) session(token string) api.Client {
+	return api.Client{HTTP: r.client, Base: r.url(), Token: token}
+}
+
+func (r *roster) checkAdd() error { return checkGrowth(r.layout.info()) }
+
+func (r *roster) checkRemove(id string) error { return checkShrinkage(r.layout.info(), id) }
+
+func (r *roster) add(token string) error {
+	r.changing.Lock()
+	defer r.changing.Unlock()
+	if !r.isOpen {
+		return errBusy
+	}
+	if err := r.checkAdd(); err != nil {
+		return err
+	}
+
+	n, err := r.layout.add()
+	if err != nil {
+		return err
+	}
+	if err := r.startNode(n); err != nil {
+		return errors.Join(err, r.forget(n.ID))
+	}
+	r.resume(n, r.session(token))
+	return nil
+}
+
+func (r *roster) remove(ctx context.Context, token, id string) error {
+	r.changing.Lock()
+	defer r.changing.Unlock()
+	if !r.isOpen {
+		return errBusy
+	}
+	if n, _ := r.layout.node(id); n.Leaving {
+		return nil
+	}
+	if err := r.checkRemove(id); err != nil {
+		return err
+	}
+	caller := r.session(token)
+	if view, err := caller.Cluster(ctx); err != nil || view.LeaderID == "" {
+		return errNoQuorum
+	}
+
+	r.pause() // A node that is joining must not begin to serve from here on.
+	err := r.beginRemoval(ctx, caller, id)
+	n, _ := r.layout.node(id)
+	r.resume(n, caller)
+	return err
+}
+
+// beginRemoval marks a node as leaving, and removes it from the cluster. It undoes the mark if the cluster refuses.
+func (r *roster) beginRemoval(ctx context.Context, caller api.Client, id string) error {
+	before, _ := r.layout.node(id)
+	leaving := before
+	leaving.Leaving = true
+	if err := r.update(leaving); err != nil {
+		return err
+	}
+
+	err := expel(ctx, caller, id)
+	if p, ok := errors.AsType[*api.Problem](err); ok && (p.Code == "quorum_at_risk" || p.Code == "no_leader") {
+		if err := r.update(before); err != nil {
+			return err
+		}
+		return errNoQuorum
+	}
+	if err != nil {
+		r.cfg.Log.Info("cannot confirm the removal of a node: trying again", "node", id, "error", err)
+	}
+	return nil
+}
+
+// expel removes a node from the cluster, unless it is not a member.
+func expel(ctx context.Context, caller api.Client, id string) error {
+	_, err := caller.Remove(ctx, id)
+	if hasStatus(err, http.StatusNotFound) {
+		return nil
+	}
+	return err
+}
+
+func hasStatus(err error, status int) bool {
+	p, ok := errors.AsType[*api.Problem](err)
+	return ok && p.Status == status
+}
+
+// update stores a node's new state, and applies it to the load balancer.
+func (r *roster) update(n nodeLayout) error {
+	if err := r.layout.update(n); err != nil {
+		return err
+	}
+	r.front.SetServing(n.ID, n.state() == Serving)
+	r.updateInfo()
+	return nil
+}
+
+// forget deletes a node that does not run from the demo. Its files stay.
+func (r *roster) forget(id string) error {
+	if err := r.set.Remove(id); err != nil {
+		return err
+	}
+	if err := r.layout.remove(id); err != nil {
+		return err
+	}
+	r.front.Remove(id)
+	r.morning.serversChanged(id)
+	r.updateInfo()
+	return nil
+}
+
+// resume finishes the change of a node in the background, if it has one. The caller holds the lock.
+func (r *roster) resume(n nodeLayout, caller api.Client) {
+	if n.state() == Serving {
+		return
+	}
+	finish := r.finishJoining
+	if n.Leaving {
+		finish = r.finishLeaving
+	}
+
+	r.pause()
+	ctx, cancel := context.WithCancel(context.Background())
+	var wg sync.WaitGroup
+	r.pause = func() {
+		cancel()
+		wg.Wait()
+	}
+	wg.Go(func() { r.repeat(ctx, caller, n, finish) })
+}
+
+// changeStep makes one attempt to finish the change of a node.
+type changeStep func(ctx context.Context, caller api.Client, n nodeLayout) error
+
+// repeat calls finish until it succeeds or ctx ends. Without a valid session, it signs in as the sample administrator.
+func (r *roster) repeat(ctx context.Context, caller api.Client, n nodeLayout, finish changeStep) {
+	for {
+		err := finish(ctx, caller, n)
+		if err == nil {
+			return
+		}
+		r.cfg.Log.Debug("change of the servers is not finished", "node", n.ID, "error", err)
+
+		pause := changePause
+		if hasStatus(err, http.StatusUnauthorized) {
+			session, err := signIn(ctx, r.session(""), sample.Admin().Email, sample.Admin().Password)
+			if err == nil {
+				caller = session
+			} else if ctx.Err() == nil {
+				r.cfg.Log.Warn("cannot sign in to finish a change of the servers", "node", n.ID, "error", err)
+				pause = time.Minute
+			}
+		}
+		if clock.Sleep(ctx, clock.System{}, pause, nil) != nil {
+			return
+		}
+	}
+}
+
+// finishJoining includes a node in the load balancer once it can decide check-ins, and votes.
+func (r *roster) finishJoining(ctx context.Context, caller api.Client, n nodeLayout) error {
+	node := caller.At(r.layout.url(n))
+	if err := node.Ready(ctx); err != nil {
+		return err
+	}
+	view, err := node.Cluster(ctx)
+	if err != nil {
+		return err
+	}
+	if !view.Self().Voter {
+		return errors.New("the node does not vote yet")
+	}
+
+	n.Joining = false
+	if err := r.update(n); err != nil {
+		return err
+	}
+	r.morning.serversChanged(n.ID)
+	fmt.Fprintf(r.cfg.Out, "%s has joined at %s\n", n.ID, r.layout.url(n))
+	return nil
+}
+
+// finishLeaving removes a node from the cluster, and forgets it once its process has ended.
+func (r *roster) finishLeaving(ctx context.Context, caller api.Client, n nodeLayout) error {
+	end := r.drain
+	if n.Joining {
+		end = r.abandon
+	}
+	if err := end(ctx, caller, n); err != nil {
+		return err
+	}
+	if err := r.forget(n.ID); err != nil {
+		return err
+	}
+	fmt.Fprintf(r.cfg.Out, "%s was removed, and its data stays in %s\n", n.ID, r.layout.data(n.ID))
+	return nil
+}
+
+// drain returns nil when a node has retired. A removed node does that by itself, after it has delivered its queued
+// check-ins. Only that node has them, so drain makes it run and reconnects it.
+func (r *roster) drain(ctx context.Context, caller api.Client, n nodeLayout) error {
+	isRetired := errors.Is(datadir.CheckRetired(r.layout.data(n.ID)), datadir.ErrRetired)
+	state := r.control.states()[n.ID]
+	if isRetired && state != proc.Running && state != proc.Frozen {
+		return nil
+	}
+
+	if state == proc.Dead {
+		if err := r.set.Start(n.ID); err != nil {
+			return err
+		}
+		r.updateInfo()
+	}
+	if state == proc.Frozen {
+		if err := r.set.Thaw(n.ID); err != nil {
+			return err
+		}
+	}
+	if r.morning.isCutOff(n.ID) {
+		if err := r.cuts.set(ctx, n.ID, false); err != nil {
+			return err
+		}
+	}
+	if err := expel(ctx, caller, n.ID); err != nil {
+		return err
+	}
+	return errors.New("the node has not retired yet")
+}
+
+// abandon ends a node that has never served. The node may be unable to start or to learn of its removal, so abandon
+// kills it. It then removes the node again, because the leader may have admitted it in the meantime.
+func (r *roster) abandon(ctx context.Context, caller api.Client, n nodeLayout) error {
+	if err := expel(ctx, caller, n.ID); err != nil {
+		return err
+	}
+	if err := r.set.Kill(n.ID); err != nil && !errors.Is(err, proc.ErrNotRunning) && !errors.Is(err, proc.ErrUnknown) {
+		return err
+	}
+	return expel(ctx, caller, n.ID)
+}
+
+// checkGrowth returns why no node can be added to some nodes, or nil.
+func checkGrowth(nodes []InfoNode) error {
+	if len(nodes) >= maxServers {
+		return errTooMany
+	}
+	if len(serving(nodes)) < len(nodes) {
+		return errBusy
+	}
+	return nil
+}
+
+// checkShrinkage returns why one of some nodes cannot be removed, or nil. A node that is joining can always be removed.
+func checkShrinkage(nodes []InfoNode, id string) error {
+	i := slices.IndexFunc(nodes, func(n InfoNode) bool { return n.ID == id })
+	if i < 0 {
+		return admin.ErrUnknownNode
+	}
+	if nodes[i].State == Joining {
+		return nil
+	}
+	if len(serving(nodes)) < len(nodes) {
+		return errBusy
+	}
+	if len(nodes) <= minServers {
+		return errTooFew
+	}
+	return nil
+}
