@@ -82,6 +82,7 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 			e.Stored = 0 // The times of an unfinished founding come from no clock.
 		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
+		e.Sleeps = n.cfg.MaySleep
 		e.Trusted, e.Keeps = n.cfg.TrustClock, e.Stored != 0 && tx.Meta().Level >= attendance.ClockLevel
 
 		shifts, err := tx.Shifts()

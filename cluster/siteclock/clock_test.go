@@ -189,6 +189,25 @@ func TestSleepIsNoStep(t *testing.T) {
 	n.wantNoStep()
 }
 
+func TestPauseOfAMachineThatMaySleepProposesNoCorrection(t *testing.T) {
+	for _, hasSource := range []bool{false, true} {
+		n := start(t, morning)
+		judge := func() {
+			n.Judge(Evidence{Stored: n.stored, History: 1, Voters: 1, Quorum: true, Keeps: true, Sleeps: true})
+		}
+		n.work(5 * minute)
+		n.pc.shows, n.pc.synchronized = morning+50*minute, hasSource
+		judge()
+		n.want(morning+50*minute, "")
+		n.wantStep(morning, 45*minute, 0)
+
+		n.work(5 * minute)
+		n.Set(morning + 2*hour)
+		judge()
+		n.wantStep(morning+50*minute, 65*minute, attendance.ShiftOffered)
+	}
+}
+
 func TestStepsOfTheClock(t *testing.T) {
 	const offered, running = attendance.ShiftOffered, attendance.ShiftRunning
 	for name, c := range map[string]struct {

@@ -96,6 +96,7 @@ type Evidence struct {
 	Voters  int               // the number of voters, reachable or not; this node always counts
 	Quorum  bool              // whether the reachable voters, including this node, are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
+	Sleeps  bool              // a forward jump of the machines' clocks follows a pause, and corrects no error
 	Keeps   bool              // the command level allows steps to be stored
 }
 
@@ -331,7 +332,7 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	case by.Abs() <= Tolerance:
 		s.Began += min(by, 0)
 	default: // The lower bound carries over, because a clock is often set in two steps: first its date, then its time.
-		step = Step{s.suggestedShift(now, by, trust), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
+		step = Step{s.suggestedShift(now, by, trust, e), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
 	}
@@ -355,10 +356,12 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 //
 // The correction ends at the latest time of the run, which is later than now after a drift backward. For example, a
 // clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.
-func (s *state) suggestedShift(now, by attendance.Millis, trust Trust) attendance.Shift {
+func (s *state) suggestedShift(now, by attendance.Millis, trust Trust, e Evidence) attendance.Shift {
 	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
 	shift.From, shift.Until = s.Began, max(now, s.latest)+1
 	switch {
+	case e.Sleeps && by > 0 && trust != ByPerson:
+		shift.Until = shift.From
 	case !s.Checked && now-s.Began < youngFor && trust == BySource:
 		shift.State = attendance.ShiftRunning
 	case trust == ByMachine && by > 0 && !s.MayLag:
