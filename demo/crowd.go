@@ -1,95 +1,95 @@
 package demo
 
 import (
-	"cmp"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"time"
+
+	"github.com/hadir-school/hadir/node/sample"
 )
 
 const (
-	waveLength = 3 * time.Minute
-	waveSpread = time.Minute // standard deviation of the times
-	// One person of so many stays at home, or presses twice.
-	absentEvery, twiceEvery = 50, 33
-	secondPress             = 1500 * time.Millisecond
-	// One person in staysEvery stays at school after the first wave, so a page always finds pupils to check in or out.
-	staysEvery = 4
+	// roundLength is the time in which each person has one turn. It exceeds restTime, so that a turn causes no
+	// duplicate, and about a fifth of the people are always free for the check-ins of a page.
+	roundLength = 7 * time.Minute
+
+	absentEvery = 50 // one person of so many stays at home
+	twiceEvery  = 33 // one of so many presses a second time, which is a duplicate
+	leavesEvery = 4  // one of so many leaves and returns, once school has begun
 )
 
-// tap is a check-in of a wave.
-type tap struct {
-	at    time.Duration // from the beginning of the wave
-	user  uint64
-	stays bool // the person takes part only in the first wave
-}
-
-func (t tap) isIn(wave int) bool { return wave == 0 || !t.stays }
-
-// crowd simulates the people of a school. They all arrive, then most leave, and so on. A wave is busiest in its
-// middle. Only second presses are duplicates. People whom a page has reserved miss their turn.
+// crowd simulates the people of a school. They check in one after another at a steady pace, in rounds. A demonstration
+// needs check-ins at every moment, so people who are already at school check in again in later rounds.
+//
+// A crowd knows nothing about earlier mornings. It skips the people whom its ledger reports as not free.
 type crowd struct {
-	ledger *ledger
-	taps   []tap
-	turn   int       // number of taps so far, including the skipped ones
-	last   time.Time // of the latest check-in
+	ledger    *ledger
+	people    []uint64  // in the order of their turns
+	leaveFrom time.Time // when school has certainly begun
+
+	turn       int     // number of turns so far, including the skipped ones
+	latest     passage // the latest check-in
+	isRepeated bool    // the next check-in repeats the latest one
 }
 
+// newCrowd returns the crowd of a morning whose hours have just been set. The people who have arrived most recently
+// come last, so a morning that follows another one starts without a pause.
 func newCrowd(people []uint64, l *ledger) *crowd {
 	people = slices.Clone(people)
-	shuffle := rand.New(rand.NewPCG(1, 1)) // the same order each time
+	shuffle := rand.New(rand.NewPCG(1, 1)) // the same people stay at home each time
 	shuffle.Shuffle(len(people), func(i, j int) { people[i], people[j] = people[j], people[i] })
 	people = people[len(people)/absentEvery:]
-	c := &crowd{ledger: l}
-	within := math.Erf(float64(waveLength) / 2 / float64(waveSpread) / math.Sqrt2) // share of the bell curve in a wave
-	for i, user := range people {
-		share := (float64(i) + 0.5) / float64(len(people))
-		at := waveLength/2 + time.Duration(float64(waveSpread)*math.Sqrt2*math.Erfinv((2*share-1)*within))
-		stays := i%staysEvery == staysEvery-1
-		c.taps = append(c.taps, tap{at: at, user: user, stays: stays})
-		if i%twiceEvery == twiceEvery-1 {
-			c.taps = append(c.taps, tap{at: at + secondPress, user: user, stays: stays})
-		}
-	}
-	slices.SortStableFunc(c.taps, func(a, b tap) int { return cmp.Compare(a.at, b.at) })
-	return c
+
+	slices.SortStableFunc(people, func(a, b uint64) int {
+		return l.usedAt(passage{a, "in"}).Compare(l.usedAt(passage{b, "in"}))
+	})
+	return &crowd{ledger: l, people: people, leaveFrom: time.Now().Add(sample.MaxTimeToStart)}
 }
 
-// Next returns the next check-in. It returns a reserved person only if the whole crowd is reserved.
+// passageAt returns the check-in of a turn that is taken at a time.
+func (c *crowd) passageAt(turn int, at time.Time) passage {
+	i := turn % len(c.people)
+	in, out := passage{c.people[i], "in"}, passage{c.people[i], "out"}
+	mayLeave := i%leavesEvery == 0 && !at.Before(c.leaveFrom)
+	if mayLeave && c.ledger.usedAt(in).After(c.ledger.usedAt(out)) {
+		return out
+	}
+	return in
+}
+
+// Next returns the next check-in. It returns a person who is not free only if no person is free.
 func (c *crowd) Next() (user uint64, kind string) {
-	c.last = time.Now()
-	for range c.taps {
-		wave, i := c.turn/len(c.taps), c.turn%len(c.taps)
+	if c.isRepeated {
+		c.isRepeated = false
+		return c.latest.user, c.latest.kind
+	}
+
+	for range c.people {
+		c.latest = c.passageAt(c.turn, time.Now())
 		c.turn++
-		user, kind = c.taps[i].user, []string{"in", "out"}[wave%2]
-		if c.taps[i].isIn(wave) && c.ledger.use(passage{user, kind}) {
+		if c.ledger.use(c.latest) {
+			c.isRepeated = c.turn%twiceEvery == 0
 			break
 		}
 	}
-	return user, kind
+	return c.latest.user, c.latest.kind
 }
 
-// upcoming returns the people of the next check-ins, for the length of one wave.
-func (c *crowd) upcoming() (users []uint64) {
-	for i := range c.taps {
-		users = append(users, c.taps[(c.turn+i)%len(c.taps)].user)
+// Pause returns the time until the next check-in. It includes the turns that will be skipped, so that the crowd does
+// not use up the people who are free for a page.
+func (c *crowd) Pause() time.Duration {
+	pace := roundLength / time.Duration(len(c.people))
+	if c.isRepeated {
+		return pace
 	}
-	return users
-}
 
-// Pause returns the time until the next check-in. It includes the skipped turns, because shorter waves would bring
-// people back within the duplicate window.
-func (c *crowd) Pause() (pause time.Duration) {
-	for ahead := range c.taps {
-		wave, i := (c.turn+ahead)/len(c.taps), (c.turn+ahead)%len(c.taps)
-		pause += c.taps[i].at
-		if i > 0 {
-			pause -= c.taps[i-1].at
-		}
-		if c.taps[i].isIn(wave) && !c.ledger.isReserved(c.taps[i].user) {
+	pause := pace
+	for ahead := range c.people {
+		at := time.Now().Add(pause)
+		if c.ledger.isFreeAt(c.passageAt(c.turn+ahead, at), at) {
 			break
 		}
+		pause += pace
 	}
 	return pause
 }

@@ -4,48 +4,84 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/node/sample"
 )
 
-func TestCrowdArrivesThenLeaves(t *testing.T) {
+// simulatedSchool decides the check-ins of crowds as a cluster does, in the virtual time of synctest.
+type simulatedSchool struct {
+	records    []api.Attendance
+	accepted   map[passage]time.Time
+	duplicates int
+	longestGap time.Duration
+}
+
+// runMorning runs the morning of a demo that has just started, and so has an empty ledger.
+func (s *simulatedSchool) runMorning(length time.Duration) {
+	var people []uint64
+	for id := range uint64(1000) {
+		people = append(people, id+2)
+	}
+	l := newLedger()
+	l.note(s.records)
+	c := newCrowd(people, l)
+
+	for began := time.Now(); time.Since(began) < length; {
+		user, kind := c.Next()
+		if p := (passage{user, kind}); time.Since(s.accepted[p]) < 5*time.Minute {
+			s.duplicates++
+		} else {
+			s.accepted[p] = time.Now()
+			s.records = append(s.records, api.Attendance{UserID: user, Type: kind, Timestamp: time.Now()})
+		}
+		pause := c.Pause()
+		s.longestGap = max(s.longestGap, pause)
+		time.Sleep(pause)
+	}
+}
+
+// wantSteady checks that check-ins never pause, and that only second presses are duplicates.
+func (s *simulatedSchool) wantSteady(t *testing.T) {
+	t.Helper()
+	want := len(s.records) / twiceEvery
+	if s.duplicates > want || s.duplicates < want*9/10 || s.longestGap > time.Second {
+		t.Errorf("%d duplicates, want about %d; the longest pause is %s", s.duplicates, want, s.longestGap)
+	}
+}
+
+func TestCrowdLeavesOnlyAfterSchoolHasBegun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var people []uint64
-		for i := range uint64(1000) {
-			people = append(people, i+2)
-		}
-		c := newCrowd(people, newLedger())
-		type press struct {
-			user uint64
-			kind string
-		}
-		began, last := time.Now(), map[press]time.Time{}
-		count := map[string]int{} // by type, and by minute of the first wave
-		const (
-			arriving, arrivingTwice = 980, 29 // in the first wave
-			moving, movingTwice     = 735, 22 // in each later wave
-			first, later            = arriving + arrivingTwice, moving + movingTwice
-		)
-		for range first + 3*later {
-			user, kind := c.Next()
-			p, now := press{user, kind}, time.Now()
-			if before, known := last[p]; known && now.Sub(before) <= 5*time.Minute {
-				count["duplicate"]++
+		s := simulatedSchool{accepted: make(map[passage]time.Time)}
+		began := time.Now()
+		s.runMorning(morningLength)
+		s.wantSteady(t)
+
+		arrived, left := make(map[uint64]bool), make(map[uint64]bool)
+		for _, r := range s.records {
+			after := r.Timestamp.Sub(began)
+			if r.Type == "in" {
+				arrived[r.UserID] = true
+				continue
 			}
-			last[p] = now
-			count[kind]++
-			if minute := now.Sub(began).Truncate(time.Minute); minute < waveLength {
-				count[minute.String()]++
+			left[r.UserID] = true
+			if after < sample.MaxTimeToStart || !arrived[r.UserID] {
+				t.Fatalf("person %d leaves after %s; has arrived: %t", r.UserID, after, arrived[r.UserID])
 			}
-			time.Sleep(c.Pause()) // takes no real time in synctest
 		}
-		if took := time.Since(began); took.Round(time.Minute) != 4*waveLength {
-			t.Errorf("four waves took %s", took)
-		}
-		if count["in"] != first+later || count["out"] != 2*later || len(last) != arriving+moving ||
-			count["duplicate"] != arrivingTwice+3*movingTwice {
-			t.Errorf("%d people, %v", len(last)/2, count)
-		}
-		if middle := count["1m0s"]; middle < count["0s"]*4/3 || middle < count["2m0s"]*4/3 {
-			t.Errorf("no bell curve: %v", count)
+		if len(arrived) != 980 || len(left) != 245 {
+			t.Errorf("%d people arrive and %d leave, want 980 and 245", len(arrived), len(left))
 		}
 	})
+}
+
+func TestMorningAfterARestartRepeatsNoCheckIn(t *testing.T) {
+	for _, rehearsal := range []time.Duration{time.Minute, 10 * time.Minute, 20 * time.Minute} {
+		synctest.Test(t, func(t *testing.T) {
+			s := simulatedSchool{accepted: make(map[passage]time.Time)}
+			s.runMorning(rehearsal)
+			s.runMorning(10 * time.Minute)
+			s.wantSteady(t)
+		})
+	}
 }

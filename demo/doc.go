@@ -21,7 +21,7 @@
 //     decided. It measures how long decisions pause after a fault. It compares the nodes' state with the decisions
 //     after each fault, after each recovery, and at the end (compare.go).
 //   - gateway receives the messages to guardians, and displays them on a page instead of sending them.
-//   - crowd schedules the check-ins: all people arrive within three minutes, and then most leave.
+//   - crowd schedules the check-ins: each person has one turn in seven minutes, and none leaves before school begins.
 //   - ledger reserves pupils for the check-ins that a page sends (pupils.go). The crowd skips them.
 //   - senders chooses the source of each check-in: the gate, or a phone with the person's own session and a location.
 //

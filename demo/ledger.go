@@ -37,37 +37,54 @@ func newLedger() *ledger {
 	return &ledger{used: make(map[passage]time.Time), reserved: make(map[uint64]time.Time)}
 }
 
-func isRecent(t time.Time) bool { return time.Since(t) < restTime }
-
-// isReserved reports whether the morning must skip a person.
-func (l *ledger) isReserved(user uint64) bool {
+// note adds the recent records of the cluster. They include check-ins by visitors, and from an earlier run of the demo.
+func (l *ledger) note(records []api.Attendance) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return isRecent(l.reserved[user])
+	for _, r := range records {
+		if p := (passage{r.UserID, r.Type}); r.Timestamp.After(l.used[p]) {
+			l.used[p] = r.Timestamp
+		}
+	}
 }
 
-// use notes a check-in of the morning. It reports false, and notes nothing, if the person is reserved.
+// usedAt returns the time of the latest known check-in of a passage, or the zero time.
+func (l *ledger) usedAt(p passage) time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.used[p]
+}
+
+// isFreeAt reports whether the morning may send a check-in at a time.
+func (l *ledger) isFreeAt(p passage, at time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.isFreeLocked(p, at)
+}
+
+func (l *ledger) isFreeLocked(p passage, at time.Time) bool {
+	return at.Sub(l.used[p]) >= restTime && at.Sub(l.reserved[p.user]) >= restTime
+}
+
+// use notes a check-in of the morning. It reports false, and notes nothing, if the check-in would be a duplicate or a
+// page has reserved the person.
 func (l *ledger) use(p passage) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if isRecent(l.reserved[p.user]) {
+	now := time.Now()
+	if !l.isFreeLocked(p, now) {
 		return false
 	}
-	l.used[p] = time.Now()
+	l.used[p] = now
 	return true
 }
 
-// reserve reserves n different users for a page, or returns nil if fewer are free. It prefers arrivals to departures.
-// records are the recent records of the cluster, which include check-ins by visitors and from an earlier run of the
-// demo.
-func (l *ledger) reserve(n int, users []api.User, records []api.Attendance) []pupil {
-	recorded := make(map[passage]bool)
-	for _, r := range records {
-		recorded[passage{r.UserID, r.Type}] = true
-	}
+// reserve reserves n different users for a page, or returns nil if fewer are free. It returns departures only if too
+// few arrivals are free.
+func (l *ledger) reserve(n int, users []api.User) []pupil {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	isFree := func(p passage) bool { return !recorded[p] && !isRecent(l.used[p]) }
+	isFree := func(p passage) bool { return time.Since(l.used[p]) >= restTime }
 
 	var arriving, leaving []pupil
 	for _, u := range users {

@@ -53,7 +53,6 @@ type Morning struct {
 	cuts   faultLog           // separate, because a cut overlaps with those faults
 	sent   *checkIns          // of the latest morning; nil before its first check-in
 	outage *outage            // the latest of this morning, or nil
-	crowd  *crowd             // of the latest morning; nil before the first check-in
 	end    context.CancelFunc // ends the check-ins, not the comparison
 	// outdate ends the current comparison. It is called under the lock, so an outdated result is never published.
 	outdate context.CancelFunc
@@ -240,20 +239,21 @@ func (m *Morning) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := m.readRecentRecords(ctx, admin); err != nil {
+		return err
+	}
 	before, err := admin.Cluster(ctx)
 	if err != nil {
 		return err
 	}
+	crowd := newCrowd(people, m.ledger)
+	senders := newSenders(gate, users, crowd.people)
+
 	m.mu.Lock()
-	// Soon after another morning, new arrivals would be duplicates, so its crowd continues.
-	if m.crowd == nil || !isRecent(m.crowd.last) {
-		m.crowd = newCrowd(people, m.ledger)
-	}
-	senders := newSenders(gate, users, m.crowd.upcoming())
 	running := load.Start(load.Config{
-		Rate: 1, Pause: m.crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Front},
+		Rate: 1, Pause: crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Front},
 		TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
-	}, gate, m.crowd)
+	}, gate, crowd)
 	sent := &checkIns{load: running, admin: admin, after: before.Self().Seq}
 	m.sent = sent
 	m.mu.Unlock()

@@ -64,12 +64,21 @@ func (m *Morning) reservePupils(ctx context.Context, caller api.Client, n int) (
 	if err != nil {
 		return nil, err
 	}
-	records, err := caller.RecordsSince(ctx, time.Now().Add(-restTime))
-	if err != nil {
+	if err := m.readRecentRecords(ctx, caller); err != nil {
 		return nil, err
 	}
 	pupils := slices.DeleteFunc(people, func(u api.User) bool { return u.Role != "student" })
-	return m.ledger.reserve(n, pupils, records), nil
+	return m.ledger.reserve(n, pupils), nil
+}
+
+// readRecentRecords adds the records that could cause a duplicate to the ledger.
+func (m *Morning) readRecentRecords(ctx context.Context, caller api.Client) error {
+	records, err := caller.RecordsSince(ctx, time.Now().Add(-restTime))
+	if err != nil {
+		return err
+	}
+	m.ledger.note(records)
+	return nil
 }
 
 // simulatedPeople returns the active users whom the demo may check in. It omits administrators, people on leave, and

@@ -74,7 +74,7 @@ func TestPageAndMorningCauseNoDuplicatesForEachOther(t *testing.T) {
 		for began := time.Now(); time.Since(began) < morningLength; time.Sleep(c.Pause()) {
 			user, kind := c.Next()
 			next := passage{user, kind}
-			isSecondPress := time.Since(byCrowd[next]) < 10*secondPress
+			isSecondPress := time.Since(byCrowd[next]) < time.Second
 			if isInWindow(byPage[next]) || (isInWindow(byCrowd[next]) && !isSecondPress) {
 				t.Fatalf("after %s, the morning repeats %v", time.Since(began), next)
 			}
@@ -84,7 +84,7 @@ func TestPageAndMorningCauseNoDuplicatesForEachOther(t *testing.T) {
 			}
 
 			pressed = time.Now()
-			pupils := l.reserve(30, users[:970], nil)
+			pupils := l.reserve(30, users[:970])
 			if len(pupils) != 30 {
 				t.Fatalf("after %s, the page gets %d pupils", time.Since(began), len(pupils))
 			}

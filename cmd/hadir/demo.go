@@ -19,7 +19,7 @@ type demoCmd struct {
 	Dir     string `help:"Directory for data and logs, which is kept. Default: a temporary directory." placeholder:"DIR"`
 	Info    string `help:"Write URLs, process ids and accounts to this file as JSON when all nodes are ready." placeholder:"FILE"`
 	History int    `help:"Days of check-ins and notes before today in a new school, 0 … 60. With 0, today has none either." default:"30" placeholder:"DAYS"`
-	Morning bool   `help:"Start a school morning at once: a thousand people arrive within three minutes."`
+	Morning bool   `help:"Start a school morning at once: a thousand people arrive within seven minutes."`
 	demoServices
 
 	NoBuildUI bool `help:"Do not run build-ui first, even if this binary lacks its JavaScript."`

@@ -1,6 +1,10 @@
 package sample
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+)
 
 const (
 	// startsIn is the time until today's lessons: enough to look at the demo before a morning is started.
@@ -13,6 +17,9 @@ const (
 	// earlySchedule is the name of the early classes' schedule. Only a school with a history has it.
 	earlySchedule = "Jam ke-0"
 )
+
+// MaxTimeToStart is the longest time between [School.BeginDay] and the start of school.
+const MaxTimeToStart = time.Duration(startsIn) * time.Minute
 
 // hoursAt returns the hours of the site and of the early classes, for a day that begins now. At 14:02, they start at
 // 14:15 and 12:45.
