@@ -93,7 +93,7 @@ const (
 	feedInterval     = 250 * time.Millisecond // for changes without a signal
 	minFeedInterval  = 50 * time.Millisecond
 	viewInterval     = time.Second // for a view in which only ages have changed
-	presenceInterval = 2 * time.Second
+	presenceInterval = 500 * time.Millisecond
 	totalsInterval   = time.Second
 	totalsSteps      = 20 // of the counter at a time
 )

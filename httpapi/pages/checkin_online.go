@@ -2,10 +2,12 @@ package pages
 
 import (
 	"math"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/live"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -19,7 +21,8 @@ func (s *Site) onlineRoutes() []auth.Route {
 	}
 }
 
-// readOnline reads the connected people whom the caller may see.
+// readOnline reads the connected people whom the caller may see. It always includes the caller, whose
+// stream opens only after the page has loaded.
 func (s *Site) readOnline(r *request, d *ui.Online) error {
 	if err := r.query.Done(); err != nil {
 		return err
@@ -28,6 +31,10 @@ func (s *Site) readOnline(r *request, d *ui.Online) error {
 	if err != nil {
 		return err
 	}
+	if !slices.ContainsFunc(all, func(p live.Person) bool { return r.IsSelf(p.UserID) }) {
+		all = append(all, live.Person{UserID: r.User.ID, Name: r.User.Name, Connections: 1})
+	}
+
 	for _, p := range all {
 		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
 		d.Connections += p.Connections

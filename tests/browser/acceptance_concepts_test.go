@@ -77,6 +77,7 @@ func TestAcceptancePresenceAndCheckInsAreBroadcast(t *testing.T) {
 	online.forbidReload()
 	isOnline := shows(fmt.Sprintf(".entries li:has(a[href='/admin/people/%d'])", user.ID), user.Name, "n2")
 	online.await(isOnline)
+	online.await(shows(".entries li:has(a[href='/admin/people/1'])", "n3"))
 
 	phone.click(checkInButton)
 	phone.awaitReceipt("accepted")

@@ -555,17 +555,21 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 	w.wantPage(w.get(adminID, "/admin/people"), http.StatusServiceUnavailable)
 }
 
-// Administrators see who is connected to any node, teachers only members of their groups.
+// Administrators see who is connected to any node, teachers only members of their groups. Both see themselves.
 func TestOnlinePage(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.watch.publishAs("people", "n2", nil)
-	w.wantPage(w.get(adminID, "/online"), http.StatusOK, "Tidak ada yang tersambung.")
+	w.wantPage(w.get(adminID, "/online"), http.StatusOK, "1 orang · 1 sambungan", `href="/admin/people/1"`)
 	w.watch.publishAs("people", "n2", live.EncodePeople(map[uint64]int{citraID: 2, aniID: 1, 999: 1}))
 	w.watch.publishAs("people", "n3", live.EncodePeople(map[uint64]int{aniID: 1}))
-	w.wantPage(w.get(adminID, "/online"), http.StatusOK, `data-poll="/online/list"`, "2 orang · 4 sambungan", ">Ani</a>", "n2, n3", ">Citra</a>", `href="/admin"`)
-	wantAbsent(t, w.wantPage(w.get(teacherID, "/online"), http.StatusOK, ">Ani</span>", "1 orang · 2 sambungan"), "Citra", `href="/admin`)
+	w.wantPage(w.get(adminID, "/online"), http.StatusOK, `data-topic="presence"`, "3 orang · 5 sambungan",
+		">Ani</a>", "n2, n3", ">Citra</a>", `href="/admin"`)
+	wantAbsent(t, w.wantPage(w.get(teacherID, "/online"), http.StatusOK, ">Ani</span>", "2 orang · 3 sambungan"),
+		"Citra", `href="/admin`)
 	wantAbsent(t, w.wantPage(w.get(adminID, "/online/list"), http.StatusOK, ">Citra<"), "<html")
+	w.watch.publishAs("people", "n3", live.EncodePeople(map[uint64]int{adminID: 1}))
+	w.wantPage(w.get(adminID, "/online/list"), http.StatusOK, "3 orang · 4 sambungan")
 	for _, path := range []string{"/online", "/online/list"} {
 		w.wantPage(w.get(aniID, path), http.StatusForbidden)
 	}
