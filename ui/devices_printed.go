@@ -13,6 +13,7 @@ type Printout struct {
 	Path    string  // of the page, without a query
 	Only    uint64  // the user who is shown alone; 0 for a list
 	IsPart  bool    // the list is narrowed to some users
+	Omitted int     // people whom the narrowed list leaves out
 	Missing Lacking // in all parts
 	Parts   PrintParts
 

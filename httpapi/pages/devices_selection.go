@@ -3,6 +3,7 @@ package pages
 import (
 	"slices"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
@@ -39,6 +40,38 @@ func onlyPath(path string, users []uint64) string {
 // lacking returns the button that makes what some users lack on a page.
 func lacking(path string, users []uint64) ui.Lacking {
 	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
+}
+
+// lackingHere is like lacking, for the printout that r requests. The button of a narrowed printout keeps all its
+// people. So a retry after an interruption also prints the cards or slips that the first attempt has made.
+func lackingHere(r *request, path string, users []uint64) ui.Lacking {
+	button := lacking(path, users)
+	if only := r.longParam(onlyParam); only != "" && len(users) > 0 {
+		button.Action = address(path, onlyParam, only)
+	}
+	return button
+}
+
+// countOmitted returns how many people a narrowed page omits, among those whom the whole page would print.
+func countOmitted(tx *access.Scope, sel people.Selection, isPrinted func(attendance.User) bool) (n int, _ error) {
+	keeps := sel.Keeps
+	if keeps == nil {
+		return 0, nil
+	}
+	sel.Keeps = func(id uint64) bool { return !keeps(id) }
+	omitted, err := sel.Read(tx)
+	if err != nil {
+		return 0, err
+	}
+
+	for _, g := range omitted {
+		for _, u := range g.People {
+			if isPrinted(u) {
+				n++
+			}
+		}
+	}
+	return n, nil
 }
 
 // printoutOf describes the page of a selection, which has one route for a group and one for all groups.

@@ -137,3 +137,17 @@ func TestPrincipalClosesALargeSchoolInAJob(t *testing.T) {
 		wantParts(t, string(lost.body), "may have stopped before it was finished")
 	}
 }
+
+// The job is lost after it has served Ani, so its page shows her card or slip, and offers to make Budi's.
+func TestRetryOfAnInterruptedPrintoutKeepsItsPeople(t *testing.T) {
+	t.Parallel()
+	for _, path := range []string{"/admin/cards/print", "/admin/links"} {
+		s := newSchool(t)
+		s.form(adminID, path+"?only=3-3", "", http.StatusSeeOther)
+		s.wantPage(s.get(adminID, path+"?job=lost&only=3-4"), http.StatusConflict, `action="`+path+`?only=3-4"`)
+
+		// From the menu, the button makes only the missing ones, and their printout says that it omits Ani.
+		to := s.form(adminID, path+"?only=4-5", "", http.StatusSeeOther).Header.Get("Location")
+		s.wantWords(adminID, to, "This printout leaves out 1 other person")
+	}
+}
