@@ -17,6 +17,8 @@ type Promotion struct {
 	Repeaters  []Stray
 	IsDone     bool // no class waits for its promotion, so the form is folded
 
+	IsUnfinished bool // the form has the rest of an interrupted promotion
+
 	Graduates int // number of those who have left, and are still active
 }
 

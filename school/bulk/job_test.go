@@ -60,7 +60,9 @@ func countChanges(s *schooltest.School, after uint64) int {
 			if err != nil {
 				return err
 			}
-			if e.Principal.Kind == attendance.UserPrincipal && e.Key != "" {
+			audit, _ := e.Detail.(attendance.AuditNote)
+			isNote := audit.Subject == "promotion" // of the request, which a promotion keeps while it runs
+			if e.Principal.Kind == attendance.UserPrincipal && e.Key != "" && !isNote {
 				keys[e.Key] = true
 			}
 		}

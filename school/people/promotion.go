@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -27,6 +28,8 @@ type YearChange struct {
 	Strays []Stray
 	// Suggested has the next class of each class that is yet to be promoted, if its name reveals it; 0 if it graduates.
 	Suggested map[uint64]uint64
+	// Unfinished is the rest of an interrupted [PromoteClasses]. Its Targets are empty if there is none.
+	Unfinished Promotions
 }
 
 // ReadYearChange returns which classes were promoted, and where the others probably go.
@@ -56,6 +59,9 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 		}
 		delete(change.Suggested, p.From)
 		change.Recent = append(change.Recent, p)
+	}
+	if change.Unfinished, err = change.readUnfinished(s); err != nil {
+		return YearChange{}, err
 	}
 	change.Strays, err = RecentStrays(s)
 	return change, err
@@ -155,7 +161,8 @@ func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (P
 }
 
 // PromoteClasses promotes several classes, and returns the pupils who stay because they move up on another day. A class
-// without members is an error only if all are. It marks the exceptions as repeaters.
+// without members is an error only if all are. It marks the exceptions as repeaters. After an interruption,
+// [YearChange.Unfinished] has the rest of the request.
 func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) (stayed []uint64, err error) {
 	if err := CheckPast(ctx, c, key, p); err != nil {
 		return nil, err
@@ -169,13 +176,18 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 	for _, b := range commands {
 		byClass[b.From] = b
 	}
-	if err := changeClasses(ctx, c, key, byClass, p.Targets); err != nil {
-		return stayed, err
+	if err := noteRequest(ctx, c, p); err != nil {
+		return nil, problem.NotDone(key, err)
 	}
-	if err := MarkRepeaters(ctx, c, p.Except); err != nil {
-		return stayed, partly(key, err)
+
+	outcome := changeClasses(ctx, c, key, byClass, p.Targets)
+	if outcome != nil && !problem.Of(outcome).IsRefusal() {
+		return stayed, outcome
 	}
-	return stayed, nil
+	if err := forgetRequest(ctx, c); err != nil {
+		return stayed, cmp.Or(outcome, partly(key, err))
+	}
+	return stayed, outcome
 }
 
 // readPlan returns the result of plan after all earlier decisions.
@@ -355,6 +367,9 @@ func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes [
 		}
 		return nil
 	}); err != nil {
+		return problem.NotDone(key, err)
+	}
+	if err := forgetRequest(ctx, c); err != nil { // An undo also gives up an interrupted promotion.
 		return problem.NotDone(key, err)
 	}
 	return changeClasses(ctx, c, key, byClass, targets)

@@ -30,3 +30,50 @@ func TestPromotionOfAClassWithADeactivatedPupilCanBeRepeated(t *testing.T) {
 		}
 	}
 }
+
+// After a power cut the form is lost, so the second request has a new key, and only the values that the page offers.
+func TestInterruptedPromotionKeepsItsRepeaters(t *testing.T) {
+	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
+		admin := s.AddUser("Admin", attendance.Admin)
+		var pupils []uint64
+		for _, name := range []string{"Ani", "Budi", "Citra", "Dewi"} {
+			pupils = append(pupils, s.AddUser(name, attendance.Student))
+		}
+		seventh, eighth := s.AddGroup("7A", attendance.Class, pupils[:2]), s.AddGroup("8A", attendance.Class, pupils[2:])
+		ninth := s.AddGroup("9A", attendance.Class, nil)
+		s.At(schooltest.Monday+1, "10:00")
+		caller, ctx := s.Caller(admin), s.T.Context()
+		readChange := func() (change people.YearChange) {
+			_, err := caller.Read(ctx, access.Strong, func(tx *access.Scope) (err error) {
+				change, err = people.ReadYearChange(tx)
+				return err
+			})
+			s.Must(err)
+			return change
+		}
+
+		repeaters := []uint64{pupils[0], pupils[2]}
+		request := people.Promotions{
+			Targets: map[uint64]uint64{seventh: eighth, eighth: ninth}, On: s.Today() + 7, Except: repeaters,
+		}
+		var err error
+		inject(func() { _, err = people.PromoteClasses(ctx, caller, "first", request) })
+		if change := readChange(); len(change.Unfinished.Targets) > 0 {
+			_, err = people.PromoteClasses(ctx, caller, "second", change.Unfinished)
+			s.Must(err)
+		} else if err != nil && len(change.Recent) == 0 {
+			return // The page shows that nothing has happened.
+		}
+
+		change := readChange()
+		var repeating []uint64
+		for _, stray := range change.Strays {
+			if stray.Repeats {
+				repeating = append(repeating, stray.ID)
+			}
+		}
+		if len(change.Recent) != 2 || !slices.Equal(repeating, repeaters) || len(change.Unfinished.Targets) > 0 {
+			s.T.Errorf("promotions %+v, repeaters %v, unfinished %+v", change.Recent, repeating, change.Unfinished)
+		}
+	})
+}

@@ -17,11 +17,9 @@ var repeaters = items.Plain[map[uint64]attendance.Day]("repeaters")
 // MarkRepeaters records that some strays repeat the year. It skips all other users.
 func MarkRepeaters(ctx context.Context, c *access.Caller, users []uint64) error {
 	marks := make(map[uint64]attendance.Day)
-	var oldest attendance.Day
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		oldest = s.Today() - recentDays + 1
-		all, err := Strays(s.ReadTx, oldest)
-		if err != nil || s.Meta().Level < attendance.ItemLevel {
+		all, err := RecentStrays(s)
+		if err != nil {
 			return err
 		}
 		for _, stray := range all {
@@ -30,7 +28,23 @@ func MarkRepeaters(ctx context.Context, c *access.Caller, users []uint64) error 
 			}
 		}
 		return nil
-	}); err != nil || len(marks) == 0 {
+	}); err != nil {
+		return err
+	}
+	return addRepeaters(ctx, c, marks)
+}
+
+// addRepeaters stores the day of the promotion that each of some pupils misses, and drops the marks of earlier years.
+func addRepeaters(ctx context.Context, c *access.Caller, marks map[uint64]attendance.Day) error {
+	if len(marks) == 0 {
+		return nil
+	}
+	var oldest attendance.Day
+	var level uint32
+	if err := c.Find(ctx, func(s *access.Scope) error {
+		oldest, level = s.Today()-recentDays+1, s.Meta().Level
+		return nil
+	}); err != nil || level < attendance.ItemLevel {
 		return err
 	}
 

@@ -105,14 +105,20 @@ func TestPromotionPage(t *testing.T) {
 	w.wantPage(w.postForm(adminID, path, "to.1=2"), http.StatusBadRequest, `id="wrong-on"`)
 	w.wantPage(w.postForm(adminID, path, "to.1=&on="+w.day(1)), http.StatusBadRequest, "Pilih dulu")
 	w.node.set(func(n *fakeNode) {
-		n.onPropose = func(cluster.Request) error {
-			if n.proposed == 2 {
+		n.onPropose = func(req cluster.Request) error {
+			if b, ok := req.Command.Body.(attendance.Promote); ok && b.From == 2 {
 				return cluster.ErrNoLeader
 			}
 			return nil
 		}
 	})
 	w.wantPage(w.postForm(adminID, path, form+"&pick.4=on"), http.StatusServiceUnavailable, "Baru sebagian", key1, emails[budiID]+"</textarea>")
+
+	// If the form is lost, too, the page offers the rest of the request.
+	rest := w.wantPage(w.get(adminID, path), http.StatusOK, "belum selesai", `value="`+w.day(1),
+		emails[budiID]+"</textarea>", `value="3" selected`)
+	wantAbsent(t, rest, `value="2" selected`)
+	w.node.set(func(n *fakeNode) { n.onPropose = nil })
 	page := w.wantDone(w.postForm(adminID, path, form+"&who="+emails[budiID]), path, "promoted")
 	wantAbsent(t, page, `value="2" selected`)
 	w.wantMembers(1, "[4]", "[3]", "[5]")
