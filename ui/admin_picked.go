@@ -15,7 +15,7 @@ type Picked struct {
 type SkippedPerson struct {
 	ID   uint64
 	Name string // "" for an unknown id
-	Why  string // unknown, left, staff or in_class
+	Why  string // unknown, left, staff, in_class or self
 }
 
 // MovePage asks for the class of some pupils, and then shows the result.
@@ -28,4 +28,15 @@ type MovePage struct {
 	On     time.Time // from which day
 
 	Unplanned []Person // who have lost a later class or a last day by it
+}
+
+// LeaversPage asks for the last day of some people at the school, and then shows the result.
+type LeaversPage struct {
+	Inputs
+	Picked  Picked
+	Action  string
+	LastDay string // value in the form
+
+	Saved          time.Time // the last day; zero before it is saved
+	AreDeactivated bool
 }

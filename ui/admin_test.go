@@ -198,6 +198,8 @@ func adminPages() map[string]any {
 			Action: "/",
 			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"},
 		},
+		"leavers": ui.LeaversPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
+		"left":    ui.LeaversPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
 		"person": ui.PersonPage{
 			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("created")}, Name: bad},
 			Person:    ani, Kind: "nis", Number: bad, CardURL: "/x", LinkURL: "/x",

@@ -31,6 +31,7 @@ func (s *Site) peopleRoutes() []auth.Route {
 		get(peoplePath+"/new", access.Admins, add.show),
 		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
 		post(movePath, access.Admins, s.movePage().form(askingAboutMove)),
+		post(leaversPath, access.Admins, s.leaversPage().form(askingAboutLeavers)),
 	}
 }
 

@@ -138,6 +138,7 @@ const (
 	peoplePath         = "/admin/people"
 	selectionPath      = peoplePath + "/selection"
 	movePath           = peoplePath + "/move"
+	leaversPath        = peoplePath + "/leavers"
 	placesPath         = "/admin/places"
 	profilePath        = "/admin/profile"
 	accessPath         = "/admin/access"

@@ -77,7 +77,11 @@ func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 	if err := CheckPast(ctx, c, key, x); err != nil {
 		return false, err
 	}
+	return depart(ctx, c, key, x)
+}
 
+// depart stores a departure that has passed [CheckPast].
+func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
 	var joins []attendance.Join
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		isDeactivated = x.LastDay <= s.Today()

@@ -29,6 +29,7 @@ const (
 	HasLeft   Skip = "left"
 	IsStaff   Skip = "staff"
 	IsInClass Skip = "in_class"
+	IsCaller  Skip = "self"
 )
 
 // PickActive returns those of the given users who are active. It checks no permissions.

@@ -2,6 +2,7 @@ package http_test
 
 import (
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -279,4 +280,26 @@ func TestNewPupilPageStatesWhatIsStored(t *testing.T) {
 		s.form(adminID, "/admin/people", newPupilForm, http.StatusSeeOther)
 		s.wantDewi()
 	}
+}
+
+func TestTickedPeopleLeaveTheSchoolAfterTheQuestionAboutPastDays(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const path, picks = "/admin/people/leavers", "pick.1=on&pick.3=on&pick.4=on&pick.6=on"
+	wantParts(t, wordsOf(s.posted(selectionPath, "do=leave&"+picks, http.StatusOK)), "Take 2 people out of the school",
+		"Your own account", "Gone Deactivated")
+	wantParts(t, s.posted(path, picks+"&last_day=soon", http.StatusBadRequest), "wrong-last_day", `name="pick.4"`)
+
+	form := "key=" + key1 + "&last_day=" + s.dateIn(-10) + "&" + picks
+	since := regexp.MustCompile(`name="past_since" value="([^"]+)"`).FindStringSubmatch(s.posted(path, form, http.StatusOK))
+	if since == nil {
+		t.Fatal("the page does not ask about the past days")
+	}
+	s.wantPupilsOn(1, s.dateIn(0), aniID, budiID)
+
+	form += "&past_since=" + since[1]
+	wantParts(t, wordsOf(s.posted(path, form, http.StatusOK)), "Deactivated 2 people. Their last day is")
+	s.wantPupilsOn(1, s.dateIn(-10), aniID, budiID)
+	s.wantPupilsOn(1, s.dateIn(-9))
+	wantParts(t, wordsOf(s.posted(path, form, http.StatusOK)), "None of the selected people can leave")
 }

@@ -1,0 +1,67 @@
+package people
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/problem"
+)
+
+// Departures is a [Departure] of several people with the same last day.
+type Departures struct {
+	Users   []uint64
+	LastDay attendance.Day
+}
+
+// PickLeavers returns those of some users who can leave the school together: all active ones except the caller. So the
+// school keeps an administrator, and the caller keeps the permission to finish the change.
+func PickLeavers(s *access.Scope, users []uint64) (Picked, error) {
+	p, err := PickActive(s.ReadTx, users)
+	if err != nil {
+		return Picked{}, err
+	}
+	if i := slices.IndexFunc(p.Users, func(u attendance.User) bool { return u.ID == s.Viewer.ID }); i >= 0 {
+		p.Skipped = append(p.Skipped, Skipped{p.Users[i], IsCaller})
+		p.Users = slices.Delete(p.Users, i, i+1)
+	}
+	return p, nil
+}
+
+func (all Departures) draft(s *access.Scope, d *classlist.Draft) error {
+	leavers, err := PickLeavers(s, all.Users)
+	if err != nil {
+		return err
+	}
+	for _, u := range leavers.Users {
+		if err := (Departure{User: u.ID, LastDay: all.LastDay}).draft(s, d); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// DepartAll stores the departures, and returns who has left. It deactivates these people unless the last day is after
+// today. After an error, the same call continues with the people who are still active.
+func DepartAll(
+	ctx context.Context, c *access.Caller, key string, all Departures,
+) (leavers Picked, areDeactivated bool, _ error) {
+	if err := CheckPast(ctx, c, key, all); err != nil {
+		return Picked{}, false, err
+	}
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		areDeactivated = all.LastDay <= s.Today()
+		leavers, err = PickLeavers(s, all.Users)
+		return err
+	}); err != nil {
+		return Picked{}, false, problem.NotDone(key, err)
+	}
+
+	return leavers, areDeactivated, changeEach(ctx, c, leavers.IDs(), func(user uint64) error {
+		_, err := depart(ctx, c, fmt.Sprint(key, ".", user), Departure{User: user, LastDay: all.LastDay})
+		return err
+	})
+}
