@@ -46,6 +46,10 @@ type Cover struct {
 	GroupID uint64
 	NoteID  uint64 // the leave note with which the duty ends; 0 for none
 	NamedBy uint64 // the user who appointed the substitute
+
+	// RunsClass makes the substitute the acting homeroom teacher, as during a long leave. She reads the class's reports
+	// and guardians, is named to those guardians, and signs the class's sheets.
+	RunsClass bool
 }
 
 var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, keepsLetters: true}
@@ -71,6 +75,8 @@ func (d Duty) AppliesOn(day Day) bool {
 
 func (d Duty) level() uint32 {
 	switch {
+	case d.RunsClass:
+		return RunsClassLevel
 	case d.Post == StandInDuty:
 		return StandInLevel
 	case d.Last-d.First >= MaxDates:
@@ -110,5 +116,12 @@ func (d Duty) canon(c codec) Content {
 	if d.Post == StandInDuty {
 		c.fields(&d.GroupID, &d.NoteID, &d.NamedBy)
 	}
+	return d
+}
+
+func (d Duty) hasLayout5() bool { return d.RunsClass }
+
+func (d Duty) canonLayout5(c codec) Content {
+	c.fields(&d.RunsClass)
 	return d
 }

@@ -88,6 +88,14 @@ func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
 	}
 }
 
+// A node of 0.7.0 cannot decode the flag.
+func TestStandInWhoRunsTheClassNeedsLevel19(t *testing.T) {
+	put := PutFact{Content: Duty{Post: StandInDuty, Cover: Cover{RunsClass: true}}}
+	if got := (Command{Body: put}).Level(); got != 19 {
+		t.Errorf("the duty has level %d, want 19", got)
+	}
+}
+
 // A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
 func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
 	const releasedLevel = 18

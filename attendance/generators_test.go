@@ -350,7 +350,8 @@ func validContents(t *rapid.T) []Content {
 			After: validID(t), Clears: InPart | DiscardsPart, Discards: []Discard{{Out, 1_795_391_400_000}},
 		},
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7, Cover{}},
-		Duty{validID(t), StandInDuty, Dates{day, day}, 0, Cover{validID(t), validID(t), validID(t)}},
+		Duty{validID(t), StandInDuty, Dates{day, day}, 0, Cover{validID(t), validID(t), validID(t), false}},
+		Duty{validID(t), StandInDuty, Dates{day, day}, 0, Cover{validID(t), 0, validID(t), true}},
 		Duty{validID(t), CounsellorDuty, Dates{day, day}, 0, Cover{}},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 		Closing{

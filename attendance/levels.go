@@ -190,4 +190,6 @@ const (
 	// OldClockLevel makes a time correction of any amount cover a card scan that was dated before a clock step, and
 	// received after it.
 	OldClockLevel = 19
+	// RunsClassLevel adds Cover.RunsClass.
+	RunsClassLevel = 19
 )

@@ -9,6 +9,8 @@ type Duties struct {
 	Classes      []Choice
 	Vacancies    []Vacancy
 	Coming, Past []Duty
+
+	OffersRunning bool // a stand-in can run her class; false during an upgrade
 }
 
 // Duty is a row of Duties.
@@ -21,6 +23,9 @@ type Duty struct {
 	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
 	Lasts   bool   // it has no end
 	MayEnd  bool   // it has begun before today, and goes on
+
+	RunsClass bool   // of a stand-in
+	Href      string // of the page that changes RunsClass; "" for none
 }
 
 // Lapse is a duty that ends without a successor.

@@ -11,7 +11,7 @@ type Class struct {
 	Name     string
 	Others   []Link // the teacher's other groups
 	ToDecide int    // all requests that await the user, if they are more than the group has for today
-	Own      bool   // the user is responsible for the group
+	Own      bool   // the user is responsible for the group, or runs it as a stand-in
 	Hours    *Hours // of the present session; nil without one
 	Show     string // filter of Open; "" for none
 	Open     []Pupil
@@ -33,7 +33,7 @@ type Class struct {
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
 
-	SeesGuardians bool // of the pupils; a stand-in does not
+	SeesGuardians bool // of the pupils; a stand-in does only if she runs the class
 
 	Coming ComingClass // without pupils from the first day on
 }

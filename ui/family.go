@@ -35,6 +35,7 @@ type FamilyToday struct {
 	Path        string
 	Name, Class string
 	Teachers    []string
+	Acting      []string // the stand-ins who run the class
 
 	Day      time.Time
 	Marks    []Member  // one for each session of that day

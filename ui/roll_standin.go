@@ -19,6 +19,7 @@ type StandIn struct {
 	Named              []Duty
 	Open               Dates       // the days of a new stand-in; zero if all have one
 	Candidates, Others []Candidate // the first few, and the rest
+	OffersRunning      bool        // see Duties
 }
 
 // IsOtherPicked reports whether the chosen teacher is among Others, which the page then unfolds.

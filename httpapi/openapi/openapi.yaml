@@ -2486,6 +2486,12 @@ paths:
                   description: >-
                     Id of a leave note of that class's teacher. The duty then applies only on the days of that leave,
                     and only while it is approved.
+                runs_class:
+                  type: boolean
+                  description: >-
+                    Only for a stand-in; defaults to false. While the duty lasts, she may also read the class's
+                    attendance and reports since 1 July, and its guardians. She is named to the guardians, and signs the
+                    sheets. It grants no passwords, links, cards or messages.
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
                 last:
                   $ref: '#/components/schemas/Date'
@@ -5929,6 +5935,7 @@ components:
             Leave note that a stand-in covers, or 0. The duty applies only on the days of that leave, but first and last
             keep the values that were entered.
         named_by: {type: integer, description: User who assigned the stand-in.}
+        runs_class: {type: boolean, description: Whether the stand-in is the acting homeroom teacher; omitted for other kinds.}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}

@@ -55,7 +55,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if err != nil {
 			return err
 		}
-		if toDecide > d.Requests && slices.Contains(tx.OwnGroups(), d.ID) {
+		if toDecide > d.Requests && slices.Contains(tx.HeadedGroups(), d.ID) {
 			d.ToDecide = toDecide
 		}
 
@@ -162,7 +162,7 @@ func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 
 // readOwnGroups links the other groups of a teacher.
 func readOwnGroups(tx *access.Scope, d *ui.Class) error {
-	d.Own = slices.Contains(tx.OwnGroups(), d.ID)
+	d.Own = slices.Contains(tx.HeadedGroups(), d.ID)
 	if !d.Own {
 		return nil
 	}

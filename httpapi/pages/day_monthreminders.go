@@ -5,7 +5,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/monthend"
 	"github.com/hadir-school/hadir/school/reports/recap"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -75,7 +74,7 @@ func readMonthHints(r *request, tx *access.Scope) (hints []ui.MonthHint, err err
 	if tx.Today() >= month.Until+hintDays {
 		return nil, nil
 	}
-	for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
+	for _, id := range tx.HeadedGroups() {
 		may, err := tx.MayTakeRoll(id, month.Since)
 		if err != nil {
 			return nil, err

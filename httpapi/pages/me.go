@@ -80,7 +80,7 @@ func withoutGatePages(tx *access.Scope, items []ui.HubItem) ([]ui.HubItem, error
 	if len(reviews) == 0 {
 		unused = append(unused, reviewsItem)
 	}
-	if len(tx.OwnGroups()) <= 1 && !seesSchool {
+	if len(tx.HeadedGroups()) <= 1 && !seesSchool {
 		unused = append(unused, dashboardItem)
 	}
 	return slices.DeleteFunc(items, func(x ui.HubItem) bool { return slices.Contains(unused, x) }), nil

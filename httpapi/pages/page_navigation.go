@@ -47,7 +47,8 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 	} else if duties.Has(attendance.CounsellorDuty) {
 		desks = append(desks, riskTab)
 	}
-	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {
+	groups := slices.Concat(tx.GroupsOf(u.ID, store.Responsible), duties.ActingClasses())
+	if len(groups) > 0 && u.Role == attendance.Teacher {
 		desks = append(desks, ui.NavItem{Key: "class", Href: classPath(groups[0])})
 	}
 	return desks, nil
@@ -71,7 +72,8 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 	}
 	wasInCharge := slices.ContainsFunc(groups, func(m store.Membership) bool { return m.Part == store.Responsible })
 	seesSchool := slices.Contains(desks, dashboardTab) || slices.Contains(desks, riskTab)
-	if wasInCharge || seesSchool {
+	hasClass := slices.ContainsFunc(desks, func(desk ui.NavItem) bool { return desk.Key == "class" })
+	if wasInCharge || hasClass || seesSchool {
 		work = append(work, recapTab)
 	}
 	hasJournal := !u.NonTeaching || seesSchool || len(tx.GroupsOf(u.ID, store.Responsible)) > 0

@@ -95,7 +95,11 @@ func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 		d.Hidden = lang.Decimal(letter.Hidden.Days())
 	}
 	signer := func(role string, u attendance.User) ui.Signer { return ui.Signer{Role: role, Name: u.Name, NIP: u.NIP} }
-	d.Signers = []ui.Signer{signer("teacher", letter.Teacher), signer("counsellor", letter.Counsellor)}
+	role := "teacher"
+	if letter.IsActing {
+		role = "acting_teacher"
+	}
+	d.Signers = []ui.Signer{signer(role, letter.Teacher), signer("counsellor", letter.Counsellor)}
 	d.Principal = signer("principal", letter.Principal)
 }
 

@@ -34,6 +34,7 @@ func (s *Site) standInRoutes() []auth.Route {
 	return []auth.Route{
 		get(standInRoute, access.Principal, p.show).FromHome(),
 		post(standInRoute, access.Principal, p.form(nameStandIn)).FromHome(),
+		post(standInRoute+"/rights", access.Principal, p.form(setRunsClass)).FromHome(),
 		post(standInRoute+"/delete", access.Principal, p.form(removeStandIn)).FromHome(),
 	}
 }
@@ -48,6 +49,9 @@ func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 	}
 	return standInPathOf(classes[0], max(n.First, tx.Today()), "note", fmt.Sprint(f.ID), "return", back), nil
 }
+
+// offersRunning reports whether all nodes can store a stand-in who runs her class.
+func offersRunning(tx *access.Scope) bool { return tx.Meta().Level >= attendance.RunsClassLevel }
 
 // readGap reads the gap that the URL names.
 func readGap(r *request, tx *access.Scope) (facts.Gap, error) {
@@ -72,8 +76,12 @@ func readStandIn(r *request, d *ui.StandIn) error {
 		d.Class, d.Dates = gap.Class.Name, uiDates(gap.Dates)
 		d.Path = classPath(gap.Class.ID) + "/stand-in"
 		d.Query = address("", "date", gap.First.String(), "note", r.query.Text("note"))
+		d.OffersRunning = offersRunning(tx)
 		for _, x := range gap.Named {
-			d.Named = append(d.Named, ui.Duty{Dates: uiDates(x.Dates), ID: x.ID, Name: x.Teacher.Name})
+			d.Named = append(d.Named, ui.Duty{
+				Dates: uiDates(x.Dates), ID: x.ID, Name: x.Teacher.Name,
+				MayEnd: mayEnd(x.Duty, tx.Today()), RunsClass: x.RunsClass,
+			})
 		}
 
 		if n, hasLeave := gap.Leave.Content.(attendance.Note); hasLeave {
@@ -201,15 +209,38 @@ func nameStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 		}
 	}
 	if isAlone {
-		return in.orReturn("changed", done("/", "changed")), nil
+		return afterApprovalAlone(r, in, note)
 	}
 
 	duty := in.fact("user_id", "first", "last", "note_id")
 	duty["kind"], duty["group_id"] = attendance.StandInDuty.String(), class
-	if err := createFact(r, in.keyFor("duty"), attendance.DutyFact, duty); err != nil {
+	duty["runs_class"] = in.values.Has("runs_class")
+	saved, err := putDuty(r, in.keyFor("duty"), 0, duty)
+	if err != nil {
 		return nil, err
 	}
-	return afterStandIn(r, in)
+	then, err := afterStandIn(r, in)
+	if err != nil {
+		return nil, err
+	}
+	return then.naming(saved), nil
+}
+
+// afterApprovalAlone leads back, and names the leave that is approved without a stand-in.
+func afterApprovalAlone(r *request, in *form, note uint64) (next, error) {
+	var approved details
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		leave, err := facts.Find(tx, facts.Ref{Kind: attendance.NoteFact, ID: note})
+		if err != nil {
+			return err
+		}
+		approved = details{user: leave.Subject(), days: leave.Days()}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return in.orReturn("approved_alone", done("/", "approved_alone")).naming(approved), nil
 }
 
 // afterStandIn leads to the next class of the same teacher that has no stand-in, or else back.
@@ -242,14 +273,42 @@ func afterStandIn(r *request, in *form) (next, error) {
 	return then, err
 }
 
-// removeStandIn deletes a duty, and shows the page again, which then offers another teacher.
-func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
-	id, err := in.number("delete", 63)
+// gapParams returns the parameters with which the page is shown again after a form.
+func gapParams(r *request) []string {
+	return []string{"date", r.query.Text("date"), "note", r.query.Text("note"), "return", r.inputs.Return}
+}
+
+// setRunsClass saves whether a named stand-in runs her class.
+func setRunsClass(r *request, in *form, _ *ui.StandIn) (next, error) {
+	id, err := in.number("duty", 63)
 	if err != nil || id == 0 {
-		return nil, invalid.New("delete", invalid.NotID)
+		return nil, invalid.New("duty", invalid.NotID)
 	}
-	q := r.query
-	then := done(standInRoute, "deleted", "date", q.Text("date"), "note", q.Text("note"), "return", r.inputs.Return)
-	ref := facts.Ref{Kind: attendance.DutyFact, ID: id}
-	return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), ref, 0)
+
+	runs := in.values.Has("runs_class")
+	saved, err := putDuty(r, in.keyFor(fmt.Sprint("runs.", id, ".", runs)), id, facts.Form{"runs_class": runs})
+	if err != nil {
+		return nil, err
+	}
+	if runs {
+		return done(standInRoute, "stand_in_runs", gapParams(r)...).naming(saved), nil
+	}
+	return done(standInRoute, "stand_in_plain", gapParams(r)...).naming(saved), nil
+}
+
+// removeStandIn ends the duty in the field end, or deletes the one in the field delete. The page then offers another
+// teacher.
+func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
+	if in.values.Has("end") {
+		ended, err := endYesterday(r, in)
+		if err != nil {
+			return nil, err
+		}
+		return done(standInRoute, "duty_ended", gapParams(r)...).naming(ended), nil
+	}
+	deleted, err := deleteWholeDuty(r, in)
+	if err != nil {
+		return nil, err
+	}
+	return done(standInRoute, "duty_deleted", gapParams(r)...).naming(deleted), nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -15,7 +16,7 @@ import (
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
 func (s *Scope) ToView(days attendance.DayRange) *Scope { return s.with(s.granted(view, days)) }
 
-// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in has no permission for it.
+// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in gets only a class that she runs.
 func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
 	return s.with(s.granted(seeRecaps, days))
 }
@@ -104,7 +105,7 @@ func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
 	mine := *s
 	mine.grant = s.granted(change, day.Only())
 	err = mine.NeedGroupDuring(group, day.Only())
-	if errors.Is(err, errOtherGroup) {
+	if problem.IsCode(err, problem.CodeForbidden) {
 		return false, nil
 	}
 	return err == nil, err
@@ -218,6 +219,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	case w.hasAny(everyone),
 		w.hasAny(oneself) && user == s.Viewer.ID,
 		w.hasAny(ownGroups) && slices.ContainsFunc(s.groups, isMember),
+		w.hasAny(actingClasses) && slices.ContainsFunc(s.duties.ActingClasses(), isMember),
 		w.hasAny(deviceGroups) && s.TakesPart(user, s.groups):
 		return true, nil
 	}
@@ -251,7 +253,9 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 func (s *Scope) includesGroup(w audience, group uint64) (bool, error) {
 	isOwn := slices.Contains(s.groups, group)
 	switch {
-	case w.hasAny(everyone), w.hasAny(ownGroups|deviceGroups) && isOwn:
+	case w.hasAny(everyone),
+		w.hasAny(ownGroups|deviceGroups) && isOwn,
+		w.hasAny(actingClasses) && slices.Contains(s.duties.ActingClasses(), group):
 		return true, nil
 	case w.hasAny(pupils), w.hasAny(ownClasses) && isOwn:
 		return s.isClass(group)

@@ -25,9 +25,25 @@ func (t taughtPeriod) withEarlierDays() attendance.DayRange {
 	return attendance.DayRange{Since: t.Since.FirstOfSchoolYear(), Until: t.Until}
 }
 
-// readTaught returns the past and present periods of a teacher. A present period has no end, even if its end is
-// planned. A period that begins in the future grants nothing yet, and is left out.
+// readTaught returns the periods that the scope opens to a teacher. A stand-in who runs a class counts as a teacher who
+// took it over on the first day of her duty. Unlike that teacher, she keeps nothing afterwards.
 func (s *Scope) readTaught() ([]taughtPeriod, error) {
+	taught, err := s.readOwnPeriods()
+	if err != nil || !s.grant.inGroup.hasAny(actingClasses) {
+		return taught, err
+	}
+
+	for _, duty := range s.duties.standIns {
+		if duty.RunsClass {
+			taught = append(slices.Clip(taught), taughtPeriod{duty.GroupID, duty.First.Onwards()})
+		}
+	}
+	return taught, nil
+}
+
+// readOwnPeriods returns the past and present periods of a teacher. A present period has no end, even if its end is
+// planned. A period that begins in the future grants nothing yet, and is left out.
+func (s *Scope) readOwnPeriods() ([]taughtPeriod, error) {
 	if s.taught != nil || s.reach() != Group {
 		return s.taught, nil
 	}
@@ -211,7 +227,7 @@ func (s *Scope) NeedGroupDuring(group uint64, p attendance.DayRange) error {
 	if s.Everyone() || err != nil || slices.Contains(own, group) {
 		return err
 	}
-	return errOtherGroup
+	return s.refuseGroup(group)
 }
 
 // forPeople returns the scope for the days of some users. It differs from s only if ToView has granted a night.

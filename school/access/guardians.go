@@ -33,7 +33,7 @@ func (s *Scope) NeedGuardians(pupil uint64) error {
 		return err
 	}
 	if !may {
-		return errGuardiansHidden
+		return s.refusePupil(pupil, errGuardiansHidden)
 	}
 	return nil
 }

@@ -32,6 +32,10 @@ var rights = [...][]right{
 	siteDevice:  {{everyone, anyDay, ordinary}},
 	groupDevice: {{deviceGroups, anyDay, ordinary}},
 
+	actingTeacher: {
+		{actingClasses, daysInGroup, view | seeRecaps | seeNumbers},
+		{actingClasses, anyDay, seeGuardians},
+	},
 	widerTeacher:   {{pupils, twoMonths, reachBack}},
 	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns | copyTotals}},
 }
@@ -59,6 +63,7 @@ const (
 	siteDevice  // its token names no group
 	groupDevice // its token names groups
 
+	actingTeacher  // standIn, with a duty that has RunsClass
 	widerTeacher   // homeroomTeacher, while settings.WiderRights is on
 	widerPrincipal // principal, while it is on
 )
@@ -89,6 +94,7 @@ func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties
 		guardian:        kind == Guardian,
 		siteDevice:      isDevice && len(groups) == 0,
 		groupDevice:     isDevice && len(groups) > 0,
+		actingTeacher:   isTeacher && len(duties.ActingClasses()) > 0,
 		widerTeacher:    isTeacher && duties.areWider,
 		widerPrincipal:  isPrincipal && duties.areWider,
 	}
@@ -96,7 +102,7 @@ func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties
 
 // audience is a bit set of the categories of people that a permission covers. [Scope.includes] finds the people in each
 // category, and [Scope.includesGroup] finds the groups.
-type audience uint8
+type audience uint16
 
 const (
 	everyone       audience = 1 << iota // all users and groups
@@ -106,6 +112,7 @@ const (
 	ownClasses                          // ownGroups without the departments
 	deviceGroups                        // the groups that a device's token names, with their members and teachers
 	coveredClasses                      // in which the caller stands in, and their members; see grant.covered
+	actingClasses                       // the coveredClasses that the caller runs, and their members
 	oneself                             // Scope.Viewer
 )
 

@@ -78,6 +78,31 @@ func TestEachKindOfCallerHasItsPermissions(t *testing.T) {
 	})
 }
 
+func TestStandInWhoRunsTheClassReadsMoreAndChangesNothingMore(t *testing.T) {
+	s := newSchool(t)
+	for teacher, runs := range map[uint64]bool{mondaysDesk: false, tuesdaysDesk: true} {
+		s.Put(attendance.Duty{
+			UserID: teacher, Post: attendance.StandInDuty, Dates: attendance.Dates{First: thursday, Last: friday},
+			Cover: attendance.Cover{GroupID: class7A, RunsClass: runs},
+		})
+	}
+	questions := []question{
+		(*Scope).Need, views(thursday), views(monday), changes(thursday), changes(monday), seesNumbers(monday),
+		(*Scope).NeedGuardians, (*Scope).NeedToChangeGuardians, (*Scope).NeedToReissue, (*Scope).NeedToTellParentsOf,
+	}
+
+	s.At(thursday, "12:00")
+	s.check(questions, []example{
+		//     view      change         guardians
+		// any Thu  Mon  Thu  Mon  NIS  see  edit card tell
+		{".... a... .... a... .... .... .... .... .... ....", user(mondaysDesk)},
+		{".... a... a... a... .... a... a... .... .... ....", user(tuesdaysDesk)},
+	})
+
+	s.At(friday+1, "12:00")
+	s.check(questions, []example{{".... .... .... .... .... .... .... .... .... ....", user(tuesdaysDesk)}})
+}
+
 func TestPermissionsOfSeveralCapacitiesAddUp(t *testing.T) {
 	s := newSchool(t)
 	s.addDuty(teacherOf7A, attendance.FrontDeskDuty, tuesday, tuesday)

@@ -33,7 +33,7 @@ type Scope struct {
 	capacities capacities
 	duties     Duties
 	groups     []uint64       // for which a teacher is responsible, or that a device names
-	taught     []taughtPeriod // nil until readTaught
+	taught     []taughtPeriod // nil until readOwnPeriods
 
 	grant grant // whom the scope reaches
 
@@ -160,7 +160,11 @@ func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
 // reachedGroups returns OwnGroups with the classes that the scope has as that of a stand-in.
 func (s *Scope) reachedGroups() []uint64 {
-	return attendance.Union(s.groups, s.duties.classesOn(s.grant.covered))
+	groups := attendance.Union(s.groups, s.duties.classesOn(s.grant.covered))
+	if s.reaches(actingClasses) {
+		return attendance.Union(groups, s.duties.ActingClasses())
+	}
+	return groups
 }
 
 // OwnPeople returns the caller and the members of their groups, ascending. ok is false if the caller sees others, too.
@@ -220,7 +224,7 @@ func (s *Scope) Need(user uint64) error {
 	case s.caller.Device != nil:
 		return errDeviceScope
 	case s.reach() == Group:
-		return errTeacherScope
+		return s.refusePupil(user, errTeacherScope)
 	}
 	return errOwnScope
 }
@@ -235,7 +239,7 @@ func (s *Scope) NeedGroup(group uint64) error {
 	if sees || err != nil {
 		return err
 	}
-	return errOtherGroup
+	return s.refuseGroup(group)
 }
 
 // Visible returns up to limit ids of people whom the caller may see, ascending, after an

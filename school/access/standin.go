@@ -1,11 +1,21 @@
 package access
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
+)
+
+// The refusals of a stand-in in the class that she covers.
+var (
+	errStandIn = problem.Forbidden(problem.RuleStandIn,
+		"A stand-in has the attendance on the days of her duty. The class's reports and guardians need runs_class.")
+	errActingTeacher = problem.Forbidden(problem.RuleActingTeacher,
+		"A stand-in changes only the attendance on the days of her duty, even if she runs the class.")
 )
 
 // StandIn is a stand-in's duty, limited to the days that still apply.
@@ -41,9 +51,60 @@ func (s *Scope) StandsInFor(pupil uint64) bool {
 	return s.covers(s.granted(view, s.duties.today.Only()), pupil)
 }
 
+// ActingClasses returns the classes that the teacher runs as a stand-in, ascending.
+func (d Duties) ActingClasses() (classes []uint64) {
+	for _, duty := range d.standIns {
+		if duty.RunsClass {
+			classes = attendance.Union(classes, []uint64{duty.GroupID})
+		}
+	}
+	return classes
+}
+
+// HeadedGroups returns the caller's own groups, and the classes that the caller runs as a stand-in, ascending.
+func (s *Scope) HeadedGroups() []uint64 { return attendance.Union(s.groups, s.duties.ActingClasses()) }
+
+// ActingTeachers returns the stand-ins who run a class on a day, by user id. The result for a past day stays the same
+// when the class is deleted or the stand-in leaves the school, because it names who signs the sheets of that day.
+func ActingTeachers(tx *store.ReadTx, class uint64, day attendance.Day) (teachers []attendance.User, _ error) {
+	all, err := enteredStandIns(tx, day.Only(), func(uint64) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+
+	isPast := day < tx.DayAt(tx.Meta().Clock)
+	for _, x := range all {
+		if x.GroupID != class || !x.RunsClass || !(isPast || x.canTeach()) {
+			continue
+		}
+		inactive, err := tx.InactiveDays(x.Teacher)
+		if err != nil {
+			return nil, err
+		}
+		if !inactive.Overlaps(day.Only()) {
+			teachers = append(teachers, x.Teacher)
+		}
+	}
+	slices.SortFunc(teachers, func(a, b attendance.User) int { return cmp.Compare(a.ID, b.ID) })
+	return slices.Compact(teachers), nil
+}
+
+func (x StandIn) canTeach() bool { return x.Teacher.Active && x.Teacher.Role == attendance.Teacher }
+
 // standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll call,
 // and those of a deleted class.
-func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool) (all []StandIn, _ error) {
+func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool) ([]StandIn, error) {
+	all, err := enteredStandIns(tx, days, isWanted)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(x StandIn) bool { return !x.canTeach() || tx.IsArchived(x.GroupID) }), nil
+}
+
+// enteredStandIns returns the stand-ins of a period among some users, whatever has become of them or their class.
+func enteredStandIns(
+	tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool,
+) (all []StandIn, _ error) {
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
 		if row.Until <= days.Since || !isWanted(row.Subject) {
 			continue
@@ -53,7 +114,7 @@ func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uin
 			return nil, err
 		}
 		duty, _ := f.Content.(attendance.Duty)
-		if duty.Post != attendance.StandInDuty || tx.IsArchived(duty.GroupID) {
+		if duty.Post != attendance.StandInDuty || duty.First >= days.Until {
 			continue
 		}
 
@@ -61,7 +122,7 @@ func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uin
 		if err != nil {
 			return nil, err
 		}
-		if appliesDuring(x.Duty, days) && x.Teacher.Active && x.Teacher.Role == attendance.Teacher {
+		if appliesDuring(x.Duty, days) {
 			all = append(all, x)
 		}
 	}
@@ -160,6 +221,26 @@ func (s *Scope) covers(g grant, user uint64) bool {
 	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
 }
 
+// refuseGroup returns the problem of a group that is out of scope. The usual one would advise a stand-in to become one.
+func (s *Scope) refuseGroup(group uint64) error {
+	return s.refuseStandIn(func(class uint64) bool { return class == group }, errOtherGroup)
+}
+
+// refusePupil returns the usual problem, unless the caller stands in for the pupil's teacher.
+func (s *Scope) refusePupil(pupil uint64, usual error) error {
+	return s.refuseStandIn(func(class uint64) bool { return s.Belongs(class, store.Member, pupil) }, usual)
+}
+
+func (s *Scope) refuseStandIn(isConcerned func(class uint64) bool, usual error) error {
+	switch {
+	case slices.ContainsFunc(s.duties.ActingClasses(), isConcerned):
+		return errActingTeacher
+	case slices.ContainsFunc(s.duties.classesOn(s.duties.today.Only()), isConcerned):
+		return errStandIn
+	}
+	return usual
+}
+
 // AdmitLateRoll restores the duty of a former stand-in for one recent day, in s and for as long as s is valid, and
 // reports whether that duty has ended. It does nothing for any other caller. Only the use case that saves the form of a
 // roll call may use it, and must show nothing that it reads.
@@ -179,6 +260,7 @@ func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) (hasEnded bool, 
 		if x.GroupID == group {
 			hasEnded = x.Last < s.duties.today
 			x.Dates = attendance.Dates{First: day, Last: day}
+			x.RunsClass = false
 			s.duties.standIns = append(slices.Clip(s.duties.standIns), x.Duty)
 			s.capacities[standIn] = true
 		}

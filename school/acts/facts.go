@@ -39,6 +39,9 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 			l.add(w.group(x.GroupID).String())
 		}
 		l.add(w.lang.Text(fmt.Sprintf("every.%d", x.Weekday)), w.days(x.Days()))
+		if x.RunsClass {
+			l.add(w.lang.Text("cover.runs"))
+		}
 	case attendance.Guardian:
 		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
 		l.add(w.lang.Text("relation." + x.Relation.String()))

@@ -48,6 +48,7 @@ func readDuty(r reader, old attendance.Content) attendance.Content {
 	}
 	d.GroupID, d.NoteID = cmp.Or(r.ID("group_id"), d.GroupID), cmp.Or(r.ID("note_id"), d.NoteID)
 	d.NamedBy = cmp.Or(d.NamedBy, r.caller)
+	r.boolean("runs_class", &d.RunsClass)
 	r.Require("group_id", d.GroupID != 0)
 	return d
 }
@@ -63,8 +64,8 @@ func checkDuty(s *access.Scope, c attendance.Content) error {
 // completeDuty adds nothing. It refuses a new cover unless it has an active teacher, a class, and the leave of another
 // teacher of that class.
 func completeDuty(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
-	d := as[attendance.Duty](changed)
-	if d.Post != attendance.StandInDuty || d.Cover == as[attendance.Duty](old.Content).Cover {
+	d, was := as[attendance.Duty](changed), as[attendance.Duty](old.Content)
+	if d.Post != attendance.StandInDuty || (d.GroupID == was.GroupID && d.NoteID == was.NoteID) {
 		return changed, nil
 	}
 

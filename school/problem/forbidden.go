@@ -34,6 +34,12 @@ const (
 	RuleWholeReport  Rule = "whole_report"
 )
 
+// A stand-in lacks a permission in the class that she covers.
+const (
+	RuleStandIn       Rule = "stand_in"
+	RuleActingTeacher Rule = "acting_teacher"
+)
+
 // The caller may not make this particular change.
 const (
 	RuleRecentDays      Rule = "recent_days"

@@ -2,6 +2,17 @@ package compat_test
 
 import "github.com/hadir-school/hadir/attendance"
 
+// actingTeacher covers a stand-in who runs her class.
+func (w *writer) actingTeacher() {
+	teacher := w.mustDo(admin, "", attendance.PutUser{Name: "Ratna", Role: attendance.Teacher, Active: new(true)}).ID
+	class := w.mustDo(admin, "", attendance.PutGroup{Name: "9F", Kind: attendance.Class}).ID
+	today := attendance.UTCDay(w.now)
+	w.mustDo(admin, "acting-teacher", attendance.PutFact{Content: attendance.Duty{
+		UserID: teacher, Post: attendance.StandInDuty, Dates: attendance.Dates{First: today, Last: today + 90},
+		Cover: attendance.Cover{GroupID: class, RunsClass: true},
+	}})
+}
+
 // longDuty covers a duty without an end, which then gets one after more than a year.
 func (w *writer) longDuty() {
 	teacher := w.mustDo(admin, "", attendance.PutUser{Name: "Wahid", Role: attendance.Teacher, Active: new(true)}).ID

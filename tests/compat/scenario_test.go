@@ -274,6 +274,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.OldClockLevel {
 		w.oldClock()
 	}
+	if level >= attendance.RunsClassLevel {
+		w.actingTeacher()
+	}
 	return w.log
 }
 

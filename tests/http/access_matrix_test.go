@@ -468,6 +468,7 @@ var probes = map[string]probe{
 	"GET /groups/{id}/stand-in":         {path: "/groups/1/stand-in"},
 	"POST /groups/{id}/stand-in":        button("/groups/2/stand-in", "user_id=2&first=2026-11-23&last=2026-11-23"),
 	"POST /groups/{id}/stand-in/delete": button("/groups/1/stand-in/delete", "delete=1"),
+	"POST /groups/{id}/stand-in/rights": button("/groups/1/stand-in/rights", "duty=2&runs_class=on"),
 
 	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
@@ -671,6 +672,10 @@ func matrixFacts() (all []attendance.Body) {
 		schedule, schedule, attendance.Assignment{ScheduleID: 1, DayRange: day.Onwards()},
 		attendance.SpecialDay{Name: "A", Dates: dates},
 		attendance.Duty{UserID: teacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
+		attendance.Duty{
+			UserID: teacherID, Post: attendance.StandInDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1},
+			Cover: attendance.Cover{GroupID: 2, RunsClass: true}, // It has ended, so it grants nothing.
+		},
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
 		attendance.Place{Name: "A", Points: []attendance.Point{{}}, RadiusM: 100},
 	}

@@ -47,6 +47,7 @@ var (
 		GET /groups/{id}/practice, POST /groups/{id}/practice,
 		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,
 		GET /groups/{id}/stand-in, POST /groups/{id}/stand-in, POST /groups/{id}/stand-in/delete,
+		POST /groups/{id}/stand-in/rights,
 		GET /groups/{id}/notes, POST /groups/{id}/notes, POST /groups/{id}/notes/choose,
 		GET /teaching, GET /lessons/new, POST /lessons/new,
 		GET /lessons/{id}, POST /lessons/{id}, POST /lessons/{id}/delete,

@@ -207,7 +207,7 @@ func ofReports(s *source) map[string]values {
 
 		"riskorder.*":    orders,
 		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class"), withoutSick),
-		"signer.*":       s.among(pages, "teacher counsellor principal"),
+		"signer.*":       s.among(pages, "teacher acting_teacher counsellor principal"),
 		"summonsdates.*": s.among(rules, "absent excused late"),
 		"summonsround.*": s.from("ui", "SummonsRounds"),
 	}

@@ -16,6 +16,7 @@ type Child struct {
 	Name     string
 	Class    string   // "" for a pupil without one
 	Teachers []string // names of those in charge of the class
+	Acting   []string // names of the stand-ins who run the class today
 
 	Session attendance.DatedSession // the running one, which may be a night that began yesterday
 	Marks   []attendance.Mark       // of its day; none for a pupil without a group
@@ -103,6 +104,13 @@ func (c *Child) readClass(s *access.Scope) error {
 			continue
 		}
 		c.Class = cmp.Or(c.Class, g.Name)
+		acting, err := access.ActingTeachers(s.ReadTx, id, s.Today())
+		if err != nil {
+			return err
+		}
+		for _, u := range acting {
+			c.Acting = append(c.Acting, u.Name)
+		}
 		for _, teacher := range s.PeopleOf(id, store.Responsible) {
 			u, err := s.User(teacher)
 			if err != nil {

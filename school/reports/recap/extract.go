@@ -77,6 +77,7 @@ func (r reader) limit(s *Sheet) error {
 	}
 	s.IsExtract, s.Revision = true, 0
 	s.HasMinutes = false // They are sums of all days.
-	s.Revisions, s.Teachers, s.Principal = nil, nil, nil
+	s.Revisions, s.Principal = nil, nil
+	s.Teachers, s.Acting = nil, nil
 	return nil
 }

@@ -32,6 +32,7 @@ type Sheet struct {
 
 	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
 	Teachers, Principal []attendance.User    // on the last day
+	Acting              []attendance.User    // the stand-ins who run the class on that day, and sign for Teachers
 
 	HasMinutes bool // its rows have them, because its revision does
 
@@ -335,7 +336,14 @@ func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User,
 // readSignatures reads who signs a sheet, and the revisions of a month.
 func (r reader) readSignatures(s *Sheet) (err error) {
 	s.Principal = r.principal
-	if s.Teachers, err = r.teachers(s.GroupID); err != nil || r.View != Days {
+	day, err := r.signingDay(s.GroupID)
+	if err != nil {
+		return err
+	}
+	if s.Teachers, err = r.teachers(s.GroupID, day); err != nil {
+		return err
+	}
+	if s.Acting, err = access.ActingTeachers(r.ReadTx, s.GroupID, day); err != nil || r.View != Days {
 		return err
 	}
 	all, err := r.Closings(s.GroupID, r.Days)
@@ -365,17 +373,22 @@ func counted(l attendance.Letters, future bool) attendance.Letters {
 // earlySignerEdition is the first edition in which a month that is closed early keeps the teachers of that day.
 const earlySignerEdition = 17
 
-// teachers returns the teachers who sign the sheet of a group.
-func (r reader) teachers(group uint64) (all []attendance.User, err error) {
+// signingDay returns the day whose teachers sign the sheet of a group.
+func (r reader) signingDay(group uint64) (attendance.Day, error) {
 	closed, err := r.lastRevision(group)
 	if err != nil {
-		return nil, err
+		return 0, err
 	}
 	day := min(r.Days.Until-1, r.Today())
 	if closed.Edition >= earlySignerEdition {
 		closedOn, _ := r.Params().Zone.Day(closed.At)
 		day = min(day, closedOn)
 	}
+	return day, nil
+}
+
+// teachers returns the teachers of a group on a day.
+func (r reader) teachers(group uint64, day attendance.Day) (all []attendance.User, err error) {
 	people, err := r.PeopleDuring(group, day.Only())
 	if err != nil {
 		return nil, err

@@ -70,9 +70,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	}
 	if !s.IsExtract {
 		t.Status = s.status(l)
-		t.Signatures = []sheet.Signature{
-			Signature(l.Text("sheet.principal"), s.Principal...), Signature(l.Text("sheet.teacher"), s.Teachers...),
-		}
+		t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), s.Principal...), s.teacherSignature(l)}
 	}
 	if s.View != ReportCard {
 		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())
@@ -139,6 +137,14 @@ func Signature(role string, users ...attendance.User) sheet.Signature {
 	}
 	names.Sort(all, func(name string) string { return name })
 	return sheet.Signature{Role: role, Name: strings.Join(all, " / ")}
+}
+
+// teacherSignature returns the signature of the group's teachers, or of the stand-in who runs the class for them.
+func (s Sheet) teacherSignature(l sheet.Language) sheet.Signature {
+	if len(s.Acting) > 0 {
+		return Signature(l.Text("sheet.acting_teacher"), s.Acting...)
+	}
+	return Signature(l.Text("sheet.teacher"), s.Teachers...)
 }
 
 // unknownClass is that of the column with the days that are not taken.

@@ -38,6 +38,8 @@ type Summons struct {
 
 	// The signers. One is zero if the school has none, or several of whom none is the caller.
 	Teacher, Counsellor, Principal attendance.User
+	// IsActing reports whether Teacher is a stand-in who runs the class.
+	IsActing bool
 }
 
 // Date is a day, or half of one.
@@ -130,6 +132,13 @@ func (out *Summons) readClass(view *access.Scope, classes []uint64, day attendan
 			return err
 		}
 		teachers = append(teachers, u)
+	}
+	acting, err := access.ActingTeachers(view.ReadTx, class.ID, view.Today())
+	if err != nil {
+		return err
+	}
+	if len(acting) > 0 {
+		teachers, out.IsActing = acting, true
 	}
 	out.Class, out.Teacher = class.Name, signer(teachers, view.Viewer.ID)
 	return nil
