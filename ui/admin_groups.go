@@ -70,7 +70,7 @@ type GroupPage struct {
 	Staff                    []string // names of the teachers who would become pupils
 	Others                   OtherClasses
 	Who, As, Since           string // values in the form that adds people
-	Today                    string
+	Today                    time.Time
 	Matches                  []Match
 	Offers                   ReplaceOffers
 	HasGate                  bool

@@ -181,7 +181,7 @@ func adminPages() map[string]any {
 			Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
 		},
 		"people": ui.People{
-			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Total: 2, List: list, HasGate: true,
+			Inputs: ui.Inputs{Form: done("person_added"), Stale: true}, Query: bad, Total: 2, List: list, HasGate: true,
 			Classes: []ui.Choice{{ID: 1, Name: bad}},
 			Lacks:   []ui.LackFilter{{Lack: "card", Count: 1, Href: "/", IsOn: true}},
 			Rows: []ui.PersonRow{
@@ -201,7 +201,7 @@ func adminPages() map[string]any {
 		"leavers": ui.LeaversPage{Action: "/", Picked: ui.Picked{People: people, List: "/"}},
 		"left":    ui.LeaversPage{Saved: at, Picked: ui.Picked{People: people, List: "/"}},
 		"person": ui.PersonPage{
-			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("created")}, Name: bad},
+			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("person_added")}, Name: bad},
 			Person:    ani, Kind: "nis", Number: bad, CardURL: "/x", LinkURL: "/x",
 			HasPassword: true, MayResetPassword: true, MayManage: true,
 			Account: ui.PersonAccount{
@@ -264,7 +264,7 @@ func adminPages() map[string]any {
 		},
 		"no promotion": ui.Promotion{},
 		"admin groups": ui.GroupList{
-			Inputs: ui.Inputs{Form: done("deleted")}, Query: bad, Only: "class",
+			Inputs: ui.Inputs{Form: done("group_deleted")}, Query: bad, Only: "class",
 			Rows: []ui.AdminGroup{{ID: 1, Name: bad, Kind: "class", Members: 3}, {ID: 2, Kind: "department"}},
 			List: ui.List{Older: "/o"},
 			Table: ui.ClassTable{

@@ -19,6 +19,7 @@ type LinkSlip struct {
 	Group   uint64
 	User    uint64
 	Name    string
+	Class   string
 	Address string
 	Code    QR
 }

@@ -15,6 +15,7 @@ type Lesson struct {
 	Subjects       []string
 	LastTopic      string
 	Teachers       []Choice
+	TeacherName    string
 	ChoosesTeacher bool // the user may enter the lesson of another teacher
 
 	RollForm

@@ -27,6 +27,6 @@ func (p PersonPage) IsPupil() bool { return p.Person.Role == "student" }
 
 // OffersCard reports whether the person was just added, and still needs a card.
 func (p PersonPage) OffersCard() bool {
-	isNew := p.Form.Done == "created" || p.Form.Done == "created_before"
+	isNew := p.Form.Done == "person_added" || p.Form.Done == "created_before"
 	return isNew && p.IsPupil() && p.CardURL != "" && !p.HasCard
 }

@@ -6,6 +6,7 @@ import "time"
 type EarlierTotals struct {
 	Inputs
 	Class          string
+	First          time.Time // of the semester
 	Last           time.Time // the last day of most rows
 	Rows           []EarlierRow
 	Action, Delete string // URLs of the forms; Delete is "" while nothing is stored

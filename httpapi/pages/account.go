@@ -106,7 +106,8 @@ func readOwnPassword(r *request, in *form) (people.PasswordChange, error) {
 }
 
 func setOwnNickname(r *request, in *form, _ *ui.AccountPage) (next, error) {
-	return done(accountPath, "changed"), people.SetOwnNickname(r.Context(), r.Caller, in.key, in.Body)
+	then := done(accountPath, "nickname_saved").naming(details{name: in.text("nickname")})
+	return then, people.SetOwnNickname(r.Context(), r.Caller, in.key, in.Body)
 }
 
 func endOwnSession(r *request, in *form, _ *ui.AccountPage) (next, error) {

@@ -105,7 +105,8 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 	}
 
 	key := in.keyFor(fmt.Sprint(nonTeaching))
-	return done(timePath, "teaching_set"), people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
+	then := done(timePath, "teaching_set").naming(details{users: users})
+	return then, people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
 }
 
 // usualPlan returns the fields with which the plan begins: those of the first weekday that has periods. Without one,
@@ -158,7 +159,9 @@ func planBells(r *request, in *form, _ *ui.Bells) (next, error) {
 			*day = periods
 		}
 	}
-	return done(timePath, "bells_saved"), lessons.SetBells(r.Context(), r.Caller, in.keyFor("plan"), bells)
+	times := []attendance.Minute{periods[0].From, periods[len(periods)-1].Until}
+	then := done(timePath, "bells_saved").naming(details{times: times})
+	return then, lessons.SetBells(r.Context(), r.Caller, in.keyFor("plan"), bells)
 }
 
 // sentPlan returns the periods that follow from a start, a length, a count and the breaks.

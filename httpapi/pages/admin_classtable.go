@@ -115,6 +115,7 @@ func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
 
 	var all []people.Handover
 	var former []uint64
+	var changed details
 	for _, field := range slices.Sorted(maps.Keys(in.values)) {
 		id, isHead := strings.CutPrefix(field, "head.")
 		if !isHead {
@@ -131,6 +132,7 @@ func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
 		}
 		if from != to {
 			all = append(all, people.Handover{Group: class, From: from, To: to})
+			changed.groups, changed.users = append(changed.groups, class), append(changed.users, to)
 		}
 		if from != to && from != 0 {
 			former = append(former, class)
@@ -141,5 +143,5 @@ func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
 		return nil, err
 	}
 	err := checklist.ConfirmHomerooms(r.Context(), r.Caller)
-	return done(groupsPath, "changed", formerParam, rangesOf(former).String()), err
+	return done(groupsPath, "heads_saved", formerParam, rangesOf(former).String()).naming(changed), err
 }

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -96,7 +97,7 @@ func createGroup(r *request, in *form, d *ui.GroupList) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(groupPath(g.ID), "created"), nil
+	return done(groupPath(g.ID), "group_created").naming(details{group: g.ID}), nil
 }
 
 // readGroupPage reads a group with several forms, one of which may have been sent.
@@ -159,7 +160,7 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 	}
 
 	d.Since = cmp.Or(d.Values.Get("since"), coming.First.String())
-	d.Today = tx.Today().String()
+	d.Today = tx.Today().Time()
 	for _, u := range coming.People {
 		if !tx.Belongs(g.ID, store.Member, u.ID) {
 			d.Planned = append(d.Planned, uiPerson(labelledIfNumberless(tx, u)))
@@ -204,7 +205,15 @@ func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(groupsPath, "deleted"), people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
+	var g attendance.Group
+	if err := r.Find(r.Context(), func(tx *access.Scope) (err error) {
+		g, err = tx.AnyGroup(id)
+		return err
+	}); err != nil && !errors.Is(err, store.ErrNotFound) { // A retry finds no group, and still succeeds.
+		return nil, err
+	}
+	then := done(groupsPath, "group_deleted").naming(details{name: g.Name})
+	return then, people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
 }
 
 // leaveGroup removes the checked people from a group, from today on unless the form has a date.
@@ -227,12 +236,13 @@ func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	removal := people.Removal{Group: id, Users: ids, Since: since}
-	return done(groupPath(id), "changed"), people.Remove(r.Context(), r.Caller, in.keyFor("remove"), removal)
+	then := done(groupPath(id), "group_left").naming(details{users: ids, group: id, days: since.Onwards()})
+	return then, people.Remove(r.Context(), r.Caller, in.keyFor("remove"), removal)
 }
 
 var errNoPart = invalid.New("as", invalid.Choice, "member, teacher")
 
-// changePeople changes the members or the teachers of the group in the path.
+// changePeople adds or removes members or teachers of the group in the path, from now on.
 func changePeople(r *request, in *form, key string, e people.Edit) (next, error) {
 	id, err := r.PathID()
 	if err != nil {
@@ -252,8 +262,18 @@ func changePeople(r *request, in *form, key string, e people.Edit) (next, error)
 	if len(change.Teachers.Remove) > 0 {
 		former = append(former, id)
 	}
+	zone, err := readZone(r.Request)
+	if err != nil {
+		return nil, err
+	}
+	today, _ := attendance.Zone(zone).Day(attendance.MillisOf(r.Began))
+	then := done(groupPath(id), "group_joined")
+	if len(e.Remove) > 0 {
+		then = done(groupPath(id), "group_left", formerParam, rangesOf(former).String())
+	}
+
 	_, err = people.ChangeGroup(r.Context(), r.Caller, key, id, change)
-	return done(groupPath(id), "changed", formerParam, rangesOf(former).String()), err
+	return then.naming(details{users: slices.Concat(e.Add, e.Remove), group: id, days: today.Onwards()}), err
 }
 
 // maxLines bounds the people that one form may name.
@@ -291,7 +311,9 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	}
 
 	b.KeepsClasses = answer == "stay"
-	return done(groupPath(b.GroupID), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
+	joined := details{users: b.Users, group: b.GroupID, days: b.DayRange}
+	then := done(groupPath(b.GroupID), "group_joined").naming(joined)
+	return then, people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 
 // readJoin returns the command for the people of a form, which begins today unless the form has a date. It puts into d

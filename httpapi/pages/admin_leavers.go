@@ -58,7 +58,8 @@ func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 func deactivate(r *request, in *form, id uint64) (next, error) {
 	key := in.keyFor("deactivate")
 	if in.text("last_day") == "" {
-		return done(userPath(id), "changed"), people.DeactivateUser(r.Context(), r.Caller, key, id)
+		then := done(userPath(id), "deactivated").naming(details{user: id})
+		return then, people.DeactivateUser(r.Context(), r.Caller, key, id)
 	}
 	lastDay, err := readDay(in.values, "last_day")
 	if err != nil {
@@ -70,10 +71,11 @@ func deactivate(r *request, in *form, id uint64) (next, error) {
 	if err != nil {
 		return nil, err
 	}
+	saved := details{user: id, days: lastDay.Only()}
 	if !isDeactivated {
-		return done(userPath(id), "leaves_later"), nil
+		return done(userPath(id), "leaves_later").naming(saved), nil
 	}
-	return done(userPath(id), "changed"), nil
+	return done(userPath(id), "left_school").naming(saved), nil
 }
 
 // readmit activates a user, who rejoins the selected groups.
@@ -84,5 +86,6 @@ func readmit(r *request, in *form, id uint64) (_ next, err error) {
 			return nil, err
 		}
 	}
-	return done(userPath(id), "changed"), people.Readmit(r.Context(), r.Caller, in.keyFor("activate"), back)
+	then := done(userPath(id), "readmitted").naming(details{user: id, groups: back.Groups, days: back.Since.Onwards()})
+	return then, people.Readmit(r.Context(), r.Caller, in.keyFor("activate"), back)
 }

@@ -86,14 +86,20 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 		return nil, withOwner(r, &d.PersonForm, err)
 	}
 
+	// Valid with an error: got has the steps that are stored.
 	got, err := s.People.Admit(r.Context(), r.Caller, in.key, admission)
-	switch {
-	case err != nil && got.User.ID != 0:
+	if err != nil && got.User.ID != 0 {
 		return partlyAdmitted(in.key, admission, got, problem.Of(err), d), nil
-	case got.IsReplayed && password != "": // The user has the password of the earlier request.
-		return done(userPath(got.User.ID), "created_before"), err
 	}
-	return done(userPath(got.User.ID), "created"), withOwner(r, &d.PersonForm, err)
+	if err != nil {
+		return nil, withOwner(r, &d.PersonForm, err)
+	}
+
+	added := details{user: got.User.ID, group: got.Group.ID, days: got.Since.Onwards()}
+	if got.IsReplayed && password != "" { // The user has the password of the earlier request.
+		return done(userPath(got.User.ID), "created_before").naming(added), nil
+	}
+	return done(userPath(got.User.ID), "person_added").naming(added), nil
 }
 
 // partlyAdmitted shows what is stored of a new person. The form keeps its key and its values, so that it can only
@@ -252,7 +258,7 @@ func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	if !b.IsEmpty() {
 		_, err = people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
 	}
-	return done(userPath(id), "changed"), withOwner(r, &d.Account.PersonForm, err)
+	return done(userPath(id), "person_changed").naming(details{user: id}), withOwner(r, &d.Account.PersonForm, err)
 }
 
 func eraseUser(r *request, in *form, d *ui.PersonPage) (next, error) {
@@ -319,7 +325,7 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 
 	cancelled, err := people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
 	if err != nil || cancelled.IsEmpty() {
-		return done(userPath(id), "changed"), err
+		return done(userPath(id), "moved").naming(details{user: id, group: class, days: on.Onwards()}), err
 	}
 	plans := new(ui.Plans)
 	for _, m := range cancelled.Classes {

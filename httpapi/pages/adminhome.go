@@ -67,7 +67,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 }
 
 func confirmNewRules(r *request, _ *form, _ *ui.AdminHome) (next, error) {
-	return done(adminPath, "changed"), recap.ConfirmNewRules(r.Context(), r.Caller)
+	return done(adminPath, "rules_noted"), recap.ConfirmNewRules(r.Context(), r.Caller)
 }
 
 // readToReview counts the check-ins and the requests that wait for a decision.

@@ -151,7 +151,11 @@ func decideReview(r *request, in *form, d *ui.Reviews) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(reviewsPath, checkin.Became(body, outcome).String()), nil
+	saved := details{key: in.key}
+	if record := outcome.Record; record != nil && outcome.Status != attendance.DuplicateStatus {
+		saved = details{user: record.UserID, at: record.FirstSeenAt}
+	}
+	return done(reviewsPath, checkin.Became(body, outcome).String()).naming(saved), nil
 }
 
 // readReviewTime returns the time that a form has for the check-in of a review, or 0 if that keeps its own.

@@ -262,7 +262,8 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	state := facts.Form{"state": in.text("state")}
-	return afterButton(back, "changed"), facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
+	then := afterButton(back, "note_"+in.text("state")).naming(details{key: in.key})
+	return then, facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
 }
 
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
@@ -276,11 +277,37 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 	if !ok {
 		return nil, problem.InvalidField("type", invalid.Choice, "in, out")
 	}
+	if err := refuseOtherDay(r, in, user); err != nil {
+		return nil, err
+	}
 	what, err := s.recordByHand(r, in.key, user, kind)
 	if err != nil {
 		return nil, err
 	}
-	return afterButton(back, what), nil
+	return afterButton(back, what).naming(details{user: user, at: attendance.MillisOf(r.Began)}), nil
+}
+
+// refuseOtherDay refuses a check-in from a page that shows another day, as a page does that was left open overnight.
+// Pages of release 0.7.0 send no date.
+func refuseOtherDay(r *request, in *form, user uint64) error {
+	if in.text("date") == "" {
+		return nil
+	}
+	day, err := readDay(in.values, "date")
+	if err != nil {
+		return err
+	}
+	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+		if err := tx.NeedNow(user); err != nil {
+			return err
+		}
+		isRunning, err := tx.IsRunning(day, user)
+		if err != nil || isRunning || day == tx.Today() {
+			return err
+		}
+		return problem.New(problem.CodeNotNow, "A check-in can be recorded only on its day.")
+	})
+	return err
 }
 
 // recordByHand records a check-in, and returns its result for done: "checked_in", or "received" while it waits.

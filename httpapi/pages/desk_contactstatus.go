@@ -212,13 +212,14 @@ func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
 	if err != nil {
 		return nil, err
 	}
+	what := "notices_discarded"
 	switch {
 	case changed == 0:
-		return afterButton(back, "notices_unchanged"), nil
+		what = "notices_unchanged"
 	case a.Act == notices.Send:
-		return afterButton(back, "notices_released"), nil
+		what = "notices_released"
 	case a.Act == notices.Told:
-		return afterButton(back, "notices_told"), nil
+		what = "notices_told"
 	}
-	return afterButton(back, "notices_discarded"), nil
+	return afterButton(back, what).naming(details{user: user, days: day.Only()}), nil
 }

@@ -131,14 +131,18 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 	if err != nil && !errors.Is(err, errDuplicate) { // The pupil may have found the card meanwhile.
 		return nil, err
 	}
+	arrival := details{user: user, at: attendance.MillisOf(r.Began)}
+	if err != nil { // The earlier check-in counts, with its own time.
+		arrival = details{user: user, days: day.Only()}
+	}
 	if what == "received" {
 		if in.lateReason() != "" || in.text("then") == "print" {
 			what = "received_without_slip"
 		}
-		return in.orReturn(what, done(dayPath, what)), nil
+		return in.orReturn(what, done(dayPath, what)).naming(arrival), nil
 	}
 	if in.lateReason() == "" && in.text("then") != "print" {
-		return in.orReturn("checked_in", done(dayPath, "checked_in")), nil
+		return in.orReturn("checked_in", done(dayPath, "checked_in")).naming(arrival), nil
 	}
 
 	// A corrected attendance code stays. The reason must not go to another session of the day instead.
@@ -150,7 +154,7 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 		return nil, err
 	}
 	if !slices.ContainsFunc(members, register.Member.IsLate) {
-		return in.orReturn("checked_in_not_late", done(dayPath, "checked_in_not_late")), nil
+		return in.orReturn("checked_in_not_late", done(dayPath, "checked_in_not_late")).naming(arrival), nil
 	}
 	return setLateReason(r, in, d)
 }
@@ -171,14 +175,16 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	}); err != nil {
 		return nil, err
 	}
+	saved := details{user: note.UserID, days: note.Days()}
 	if note.Session == 0 && mayWrite { // The code has changed since the form was opened.
-		return in.orReturn("not_late", done(dayPath, "not_late")), nil
+		return in.orReturn("not_late", done(dayPath, "not_late")).naming(saved), nil
 	}
 
-	then := in.orReturn("changed", done(dayPath+"/slip", "changed"))
+	then := in.orReturn("late_saved", done(dayPath+"/slip", "late_saved"))
 	if in.text("then") == "print" {
-		then = done(dayPath+"/slip", "changed", "print", "true", "return", ifLocal(in.text("return")))
+		then = done(dayPath+"/slip", "late_saved", "print", "true", "return", ifLocal(in.text("return")))
 	}
+	then = then.naming(saved)
 	if in.lateReason() == note.Text {
 		return then, nil
 	}

@@ -249,5 +249,6 @@ func linkCard(r *request, in *form, _ *ui.CardOwner) (next, error) {
 	if err := cmp.Or(errSeq, err); err != nil {
 		return nil, err
 	}
-	return done(deskPath, "card_linked"), people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
+	then := done(deskPath, "card_linked").naming(details{user: user})
+	return then, people.LinkBadge(r.Context(), r.Caller, in.key, seq, user)
 }

@@ -52,5 +52,6 @@ func (s *Site) reissueCard(r *request, in *form, _ *ui.Reissue) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(reissuePath, "cards_issued"), people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
+	then := done(reissuePath, "cards_issued").naming(details{user: pupil})
+	return then, people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
 }

@@ -104,11 +104,12 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 			Absent: in.text("absent_text"), Late: in.text("late_text"), Retraction: in.text("retraction_text"),
 		},
 	})
-	return done(gatewayPath, "changed"), err
+	return done(gatewayPath, "gateway_saved"), err
 }
 
 func (s *Site) removeGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
-	return done(gatewayPath, "changed"), notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
+	then := done(gatewayPath, "gateway_deleted")
+	return then, notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
 }
 
 func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {

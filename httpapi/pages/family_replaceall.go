@@ -67,7 +67,7 @@ func (x replacer) replace(r *request, in *form, _ *ui.ReplaceAll) (next, error) 
 	if err != nil {
 		return nil, err
 	}
-	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()), nil
+	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()).naming(details{group: group}), nil
 }
 
 // offersFor returns suggestions to replace the guardian links and printed cards of some classes. It omits classes that

@@ -268,6 +268,9 @@ func readLessonTeachers(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) (er
 	if d.ChoosesTeacher, err = lessons.MayEnterForOthers(tx, draft.GroupID, draft.Day); err != nil {
 		return err
 	}
+	if d.TeacherName, err = namesOf(tx.ReadTx)(draft.TeacherID); err != nil {
+		return err
+	}
 
 	teachers, err := lessons.Teachers(tx, draft.Lesson)
 	if err != nil {

@@ -246,9 +246,9 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 		return nil, explainLesson(err, d)
 	}
 	if skipped := e.Skipped(saved.Lesson); len(skipped) > 0 {
-		return done(lessonPath(saved.ID), "lesson_saved", keptParams(nil, skipped)...), nil
+		return done(lessonPath(saved.ID), "lesson_saved", keptParams(nil, skipped)...).naming(details{key: in.key}), nil
 	}
-	return afterLesson(saved.Day, "lesson_saved"), nil
+	return afterLesson(saved.Day, "lesson_saved").naming(details{key: in.key}), nil
 }
 
 // shownExpectations has what was known about a pupil, by the answer with which the row of a new lesson began.
@@ -326,7 +326,8 @@ func deleteLesson(r *request, in *form, _ *ui.Lesson) (next, error) {
 	if err := cmp.Or(errID, err); err != nil {
 		return nil, err
 	}
-	return afterLesson(day, "deleted"), lessons.Delete(r.Context(), r.Caller, in.keyFor("delete"), id)
+	key := in.keyFor("delete")
+	return afterLesson(day, "lesson_deleted").naming(details{key: key}), lessons.Delete(r.Context(), r.Caller, key, id)
 }
 
 // afterLesson leads to the caller's lessons of a day. Those of today are on the first page of most teachers.

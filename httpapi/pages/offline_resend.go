@@ -49,7 +49,7 @@ func resendable[T any](kind formKind, save action[T]) action[T] {
 		if err != nil {
 			return errorPage(err), nil
 		}
-		then := done(firstPath, "changed")
+		then := done(firstPath, "saved_before")
 		if !isStored {
 			if then, err = save(r, in, d); err != nil {
 				return nil, err

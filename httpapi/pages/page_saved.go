@@ -30,6 +30,10 @@ type details struct {
 	runs  []attendance.DayRange // further days
 	times []attendance.Minute   // one time of day, or a start and an end
 	at    attendance.Millis
+
+	// key is the idempotency key of a decision about a fact or a check-in. The decision supplies the person, the groups
+	// and the days, so the message shows what is really stored.
+	key string
 }
 
 // The details travel in a cookie. In the URL they would reach logs and the browser's history, and a link could forge
@@ -57,6 +61,9 @@ func (r *request) sendDetails(what string) {
 	}
 	var text string
 	_, err := r.site.Node.Read(r.Context(), r.latest(), func(tx *store.ReadTx) (err error) {
+		if err := r.details.addDecision(tx, r.Principal()); err != nil {
+			return err
+		}
 		text, err = r.details.text(tx, langOf(r.Request))
 		return err
 	})
@@ -93,6 +100,50 @@ func (r *request) receivedDetails(what string) string {
 // sees them.
 func (r *request) detailsPrefix(what string, index uint64) string {
 	return fmt.Sprintf("%s %d %d\n", what, index, r.User.ID)
+}
+
+// addDecision adds the values of a principal's decision under d.key, if there is such a decision.
+func (d *details) addDecision(tx *store.ReadTx, by attendance.Principal) error {
+	if d.key == "" {
+		return nil
+	}
+	row, isKnown, err := tx.Key(by, d.key)
+	if err != nil || !isKnown {
+		return err
+	}
+	event, err := tx.Event(row.Seq)
+	if err != nil {
+		return err
+	}
+
+	switch detail := event.Detail.(type) {
+	case attendance.Tap:
+		d.user, d.days = detail.UserID, detail.Day.Only()
+	case attendance.Fact:
+		d.addFact(detail)
+	}
+	return nil
+}
+
+// addFact adds the values of a fact that was stored or deleted.
+func (d *details) addFact(fact attendance.Fact) {
+	d.user, d.groups = fact.Subject(), fact.NamedGroups()
+	d.days = fact.Days()
+	switch c := fact.Content.(type) {
+	case attendance.Note:
+		d.label = "code." + c.Code.String()
+	case attendance.Duty:
+		d.label = "duty." + c.Post.String()
+	case attendance.Guardian:
+		d.label = "relation." + c.Relation.String()
+	case attendance.Lesson:
+		d.name, d.times = c.Title, []attendance.Minute{c.From, c.Until}
+		d.user = c.TeacherID
+	case attendance.SpecialDay:
+		d.name = c.Name
+	case attendance.Place:
+		d.name = c.Name
+	}
 }
 
 // text returns the details as one line.

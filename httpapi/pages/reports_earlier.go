@@ -58,6 +58,7 @@ func readEarlierTotals(r *request, d *ui.EarlierTotals) error {
 		return err
 	}
 	d.Action, d.ReportCard = earlierTotalsOf(f, ""), recapOf(reportCardOf(f))
+	d.First = f.Semester.Since.Time()
 
 	return r.readState(func(tx *access.Scope) error {
 		rows, err := f.Rows(tx)
@@ -126,6 +127,7 @@ func saveEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) 
 	}
 
 	var entries []facts.EarlierEntry
+	covered := details{group: f.GroupID, days: f.Semester.Since.Only()}
 	for _, name := range slices.Sorted(maps.Keys(in.values)) {
 		id, isRow := strings.CutPrefix(name, "last.")
 		if !isRow {
@@ -143,9 +145,10 @@ func saveEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) 
 			e.Typed[i], e.Shown[i] = in.text(field), in.text("shown."+field)
 		}
 		entries = append(entries, e)
+		covered.days.Until = max(covered.days.Until, e.Last+1)
 	}
 
-	saved := done(recapPath, "earlier_saved", paramsOf(reportCardOf(f))...)
+	saved := done(recapPath, "earlier_saved", paramsOf(reportCardOf(f))...).naming(covered)
 	return saved, f.Save(r.Context(), r.Caller, in.key, entries)
 }
 
@@ -155,6 +158,7 @@ func deleteEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error
 		return nil, err
 	}
 	deleted := done(recapPath, "earlier_deleted", paramsOf(reportCardOf(f))...)
+	deleted = deleted.naming(details{group: f.GroupID, days: f.Semester})
 	return deleted, f.Delete(r.Context(), r.Caller, in.keyFor("delete"))
 }
 

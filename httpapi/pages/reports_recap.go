@@ -287,5 +287,5 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	if errors.Is(err, recap.ErrNotTaken) {
 		return ask, nil
 	}
-	return done(recapPath, "closed", paramsOf(sel)...), err
+	return done(recapPath, "closed", paramsOf(sel)...).naming(details{group: sel.GroupID, month: sel.Days.Since}), err
 }

@@ -386,7 +386,7 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 		}
 		return nil
 	})
-	return then, err
+	return then.naming(details{group: t.GroupID, days: t.Day.Only()}), err
 }
 
 // cameButton records that a member who was marked absent in the roll call has arrived, at the time of the button press.
@@ -406,5 +406,5 @@ func cameButton(r *request, in *form, _ *noData) (next, error) {
 		Changes: map[uint64]register.Change{user: {Answer: register.Came}}, TakenAt: attendance.Millis(takenAt),
 	}
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
-	return afterButton(back, "called"), err
+	return afterButton(back, "called").naming(details{user: user, group: group, days: day.Only()}), err
 }

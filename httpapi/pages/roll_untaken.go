@@ -85,14 +85,15 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 	}
 
 	dates := attendance.Dates{First: first, Last: last}
+	saved := details{days: dates.Days()}
 	switch in.text("school") {
 	case "yes":
 		err := untaken.ConfirmSchool(r.Context(), r.Caller, dates)
-		return in.orReturn("school_confirmed", done(untakenPath, "school_confirmed")), err
+		return in.orReturn("school_confirmed", done(untakenPath, "school_confirmed")).naming(saved), err
 	case "no":
 		r.Confirmation.Since = first.String() // The form has spelled out the dates, so only a closed month asks again.
 		err := s.Untaken.EnterDayOff(r.Context(), r.Caller, in.key, in.text("name"), dates)
-		return in.orReturn("day_off_entered", done(untakenPath, "day_off_entered")), err
+		return in.orReturn("day_off_entered", done(untakenPath, "day_off_entered")).naming(saved), err
 	}
 	return nil, invalid.New("school", invalid.Choice, "yes, no")
 }

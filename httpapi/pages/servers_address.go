@@ -79,7 +79,7 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 }
 
 func (s *Site) setDomain(r *request, in *form, _ *ui.Address) (next, error) {
-	return done(addressPath, "changed"), s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
+	return done(addressPath, "domain_saved"), s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
 		Domain: in.text("domain"), Method: domain.Method(in.text("method")), Secret: in.text("secret"),
 		Server: in.text("dns_server"), KeyName: in.text("key_name"), Algorithm: in.text("algorithm"),
 		Directory: in.text("directory"), Root: in.text("root"), KeepsPort: in.text("keeps_port") != "",
@@ -87,7 +87,7 @@ func (s *Site) setDomain(r *request, in *form, _ *ui.Address) (next, error) {
 }
 
 func (s *Site) removeDomain(r *request, in *form, _ *ui.Address) (next, error) {
-	return done(addressPath, "changed"), s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
+	return done(addressPath, "domain_deleted"), s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
 // printedURL returns the address of the school for slips and instructions, with its scheme.

@@ -99,7 +99,11 @@ func (s *Site) setNightly(r *request, in *form, _ *ui.Backups) (next, error) {
 	if choice != "on" && choice != "off" {
 		return nil, invalid.New("nightly", invalid.Malformed)
 	}
-	return done(backupsPath, "changed"), s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
+	then := done(backupsPath, "nightly_off")
+	if choice == "on" {
+		then = done(backupsPath, "nightly_on")
+	}
+	return then, s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
 }
 
 // explainFault ends an action that has failed on the folder of a node. The page has a text for each backup.Fault.

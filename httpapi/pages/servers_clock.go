@@ -130,7 +130,7 @@ func (s *Site) setClock(r *request, in *form, d *ui.ClockPage) (next, error) {
 	if unrecorded != nil {
 		s.Log.Warn("cannot record that the time was set", "request", r.ID, "user", r.User.ID, "error", unrecorded)
 	}
-	return done(clockPath, "clock_set"), err
+	return done(clockPath, "clock_set").naming(details{at: given.Time}), err
 }
 
 func readGivenTime(r *request, in *form) (admin.Given, error) {
@@ -164,9 +164,9 @@ func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
 		return nil, err
 	}
 	if moves {
-		return done(clockPath, "shifted"), nil
+		return done(clockPath, "shifted").naming(details{at: first}), nil
 	}
-	return done(clockPath, "shift_declined"), nil
+	return done(clockPath, "shift_declined").naming(details{at: first}), nil
 }
 
 func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
@@ -176,5 +176,6 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 		return nil, err
 	}
 	dated := attendance.Span{From: from, Until: until + 60_000}
-	return done(clockPath, "shift_suggested"), admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
+	then := done(clockPath, "shift_suggested").naming(details{at: from})
+	return then, admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
 }

@@ -57,7 +57,7 @@ func chooseWay(r *request, in *form, _ *ui.FromHome) (next, error) {
 		Way: home.Way(in.text("way")), AdmitsMembers: in.text("members") != "",
 		CheckIns: home.CheckIns(in.text("check_ins")),
 	}
-	return done(fromHomePath, "changed"), home.Choose(r.Context(), r.Caller, choice)
+	return done(fromHomePath, "home_saved"), home.Choose(r.Context(), r.Caller, choice)
 }
 
 // askAboutCheckIns reads whether the administrator has yet to choose where members may check in.

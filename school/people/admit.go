@@ -75,6 +75,7 @@ type Admitted struct {
 	IsReplayed bool            // as in CreateUser
 
 	Group                attendance.Group // the class or the department that was asked for; zero for none
+	Since                attendance.Day   // the first day in Group
 	InGroup, HasGuardian bool
 }
 
@@ -112,10 +113,9 @@ func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admi
 		return got, err
 	}
 
-	var firstDay attendance.Day
 	if a.Move.Class != 0 || a.Department != 0 {
 		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-			got.Group, firstDay, err = a.group(s)
+			got.Group, got.Since, err = a.group(s)
 			return err
 		}); err != nil {
 			return got, problem.NotDone(key, err)
@@ -136,7 +136,7 @@ func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admi
 		got.InGroup = true
 	}
 	if a.Department != 0 {
-		b := attendance.Join{GroupID: a.Department, Users: []uint64{u.ID}, DayRange: firstDay.Onwards()}
+		b := attendance.Join{GroupID: a.Department, Users: []uint64{u.ID}, DayRange: got.Since.Onwards()}
 		if _, err := c.Change(ctx, key+".department", b); err != nil {
 			return got, err
 		}

@@ -203,6 +203,6 @@ func (d desks) busyDeskFitsTwoScreens(t *testing.T, b *chromium.Browser) {
 	p.awaitText(row("found", pupil), "Mark arrived")
 	p.await(`document.activeElement.id === "q" && document.querySelector("#unanswered").hidden`)
 	p.click(row("found", pupil) + " .slip-link")
-	p.awaitText(".sheet .reason", "Recorded when you save")
+	p.awaitText(".sheet .reason", "The time at which you save counts")
 	p.checkAccessibility(requireAxe(t), "the form for an arrival")
 }

@@ -119,5 +119,5 @@ func TestFormOfAnotherUsersPageIsNotSaved(t *testing.T) {
 	w.wantPage(w.get(adminID, r.Header.Get("Location")), http.StatusOK, `id="unsaved"`, `action="/sign-in"`)
 	wantNone(t, w.wantPage(w.get(adminID, "/account"), http.StatusOK), "Bu Laras")
 
-	w.wantDone(w.postForm(teacherID, action, "nickname=Bu+Laras"), "/account", "changed")
+	w.wantDone(w.postForm(teacherID, action, "nickname=Bu+Laras"), "/account", "nickname_saved")
 }

@@ -15,7 +15,7 @@ func TestAuditPageKeepsItsOldParameters(t *testing.T) {
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")
 	edit := w.postForm(adminID, "/admin/people/5", "name=Citra+<M>&email=citra@sekolah.test&role=student")
-	w.wantDone(edit, "/admin/people/5", "changed")
+	w.wantDone(edit, "/admin/people/5", "person_changed")
 	show := func(query string, parts ...string) string {
 		t.Helper()
 		return w.wantPage(w.get(adminID, "/admin/audit?"+query), http.StatusOK, parts...)

@@ -31,7 +31,7 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	upload := func() string {
-		page := w.wantDone(w.uploadLogo(file.String()+"<script>"), "/admin/letterhead", "changed")
+		page := w.wantDone(w.uploadLogo(file.String()+"<script>"), "/admin/letterhead", "logo_saved")
 		return regexp.MustCompile(`/assets/logo\.\w+`).FindString(page)
 	}
 	old, link := upload(), upload()
@@ -59,7 +59,7 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 		texttest.Phrase(t, "problem.too_large", "50.000 orang"))
 
 	removed := w.postForm(adminID, "/admin/letterhead/logo/delete", "delete=logo")
-	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "changed"), "/assets/logo")
+	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "logo_deleted"), "/assets/logo")
 	w.want(w.get(0, link), http.StatusNotFound, "not_found")
 }
 

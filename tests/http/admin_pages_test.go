@@ -68,6 +68,15 @@ func (w *world) wantDone(r reply, page, result string) string {
 	return string(next.body)
 }
 
+// wantOnlyInMessage checks that the success message of a page names something that the rest of the page lacks.
+func wantOnlyInMessage(t *testing.T, page, name string) {
+	t.Helper()
+	before, rest, _ := strings.Cut(page, `<p class="done" role="status"`)
+	message, after, _ := strings.Cut(rest, "</p>")
+	wantParts(t, message, name)
+	wantAbsent(t, before+after, name)
+}
+
 // wantPage checks the status of a page and its parts.
 func (w *world) wantPage(r reply, status int, parts ...string) string {
 	w.t.Helper()
@@ -246,8 +255,8 @@ func TestPeoplePages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/people", "key="+key1+"&name=D&email=ANI@sekolah.test&role=student"), http.StatusConflict,
 		"Alamat ini milik orang lain", `id="wrong-email"`, `value="ANI@sekolah.test"`)
 	form := "key=" + key2 + "&name=+Dewi+&email=dewi@sekolah.test&role=student&password=rahasia+sekali"
-	page := w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "created")
-	wantParts(t, page, "Dewi", "Sudah ditambahkan.", "siswa")
+	page := w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "person_added")
+	wantParts(t, page, "Dewi", "Data orang baru sudah disimpan. <strong>Dewi</strong>", "siswa")
 	// The page asks this only about a person who has a password.
 	wantParts(t, page, texttest.Phrase(t, "person.password.lost", "Lupa?"))
 	w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "created_before")
@@ -256,28 +265,33 @@ func TestPeoplePages(t *testing.T) {
 	}
 
 	// Change, deactivate, reactivate.
-	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=dewi@sekolah.test&role=teacher"), "/admin/people/7", "changed"), "Dewi S", "guru", "Perubahan sudah disimpan")
+	sent := w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=dewi@sekolah.test&role=teacher")
+	wantParts(t, w.wantDone(sent, "/admin/people/7", "person_changed"), "Dewi S", "guru", "Data dirinya sudah disimpan")
 	// Two administrators who have opened the same page each change one field.
 	const showed = "&was.name=Dewi+S&was.email=dewi@sekolah.test&was.role=teacher"
-	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+Sri&email=dewi@sekolah.test&role=teacher"+showed), "/admin/people/7", "changed")
-	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=sri@sekolah.test&role=teacher"+showed), "/admin/people/7", "changed")
+	sent = w.postForm(adminID, "/admin/people/7", "name=Dewi+Sri&email=dewi@sekolah.test&role=teacher"+showed)
+	w.wantDone(sent, "/admin/people/7", "person_changed")
+	sent = w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=sri@sekolah.test&role=teacher"+showed)
+	w.wantDone(sent, "/admin/people/7", "person_changed")
 	if u := w.storedUser(7); u.Name != "Dewi Sri" || u.Email != "sri@sekolah.test" {
 		t.Errorf("after two changes: %+v", u)
 	}
 	before = w.node.proposals()
-	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=dewi@sekolah.test&role=teacher"+showed), "/admin/people/7", "changed")
+	sent = w.postForm(adminID, "/admin/people/7", "name=Dewi+S&email=dewi@sekolah.test&role=teacher"+showed)
+	w.wantDone(sent, "/admin/people/7", "person_changed")
 	if w.node.proposals() != before {
 		t.Error("an unchanged form had an effect")
 	}
 	w.wantPage(w.postForm(adminID, "/admin/people/7", "name=&email=dewi@sekolah.test&role=teacher"+showed), http.StatusBadRequest, `id="wrong-name"`,
 		`name="was.name" value="Dewi S"`, `name="was.email" value="dewi@sekolah.test"`)
-	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S"), "/admin/people/7", "changed")
+	w.wantDone(w.postForm(adminID, "/admin/people/7", "name=Dewi+S"), "/admin/people/7", "person_changed")
 	w.wantPage(w.postForm(adminID, "/admin/people/7", "name=Dewi&email=budi@sekolah.test&role=teacher"), http.StatusConflict, `value="budi@sekolah.test"`, "<h1>Dewi S</h1>")
 	w.wantPage(w.postForm(adminID, "/admin/people/2", "name=Guru&email=guru@sekolah.test&role=student"),
 		http.StatusUnprocessableEntity, "Siswa tidak dapat menjadi wali kelas")
 	w.wantPage(w.postForm(adminID, "/admin/people/1/active", "active=false"), http.StatusConflict, "Ini admin aktif yang terakhir")
-	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=false"), "/admin/people/7", "changed"), "nonaktif", "Aktifkan lagi")
-	w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=true"), "/admin/people/7", "changed")
+	sent = w.postForm(adminID, "/admin/people/7/active", "active=false")
+	wantParts(t, w.wantDone(sent, "/admin/people/7", "deactivated"), "nonaktif", "Aktifkan lagi")
+	w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=true"), "/admin/people/7", "readmitted")
 	if !w.storedUser(7).Active {
 		t.Error("the user is not active again")
 	}
@@ -329,14 +343,16 @@ func TestGroupAdminPages(t *testing.T) {
 	w.wantPage(w.get(adminID, "/admin/groups/1"), http.StatusOK, "Wali kelas", "Tambahkan ke kelas", "Hapus kelas")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/groups?q=x-2"), http.StatusOK, "X-2"), "X-1")
 	w.wantPage(w.postForm(adminID, "/admin/groups", "name=&kind=club"), http.StatusBadRequest, `id="wrong-name"`, `id="wrong-kind"`)
-	page := w.wantDone(w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department"), "/admin/groups/3", "created")
+	sent := w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department")
+	page := w.wantDone(sent, "/admin/groups/3", "group_created")
 	wantParts(t, page, "TU", "kepala bagian", "Tambahkan ke bagian")
 	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "group_changed"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3", "name=&kind=department"), http.StatusBadRequest, `id="wrong-name"`, "<h1>Tata Usaha</h1>")
 
 	// Members are found by email, id or name. An ambiguous name changes nothing.
 	w.node.setUp(t, attendance.PutUser{Name: "Budi Kedua", Email: "budi2@sekolah.test", Role: attendance.Student, Active: new(true)}) // 7
-	w.wantDone(w.postForm(adminID, "/admin/groups/3/join", "as=member&who=ani@sekolah.test%0D%0A%235%0D%0A%0D%0A+Budi+"), "/admin/groups/3", "changed")
+	sent = w.postForm(adminID, "/admin/groups/3/join", "as=member&who=ani@sekolah.test%0D%0A%235%0D%0A%0D%0A+Budi+")
+	w.wantDone(sent, "/admin/groups/3", "group_joined")
 	if got := w.members(3, store.Member); !slices.Equal(got, []uint64{aniID, budiID, citraID}) {
 		t.Errorf("members %v", got)
 	}
@@ -348,23 +364,27 @@ func TestGroupAdminPages(t *testing.T) {
 		t.Error("an invalid form had an effect")
 	}
 	key := hiddenKey.FindStringSubmatch(page)[1]
-	w.wantDone(w.postForm(adminID, "/admin/groups/3/join", "key="+key+"&as=member&who=guru@sekolah.test&pick.7=on"), "/admin/groups/3", "changed")
-	w.wantDone(w.postForm(adminID, "/admin/groups/3/join", "as=teacher&who=guru@sekolah.test"), "/admin/groups/3", "changed")
+	sent = w.postForm(adminID, "/admin/groups/3/join", "key="+key+"&as=member&who=guru@sekolah.test&pick.7=on")
+	w.wantDone(sent, "/admin/groups/3", "group_joined")
+	sent = w.postForm(adminID, "/admin/groups/3/join", "as=teacher&who=guru@sekolah.test")
+	w.wantDone(sent, "/admin/groups/3", "group_joined")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/join", "as=teacher&who=ani@sekolah.test"), http.StatusBadRequest, `id="wrong-teachers"`)
 	for _, body := range []string{"as=member&who=", "as=boss&who=ani@sekolah.test", "as=member&who=" + strings.Repeat("a%0A", 201)} {
 		w.wantPage(w.postForm(adminID, "/admin/groups/3/join", body), http.StatusBadRequest)
 	}
-	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3/leave", "as=member&pick.3=on&pick.2=on"), "/admin/groups/3", "changed"), "Budi Kedua")
+	sent = w.postForm(adminID, "/admin/groups/3/leave", "as=member&pick.3=on&pick.2=on")
+	wantParts(t, w.wantDone(sent, "/admin/groups/3", "group_left"), "Budi Kedua")
 	if got := w.members(3, store.Member); !slices.Equal(got, []uint64{budiID, citraID, 7}) {
 		t.Errorf("members %v", got)
 	}
-	w.wantDone(w.postForm(adminID, "/admin/groups/3/leave", "as=teacher&pick.2=on"), "/admin/groups/3", "changed")
+	w.wantDone(w.postForm(adminID, "/admin/groups/3/leave", "as=teacher&pick.2=on"), "/admin/groups/3", "group_left")
 	if got := w.members(3, store.Responsible); len(got) != 0 {
 		t.Errorf("teachers %v", got)
 	}
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/leave", "as=member"), http.StatusBadRequest)
 	w.wantPage(w.get(adminID, "/admin/people/7"), http.StatusOK, "Tata Usaha", "anggota")
-	wantAbsent(t, w.wantDone(w.postForm(adminID, "/admin/groups/3/delete", ""), "/admin/groups", "deleted"), "Tata Usaha")
+	sent = w.postForm(adminID, "/admin/groups/3/delete", "")
+	wantOnlyInMessage(t, w.wantDone(sent, "/admin/groups", "group_deleted"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/delete", ""), http.StatusNotFound)
 }
 

@@ -162,7 +162,7 @@ func TestSlipTakesATypedReason(t *testing.T) {
 	wantParts(t, s.page(teacherID, citrasSlip), `value="" checked`, `value="hujan"`)
 
 	saved := s.form(teacherID, citrasSlip, "reason=&text=ban bocor&then=back&return=/desk", http.StatusSeeOther)
-	wantParts(t, saved.Header.Get("Location"), "/desk?did=changed")
+	wantParts(t, saved.Header.Get("Location"), "/desk?did=late_saved")
 	s.wantRows(teacherID, "/desk", "late-5: Citra X-2 · Late by 20 min, 07:20 · gate · ban bocor T Slip")
 	wantAbsent(t, s.page(teacherID, citrasSlip), "data-autoprint", "data-print")
 	s.form(teacherID, citrasSlip, "then=print&text="+strings.Repeat("x", 301), http.StatusBadRequest)

@@ -160,7 +160,7 @@ func TestWrongDigitsLockOnlyNewDevices(t *testing.T) {
 	if r := s.must(teacherID, "GET /users/3/guardian-link", ""); r.at("locked") != true {
 		t.Errorf("the link is %s", r.body)
 	}
-	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/links")), "Locked links", "Ani Unlock")
+	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/links")), "Locked links", "Ani X-1 Unlock")
 	s.form(teacherID, "/groups/1/links/unlock", "user_id=3", http.StatusSeeOther)
 	wantNone(t, s.page(teacherID, "/groups/1/links"), texttest.English(t, "links.locked"))
 	stranger.try(code, "7890", http.StatusOK, "Ani X-1")

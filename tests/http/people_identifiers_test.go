@@ -102,15 +102,17 @@ func TestUsersAreFoundByIdentifierWithinTheScope(t *testing.T) {
 func TestFormsSetAndRemoveIdentifiers(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	page := w.wantDone(w.postForm(adminID, "/admin/people", "name=Dewi&role=student&email=&nis=3&card=17"), "/admin/people/7", "created")
+	sent := w.postForm(adminID, "/admin/people", "name=Dewi&role=student&email=&nis=3&card=17")
+	page := w.wantDone(sent, "/admin/people/7", "person_added")
 	wantParts(t, page, `value="0000000017"`)
 	w.wantPage(w.postForm(adminID, "/admin/people/3", "nisn=3&was.nisn="), http.StatusConflict, `id="wrong-nisn"`, `value="3"`)
-	w.wantDone(w.postForm(adminID, "/admin/people/7", "nis=3&was.nis=3&card=&was.card=0000000017&sex=female"), "/admin/people/7", "changed")
+	sent = w.postForm(adminID, "/admin/people/7", "nis=3&was.nis=3&card=&was.card=0000000017&sex=female")
+	w.wantDone(sent, "/admin/people/7", "person_changed")
 	if u := w.storedUser(7); u.NIS != "3" || u.Card != "" || u.Sex != attendance.Female {
 		t.Errorf("%+v", u)
 	}
 	// A number is an identifier, and never the id of a user.
-	page = w.wantDone(w.postForm(adminID, "/admin/groups/2/join", "who=3&as=member"), "/admin/groups/2", "changed")
+	page = w.wantDone(w.postForm(adminID, "/admin/groups/2/join", "who=3&as=member"), "/admin/groups/2", "group_joined")
 	wantParts(t, page, "Dewi")
 	w.wantPage(w.postForm(adminID, "/admin/groups/2/join", "who=4&as=member"), http.StatusUnprocessableEntity, "Tidak ada orang yang cocok")
 }

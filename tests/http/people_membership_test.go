@@ -126,7 +126,7 @@ func TestPromotionPage(t *testing.T) {
 
 	w.wantDone(w.postForm(adminID, path+"/undo", "pick.1=on&pick.2=on"), path, "promotion_undone")
 	w.wantPage(w.postForm(adminID, path+"/undo", "pick.1=on"), http.StatusConflict, "sudah dibatalkan")
-	page = w.wantDone(w.postForm(adminID, "/admin/people/3/class", "class=3&on="+w.day(2)), "/admin/people/3", "changed")
+	page = w.wantDone(w.postForm(adminID, "/admin/people/3/class", "class=3&on="+w.day(2)), "/admin/people/3", "moved")
 	wantParts(t, page, `href="/admin/groups/3?date=`+w.day(2))
 	w.wantMembers(1, "[3 4]", "[5]", "[]")
 	w.wantMembers(2, "[4]", "[5]", "[3]")

@@ -125,7 +125,7 @@ func TestMoveOfOnePupilNamesThePlansThatItCancels(t *testing.T) {
 		page := s.posted("/admin/people/3/class", "class=2&on="+tuesday, http.StatusOK)
 		wantParts(t, wordsOf(page), "has cancelled these plans", want, "X-2 pupil · from 24 Nov 2026")
 		s.wantPupilsOn(2, "2026-11-30", aniID, citraID)
-		s.wantDone(s.postForm(adminID, "/admin/people/5/class", "class=3&on="+tuesday), "/admin/people/5", "changed")
+		s.wantDone(s.postForm(adminID, "/admin/people/5/class", "class=3&on="+tuesday), "/admin/people/5", "moved")
 	}
 }
 
@@ -210,7 +210,7 @@ func TestNewPupilGetsClassAndParent(t *testing.T) {
 	}
 
 	for range 2 {
-		s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "created")
+		s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "person_added")
 	}
 	s.wantDewi()
 }
@@ -237,7 +237,7 @@ func TestNewTeacherJoinsADepartment(t *testing.T) {
 
 	s.node.set(func(n *fakeNode) { n.onPropose = nil })
 	for range 2 {
-		s.wantDone(s.postForm(adminID, "/admin/people", form+"3"), "/admin/people/7", "created")
+		s.wantDone(s.postForm(adminID, "/admin/people", form+"3"), "/admin/people/7", "person_added")
 	}
 	s.wantPupilsOn(3, s.dateIn(0), teacherID, 7)
 	s.wantPupilsOn(3, s.dateIn(-1), teacherID)
@@ -247,7 +247,7 @@ func TestNewPupilMayHaveTheNumberOfASibling(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /guardians", `{"user_id":3,"relation":"mother","phone":"081234567890"}`)
-	s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "created")
+	s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "person_added")
 	s.wantDewi()
 	wantParts(t, s.listed("q=ani")["3"], "Mother")
 }

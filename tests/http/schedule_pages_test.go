@@ -73,7 +73,7 @@ func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
 	s.wantAni(tuesday, "no_school")
 	s.wantAni(sunday, "no_school")
 	deleted := s.postForm(adminID, "/admin/calendar/delete", "delete=1")
-	wantAbsent(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), "Nyepi")
+	wantOnlyInMessage(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), "Nyepi")
 	s.wantAni(tuesday, "not_yet")
 }
 

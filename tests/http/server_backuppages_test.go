@@ -133,7 +133,7 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 		"23 November 2026, 06:58", "Use the disk /media/USB · 16 GB free", "needs the sheet with key 0200000000000000",
 		"erased stay in older backups for up to 12 months", "sheet is not printed yet")
 
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=on"), backupsPage, "changed")
+	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=on"), backupsPage, "nightly_on")
 	w.englishPage("/admin/checklist", `id="step-backup" data-state="open"`)
 	second := good
 	second.Node = "n2"
@@ -192,7 +192,7 @@ func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 	w.englishPage("/admin", warning)
 	w.englishPage(backupsPage, warning)
 
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "changed")
+	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
 	wantAbsent(t, w.englishPage("/admin"), warning)
 }
 
@@ -308,7 +308,7 @@ func TestHomeIsWellOnlyIfTheSchoolCouldBeRestored(t *testing.T) {
 	wantAbsent(t, w.englishPage("/admin"), "no_sheet", "same_disk", "backup_failed", "no_backup")
 	wantWarning("same_disk", backup.Result{Good: clocktest.Start, SameDisk: true})
 	wantWarning("backup_failed", backup.Result{Good: clocktest.Start, Fault: backup.ErrMissing})
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "changed")
+	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
 	wantWarning("no_backup", backup.Result{})
 }
 

@@ -336,7 +336,7 @@ func TestSinglePCShowsFurtherFindingsBelowTheWorst(t *testing.T) {
 func TestSinglePCNamesBackupsThatAreOff(t *testing.T) {
 	t.Parallel()
 	pc := newSinglePC(t)
-	pc.wantDone(pc.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "changed")
+	pc.wantDone(pc.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
 	wantCalm(t, pc.open(adminID, "/cluster"), "backup",
 		"warn: Backed up Latest: today at 02:58, to another disk. Nightly backups are off.")
 }

@@ -80,8 +80,9 @@ func ofOutcomes(s *source) map[string]values {
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
+	notes := s.from(rules, "noteStateNames").after("note_")
 	return map[string]values{
-		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests),
+		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests, notes),
 		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate"), refusals(s)),
 	}
 }
