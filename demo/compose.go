@@ -25,8 +25,9 @@ import (
 
 // These names and ports match deploy/hadir-demo/docker-compose.yml.
 const (
-	httpPort    = ":8080" // of every service that runs hadir
-	controlPort = ":8081"
+	httpPort     = ":8080" // of every service that runs hadir
+	controlPort  = ":8081"
+	audiencePort = ":8082"
 
 	nginxURL    = "http://nginx:8088"
 	demoURL     = "http://demo" + httpPort
@@ -50,6 +51,8 @@ type ComposeConfig struct {
 	Token   string    // of the control and of the buttons service
 	Out     io.Writer // for several goroutines at once, like a file
 	Log     *slog.Logger
+	// Audience is the host and port at which the engine publishes the audience's listener. Optional: there is none.
+	Audience string
 }
 
 // composeDemo is the state of RunCompose.
@@ -60,6 +63,8 @@ type composeDemo struct {
 	morning *Morning
 	control *control
 	servers httpServers
+
+	audience *audience // nil without one
 }
 
 // RunCompose runs the demo service of the Compose demo until ctx ends. It writes the files for the nodes and
@@ -137,10 +142,14 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	buttons := &Parent{url: "http://" + buttonsAddr, token: cfg.Token, http: &http.Client{Timeout: buttonTimeout}}
 	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
 
+	if cfg.Audience != "" {
+		d.audience = newAudience(cfg.Audience, nginxURL, school, cfg.Log)
+	}
+
 	d.morning = NewMorning(MorningConfig{
 		Front: nginxURL, Nodes: d.info, Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
-		Compose: d.nodes.report,
+		Compose: d.nodes.report, SetAside: d.audience.setAside(),
 	})
 
 	d.control = newControl(d.nodes, d.morning, nil, cfg.Token, cfg.Log)
@@ -170,9 +179,13 @@ func (d *composeDemo) serve() error {
 		}
 	})
 
+	audience := audienceReporter{audience: d.audience, command: composeAudienceCommand}
 	handlers := map[string]http.Handler{
 		controlPort: d.control,
-		httpPort:    routes(others, d.morning, cuts, fixedSize{}, outage),
+		httpPort:    routes(others, d.morning, cuts, fixedSize{}, audience, outage),
+	}
+	if d.audience != nil {
+		handlers[audiencePort] = audienceRoutes{d.audience, site}
 	}
 	for addr, handler := range handlers {
 		l, err := net.Listen("tcp", addr)
@@ -206,14 +219,13 @@ func (d *composeDemo) watchers(dial dialFunc) []watcher {
 	return all
 }
 
-// composeBanner has the URL, the URL of the gateway, and the accounts. The command that deletes data names its project,
+// composeBanner has the URL, the other links, and the accounts. The command that deletes data names its project,
 // because after make secrets a plain docker compose addresses the installation.
 const composeBanner = `
 ================================================================================
   The hadir demo is ready. Open %s
 
-  Messages to parents appear at %s
-
+%s
 %s
   docker compose kill node-1            kills a server
   docker compose start node-1           starts it again
@@ -245,7 +257,12 @@ func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 	if err != nil {
 		d.cfg.Log.Warn("demo continues without MySQL: see docker compose logs mysql", "error", err)
 	}
-	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, d.cfg.URL+gatewayPath, describeAccounts(school))
+
+	links := fmt.Sprintln("  Messages to parents appear at", d.cfg.URL+gatewayPath)
+	if link := d.audience.link(); link != "" {
+		links += fmt.Sprintln("  The audience joins at", link, "(QR code on the Replicas tab)")
+	}
+	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, links, describeAccounts(school))
 }
 
 // awaitReady waits until each node is ready behind nginx, for readyTimeout at most.
@@ -277,6 +294,7 @@ func awaitMySQL(ctx context.Context) error {
 func (d *composeDemo) close() error {
 	d.morning.Close()
 	d.control.close()
+	d.audience.close()
 	d.client.CloseIdleConnections()
 	return d.servers.close()
 }

@@ -19,6 +19,9 @@ func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "  open\t%s\t(any node, in turn)\n", s.url())
 	fmt.Fprintf(t, "  gateway\t%s\t(messages to parents)\n", s.school.GatewayURL)
+	if link := s.audience.link(); link != "" {
+		fmt.Fprintf(t, "  audience\t%s\t(phones; its QR code is on the Replicas tab)\n", link)
+	}
 	for _, n := range s.info().Nodes {
 		fmt.Fprintf(t, "  %s\t%s\tpid %d\n", n.ID, n.URL, n.PID)
 	}

@@ -16,6 +16,8 @@
 //     even when all nodes are down, because admins caches who is an administrator. Browsers then receive outagePage.
 //   - cuts cuts nodes off from the other nodes, with the faults of package faults.
 //   - pupilPhone opens the check-in page as the sample pupil, in a second session of the same browser.
+//   - audience gives each phone in the room its own sample pupil. Its optional listener is the only one that other
+//     machines can reach, and audienceRoutes passes on only the requests of the check-in page.
 //   - services manages the SQL exports and Redis. Passwords are passed to the nodes in files.
 //   - [Morning] sends check-ins through the load balancer, and retries each under its idempotency key until it is
 //     decided. It measures how long decisions pause after a fault. It compares the nodes' state with the decisions

@@ -14,6 +14,7 @@ type Info struct {
 	Nodes    []InfoNode    `json:"nodes"`
 	Accounts []InfoAccount `json:"accounts"`
 	Control  *InfoControl  `json:"control,omitempty"`
+	Audience string        `json:"audience,omitempty"` // the link at which a phone joins
 }
 
 // InfoControl is the URL at which scripts can kill, freeze, thaw and start nodes, even when no node

@@ -33,6 +33,8 @@ type MorningConfig struct {
 	Done  func(Report) // gets the result
 	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
 	Accounts []admin.Account
+	// SetAside lists the pupils of the audience. The demo never checks them in either. Optional.
+	SetAside []uint64
 	// Compose returns that field of a Report. Optional.
 	Compose func() *ComposeReport
 }

@@ -40,7 +40,7 @@ func (p *outagePage) fallback(w http.ResponseWriter, r *http.Request) bool {
 	if name, isAsset := strings.CutPrefix(r.URL.Path, assetsPath); isAsset && reads {
 		return p.site.sendAsset(w, r, name)
 	}
-	if !strings.Contains(r.Header.Get("Accept"), "text/html") {
+	if !wantsPage(r) {
 		return false
 	}
 	if !reads {

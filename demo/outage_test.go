@@ -44,7 +44,8 @@ func newDeadDemo(t *testing.T) deadDemo {
 		morning.Close()
 		outage.control.close()
 	})
-	return deadDemo{routes(nodes, morning, &cuts{}, fixedSize{}, outage), set, outage.control, outage}
+	handler := routes(nodes, morning, &cuts{}, fixedSize{}, audienceReporter{}, outage)
+	return deadDemo{handler, set, outage.control, outage}
 }
 
 // send sends a request, such as "GET /", with headers such as "Accept: text/html".

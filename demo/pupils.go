@@ -81,8 +81,8 @@ func (m *Morning) readRecentRecords(ctx context.Context, caller api.Client) erro
 	return nil
 }
 
-// simulatedPeople returns the active users whom the demo may check in. It omits administrators, people on leave, and
-// the accounts of the sign-in page, which belong to the visitors.
+// simulatedPeople returns the active users whom the demo may check in. It omits administrators, people on leave, the
+// pupils of the audience, and the accounts of the sign-in page, which belong to the visitors.
 func (m *Morning) simulatedPeople(ctx context.Context, caller api.Client) ([]api.User, error) {
 	users, err := caller.Users(ctx)
 	if err != nil {
@@ -94,6 +94,6 @@ func (m *Morning) simulatedPeople(ctx context.Context, caller api.Client) ([]api
 	}
 	return slices.DeleteFunc(users, func(u api.User) bool {
 		isVisitor := slices.ContainsFunc(m.cfg.Accounts, func(a admin.Account) bool { return u.SignsInAs(a.Email) })
-		return !u.Active || u.Role == adminRole || onLeave[u.ID] || isVisitor
+		return !u.Active || u.Role == adminRole || onLeave[u.ID] || isVisitor || slices.Contains(m.cfg.SetAside, u.ID)
 	}), nil
 }

@@ -15,9 +15,13 @@ func (s *supervisor) serve(l net.Listener) error {
 	if err != nil {
 		return err
 	}
+	if err := s.serveAudience(site); err != nil {
+		return err
+	}
 	s.morning = NewMorning(MorningConfig{
 		Front: s.url(), Nodes: s.layout.info, Accounts: s.school.Accounts, Log: s.cfg.Log,
-		Done: func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
+		Done:     func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
+		SetAside: s.audience.setAside(),
 	})
 	if err := s.serveControl(); err != nil {
 		return err
@@ -29,18 +33,22 @@ func (s *supervisor) serve(l net.Listener) error {
 		nodes: s.layout.info, client: s.client, control: s.control, morning: s.morning, changed: s.front.SetCutOff,
 	}
 	s.roster = newRoster(s, cuts)
-	s.servers.start(l, routes(s.front, s.morning, cuts, s.roster, outage), s.cfg.Log)
+	audience := audienceReporter{audience: s.audience, command: audienceCommand}
+	s.servers.start(l, routes(s.front, s.morning, cuts, s.roster, audience, outage), s.cfg.Log)
 	return nil
 }
 
 // routes returns the handler for the demo's address. It avoids ServeMux, which would redirect some paths instead of
 // passing them to the nodes.
-func routes(nodes http.Handler, m *Morning, c *cuts, sizer resizer, outage *outagePage) http.Handler {
+func routes(
+	nodes http.Handler, m *Morning, c *cuts, sizer resizer, a audienceReporter, outage *outagePage,
+) http.Handler {
 	morning := outage.admins.only(m)
 	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))
 	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
 	cuts := outage.admins.only(c.routes())
 	servers := outage.admins.only(serverRoutes{nodes: m.cfg.Nodes, sizer: sizer}.handler())
+	audience := outage.admins.only(a)
 	phone := pupilPhone{accounts: m.cfg.Accounts, admins: outage.admins, outage: outage}
 	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
 	gateway := newGateway(outage.site)
@@ -56,6 +64,8 @@ func routes(nodes http.Handler, m *Morning, c *cuts, sizer resizer, outage *outa
 			cuts.ServeHTTP(w, r)
 		case strings.HasPrefix(path+"/", serversPath+"/"):
 			servers.ServeHTTP(w, r)
+		case path == audiencePath:
+			audience.ServeHTTP(w, r)
 		case path == phonePath && r.Method == http.MethodGet:
 			phone.chooseHost(w, r)
 		case path == phoneSignInPath && r.Method == http.MethodGet:

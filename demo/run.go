@@ -39,6 +39,9 @@ type Config struct {
 	// Exports are URLs of databases, which may have passwords. With them or with Full, the demo's own
 	// --export-url-file replaces one in Serve or Env. Optional.
 	Exports []string
+	// Audience lets phones in the local network check in. AudienceAddr replaces the address of their listener. Optional.
+	Audience     bool
+	AudienceAddr string
 	// BuildUI builds the JavaScript before the nodes start, if the binary lacks it. Optional.
 	BuildUI bool
 	// Ready is called when all nodes are ready. Optional.
@@ -72,6 +75,7 @@ type supervisor struct {
 	servers httpServers
 	client  *http.Client
 
+	audience    *audience // nil without one
 	services    services
 	startFailed chan error // receives an error when a node ends before started
 
@@ -192,7 +196,7 @@ func (s *supervisor) prepare() error {
 func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, peopleFile) }
 
 func (s *supervisor) info() Info {
-	info := Info{URL: s.url(), Nodes: s.layout.info(), Control: s.access}
+	info := Info{URL: s.url(), Nodes: s.layout.info(), Control: s.access, Audience: s.audience.link()}
 	pids := map[string]int{}
 	if s.set != nil {
 		for _, p := range s.set.List() {
@@ -255,6 +259,7 @@ func (s *supervisor) close() error {
 	if s.front != nil {
 		s.front.Close()
 	}
+	s.audience.close()
 	s.client.CloseIdleConnections()
 	for _, f := range s.logs {
 		errs = append(errs, f.Close())

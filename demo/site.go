@@ -36,6 +36,12 @@ func (s *site) show(w http.ResponseWriter, r *http.Request, status int, page any
 	}
 }
 
+func (s *site) sendManifest(w http.ResponseWriter, r *http.Request) {
+	if err := s.pages.SendManifest(s.request(w, r)); err != nil {
+		s.web.Log.Error("cannot send the manifest of the demo", "error", err)
+	}
+}
+
 // sendAsset sends a file of the pages, and reports whether it exists.
 func (s *site) sendAsset(w http.ResponseWriter, r *http.Request, name string) bool {
 	return s.pages.SendAsset(s.request(w, r), name) == nil

@@ -19,7 +19,7 @@ type Home struct {
 	HasAuthority bool
 
 	// Node is the node of a demo at which the page was opened by name, or "". The page then sends its requests to that
-	// node, and offers Nodes as a choice.
+	// node. Nodes are offered as a choice on such a page, and to the audience.
 	Node  string
 	Nodes []string
 }

@@ -105,6 +105,8 @@ var sections = map[string]string{
 
 	"Notices": "messages#were-the-parents-told",
 
+	"AudienceNotice": "trouble#a-server-does-not-answer",
+
 	"Setup":         "install#open-the-link",
 	"DemoOutage":    "trouble#a-server-does-not-answer",
 	"Starting":      "trouble#a-server-does-not-answer",

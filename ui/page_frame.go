@@ -22,6 +22,7 @@ type Frame struct {
 	IsOffline     bool      // browsers cache the page, and show it when no server responds
 	IsOutside     bool      // the page has come through a tunnel
 	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
+	IsAudience    bool      // the page is for a phone of a demo's audience, which can open only the check-in page
 	IsCopy        bool      // the school is a restored copy, which sends nothing
 	IsSinglePC    bool      // the school has one server, and is no demo
 	HasOneServer  bool      // the pages omit the names of nodes and their latency

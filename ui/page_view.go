@@ -73,6 +73,11 @@ var viewFuncs = map[string]any{
 		v.NoInput = true
 		return v
 	},
+	// unguided omits the link to the guide, for a reader who cannot open it.
+	"unguided": func(v view) view {
+		v.Help = ""
+		return v
+	},
 	"synced": func(v view) view {
 		v.Synced = true
 		return v

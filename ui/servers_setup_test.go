@@ -16,6 +16,7 @@ func setupPages() map[string]any {
 		"outage shell":  ui.DemoOutage{Commands: []string{"docker compose start n1"}},
 		"outage of n1":  ui.DemoOutage{Node: "n1", Path: "/check-in", Others: []string{"n2"}},
 		"outage frozen": ui.DemoOutage{Frozen: []string{"n1"}},
+		"audience full": ui.AudienceNotice{Reason: "full", MaxPhones: 150, HasJoined: true},
 		"starting":      ui.Starting{},
 		"setup wrong":   ui.SetupNew{Inputs: ui.Inputs{Form: wrong, Values: map[string][]string{"name": {"<Ani>"}}}},
 		"setup done":    ui.SetupDone{URL: "https://<Ani>", Late: true, Warning: true},

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"fmt"
+	"net/netip"
+
 	"github.com/hadir-school/hadir/demo"
 	"github.com/hadir-school/hadir/internal/logs"
 )
@@ -18,10 +21,20 @@ type composeSchoolCmd struct {
 	Dir     string `help:"Directory for the files that the nodes read." required:""`
 	URL     string `help:"URL at which a browser reaches nginx." required:""`
 	History int    `help:"Days of check-ins and notes before today in a new school, 0 … 60." default:"30"`
+
+	Audience string `help:"Address at which phones reach the audience's listener. Default: no audience."`
 }
 
 // Validate implements kong's hook.
-func (c *composeSchoolCmd) Validate() error { return validateHistory(c.History) }
+func (c *composeSchoolCmd) Validate() error {
+	addr, err := netip.ParseAddrPort(c.Audience)
+	isUsable := err == nil && !addr.Addr().IsUnspecified() && addr.Port() != 0
+	if c.Audience != "" && !isUsable {
+		return fmt.Errorf("HADIR_DEMO_AUDIENCE is %s: set this machine's address and a port, such as 192.0.2.15:8200",
+			c.Audience)
+	}
+	return validateHistory(c.History)
+}
 
 // Run implements the command.
 func (c *composeSchoolCmd) Run(proc *process, parent *composeDemoCmd) error {
@@ -32,6 +45,7 @@ func (c *composeSchoolCmd) Run(proc *process, parent *composeDemoCmd) error {
 	ctx, _ := proc.untilSignal()
 	return demo.RunCompose(ctx, demo.ComposeConfig{
 		Dir: c.Dir, URL: c.URL, History: c.History, Token: parent.DemoControlToken, Out: proc.stdout, Log: log,
+		Audience: c.Audience,
 	})
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"net"
 	"slices"
 	"strings"
 
@@ -22,6 +23,9 @@ type demoCmd struct {
 	Morning bool   `help:"Start a school morning at once: a thousand people arrive within seven minutes."`
 	demoServices
 
+	Audience     bool   `help:"Let phones in the local network check in, with the QR code on the Replicas page."`
+	AudienceAddr string `help:"${audience_help}" placeholder:"HOST:PORT"`
+
 	NoBuildUI bool `help:"Do not run build-ui first, even if this binary lacks its JavaScript."`
 
 	LogLevel string   `name:"demo-log-level" help:"Minimum log level of the demo itself: debug, info, warn or error." enum:"debug,info,warn,error" default:"warn"`
@@ -35,6 +39,10 @@ type demoServices struct {
 	MySQLURL     string `name:"mysql-url" help:"${mysql_help}" placeholder:"URL" xor:"mysql"`
 	MySQLURLFile string `name:"mysql-url-file" help:"File with the MySQL URL." placeholder:"FILE" xor:"mysql"`
 }
+
+// audienceHelp is the help text of --audience-addr.
+const audienceHelp = "Address of the audience's listener; implies --audience. " +
+	"Default: this machine's address in the local network, and port+120."
 
 // mysqlHelp is the help text of --mysql-url.
 const mysqlHelp = "Also export to an existing, empty database: mysql://user:password@host:3306/database. " +
@@ -56,6 +64,9 @@ func (c *demoCmd) Validate() error {
 	}
 	if c.Port < 1 || c.Port+c.Nodes > maxPort {
 		return fmt.Errorf("--port %d is not within 1 … %d: each node needs a port after it", c.Port, maxPort-c.Nodes)
+	}
+	if _, _, err := net.SplitHostPort(c.AudienceAddr); c.AudienceAddr != "" && err != nil {
+		return fmt.Errorf("--audience-addr %s is not HOST:PORT, such as 192.0.2.15:8200", c.AudienceAddr)
 	}
 	return nil
 }
@@ -86,7 +97,7 @@ func (c *demoCmd) Run(proc *process) error {
 		Nodes: c.Nodes, Port: c.Port, Dir: c.Dir, Info: c.Info, History: c.History, Morning: c.Morning, Serve: c.Serve,
 		Full: c.Full, HasRedis: options.RedisURL != "" || options.RedisURLFile != "", Exports: exports,
 		Program: proc.program, Env: nodeEnv(proc.environ), Out: proc.stdout, Log: log, Abort: abort,
-		BuildUI: !c.NoBuildUI,
+		BuildUI: !c.NoBuildUI, Audience: c.Audience || c.AudienceAddr != "", AudienceAddr: c.AudienceAddr,
 	})
 }
 

@@ -112,6 +112,7 @@ func newParser(target any, proc *process, exit func(int)) (*kong.Kong, error) {
 		kong.Writers(proc.stdout, proc.stderr),
 		kong.Exit(exit),
 		kong.Vars{"hostname": hostname, "redis_help": serve.RedisHelp, "mysql_help": mysqlHelp},
+		kong.Vars{"audience_help": audienceHelp},
 		kong.DefaultEnvars("HADIR"),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, WrapUpperBound: 120}),
 	)

@@ -5,7 +5,8 @@
 # folder, whose name is the project name, and there with docker-compose 1.29 as well.
 #
 # All passwords here are public. The demo shares no image tag, volume, network or variable
-# with an installation, and its only port is bound to 127.0.0.1.
+# with an installation, and its ports are bound to 127.0.0.1. HADIR_DEMO_AUDIENCE opens one of
+# them to the network, where it serves only the check-in page.
 #
 # If an installation loses its .env, Compose merges its override file into the demo. The
 # demo therefore uses other data paths and another port inside its containers.
@@ -107,9 +108,13 @@ services:
       - --dir=/demo
       - --url=http://127.0.0.1:${HADIR_DEMO_PORT:-8080}
       - --history=${HADIR_DEMO_HISTORY:-30}
+      - --audience=${HADIR_DEMO_AUDIENCE:-}
+    # Compose cannot omit a port. Without an audience, it takes any free port, and nothing listens behind it.
+    ports: ["${HADIR_DEMO_AUDIENCE:-127.0.0.1:}:8082"]
     volumes: ["demo-school:/demo"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.30"}
+      demo-port: {priority: 1}
 
   node-1:
     <<: *node

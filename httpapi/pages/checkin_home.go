@@ -70,15 +70,24 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 	return err
 }
 
-// chosenNode returns the names of this node and of all nodes, if the load balancer of a demo has received the request
-// under /n/NODE/. Otherwise it returns zero values.
+// AudienceHeader marks a request that a demo has received from a phone of its audience. It changes only the layout of
+// the pages, and grants nothing.
+const AudienceHeader = "X-Hadir-Audience"
+
+func (s *Site) isAudience(r *auth.Request) bool {
+	return r.HTTP.Header.Get(AudienceHeader) != "" && s.Operator.Demo != nil
+}
+
+// chosenNode returns the name of this node, if the load balancer of a demo has received the request under /n/NODE/. It
+// returns the names of all nodes for such a request, and for a phone of the audience.
 func (s *Site) chosenNode(r *request) (chosen string, all []string) {
-	if s.Operator.Demo == nil || r.HTTP.Header.Get("X-Forwarded-Prefix") == "" {
+	if s.Operator.Demo != nil && r.HTTP.Header.Get("X-Forwarded-Prefix") != "" {
+		chosen = s.Node.Name()
+	}
+	if chosen == "" && !s.isAudience(r.Request) {
 		return "", nil
 	}
-	all = s.nodeNames()
-	slices.Sort(all)
-	return s.Node.Name(), all
+	return chosen, slices.Sorted(slices.Values(s.nodeNames()))
 }
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.

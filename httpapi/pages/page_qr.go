@@ -42,6 +42,9 @@ func drawQR(text string, level qr.Ecc) (ui.QR, error) {
 	return ui.QR{Size: size + 2*quietZone, Path: string(path)}, nil
 }
 
+// LinkCode returns the QR code of a link that is shown on a screen.
+func LinkCode(link string) (ui.QR, error) { return drawQR(link, qr.Low) }
+
 // cores is the number of processors at the start. GOMAXPROCS rises during long work, but the additional processors are
 // meant for check-ins.
 var cores = runtime.GOMAXPROCS(0)

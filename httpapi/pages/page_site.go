@@ -138,6 +138,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	status := s.Node.Status()
 	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
 	f.IsSinglePC, f.HasOneServer = s.isSinglePC(status), hasOneServer(status)
+	f.IsAudience = s.isAudience(r)
 	f.OnlyGuardians = r.IsOutside && !r.Home.IsOpenToMembers()
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()

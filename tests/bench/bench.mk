@@ -21,6 +21,10 @@ bench-records: build ## Benchmark: measure the live records page (RECORDS: argum
 bench-replicas: build ## Benchmark: measure the demo's Replicas page (REPLICAS: arguments; needs Chromium)
 	go run ./tests/bench/replicas $(REPLICAS)
 
+.PHONY: bench-audience
+bench-audience: build ## Benchmark: measure a class that joins the demo by phone (AUDIENCE: arguments)
+	go run ./tests/bench/audience $(AUDIENCE)
+
 .PHONY: bench-faults
 bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
 	go run ./tests/bench/faults $(FAULTS)

@@ -80,7 +80,8 @@ func TestCloneWithoutEnvIsTheDemoOnLoopback(t *testing.T) {
 		t.Errorf("project %s has the secrets %v, want hadir-demo without any", p.Name, p.Secrets)
 	}
 	want := []string{
-		"build hadir-demo:dev", "network hadir-demo_demo", "network hadir-demo_demo-port", "port 127.0.0.1:8080",
+		"build hadir-demo:dev", "network hadir-demo_demo", "network hadir-demo_demo-port",
+		"port 127.0.0.1:", "port 127.0.0.1:8080",
 		"volume hadir-demo_demo-mysql", "volume hadir-demo_demo-node-1", "volume hadir-demo_demo-node-2",
 		"volume hadir-demo_demo-node-3", "volume hadir-demo_demo-redis", "volume hadir-demo_demo-school",
 	}
@@ -91,6 +92,19 @@ func TestCloneWithoutEnvIsTheDemoOnLoopback(t *testing.T) {
 	c.write(".env", releasedEnv)
 	if diff := cmp.Diff(p, c.inDemoFolder().resolve()); diff != "" {
 		t.Errorf("the demo differs in its own folder, beside an installation:\n%s", diff)
+	}
+}
+
+func TestOneSettingOpensOnlyTheAudiencesPortToTheNetwork(t *testing.T) {
+	c := newClone(t, currentCompose, "hadir")
+	c.env = append(c.env, "HADIR_DEMO_AUDIENCE=192.0.2.15:8200")
+	p := c.resolve()
+	got := slices.DeleteFunc(p.resources(), func(r string) bool { return !strings.HasPrefix(r, "port ") })
+	if want := []string{"port 127.0.0.1:8080", "port 192.0.2.15:8200"}; !slices.Equal(got, want) {
+		t.Errorf("ports = %q, want %q", got, want)
+	}
+	if ports := p.Services["demo"].Ports; len(ports) != 1 || ports[0].HostIP != "192.0.2.15" {
+		t.Errorf("the service demo publishes %v, want the port of the audience", ports)
 	}
 }
 

@@ -281,9 +281,15 @@ func ofServers(s *source) map[string]values {
 	roles := s.from(stage, "Role")
 	const replicas = "ui/src/replicas"
 	statuses := s.from(replicas, "Decision").and(s.among(replicas, "queued failed"))
+	notices := s.among("demo", "unauthenticated not_found rate_limited cookies full")
 	return map[string]values{
 		"warning.*": findings,
 		"remedy.*":  findings,
+
+		"audience.*":      notices,
+		"audience.*.text": notices,
+
+		"replicas.audience.*": s.among(replicas, "show hide close"),
 
 		"act.*":        s.among("ui", "kill freeze thaw start"),
 		"stall.*":      s.from("cluster", "Stall"),

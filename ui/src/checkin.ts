@@ -64,7 +64,7 @@ Alpine.data("checkin", () => ({
     const { user: owner } = profile;
     const hasUserLeft = watchUser(owner);
     const clock = pageClock();
-    const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data };
+    const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data, isInsecure: !isSecureContext };
     let place: Place = { state: "seeking" };
     let lastResponse = online ? clock.now() : 0;
     let connected = false;

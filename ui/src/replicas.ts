@@ -4,15 +4,18 @@ import Alpine from "@alpinejs/csp";
 import { pageClock } from "./lib/clock";
 import { Texts } from "./lib/texts";
 import { Actions, newestSeq } from "./replicas/actions";
+import { Audience } from "./replicas/audience";
 import { columnOf } from "./replicas/columns";
 import { batch, buttonOf, outcomeOf } from "./replicas/outcome";
 import { Replica, type Row } from "./replicas/replica";
+import { readAudience } from "./replicas/requests";
 import type { Scene, Step } from "./replicas/scene";
 import { assignChanged } from "./stage/assign";
 import { Words } from "./stage/words";
 
 const nodeInterval = 400; // between two requests to a node
 const demoInterval = 1000;
+const maxVisits = 6; // rows from phones that a column keeps
 const steps: Step[] = ["balance", "realtime", "conflict", "sync", "resilience"];
 
 const root = document.querySelector("#replicas") as HTMLElement;
@@ -31,6 +34,8 @@ const scene: Scene = {
 const actions = new Actions(scene, draw);
 const shown = new Set<Step>(); // the steps that have succeeded
 const page = Alpine.reactive(view());
+const audience = new Audience(words);
+const invitation = Alpine.reactive(audience.view());
 let isOutdated = false; // the scene has changed since it was drawn
 let isDrawing = false;
 
@@ -38,7 +43,8 @@ let isDrawing = false;
 function receive(node: string, row: Row): void {
   const attempt = scene.trial.attempts.find(({ key }) => key === row.key);
   attempt?.seen.set(node, { row, delay: performance.now() - attempt.sentAt });
-  if (row.user === Number(root.dataset["visitor"])) scene.visits.set(node, row);
+  const isFromPhone = row.user === Number(root.dataset["visitor"]) || audience.includes(row.user);
+  if (isFromPhone) scene.visits.set(node, [row, ...(scene.visits.get(node) ?? [])].slice(0, maxVisits));
   void drawSoon();
 }
 
@@ -69,6 +75,7 @@ function draw(): void {
   if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
   const { columns, ...rest } = view();
   assignChanged(page, rest);
+  assignChanged(invitation, audience.view());
   page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
 }
 
@@ -105,8 +112,14 @@ Alpine.data("replicas", () => ({
   checkInAt: (node: string) => actions.checkInAt(node),
   cut: (node: string) => actions.cut(node),
   reconnect: (node: string) => actions.reconnect(node),
+  audience: invitation,
+  toggleAudience: () => {
+    audience.toggle();
+    draw();
+  },
   openPhone: () => void open(`/demo/phone?lang=${document.documentElement.lang}`, "phone", "width=420,height=860"),
 }));
 Alpine.start();
 for (const replica of scene.replicas) void repeat(nodeInterval, () => replica.poll(newestSeq(scene)));
 void repeat(demoInterval, () => actions.refreshCuts().catch(() => undefined)); // The next request tries again.
+void repeat(demoInterval, () => readAudience().then((report) => audience.update(report), () => undefined));

@@ -37,6 +37,7 @@ type Info struct {
 		Password string `json:"password"`
 		Role     string `json:"role"`
 	} `json:"accounts"`
+	Audience string `json:"audience"` // the link at which a phone joins
 }
 
 // DemoOptions configure a demo.

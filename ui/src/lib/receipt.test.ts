@@ -74,6 +74,8 @@ test("the receipt has the recorded location, the node and the latency", () => {
   expect(at({ ...record, latitude: 0, evidence: { place: "uncertain" } })).toBe("proof.located 12 m · proof.via n2");
   expect(at({ latitude: null, location_error: "denied" })).toBe("proof.not_shared · proof.via n2");
   expect(at({ latitude: null, location_error: "timeout" })).toBe("proof.no_location · proof.via n2");
+  const unlocated = decidedAs({ status: "accepted", attendance: { node_id: "n2", location_error: "unavailable" } });
+  expect(viaOf(unlocated, { ...format, isInsecure: true })).toBe("proof.insecure · proof.via n2");
   expect(at({ latitude: null })).toBe("proof.via n2");
   expect(viaOf(base, format)).toBe("");
 });

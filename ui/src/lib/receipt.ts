@@ -85,6 +85,7 @@ export interface Format {
   time(ms: number): string;
   distance(metres: number): string;
   hasOneServer: boolean; // the receipt then has no node names and no latency
+  isInsecure?: boolean; // the page has no HTTPS, so the browser reports no location
 }
 
 /**
@@ -104,6 +105,7 @@ const wholeMs = (ms: number): number => Math.max(1, Math.round(ms));
 
 /** placeOf returns what a record says about its location, or "" if the page has not asked for one. */
 function placeOf(record: Attendance, f: Format): string {
+  if (record.location_error && f.isInsecure) return f.text("proof.insecure");
   if (record.location_error) return f.text(record.location_error === "denied" ? "proof.not_shared" : "proof.no_location");
   if (typeof record.latitude !== "number") return "";
   const accuracy = f.distance(record.accuracy_m ?? 0);

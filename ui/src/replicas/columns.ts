@@ -94,11 +94,10 @@ function describe({ to, pupil, reply, seen }: Attempt, { words, clock }: Format)
 
 const newestFirst = (rows: Row[]): Row[] => [...rows].sort((a, b) => b.seq - a.seq);
 
-/** rowsOf returns a node's latest rows. Those of the selected step and of the pupil's phone stay among them. */
+/** rowsOf returns a node's latest rows. Those of the selected step and of real phones stay among them. */
 function rowsOf({ id, rows }: Replica, { trial, visits }: Scene, { words, clock, names }: Format): Column["rows"] {
   const notes = new Map<Row, string>();
-  const visit = visits.get(id);
-  if (visit) notes.set(visit, "");
+  for (const visit of visits.get(id) ?? []) notes.set(visit, "");
   for (const { seen, reply } of trial.attempts) {
     const sighting = seen.get(id);
     if (!sighting) continue;

@@ -1,5 +1,6 @@
 // The requests that the page's buttons send.
 import { abortAfter } from "../lib/timeout";
+import type { Report } from "./audience";
 import type { Decision } from "./replica";
 
 export interface Pupil {
@@ -44,6 +45,8 @@ export async function reservePupils(count: number): Promise<Pupil[]> {
 }
 
 export const startFailingJob = (): Promise<unknown> => call("POST", "/api/v1/demo/failing-job");
+
+export const readAudience = (): Promise<Report> => call("GET", "/demo/audience");
 
 export const cutOff = (node: string): Promise<unknown> => call("PUT", `/demo/cuts/${node}`);
 

@@ -37,7 +37,7 @@ export interface Scene {
   cuts: Map<string, number>; // since when each node is cut off
   trial: Trial;
   received: Map<string, number>; // how many of this page's check-ins each node has responded to
-  visits: Map<string, Row>; // the latest check-in of the pupil's phone, by the node whose stream has delivered it
+  visits: Map<string, Row[]>; // the latest check-ins from real phones, by the node whose stream has delivered them
 }
 
 /** eventOf returns the event of a check-in, if any stream has delivered it. */

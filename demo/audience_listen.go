@@ -1,0 +1,71 @@
+package demo
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"net"
+	"strconv"
+
+	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/node/choices"
+)
+
+// audienceOffset is added to the port of the load balancer: beside 8080, the audience has 8200.
+const audienceOffset = 120
+
+// listenForAudience opens the audience's listener, and returns the host and port for the link. Without addr, it listens
+// only on this machine's address in the local network.
+func listenForAudience(addr string, frontPort int) (net.Listener, string, error) {
+	if addr == "" {
+		host, err := localHost()
+		if err != nil {
+			return nil, "", err
+		}
+		addr = net.JoinHostPort(host, strconv.Itoa(min(frontPort+audienceOffset, math.MaxUint16)))
+	}
+
+	l, err := net.Listen("tcp", addr)
+	if errors.Is(err, errno.AddrInUse) {
+		return nil, "", fmt.Errorf("%s for the audience is taken: give another --audience-addr", addr)
+	}
+	if err != nil {
+		return nil, "", fmt.Errorf("cannot listen for the audience: %w: give another --audience-addr", err)
+	}
+
+	bound := l.Addr().(*net.TCPAddr)
+	if !bound.IP.IsUnspecified() {
+		return l, bound.String(), nil
+	}
+	host, err := localHost()
+	if err != nil {
+		return nil, "", errors.Join(err, l.Close())
+	}
+	return l, net.JoinHostPort(host, strconv.Itoa(bound.Port)), nil
+}
+
+// localHost returns this machine's address in the local network.
+func localHost() (string, error) {
+	hosts, err := choices.Hosts()
+	if err != nil {
+		return "", err
+	}
+	if len(hosts) == 0 {
+		return "", errors.New("cannot admit an audience: this machine is in no network: connect it to the phones' Wi-Fi")
+	}
+	return hosts[0], nil
+}
+
+// serveAudience serves the audience's listener, if the demo is to have one.
+func (s *supervisor) serveAudience(site *site) error {
+	if !s.cfg.Audience {
+		return nil
+	}
+	l, host, err := listenForAudience(s.cfg.AudienceAddr, s.cfg.Port)
+	if err != nil {
+		return err
+	}
+	s.audience = newAudience(host, s.url(), s.school, s.cfg.Log)
+	s.servers.start(l, audienceRoutes{s.audience, site}, s.cfg.Log)
+	return nil
+}

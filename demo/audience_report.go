@@ -1,0 +1,127 @@
+package demo
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/httpapi/pages"
+)
+
+const audiencePath = "/demo/audience"
+
+// These commands start each demo with an audience.
+const (
+	audienceCommand        = `make demo DEMO=--audience`
+	composeAudienceCommand = `HADIR_DEMO_AUDIENCE=192.0.2.15:8200 docker compose up`
+)
+
+// AudienceReport is the response to GET /demo/audience.
+type AudienceReport struct {
+	// Link is the URL at which phones join. It is "" if the demo has no audience; Command then starts a demo with one.
+	Link    string `json:"link"`
+	Command string `json:"command,omitempty"`
+
+	// QRSize is the width of the link's QR code, and QRPath is its SVG path.
+	QRSize int    `json:"qr_size"`
+	QRPath string `json:"qr_path"`
+
+	Pupils    []uint64 `json:"pupils,omitempty"` // who are set aside for the phones
+	Phones    int      `json:"phones"`
+	Accepted  int      `json:"accepted"`
+	Duplicate int      `json:"duplicate"`
+}
+
+// audienceCounts counts the decisions about the audience's check-ins.
+type audienceCounts struct {
+	seq                 uint64 // of the last event that was read
+	accepted, duplicate int
+}
+
+// audienceReporter handles GET /demo/audience. It does not check permissions.
+type audienceReporter struct {
+	audience *audience // nil if the demo has none
+	command  string
+}
+
+// ServeHTTP implements http.Handler.
+func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.Method != http.MethodGet {
+		w.Header().Set("Allow", http.MethodGet)
+		writeProblem(w, http.StatusMethodNotAllowed, "method_not_allowed", "Use GET.")
+		return
+	}
+	a := h.audience
+	if a == nil {
+		writeJSON(w, AudienceReport{Command: h.command})
+		return
+	}
+
+	caller := a.front
+	caller.Token = tokenOf(r)
+	if err := a.count(r.Context(), caller); err != nil {
+		writeProblem(w, http.StatusBadGateway, "no_node", "The check-ins cannot be counted: "+err.Error())
+		return
+	}
+	code, err := pages.LinkCode(a.link())
+	if err != nil {
+		writeProblem(w, http.StatusInternalServerError, "internal", "The QR code cannot be drawn: "+err.Error())
+		return
+	}
+
+	report := a.report()
+	report.QRSize, report.QRPath = code.Size, code.Path
+	writeJSON(w, report)
+}
+
+// count adds the new events to the counts. Unlike the responses to the phones, the events include the decisions about
+// queued check-ins, and contain no retries.
+func (a *audience) count(ctx context.Context, admin api.Client) error {
+	a.mu.Lock()
+	after, phones := a.counts.seq, len(a.seats)
+	a.mu.Unlock()
+	if phones == 0 {
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
+	defer cancel()
+	events, err := admin.Events(ctx, after)
+	if err != nil {
+		return err
+	}
+
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	isSeated := make(map[uint64]bool)
+	for _, s := range a.seats {
+		isSeated[s.pupil.ID] = true
+	}
+	for _, e := range events {
+		if e.Seq <= a.counts.seq { // A concurrent call has counted it.
+			continue
+		}
+		a.counts.seq = e.Seq
+		if !isSeated[e.UserID] {
+			continue
+		}
+		switch e.Type {
+		case attendance.TapAccepted.String():
+			a.counts.accepted++
+		case attendance.TapDuplicate.String():
+			a.counts.duplicate++
+		}
+	}
+	return nil
+}
+
+// report returns the report without its QR code.
+func (a *audience) report() AudienceReport {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return AudienceReport{
+		Link: a.link(), Pupils: a.pupils, Phones: len(a.seats),
+		Accepted: a.counts.accepted, Duplicate: a.counts.duplicate,
+	}
+}

@@ -1,0 +1,8 @@
+package ui
+
+// AudienceNotice is the page with which a demo refuses a request from a phone of its audience.
+type AudienceNotice struct {
+	Reason    string // unauthenticated, not_found, rate_limited, cookies or full
+	MaxPhones int
+	HasJoined bool // the phone can open the check-in page
+}
