@@ -11,7 +11,7 @@ type History struct {
 	Month      *Month // nil for a person without a group
 	Notes      []Note
 	MayRequest bool
-	Earliest   string // first day that a request may have
+	Sheet      *LeaveSheet // nil unless it is open
 
 	Staff *OwnLeave // in place of Notes; nil for a pupil
 
@@ -19,6 +19,9 @@ type History struct {
 	Older string // cursor of the next page; "" if there is none
 	First bool   // this is the first page
 }
+
+// LeaveButtons returns the links that open the sheet.
+func (History) LeaveButtons() LeaveButtons { return LeaveButtons{Path: "/history"} }
 
 // Day contains the records of one day. It has at least one row.
 type Day struct{ Rows []Row }

@@ -103,7 +103,8 @@ type StaffToday struct {
 // StaffMember is a row of StaffToday.
 type StaffMember struct {
 	Member
-	Href string // of the person's day
+	Href   string // of the person's day
+	Reason string // of the leave, as in the API; "" for none
 }
 
 // Chart shows the number of arrivals in each minute.

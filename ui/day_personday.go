@@ -2,7 +2,6 @@ package ui
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
 	"time"
 )
@@ -27,12 +26,12 @@ type PersonDay struct {
 
 	DaysBack int // that teachers can change, if the day is older and has no forms; otherwise 0
 
-	SendHome, Permit *LeaveForm // nil if the user may not enter them
+	Sheet *LeaveSheet // nil unless it is open
 
-	MayExcuse, MayCheckIn, IsLate bool
-	IsToday                       bool
-	IsAtSchool                    bool // the person is a pupil who needs no further arrival
-	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
+	MayExcuse, IsLate   bool
+	IsToday             bool
+	IsRunning           bool // the day is in progress, and the user may check the person in
+	MayArrive, MayLeave bool // the check-in or the check-out fits the person's day
 }
 
 // IsFixOpen reports whether a correction was sent and refused.
@@ -40,26 +39,8 @@ func (d PersonDay) IsFixOpen() bool {
 	return slices.ContainsFunc(d.Fixes, func(f FixForm) bool { return f.Open })
 }
 
-// ExcuseForms returns the forms for sick leave and for other leave. They differ only in the preselected code.
-func (d PersonDay) ExcuseForms() []ExcuseForm {
-	var forms []ExcuseForm
-	for _, code := range []string{"sick", "excused"} {
-		form := LeaveForm{ID: code, Inputs: Inputs{Values: url.Values{"code": {code}}}}
-		if d.Values.Has("first") && (d.Values.Get("code") == "sick") == (code == "sick") {
-			form.Inputs, form.Open = d.Inputs, true
-		}
-		forms = append(forms, ExcuseForm{form})
-	}
-	return forms
-}
-
-// ExcuseForm is a form that enters leave from a day on.
-type ExcuseForm struct{ LeaveForm }
-
-// OptionalField returns a field that may stay empty, with an id that is unique on the page.
-func (f ExcuseForm) OptionalField(name, inputType string) FixField {
-	return FixField{f.Input(name, inputType), f.ID + "-" + name}
-}
+// LeaveButtons returns the links that open the sheet.
+func (d PersonDay) LeaveButtons() LeaveButtons { return LeaveButtons{Path: d.Back, Return: d.Return} }
 
 // Semester summarizes a person's attendance in a semester.
 type Semester struct {

@@ -127,8 +127,12 @@ func deskPages() map[string]any {
 			Fixes: []ui.FixForm{
 				{Session: 1, CheckIns: []ui.Discard{{Name: bad, Kind: "in", At: at}, {Kind: "out"}}},
 			},
-			MayExcuse: true, MayCheckIn: true, IsLate: true, SendHome: &form,
-			Permit: &ui.LeaveForm{ID: "permit"},
+			MayExcuse: true, MayArrive: true, MayLeave: true, IsLate: true,
+			Sheet: &ui.LeaveSheet{
+				LeaveForm: form, Name: bad, Code: ui.Excused, Kinds: []string{"excused", "on_duty"}, Covered: at,
+				Absent: []ui.LeaveDay{{IsPicked: true}}, Coming: []ui.LeaveDay{{IsGuess: true}},
+				HasOtherDates: true, HasSessions: true, Departure: &ui.Departure{LeaveForm: form},
+			},
 		}, Guardians: guardians, SeesGuardians: true},
 		"guardians": ui.GuardiansPage{
 			Inputs: inputs, Name: bad, Classes: []ui.Link{{Name: bad}}, Guardians: guardians,

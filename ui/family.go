@@ -80,12 +80,6 @@ type FamilyRequest struct {
 	SentAt time.Time // of an open one; zero if that is unknown
 }
 
-// FamilyReport is the form that reports a child sick, or requests leave.
-type FamilyReport struct {
-	FamilyCard
-	Code Code
-}
-
 // FamilyChild is the page of a guardian with the history of one child.
 type FamilyChild struct {
 	Inputs
@@ -100,9 +94,7 @@ type FamilyChild struct {
 	Unknown        Total         // the days of the semester that are not taken; the totals leave them out
 	Skipped        []PupilLesson // on the days of the semester that have ended, the latest first
 
-	Requests         []Note
-	Earliest, Latest string // first day of a new request
-	MaxDays          int    // of a request
+	Requests []Note
 
 	OffersArrivals, GetsArrivals bool // a message at each arrival and departure
 }

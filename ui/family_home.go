@@ -5,8 +5,8 @@ type FamilyHome struct {
 	Inputs
 	FamilyLive
 	Cards     []FamilyCard
-	Report    *FamilyReport // nil unless its sheet is open
-	OffersKey bool          // see FamilyAsk
+	Sheet     *LeaveSheet // nil unless it is open
+	OffersKey bool        // see FamilyAsk
 }
 
 // FamilyCard is a child on FamilyHome.
@@ -26,6 +26,3 @@ func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
 
 // Near returns the two days that a report offers at once. The chosen one is among them.
 func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }
-
-// Ends returns the days on which a report from the chosen day on may end.
-func (c FamilyCard) Ends() []ComingDay { return c.Coming[c.Chosen+1 : min(len(c.Coming), c.Chosen+5)] }

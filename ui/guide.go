@@ -18,7 +18,6 @@ var sections = map[string]string{
 	"Result":      "phones",
 	"offline":     "phones#without-a-signal",
 	"History":     "letters",
-	"SickReport":  "staff#report-sick",
 
 	"UntakenDays": "trouble#a-day-without-power",
 	"BulkJob":     "trouble#a-large-change-takes-time",

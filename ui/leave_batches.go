@@ -1,5 +1,7 @@
 package ui
 
+import "time"
+
 // BatchRow is the row that represents one note for many people in a list.
 type BatchRow struct {
 	Note
@@ -15,6 +17,15 @@ type NewBatch struct {
 	OnlyToday bool // the user acts as the front desk
 	MayYield  bool // the cluster has the command level for it
 	HasOthers bool // the user has more groups than Class
+}
+
+// FirstDay returns the day in the field first, which is hidden if OnlyToday is set. It is zero if the field is invalid.
+func (b NewBatch) FirstDay() time.Time {
+	day, err := time.Parse(time.DateOnly, b.Values.Get("first"))
+	if err != nil {
+		return time.Time{}
+	}
+	return day
 }
 
 // BatchGroup is a group with its members, each of which can be picked.

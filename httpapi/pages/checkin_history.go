@@ -2,27 +2,25 @@ package pages
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
 func (s *Site) historyRoutes() []auth.Route {
-	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
+	p, self := newPage(s, "history", readHistory, "cursor", "date", leaveParam), access.SignedIn.About(access.Self)
 	sick, staff := newPage(s, "history", readSickReport), access.Staff.About(access.Self)
 	return []auth.Route{
 		get(historyPath, self, p.show).FromHome(),
 		post(historyPath, self, p.form(requestLeave)).FromHome(),
 		get(sickReportPath, staff, sick.show).FromHome(),
-		post(sickReportPath, staff, sick.form(reportSick)).FromHome(),
+		post(sickReportPath, staff, p.form(requestLeave)).FromHome(),
 	}
 }
 
@@ -94,6 +92,16 @@ func drawMonth(
 
 // readHistory reads the caller's own month, notes and records. The later pages of the records have only those.
 func readHistory(r *request, d *ui.History) error {
+	return readHistoryWith(r, r.query.Text(leaveParam), d)
+}
+
+// readSickReport reads the history with the sheet for sickness, which the staff open from their first page.
+func readSickReport(r *request, d *ui.History) error {
+	return readHistoryWith(r, attendance.Sick.String(), d)
+}
+
+// readHistoryWith is readHistory with the sheet for the code leave, or without a sheet if that is "".
+func readHistoryWith(r *request, leave string, d *ui.History) error {
 	q := r.query
 	day, hasDay := q.Day("date")
 	if hasDay && attendance.CheckDay("date", day) != nil {
@@ -116,7 +124,7 @@ func readHistory(r *request, d *ui.History) error {
 				return err
 			}
 		}
-		return readOwnRecords(tx, before, d)
+		return cmp.Or(readOwnSheet(tx, leave, d), readOwnRecords(tx, before, d))
 	})
 }
 
@@ -136,13 +144,7 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	if days.Has(today) {
 		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
-	request := attendance.Note{
-		UserID: user, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick, State: attendance.Requested,
-	}
-	d.MayRequest, d.Earliest = facts.MayChange(tx, nil, request), tx.RecentDays().Since.String()
-	if d.Values == nil {
-		d.Values = url.Values{"first": {today.String()}}
-	}
+	d.MayRequest = mayRequestLeave(tx, today)
 	d.Notes, err = uiNotes(tx, user, days, historyPath)
 	return err
 }
@@ -168,11 +170,4 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error 
 	}
 	d.Days = byDay(rows)
 	return nil
-}
-
-func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
-	if r.Kind() != access.Student {
-		return done(historyPath, "requested"), requestStaffLeave(r, in)
-	}
-	return done(historyPath, "requested"), addNote(r, in, r.User.ID, attendance.Requested)
 }

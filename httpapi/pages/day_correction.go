@@ -139,7 +139,31 @@ func correct(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		return nil, err
 	}
 	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, c)
-	return in.orReturn("fact_saved", done(dayPath, "fact_saved")), err
+	return in.orReturn("correction_saved", done(dayPath, "correction_saved")).naming(correctionDetails(c)), err
+}
+
+// correctionDetails returns the person, the day, and the code and the times that a correction sets.
+func correctionDetails(c attendance.Correction) details {
+	d := details{user: c.UserID, days: c.Day.Only()}
+	if c.Code != 0 {
+		d.label = "code." + c.Code.String()
+	}
+	for _, o := range []attendance.Override{c.In, c.Out} {
+		if o.Set && o.At != attendance.NoTime {
+			d.times = append(d.times, o.At)
+		}
+	}
+	return d
+}
+
+// deleteCorrection deletes one of the corrections that the page of a day lists.
+func deleteCorrection(r *request, in *form, d *ui.PersonPage) (next, error) {
+	_, day, err := pathDay(r)
+	if err != nil {
+		return nil, err
+	}
+	then := done(dayPath, "correction_deleted").naming(details{days: day.Only()})
+	return deleteFact(page[ui.PersonPage]{}, attendance.CorrectionFact, then)(r, in, d)
 }
 
 // correctedParts are the fields that show a part of the stored corrections.

@@ -137,13 +137,23 @@ func isAtSchool(marks []attendance.Mark) bool {
 	return hasCome && m.LeftAt == 0 && m.Leave == 0
 }
 
-// fill reads the attendance on a person's page, with the forms that the caller may send.
-func (p personDay) fill(tx *access.Scope, d *ui.PersonDay) (err error) {
+// mayBeInside reports whether a check-out can follow: the person has come and not left, or the day has no marks.
+func mayBeInside(marks []attendance.Mark) bool {
+	for _, m := range slices.Backward(marks) {
+		if m.Code.IsAttending() || m.ArrivedAt != 0 {
+			return m.LeftAt == 0
+		}
+	}
+	return len(marks) == 0
+}
+
+// fill reads the attendance on a person's page, with the forms that the caller may send. leave is the code of the
+// sheet to open, or "".
+func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err error) {
 	if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
 		return err
 	}
 	user := p.user.ID
-	d.NoCheckOut = !checksOut(tx, p.user)
 	d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
 	d.Class, d.Day = p.class, p.day.Time()
 	d.IsToday = p.day == tx.Today()
@@ -160,18 +170,19 @@ func (p personDay) fill(tx *access.Scope, d *ui.PersonDay) (err error) {
 		}
 	}
 	d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
-	d.MayExcuse = mayExcuse(tx, user, p.day)
+	d.MayExcuse = p.mayEnterLeave(tx)
 	forms := newLeaveForms(&d.Inputs)
 	d.Fixes = p.fixForms(tx, d.Inputs)
-	if earliest := tx.EarliestDayOf(user); !d.MayExcuse && len(d.Fixes) == 0 && p.day < earliest {
+	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest {
 		d.DaysBack = int(tx.Today() - earliest)
 	}
 	running, err := tx.IsRunning(p.day, user)
 	if err != nil {
 		return err
 	}
-	d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
-	d.IsAtSchool = p.user.Role == attendance.Student && isAtSchool(p.marks)
+	d.IsRunning = running && p.user.Active && tx.NeedNow(user) == nil
+	d.MayArrive = d.IsRunning && !isAtSchool(p.marks)
+	d.MayLeave = d.IsRunning && checksOut(tx, p.user) && mayBeInside(p.marks)
 
 	days := p.day.Month()
 	link := func(day attendance.Day) string { return dayOf(user, day) }
@@ -189,7 +200,10 @@ func (p personDay) fill(tx *access.Scope, d *ui.PersonDay) (err error) {
 			d.Form.Done = savedAs(d.Form.Done, note)
 		}
 	}
-	return cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.add(tx, p, d))
+	if err := cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.addEnds(tx, d)); err != nil {
+		return err
+	}
+	return forms.addSheet(tx, p, leave, d)
 }
 
 // readSemester reads the totals of the day's semester, unless the caller sees only that day.
@@ -206,6 +220,9 @@ func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) error {
 	d.Semester = ui.Semester{
 		Dates: ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()}, Coverage: uiCoverage(sum.Coverage),
 		IsCurrent: days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
+	}
+	if !d.Semester.IsExtract && d.Semester.Coverage == d.Month.Coverage { // The semester's row has said it.
+		d.Month.Coverage = ui.Counting{}
 	}
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		if n := sum.Totals[code]; n > 0 {

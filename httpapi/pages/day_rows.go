@@ -229,29 +229,21 @@ func afterButton(back, what string) next {
 	return done(back, what)
 }
 
-// addNote creates the note of a form.
-func addNote(r *request, in *form, user uint64, state attendance.NoteState) error {
-	note := in.note("session", "code")
-	note["user_id"], note["state"] = user, state.String()
-	return createFact(r, in.keyFor("note"), attendance.NoteFact, note)
-}
-
-// excuse enters an approved note about the person in the path.
-func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
-	user, err := r.PathID()
-	if err != nil {
-		return nil, err
-	}
-	return in.orReturn("fact_saved", done(dayPath, "fact_saved")), addNote(r, in, user, attendance.Approved)
-}
-
+// excuseButton enters an approved note for the day of a row.
 func excuseButton(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	user, err := r.PathID()
 	if err := cmp.Or(errBack, err); err != nil {
 		return nil, err
 	}
-	return afterButton(back, "fact_saved"), addNote(r, in, user, attendance.Approved)
+	fields := in.note("session", "code")
+	fields["user_id"], fields["state"] = user, attendance.Approved.String()
+	note, err := fields.Note()
+	if err != nil {
+		return nil, err
+	}
+	_, err = facts.Replace(r.Context(), r.Caller, in.keyFor("note"), 0, note)
+	return afterButton(back, "note_saved").naming(noteDetails(note)), err
 }
 
 func setNoteState(r *request, in *form, _ *noData) (next, error) {

@@ -3,7 +3,6 @@ package pages
 import (
 	"errors"
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 
@@ -12,7 +11,6 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
@@ -26,15 +24,14 @@ import (
 var linkHolders = access.Anyone.And(access.Guardian)
 
 func (s *Site) familyRoutes() []auth.Route {
-	child := newPage(s, "", s.readChildPage, "date", "code")
-	return slices.Concat(s.familyKeyRoutes(), s.familyHomeRoutes(), []auth.Route{
+	child := newPage(s, "", s.readChildPage, "date")
+	return slices.Concat(s.familyKeyRoutes(), []auth.Route{
 		post(auth.FamilyPath, linkHolders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)).FromAnywhere(),
 		post(familySignOutPath, linkHolders, signOutGuardian).FromAnywhere(),
 		get(childPath, access.Guardians, child.show).FromAnywhere(),
-		post(childPath, access.Guardians, child.form(requestChildsLeave)).FromAnywhere(),
 		post(childPath+"/withdraw", access.Guardians, child.form(withdrawRequest)).FromAnywhere(),
 		post(childPath+"/arrivals", access.Guardians, child.form(s.chooseArrivals)).FromAnywhere(),
-	})
+	}, s.familyHomeRoutes())
 }
 
 // readEntrance asks a new device for the digits. It ignores other parameters, because chat apps add their own.
@@ -164,9 +161,6 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	}); err != nil {
 		return err
 	}
-	if code := r.query.Text("code"); code != "" { // The sheet of a report has led to the long form.
-		d.Values.Set("code", code)
-	}
 	return s.readSiblings(r, d)
 }
 
@@ -214,12 +208,6 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 		d.Requests = append(d.Requests, note)
 	}
 
-	d.Earliest, d.Latest = first.First.String(), first.Last.String()
-	d.MaxDays = link.MaxLeaveDays
-	if d.Values == nil {
-		d.Values = url.Values{"first": {child.Session.Day.String()}}
-	}
-
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
 	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
 	d.Month.Coverage = uiCoverage(child.Coverage(day.Month()))
@@ -227,6 +215,9 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}
 	totals := child.Totals(soFar)
 	d.Coverage = uiCoverage(child.Coverage(soFar))
+	if d.Month.Coverage == d.Coverage { // The semester's card says it.
+		d.Month.Coverage = ui.Counting{}
+	}
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
 	d.SemesterTotals = semesterTotalsOf(totals, limits)
 	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}
@@ -255,22 +246,6 @@ func semesterTotalsOf(t attendance.Totals, l risk.Limits) []ui.SemesterTotal {
 		all = append(all, ui.SemesterTotal{Percent: share, Limit: l.MissedPercent, Reached: reached(risk.ByMissed)})
 	}
 	return all
-}
-
-func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {
-	return done(childPath, "requested"), requestAsGuardian(r, in.key, in.note("code"))
-}
-
-// requestAsGuardian requests the leave that the fields of a note describe.
-func requestAsGuardian(r *request, key string, fields facts.Form) error {
-	n, err := fields.Note()
-	if err != nil {
-		return err
-	}
-	leave := link.Leave{
-		Dates: n.Dates, Code: n.Code, Text: n.Text, From: n.From, Until: n.Until, Continuous: n.Continuous,
-	}
-	return link.RequestLeave(r.Context(), r.Caller, key, leave)
 }
 
 func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {

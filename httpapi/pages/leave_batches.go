@@ -234,7 +234,7 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(batchAt(batch.ID), "fact_saved"), nil
+	return done(batchAt(batch.ID), "batch_saved").naming(batchDetails(batch)), nil
 }
 
 // changeBatch sets the state of the batch in the path, or the other fields.
@@ -248,8 +248,23 @@ func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
 	if state != "" {
 		fields = in.fact("state")
 	}
-	_, err := facts.PutBatchForm(r.Context(), r.Caller, in.keyFor(state), id, seq, fields)
-	return done(batchPath, "fact_saved"), err
+	batch, err := facts.PutBatchForm(r.Context(), r.Caller, in.keyFor(state), id, seq, fields)
+	if err != nil {
+		return nil, err
+	}
+	if state == attendance.Withdrawn.String() {
+		return done(batchPath, "batch_withdrawn").naming(batchDetails(batch)), nil
+	}
+	return done(batchPath, "batch_saved").naming(batchDetails(batch)), nil
+}
+
+// batchDetails returns the people, the code and the days of a batch.
+func batchDetails(batch facts.Batch) details {
+	d := noteDetails(batch.Note)
+	for _, f := range batch.Notes {
+		d.users = append(d.users, f.Subject())
+	}
+	return d
 }
 
 func readBatch(r *request, d *ui.Batch) error {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -61,7 +63,25 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	_, err = enterDeparture(r, in.key, user, attendance.SentHome, in.fact("first"))
-	return afterButton(back, "fact_saved"), err
+	return afterButton(back, "note_saved").naming(details{key: in.key}), err
+}
+
+// excuse enters the approved notes of the sheet on a person's page, and leads to the first of their days.
+//
+// The form of release 0.7.0 and earlier hid its first day. So the sheet shows the days of such a form for a check.
+func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
+	user, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	if adoptEarlierForm(r, in) {
+		return nil, invalid.New("when", invalid.Missing)
+	}
+	saved, err := createLeave(r, in, user, attendance.Approved)
+	if err != nil {
+		return nil, err
+	}
+	return in.orReturn("note_saved", done(dayOf(user, saved.days.Since), "note_saved")).naming(saved), nil
 }
 
 // depart enters the note of one of the two forms for a departure. A permit leads to its slip.
@@ -84,10 +104,12 @@ func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	if err != nil {
 		return nil, err
 	}
+	to := dayOf(user, day)
 	if reason == attendance.Permit {
-		return done(fmt.Sprintf("/notes/%d/slip", f.ID), "fact_saved"), nil
+		to = fmt.Sprintf("/notes/%d/slip", f.ID)
 	}
-	return done(dayOf(user, day), "fact_saved"), nil
+	note, _ := f.Content.(attendance.Note)
+	return done(to, "note_saved").naming(noteDetails(note)), nil
 }
 
 // moveEnd sets the last day or the time until which a note applies.
@@ -101,7 +123,9 @@ func moveEnd(r *request, in *form, _ *ui.PersonPage) (next, error) {
 		return nil, invalid.New("id", invalid.NotID)
 	}
 	end := in.fact("last", "from", "until", "continuous")
-	return done(dayPath, "fact_saved"), facts.ChangeNote(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), id, seq, end)
+	key := in.keyFor(fmt.Sprint(id))
+	then := done(dayPath, "note_end_saved").naming(details{key: key})
+	return then, facts.ChangeNote(r.Context(), r.Caller, key, id, seq, end)
 }
 
 // leaveForms passes the submitted values to one of the forms on a person's day. The field "form" names that form.
@@ -123,12 +147,79 @@ func (all leaveForms) form(id string, defaults url.Values) ui.LeaveForm {
 	return ui.LeaveForm{Inputs: ui.Inputs{Form: ui.Form{Key: all.sent.Form.Key}, Values: defaults}, ID: id}
 }
 
-// add adds the forms that the caller may send to a person's day, which has its notes.
-func (all leaveForms) add(tx *access.Scope, p personDay, d *ui.PersonDay) error {
-	if d.MayExcuse && len(p.facts.Sessions(p.day)) > 0 && (d.MayCheckIn || p.day <= tx.Today()) {
-		d.SendHome = new(all.form(attendance.SentHome.String(), nil))
-		d.Permit = new(all.form(attendance.Permit.String(), nil))
+// mayEnterLeave reports whether the caller may enter leave for the page's day or for a recent day. A report opens a
+// person on the first day of its period, which the caller may be unable to change.
+func (p personDay) mayEnterLeave(tx *access.Scope) bool {
+	for day := tx.Today(); day >= tx.Today()-attendance.NoteDaysBack; day-- {
+		if mayExcuse(tx, p.user.ID, day) {
+			return true
+		}
 	}
+	return mayExcuse(tx, p.user.ID, p.day)
+}
+
+// addSheet opens the sheet for sickness and leave, if code names one or if one of its forms was refused.
+func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui.PersonDay) error {
+	sent := all.sent.Values.Get("form")
+	switch sent {
+	case ui.LeaveSheetID:
+		code = all.sent.Values.Get("code")
+	case attendance.SentHome.String():
+		code = attendance.Sick.String()
+	case attendance.Permit.String():
+		code = attendance.Excused.String()
+	default:
+		if code == "" || !d.MayExcuse {
+			return nil
+		}
+	}
+
+	user := p.user.ID
+	days, err := register.ReadLeaveDays(tx, user, func(day attendance.Day) bool { return mayExcuse(tx, user, day) })
+	if err != nil {
+		return err
+	}
+	if p.day != days.Likely { // The user has come for another day.
+		days.Likely = 0
+	}
+
+	sheet := newLeaveSheet(tx, all.form(ui.LeaveSheetID, nil), code)
+	sheet.Form.Problem, d.Form.Problem = d.Form.Problem, ""
+	sheet.Name, sheet.Return = d.Name, d.Return
+	sheet.Action, sheet.Close = d.Back+"/notes", d.Back
+	if d.Return != "" {
+		sheet.Close = returning(d.Back, d.Return)
+	}
+	sheet.HasOtherDates = d.Month != nil || len(days.Coming) == 0 || sheet.IsOtherDates()
+	sheet.HasSessions = len(p.marks) > 1 || slices.ContainsFunc(days.Coming, days.HasTwoSessions)
+	if p.user.Role != attendance.Student {
+		addKinds(sheet, timesheet.AnnualLeave, timesheet.OfficialTravel)
+	}
+	addKinds(sheet, timesheet.OnDuty)
+	offerLeaveDays(tx, days, sheet)
+
+	reason := attendance.Permit
+	if sheet.Code == ui.Sick {
+		reason = attendance.SentHome
+	}
+	if form := all.form(reason.String(), nil); form.Open || p.mayHaveDeparted(tx) {
+		sheet.Departure = &ui.Departure{
+			LeaveForm: form, Action: d.Back + "/departures", Day: d.Day, IsRunning: d.IsRunning,
+		}
+	}
+	d.Sheet = sheet
+	return nil
+}
+
+// mayHaveDeparted reports whether the caller may enter a departure on the page's day. Only a person who has come, or
+// whose attendance is unknown, can leave.
+func (p personDay) mayHaveDeparted(tx *access.Scope) bool {
+	mayHaveCome := func(m attendance.Mark) bool { return m.Code.IsAttending() || m.Flags&attendance.NotTaken != 0 }
+	return p.day <= tx.Today() && slices.ContainsFunc(p.marks, mayHaveCome) && mayExcuse(tx, p.user.ID, p.day)
+}
+
+// addEnds adds the forms that move the ends of the notes on a person's day.
+func (all leaveForms) addEnds(tx *access.Scope, d *ui.PersonDay) error {
 	for i, note := range d.Notes {
 		f, err := tx.Fact(attendance.NoteFact, note.ID)
 		if err != nil {

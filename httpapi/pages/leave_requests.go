@@ -2,12 +2,12 @@ package pages
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -63,7 +63,7 @@ func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRe
 	return row, err
 }
 
-// readOwnLeave reads the form and the notes of a teacher or an administrator, who need no department for them. The
+// readOwnLeave reads the notes of a teacher or an administrator, who need no department for them. The
 // notes are those of the month of a day; the present month also has all that are recent, open or yet to come.
 func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	today, days := tx.Today(), day.Month()
@@ -77,13 +77,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	}
 	slices.SortFunc(all, func(a, b attendance.Fact) int { return cmp.Compare(b.ID, a.ID) })
 
-	d.Staff = &ui.OwnLeave{}
-	if tx.Viewer.Role != attendance.Admin {
-		d.Earliest = tx.RecentDays().Since.String()
-	}
-	if d.Values == nil {
-		d.Values = url.Values{"first": {today.String()}}
-	}
+	d.Staff, d.MayRequest = &ui.OwnLeave{}, true
 	for _, f := range all {
 		n, ok := f.Content.(attendance.Note)
 		isOpen := n.State == attendance.Requested
@@ -109,14 +103,47 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	return nil
 }
 
-// requestStaffLeave creates the request of a teacher or an administrator. The field code may also name a reason.
-func requestStaffLeave(r *request, in *form) error {
-	note := in.note()
-	note["state"] = attendance.Requested.String()
-	if reason, _ := attendance.ParseNoteReason(in.text("code")); reason != 0 {
-		note["reason"] = reason.String()
-	} else {
-		note["code"] = in.text("code")
+// mayRequestLeave reports whether the caller may request own leave for a day.
+func mayRequestLeave(tx *access.Scope, day attendance.Day) bool {
+	return facts.MayChange(tx, nil, attendance.Note{
+		UserID: tx.Viewer.ID, Dates: attendance.Dates{First: day, Last: day}, Code: attendance.Sick,
+		State: attendance.Requested,
+	})
+}
+
+// readOwnSheet opens the sheet for the caller's own leave, if code names one or if its form was refused.
+func readOwnSheet(tx *access.Scope, code string, d *ui.History) error {
+	if d.Values == nil && (code == "" || !d.MayRequest) {
+		return nil
 	}
-	return createFact(r, in.keyFor("note"), attendance.NoteFact, note)
+	days, err := register.ReadLeaveDays(tx, tx.Viewer.ID, func(day attendance.Day) bool {
+		return mayRequestLeave(tx, day)
+	})
+	if err != nil {
+		return err
+	}
+
+	in := takeLeaveForm(&d.Inputs)
+	sheet := newLeaveSheet(tx, in, cmp.Or(in.Values.Get("code"), code))
+	sheet.Action, sheet.Close = historyPath, historyPath
+	sheet.IsRequest = true
+	if tx.Viewer.Role != attendance.Admin {
+		sheet.Earliest = tx.RecentDays().Since.String()
+	}
+	if tx.Viewer.Role != attendance.Student {
+		addKinds(sheet, timesheet.AnnualLeave, timesheet.OfficialTravel)
+	}
+	offerLeaveDays(tx, days, sheet)
+	d.Sheet = sheet
+	return nil
+}
+
+// requestLeave creates the caller's own requests.
+func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
+	adoptEarlierForm(r, in)
+	saved, err := createLeave(r, in, r.User.ID, attendance.Requested)
+	if err != nil {
+		return nil, err
+	}
+	return done(historyPath, "requested").naming(saved), nil
 }

@@ -24,7 +24,7 @@ func mayCompress(r *http.Request, status int, data any) bool {
 // some words, or a number that the page does not repeat. A page must refuse or ignore any other value.
 var closedParams = []string{
 	"all", "area", "date", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print",
-	"revision", "session", "show", "sort", "start", "to", "view", partParam, divisionParam, ui.ExpandField,
+	"revision", "session", "show", "sort", "start", "to", "view", leaveParam, partParam, divisionParam, ui.ExpandField,
 }
 
 // mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a

@@ -36,10 +36,10 @@ func noteCounting(tx *access.Scope, n attendance.Note) (ui.Counting, error) {
 	return countingOn(attendance.Params{CountsFrom: from}, n.First), nil
 }
 
-// savedAs returns the confirmation to show after a form that has saved a note. It never claims that attendance is up to
-// date if the note cannot count.
+// savedAs returns the confirmation to show after a form that has saved a note. It warns if some of the note's days
+// cannot count.
 func savedAs(done string, n ui.Note) string {
-	if done == "fact_saved" && n.Counting.NotYet {
+	if (done == "note_saved" || done == "note_end_saved") && n.Counting.NotYet {
 		return "note_uncounted"
 	}
 	return done

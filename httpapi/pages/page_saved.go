@@ -31,6 +31,8 @@ type details struct {
 	times []attendance.Minute   // one time of day, or a start and an end
 	at    attendance.Millis
 
+	from, until attendance.Bound // of leave, which may be open on one side
+
 	// key is the idempotency key of a decision about a fact or a check-in. The decision supplies the person, the groups
 	// and the days, so the message shows what is really stored.
 	key string
@@ -99,7 +101,11 @@ func (r *request) receivedDetails(what string) string {
 // detailsPrefix binds details to one message and one user. Another tab or the next user of the browser therefore never
 // sees them.
 func (r *request) detailsPrefix(what string, index uint64) string {
-	return fmt.Sprintf("%s %d %d\n", what, index, r.User.ID)
+	var user uint64 // It stays 0 for a guardian, whose first page has no caller.
+	if r.Caller != nil {
+		user = r.User.ID
+	}
+	return fmt.Sprintf("%s %d %d\n", what, index, user)
 }
 
 // addDecision adds the values of a principal's decision under d.key, if there is such a decision.
@@ -131,7 +137,7 @@ func (d *details) addFact(fact attendance.Fact) {
 	d.days = fact.Days()
 	switch c := fact.Content.(type) {
 	case attendance.Note:
-		d.label = "code." + c.Code.String()
+		d.addNote(c)
 	case attendance.Duty:
 		d.label = "duty." + c.Post.String()
 	case attendance.Guardian:
@@ -143,6 +149,16 @@ func (d *details) addFact(fact attendance.Fact) {
 		d.name = c.Name
 	case attendance.Place:
 		d.name = c.Name
+	}
+}
+
+// addNote adds the person, the kind, the days and the hours of a note.
+func (d *details) addNote(n attendance.Note) {
+	d.user, d.days = n.UserID, n.Days()
+	d.from, d.until = n.From, n.Until
+	d.label = "code." + n.Code.String()
+	if n.Reason != 0 {
+		d.label = "leavereason." + n.Reason.String()
 	}
 }
 
@@ -172,6 +188,12 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 		times = append(times, lang.Time(wallTime(m)))
 	}
 	parts = append(parts, joinSome(days, ", "), joinSome(times, "–"))
+	if d.from.Set {
+		parts = append(parts, lang.Text("leave.from", lang.Time(wallTime(d.from.At))))
+	}
+	if d.until.Set {
+		parts = append(parts, lang.Text("leave.until", lang.Time(wallTime(d.until.At))))
+	}
 	if d.at != 0 {
 		at := siteZone(tx.Params().Zone).local(d.at)
 		parts = append(parts, lang.Date(at), lang.Time(at))

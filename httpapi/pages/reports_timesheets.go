@@ -130,7 +130,8 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 	for m := range everyone(rolls) {
 		if code := partOf(*m); code != ui.Present && code != ui.NoSchool && code != ui.Later {
 			href := dayOf(m.ID, cmp.Or(m.Session.Day, tx.Today()))
-			today.Notable = append(today.Notable, ui.StaffMember{Member: uiMember(tx, m.Name, m.Mark), Href: href})
+			member := ui.StaffMember{Member: uiMember(tx, m.Name, m.Mark), Href: href, Reason: leaveReason(*m).String()}
+			today.Notable = append(today.Notable, member)
 		}
 	}
 	slices.SortStableFunc(today.Notable, func(a, b ui.StaffMember) int { return byUrgency(a.Member, b.Member) })
@@ -138,6 +139,18 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 		return entry{name: withNote(m.Name, m.Code.Letter())}
 	})
 	return today, nil
+}
+
+// leaveReason returns whether a member's code stands for annual leave or official travel; 0 for neither.
+func leaveReason(m register.Member) attendance.NoteReason {
+	for _, f := range slices.Backward(m.Notes) {
+		n, _ := f.Content.(attendance.Note)
+		if n.State != attendance.Approved || n.Code != m.Code || n.Reason.IsDeparture() {
+			continue
+		}
+		return n.Reason
+	}
+	return 0
 }
 
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {

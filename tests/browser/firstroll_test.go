@@ -42,7 +42,7 @@ func TestTeachersFirstPageWithoutAGate(t *testing.T) {
 	p.checkSizeOfFirstPage()
 
 	p.clickWhenLoaded(`.own-day [href="/history/sick"]`)
-	p.await("document.querySelector('[name=first]:checked')")
+	p.await("document.querySelector('[name^=on]:checked')")
 	p.checkAccessibility(axe, "the sick report")
 	p.clickWhenLoaded("button.main")
 	p.awaitText(".done", "Request sent")

@@ -401,7 +401,8 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 
 	wantParts(t, s.page(teacherID, earlier), earlier+"/corrections")
 	wantAbsent(t, s.page(teacherID, "/people/3/days/2026-11-14"), "/corrections")
-	s.form(teacherID, earlier+"/notes", "code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba", http.StatusSeeOther)
+	s.form(teacherID, earlier+"/notes", otherDates+"code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba",
+		http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(teacherID, today)), "On school duty · approved 19 Nov 2026 – 20 Nov 2026 · lomba Undo")
 	s.want(s.get(teacherID, "/people/3/days/0001-01-01"), http.StatusNotFound, "")
 }
@@ -443,7 +444,7 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
 	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.page(adminID, "/admin/params"))[1]
 	s.form(adminID, "/admin/params", paramsForm+"&no_requests=on&step=apply&seen="+seen, http.StatusSeeOther)
-	wantAbsent(t, s.page(aniID, "/history"), texttest.Phrase(t, "history.request", "request leave"))
+	wantAbsent(t, s.page(aniID, "/history"), texttest.English(t, "leavesheet.ask"))
 	s.want(s.send(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`), http.StatusForbidden, "forbidden")
 	s.press(aniID, "/history", "withdrawn")
 	s.must(teacherID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)

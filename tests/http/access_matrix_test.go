@@ -491,7 +491,7 @@ var probes = map[string]probe{
 	"GET /people/{id}/days/{date}/slip/sheet":          {path: personDay + "/slip/sheet"},
 	"POST /people/{id}/days/{date}/arrival":            button(personDay+"/arrival", "then=back"),
 	"POST /people/{id}/days/{date}/slip":               button(personDay+"/slip", "text=x"),
-	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", "code=sick&first="+monday),
+	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", tiles("sick", monday)),
 	"POST /people/{id}/days/{date}/corrections":        button(personDay+"/corrections", "reason=x"),
 	"POST /people/{id}/days/{date}/corrections/delete": button(personDay+"/corrections/delete", "delete={user}"),
 	"POST /history/sick":                               button("", "code=sick&first="+monday),

@@ -94,7 +94,7 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		"a note with hours": {
 			who: teacherID, collection: "/notes",
 			page:    day + "/notes",
-			form:    "first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
+			form:    otherDates + "first=2026-11-23&last=&session=&code=excused&from=9.00&until=10:00&text=dokter",
 			request: "POST /notes",
 			body: `{"user_id":3,"first":"2026-11-23","code":"excused",` +
 				`"from":"09:00","until":"10:00","text":"dokter"}`,

@@ -83,7 +83,7 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s.checkInAt("06:55", aniID, "in")
 	s.setClock(monday, "09:00")
 	wrong := s.form(teacherID, aniToday+"/departures", "form=permit&until=08:00&text=Dokter", http.StatusBadRequest)
-	wantParts(t, string(wrong.body), `id="permit" open`, `id="wrong-permit-from"`, `value="Dokter"`)
+	wantParts(t, string(wrong.body), `id="departure" open`, `id="wrong-permit-from"`, `value="Dokter"`)
 	saved := s.form(teacherID, aniToday+"/departures", "form=permit&until=10:00&text=Dokter", http.StatusSeeOther)
 	slip := saved.Header.Get("Location")
 	s.wantWords(teacherID, slip, "Exit pass Name Ani Class X-1", "Leaves at 09:00 Back by 10:00 Reason Dokter")

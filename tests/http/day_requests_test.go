@@ -22,7 +22,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	wantParts(t, s.request(watiID, "code=official_travel&first="+tuesday), "The principal will decide.")
 	wantParts(t, s.request(principalID, "code=sick&first="+monday), "An admin will decide.")
 	wantParts(t, s.request(aniID, "code=sick&first="+monday), "Sent to the homeroom teacher.")
-	s.form(aniID, "/history", "code=annual_leave&first="+monday, http.StatusBadRequest)
+	s.form(aniID, "/history", "code=annual_leave&first="+monday, http.StatusForbidden)
 	wantParts(t, string(s.form(sariID, "/history", "code=x&first="+monday, http.StatusBadRequest).body), "wrong-code")
 
 	const sari = "request-1: Sari · Annual leave Tuesday, 1 December 2026 – Wednesday, 2 December 2026 · Umrah"

@@ -27,19 +27,20 @@ func TestLeaveOverSeveralDaysMeansWhatItsFormSays(t *testing.T) {
 	s := newSchool(t)
 	const day, days = "/people/%d/days/2026-11-16", "code=excused&first=2026-11-16&last=2026-11-18"
 	s.must(deviceID, "POST /checkins", offline("in", "2026-11-18", "09:05"))
-	s.form(teacherID, fmt.Sprintf(day, aniID)+"/notes", days+"&from=11:00&until=09:00", http.StatusSeeOther)
+	s.form(teacherID, fmt.Sprintf(day, aniID)+"/notes", otherDates+days+"&from=11:00&until=09:00", http.StatusSeeOther)
 	s.wantCodes(aniID, "not_taken excused present not_taken")
 	s.wantWords(teacherID, fmt.Sprintf(day, aniID), "16 Nov 2026, 11:00 – ", "18 Nov 2026, 09:00")
 
 	budi := fmt.Sprintf(day, budiID)
-	s.form(teacherID, budi+"/notes", days+"&from=11:00&until=09:00&continuous=false", http.StatusBadRequest)
-	s.form(teacherID, budi+"/notes", days+"&from=11:00&continuous=false", http.StatusSeeOther)
+	s.form(teacherID, budi+"/notes", otherDates+days+"&from=11:00&until=09:00&continuous=false", http.StatusBadRequest)
+	s.form(teacherID, budi+"/notes", otherDates+days+"&from=11:00&continuous=false", http.StatusSeeOther)
 	s.form(teacherID, budi+"/notes/end", "form=end-2&id=2&seq=999&last=2026-11-19", http.StatusSeeOther)
 	s.wantCodes(budiID, "not_taken not_taken not_taken not_taken")
 	s.wantWords(teacherID, budi, "19 Nov 2026 · each day from 11:00")
 
 	citra := fmt.Sprintf(day, citraID)
-	s.form(adminID, citra+"/notes", "code=sick&first=2026-11-16&from=11:00&continuous=true", http.StatusSeeOther)
+	s.form(adminID, citra+"/notes", otherDates+"code=sick&first=2026-11-16&from=11:00&continuous=true",
+		http.StatusSeeOther)
 	s.form(adminID, citra+"/notes/end", "form=end-3&id=3&seq=999&last=2026-11-17", http.StatusSeeOther)
 	s.wantCodes(citraID, "not_taken sick not_taken")
 }
@@ -58,7 +59,8 @@ func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
 	s.setLevel(attendance.LeaveLevel)
 	s.node.set(func(n *fakeNode) { n.level = attendance.LeaveLevel })
 	s.must(teacherID, "POST /notes", note+`,"continuous":false,"yields":false}`)
-	s.form(teacherID, aniToday+"/notes", "code=sick&from=11:00&continuous=true&first="+monday, http.StatusSeeOther)
+	s.form(teacherID, aniToday+"/notes", otherDates+"code=sick&from=11:00&continuous=true&first="+monday,
+		http.StatusSeeOther)
 	s.must(teacherID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-24","code":"sick"}`)
 	wantAbsent(t, string(s.must(teacherID, "GET /notes", "").body), "continuous", "yields")
 }

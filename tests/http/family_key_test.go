@@ -175,7 +175,7 @@ func TestExistingSchoolIsOfferedKeysOnceItCanSendThem(t *testing.T) {
 }
 
 // chosenDay matches the day that the sheet of a report has chosen.
-var chosenDay = regexp.MustCompile(`name="when" id="[^"]*" value="([^"]*)" checked`)
+var chosenDay = regexp.MustCompile(`name="on\.[^"]*" id="[^"]*" value="([^"]*)" checked`)
 
 func TestReportChoosesTheDayThatIsMeant(t *testing.T) {
 	t.Parallel()
@@ -218,7 +218,7 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 	father.post("/family/key", "k="+s.sendKey(1), http.StatusOK, "Ani X-1", "Sick Leave", "Citra X-2")
 	const report = anisPage + "/report"
 
-	father.post(report, "code=sick&first="+monday, http.StatusBadRequest, "Ani is sick")
+	father.post(report, tiles("sick")+"&first="+monday, http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when=2026-01-05", http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when="+monday+"&first="+monday+"&last=2026-11-26", http.StatusOK,
 		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Still sick tomorrow")

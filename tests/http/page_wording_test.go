@@ -25,9 +25,9 @@ func TestReportCardHasItsOwnWordsOnlyOnThePage(t *testing.T) {
 func TestTimesOfLeaveAreFoldedUnlessEntered(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	wantParts(t, s.page(aniID, "/history"), `<details id="leave-hours">`)
+	wantParts(t, s.page(aniID, "/history?leave=excused"), `<details class="part" id="leave-hours">`)
 	refused := s.form(aniID, "/history", "code=excused&from=10:00&until=07:00&first="+monday, http.StatusBadRequest)
-	wantParts(t, string(refused.body), `<details id="leave-hours" open>`)
+	wantParts(t, string(refused.body), `<details class="part" id="leave-hours" open>`)
 }
 
 func TestAbsenceEnteredAfterwardsExplainsTheMissingMessage(t *testing.T) {

@@ -25,8 +25,8 @@ func TestPersonPageHasTheRowsThatTheViewerMayUse(t *testing.T) {
 	s := newSchool(t)
 	const day = "/people/3/days/" + monday
 	shared := []string{
-		day + `/notes"`, day + `/corrections"`, `"/people/3/guardians"`, `"/people/3/card"`, `"/people/3/password"`,
-		`"/groups/1/links?user_id=3"`,
+		day + `?leave=sick"`, day + `/corrections"`, `"/people/3/guardians"`, `"/people/3/card"`,
+		`"/people/3/password"`, `"/groups/1/links?user_id=3"`,
 	}
 	for _, path := range []string{day, "/admin/people/3"} {
 		page := s.page(adminID, path)
@@ -105,7 +105,7 @@ func TestSemesterOfAPersonIncludesEarlierTotalsAndOnlyVisibleDays(t *testing.T) 
 	s := newSchool(t)
 	const day = "/people/3/days/" + monday
 	s.must(teacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-10-31","sick":7}`)
-	s.form(teacherID, day+"/notes", "code=sick&first="+monday+"&last="+tuesday, http.StatusSeeOther)
+	s.form(teacherID, day+"/notes", otherDates+"code=sick&first="+monday+"&last="+tuesday, http.StatusSeeOther)
 	s.wantWords(teacherID, day, "This semester 8 sick", "!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
 
 	s.form(adminID, "/admin/people/3/class", "class=2&on="+tuesday, http.StatusSeeOther)

@@ -33,7 +33,9 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 	for _, path := range pages {
 		s.wantWords(adminID, path, countedSince)
 	}
-	wantParts(t, month(), countedSince)
+	if n := strings.Count(s.page(adminID, "/people/3/days/"+monday), countedSince); n != 1 {
+		t.Errorf("a person's page says %d times from when it counts", n)
+	}
 	s.wantWords(adminID, "/people/3/days/"+monday, countedSince+" November 2026")
 	s.wantWords(adminID, "/people/3/summons", "17 November 2026", "!1 July 2026")
 	reports := []string{"/recap?view=report_card", "/timesheets?user_id=3", "/at-risk?", "/lessons?group_id=1"}
@@ -52,13 +54,13 @@ func TestNoteBeforeTheFirstCountedDaySaysThatItDoesNotCount(t *testing.T) {
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-17"}`)
 	const marked = "days before 17 Nov 2026 are not counted"
 	save := func(day string) string {
-		r := s.form(adminID, "/people/3/days/"+day+"/notes", "code=sick&first="+day, http.StatusSeeOther)
+		r := s.form(adminID, "/people/3/days/"+day+"/notes", otherDates+"code=sick&first="+day, http.StatusSeeOther)
 		return r.Header.Get("Location")
 	}
 
-	s.wantWords(adminID, save("2026-11-17"), "Attendance is up to date", "!"+marked)
+	s.wantWords(adminID, save("2026-11-17"), "The note is saved", "!"+marked)
 	s.wantWords(adminID, save("2026-11-16"), "appear in no report", marked,
-		"!"+texttest.Phrase(t, "did.fact_saved", "Attendance is up to date"))
+		"!"+texttest.English(t, "did.note_saved"))
 	s.wantWords(aniID, "/history", marked)
 }
 

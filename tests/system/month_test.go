@@ -280,10 +280,11 @@ func (m *schoolMonth) takeRollOffline(missing string) {
 func (m *schoolMonth) nameStandIn() {
 	m.at(6, 15)
 	p := m.openAddress(dewi)
-	p.open(m.base + "/history")
-	p.pickDay("#leave #first", m.days[illDay])
-	p.pickDay("#leave #last", m.days[illDay+1])
-	p.follow("#leave button.main")
+	p.open(m.base + "/history/sick")
+	p.onElement("[for=other-dates]", `document.querySelector("[for=other-dates]").click()`)
+	p.pickDay(".leavesheet #first", m.days[illDay])
+	p.pickDay(".leavesheet #last", m.days[illDay+1])
+	p.follow(".leavesheet button.main")
 
 	p = m.openAddress(sri)
 	p.wantText("#wanted", dewi+" reported sick today")

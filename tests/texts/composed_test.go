@@ -127,6 +127,7 @@ func ofTheDay(s *source) map[string]values {
 		"batch.*":         s.among(pages, "approve withdraw"),
 		"decider.*":       s.from("school/facts", "Decider"),
 		"leavereason.*":   reasons,
+		"leaveword.*":     s.from("school/reports/timesheet", "kindNames").but("absent not_taken"),
 		"note.*":          s.from("school/facts", "NoteActs"),
 		"call.obstacle.*": s.from("school/register", "Obstacle").but("too_old before_first_day"),
 		"notestate.*":     s.from(rules, "noteStateNames"),

@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -63,51 +65,83 @@ func (l Leave) check(allowed attendance.Dates) error {
 	return attendance.CheckText("text", l.Text, attendance.MaxText)
 }
 
-// RequestLeave sends the request of a guardian to the child's teachers; package notices confirms it to the guardians'
-// numbers. A repetition has no effect, under the same key or while the same request is open.
-func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) error {
-	note := attendance.Note{
-		UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
-		From: l.From, Until: l.Until, Continuous: l.Continuous,
-	}
-	var put attendance.PutFact
-	var isRepeated bool
+// RequestLeave sends the requests of a guardian to the child's teachers; package notices confirms them to the
+// guardians' numbers. A repetition has no effect, under the same key or while the same request is open.
+//
+// A refusal stores none of the requests. If the cluster fails between two of them, the problem has the code
+// partly_done, and a retry under the same key stores the others.
+func RequestLeave(ctx context.Context, c *access.Caller, key string, leaves ...Leave) error {
+	var missing map[int]attendance.Note
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		note.Announced = s.Meta().Level >= attendance.BulletinLevel
-		put.Content = note
-
-		// This node refuses a reused key itself, because each refusal of the state machine is an event.
-		first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
-		if errors.Is(err, store.ErrKeyReused) {
-			first, known = attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused}, true
-		} else if err != nil {
-			return err
-		}
-		if isRepeated = known; known {
-			return access.Refusal(first)
-		}
-		allowed, err := FirstDays(s)
-		if err != nil {
-			return err
-		}
-		if err := l.check(allowed); err != nil {
-			return err
-		}
-		isRepeated, err = checkRoom(s, note, allowed.First)
+		missing, err = missingRequests(s, c, key, leaves)
 		return err
-	}); err != nil || isRepeated {
+	}); err != nil {
 		return err
 	}
-	_, err := c.Change(ctx, key, put)
-	return err
+
+	for _, i := range slices.Sorted(maps.Keys(missing)) {
+		if _, err := c.Change(ctx, facts.RunKey(key, i), attendance.PutFact{Content: missing[i]}); err != nil {
+			return facts.RunError(key, i, err)
+		}
+	}
+	return nil
 }
 
-// checkRoom reports whether a request is open already, or returns ErrTooMany. It counts the requests since a day.
-func checkRoom(s *access.Scope, note attendance.Note, since attendance.Day) (isOpen bool, err error) {
-	recent, err := requestsOf(s, since.Onwards())
+// missingRequests checks some leaves, and returns the notes of those that are no repetition, by index.
+func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Leave) (map[int]attendance.Note, error) {
+	allowed, err := FirstDays(s)
 	if err != nil {
+		return nil, err
+	}
+	recent, err := requestsOf(s, allowed.First.Onwards())
+	if err != nil {
+		return nil, err
+	}
+
+	missing := make(map[int]attendance.Note)
+	for i, l := range leaves {
+		note := attendance.Note{
+			UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
+			From: l.From, Until: l.Until, Continuous: l.Continuous,
+			Announced: s.Meta().Level >= attendance.BulletinLevel,
+		}
+		isRepeated, err := isAnswered(s, c, facts.RunKey(key, i), note)
+		if err != nil {
+			return nil, err
+		}
+		if isRepeated {
+			continue
+		}
+		if err := l.check(allowed); err != nil {
+			return nil, err
+		}
+		isOpen, err := checkRoom(recent, note)
+		if err != nil {
+			return nil, err
+		}
+		if !isOpen {
+			missing[i], recent = note, append(recent, Request{Note: note})
+		}
+	}
+	return missing, nil
+}
+
+// isAnswered reports whether a request was decided under a key, and returns the problem of a refusal. This node refuses
+// a reused key itself, because each refusal of the state machine is an event.
+func isAnswered(s *access.Scope, c *access.Caller, key string, note attendance.Note) (bool, error) {
+	put := attendance.PutFact{Content: note}
+	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
+	if errors.Is(err, store.ErrKeyReused) {
+		return true, access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused})
+	}
+	if err != nil || !known {
 		return false, err
 	}
+	return true, access.Refusal(first)
+}
+
+// checkRoom reports whether a request is among the recent ones and open, or returns ErrTooMany.
+func checkRoom(recent []Request, note attendance.Note) (isOpen bool, _ error) {
 	open := 0
 	for _, r := range recent {
 		note.Announced = r.Announced // The open request may be from before an upgrade.

@@ -86,7 +86,7 @@ func plausible(c control) control {
 		c.value, c.isOff = c.options[(slices.Index(c.options, c.value)+1)%len(c.options)], false
 		return c
 	}
-	if day, err := time.Parse(time.DateOnly, c.value); err == nil {
+	if day, err := time.Parse(time.DateOnly, c.value); err == nil && c.kind != "checkbox" {
 		c.value = day.AddDate(0, 0, 1).Format(time.DateOnly)
 	}
 	if n, err := strconv.Atoi(c.value); err == nil && c.kind == "number" {

@@ -1,0 +1,205 @@
+package pages
+
+import (
+	"cmp"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// One sheet takes sickness and leave on a person's page, on the user's own history, and on the guardians' first page.
+// Each of these pages decides which days it offers, and what it does with the notes.
+
+const (
+	leaveParam = "leave" // opens the sheet; its value is sick or excused
+	dayBox     = "on."   // followed by the date of a tile
+	maxTiles   = 10      // that a form may send
+)
+
+// newLeaveSheet returns the sheet for a code, without its days. in contains the values of a refused form, if any.
+func newLeaveSheet(tx *access.Scope, in ui.LeaveForm, code string) *ui.LeaveSheet {
+	sheet := &ui.LeaveSheet{LeaveForm: in, Code: ui.Excused, Today: tx.Today().Time(), HasOtherDates: true}
+	if code == attendance.Sick.String() {
+		sheet.Code = ui.Sick
+	}
+	sheet.Kinds = []string{string(sheet.Code)}
+	return sheet
+}
+
+// takeLeaveForm moves the values and the errors of a refused form from a page to its sheet.
+func takeLeaveForm(page *ui.Inputs) ui.LeaveForm {
+	in := ui.LeaveForm{Inputs: *page, ID: ui.LeaveSheetID, Open: page.Values != nil}
+	page.Values, page.Form = nil, ui.Form{Key: page.Form.Key}
+	return in
+}
+
+// addKinds offers further kinds of leave. A sheet for sickness has none.
+func addKinds(sheet *ui.LeaveSheet, kinds ...timesheet.Kind) {
+	if sheet.Code == ui.Sick {
+		return
+	}
+	for _, kind := range kinds {
+		sheet.Kinds = append(sheet.Kinds, kind.String())
+	}
+}
+
+// offerLeaveDays fills the tiles of a sheet that has its kinds.
+//
+// A refused form keeps each of its days, even one that is no longer offered. After a partial failure, the retry
+// therefore has the same notes.
+func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSheet) {
+	picked, _ := pickedDays(sheet.Values) // The action has reported an invalid day.
+	absent, coming := days.Absent, days.Coming
+	for _, day := range picked {
+		if slices.Contains(absent, day) || slices.Contains(coming, day) {
+			continue
+		}
+		if day < tx.Today() {
+			absent = append(absent, day)
+		} else {
+			coming = append(coming, day)
+		}
+	}
+
+	tiles := func(all []attendance.Day) (tiles []ui.LeaveDay) {
+		for _, day := range slices.Sorted(slices.Values(all)) {
+			isGuess := !sheet.Open && day == days.Likely
+			isPicked := isGuess || slices.Contains(picked, day)
+			tile := ui.LeaveDay{ComingDay: comingDay(tx.Today(), day), IsPicked: isPicked, IsGuess: isGuess}
+			tiles = append(tiles, tile)
+		}
+		return tiles
+	}
+	sheet.Absent, sheet.Coming = tiles(absent), tiles(coming)
+	if len(days.Covered) > 0 {
+		sheet.Covered = days.Covered[0].Time()
+	}
+	if !sheet.Open {
+		sheet.Values = url.Values{"first": {cmp.Or(days.Likely, tx.Today()).String()}}
+	}
+	if len(absent)+len(coming) == 0 {
+		sheet.Values.Set("when", ui.OtherDates)
+	}
+
+	sheet.Overruled = make(map[string][]ui.OverruledSession)
+	for _, kind := range sheet.Kinds {
+		for _, s := range days.Overruled(parseLeaveKind(kind)) {
+			session := ui.OverruledSession{Day: s.Day.String(), Number: s.Number, Code: ui.Code(s.Code.String())}
+			sheet.Overruled[kind] = append(sheet.Overruled[kind], session)
+		}
+	}
+}
+
+func comingDay(today, day attendance.Day) ui.ComingDay {
+	return ui.ComingDay{Date: day.Time(), FromToday: int(day - today)}
+}
+
+// parseLeaveKind returns the code and the reason of a kind, such as sick or annual_leave. The code is 0 if the kind is
+// unknown.
+func parseLeaveKind(kind string) (attendance.Code, attendance.NoteReason) {
+	if reason, _ := attendance.ParseNoteReason(kind); reason != 0 && !reason.IsDeparture() {
+		return reason.Code(), reason
+	}
+	code, _ := attendance.ParseCode(kind)
+	return code, 0
+}
+
+// pickedDays returns the days of the ticked tiles.
+func pickedDays(values url.Values) (days []attendance.Day, _ error) {
+	for name := range values {
+		if !strings.HasPrefix(name, dayBox) {
+			continue
+		}
+		day, err := readDay(values, name)
+		if err != nil || len(days) == maxTiles {
+			return nil, invalid.New("when", invalid.NotDay)
+		}
+		days = append(days, day)
+	}
+	return days, nil
+}
+
+// adoptEarlierForm turns a form about leave from a page of release 0.7.0 or earlier into the form of the sheet, and
+// reports whether it did. Such a form has the fields first and last, or one day in the field when.
+func adoptEarlierForm(r *request, in *form) bool {
+	if in.text("form") == ui.LeaveSheetID {
+		return false
+	}
+	in.values.Set("form", ui.LeaveSheetID)
+	in.values.Set("kind", in.text("code"))
+	if when := in.text("when"); when != "" && when != ui.OtherDates {
+		in.values.Set(dayBox+when, when)
+		in.values.Del("when")
+	} else {
+		in.values.Set("when", ui.OtherDates)
+	}
+	r.inputs.Values = maps.Clone(in.values)
+	return true
+}
+
+// leaveNotes returns the notes of a sheet, without their user and state: one for each run of ticked days, or one for
+// the other dates.
+func (f *form) leaveNotes() ([]attendance.Note, error) {
+	days, err := pickedDays(f.values)
+	if err != nil {
+		return nil, err
+	}
+	isOtherDates := f.text("when") == ui.OtherDates
+	if isOtherDates == (len(days) > 0) {
+		return nil, invalid.New("when", invalid.Missing)
+	}
+
+	fields := f.note("session")
+	fields["code"] = cmp.Or(f.text("kind"), f.text("code"))
+	if code, reason := parseLeaveKind(f.text("kind")); reason != 0 {
+		fields["code"], fields["reason"] = code.String(), reason.String()
+	}
+	if isOtherDates {
+		note, err := fields.Note()
+		return []attendance.Note{note}, err
+	}
+
+	var notes []attendance.Note
+	for _, run := range facts.Runs(days) {
+		fields["first"], fields["last"] = run.First.String(), run.Last.String()
+		note, err := fields.Note()
+		if err != nil {
+			return nil, err
+		}
+		notes = append(notes, note)
+	}
+	if len(notes) > 1 && notes[0].HasHours() { // "From 11:00" could mean each run, or only the first day.
+		return nil, invalid.New("runs", invalid.Conflict, "from")
+	}
+	return notes, nil
+}
+
+// createLeave stores the notes of a sheet, and returns them as the details of the success message.
+func createLeave(r *request, in *form, user uint64, state attendance.NoteState) (details, error) {
+	notes, err := in.leaveNotes()
+	if err != nil {
+		return details{}, err
+	}
+	for i := range notes {
+		notes[i].UserID, notes[i].State = user, state
+	}
+	return noteDetails(notes...), facts.CreateNotes(r.Context(), r.Caller, in.keyFor("note"), notes)
+}
+
+// noteDetails returns the details of one or more notes that differ only in their days.
+func noteDetails(notes ...attendance.Note) (d details) {
+	d.addNote(notes[0])
+	for _, later := range notes[1:] {
+		d.runs = append(d.runs, later.Days())
+	}
+	return d
+}

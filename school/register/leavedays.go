@@ -1,0 +1,158 @@
+package register
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+)
+
+const (
+	maxAbsentDays = 5 // They fit side by side on a phone.
+	maxComingDays = 2
+
+	leaveDaysBack  = 183 // This spans a semester.
+	leaveDaysAhead = 45  // This spans the longest holidays.
+)
+
+// LeaveDays are the days that a form offers for a person's sickness or leave. All lists are ascending.
+type LeaveDays struct {
+	Absent []attendance.Day // the last days before Coming with an A that a note would change
+	Coming []attendance.Day // the next school days, from the day of the running session on
+	Likely attendance.Day   // the coming day that the form is probably about; 0 for none
+
+	// Covered are the caller's own days that Coming skips, because they have requested or approved leave.
+	Covered []attendance.Day
+
+	person   Person
+	past     attendance.DayRange // ends with today
+	nextSeq  uint64
+	mayEnter func(attendance.Day) bool
+}
+
+// ReadLeaveDays returns the days to offer for a user. It leaves out the days for which mayEnter reports false, and
+// checks no other permission.
+//
+// The caller's own report at 06:00 is probably about today. After the caller has come, or at 20:00, it is about the
+// next school day. A note about another person is probably about today only if that person is missing.
+func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) bool) (LeaveDays, error) {
+	running, err := ReadAttendee(s, user, s.Now())
+	if err != nil {
+		return LeaveDays{}, err
+	}
+	first := s.Today()
+	if running.Session.Number != 0 && !running.isOver() { // A night may have begun yesterday.
+		first = min(first, running.Session.Day)
+	}
+	period := attendance.DayRange{Since: first - leaveDaysBack, Until: first + leaveDaysAhead}
+	person, err := ReadPerson(s, user, period)
+	if err != nil {
+		return LeaveDays{}, err
+	}
+
+	d := LeaveDays{
+		person: person.AsShown(s.ReadTx), past: attendance.DayRange{Since: period.Since, Until: s.Today() + 1},
+		nextSeq: s.Meta().Seq + 1, mayEnter: mayEnter,
+	}
+	isOwn := user == s.Viewer.ID
+	d.findAbsent(first, isOwn)
+	d.findComing(attendance.DayRange{Since: first, Until: period.Until}, isOwn)
+	if i := slices.IndexFunc(d.Coming, person.mayMiss); isOwn && i >= 0 {
+		d.Likely = d.Coming[i]
+	} else if !isOwn && slices.Contains(d.Coming, first) && d.person.isMissing(first) {
+		d.Likely = first
+	}
+	return d, nil
+}
+
+// findAbsent sets Absent from the days before a day. It skips an A that was set by a correction, which a note would
+// leave as it is, and the days for which the caller has already requested leave.
+func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
+	excused := d.withNote(attendance.Sick, 0)
+	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {
+		isAbsent := func(m attendance.Mark) bool { return m.Letter() == attendance.Absent }
+		i := slices.IndexFunc(d.person.Verdict(day).Marks, isAbsent)
+		if i < 0 || (isOwn && d.person.hasWholeDayLeave(day)) {
+			continue
+		}
+		if excused.Verdict(day).Marks[i].Code == attendance.Sick && d.mayEnter(day) {
+			d.Absent = append(d.Absent, day)
+		}
+	}
+	slices.Reverse(d.Absent)
+}
+
+// findComing sets Coming and Covered from some days.
+func (d *LeaveDays) findComing(days attendance.DayRange, isOwn bool) {
+	for day := days.Since; days.Has(day) && len(d.Coming) < maxComingDays; day++ {
+		if len(d.person.Facts.Timetable(day)) == 0 || !d.mayEnter(day) {
+			continue
+		}
+		if isOwn && d.person.hasWholeDayLeave(day) {
+			d.Covered = append(d.Covered, day)
+			continue
+		}
+		d.Coming = append(d.Coming, day)
+	}
+}
+
+// HasTwoSessions reports whether the person has two sessions on a day.
+func (d LeaveDays) HasTwoSessions(day attendance.Day) bool {
+	return len(d.person.Facts.Timetable(day)) > 1
+}
+
+// AttendedSession is a session with the code H or T.
+type AttendedSession struct {
+	Day    attendance.Day
+	Number uint8
+	Code   attendance.Code
+}
+
+// Overruled returns the attended sessions of the last half year whose code an approved note for the whole day would
+// change. For example, a sick note overrules a teacher's tick, but not a check-in at the gate.
+func (d LeaveDays) Overruled(code attendance.Code, reason attendance.NoteReason) (all []AttendedSession) {
+	excused := d.withNote(code, reason)
+	for day := d.past.Since; d.past.Has(day); day++ {
+		for i, m := range d.person.Verdict(day).Marks {
+			if m.Code.IsAttending() && excused.Verdict(day).Marks[i].Code == code && d.mayEnter(day) {
+				all = append(all, AttendedSession{day, uint8(i + 1), m.Code})
+			}
+		}
+	}
+	return all
+}
+
+// withNote returns the person as if a new approved note covered all past days.
+func (d LeaveDays) withNote(code attendance.Code, reason attendance.NoteReason) Person {
+	p := d.person
+	note := attendance.Note{
+		UserID: p.User.ID, Dates: attendance.Dates{First: d.past.Since, Last: d.past.Until - 1},
+		Code: code, Reason: reason, State: attendance.Approved,
+	}
+	p.Facts.Entered = append(slices.Clone(p.Facts.Entered), attendance.Fact{Seq: d.nextSeq, Content: note})
+	return p
+}
+
+// hasWholeDayLeave reports whether the person has requested or approved leave for all of a day.
+func (p Person) hasWholeDayLeave(day attendance.Day) bool {
+	return slices.ContainsFunc(p.Facts.Entered, func(f attendance.Fact) bool {
+		n, _ := f.Content.(attendance.Note)
+		isLive := n.State == attendance.Requested || n.State == attendance.Approved
+		return isLive && n.Code != attendance.Late && n.Days().Has(day) && n.Session == 0 && !n.HasHours()
+	})
+}
+
+// mayMiss reports whether a work day is not over, and the person has not come.
+func (p Person) mayMiss(day attendance.Day) bool {
+	hours := p.Facts.Timetable(day)
+	hasCome := func(m attendance.Mark) bool { return m.Code.IsAttending() }
+	return p.now < p.Facts.Zone.At(day, hours[len(hours)-1].End) && !slices.ContainsFunc(p.Verdict(day).Marks, hasCome)
+}
+
+// isMissing reports whether the person is known to have come to no session of a day, and has no leave.
+func (p Person) isMissing(day attendance.Day) bool {
+	marks := p.Verdict(day).Marks
+	isOpen := func(m attendance.Mark) bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
+	isSettled := func(m attendance.Mark) bool { return !isOpen(m) }
+	return len(marks) > 0 && marks[0].Flags&attendance.NotTaken == 0 && !slices.ContainsFunc(marks, isSettled)
+}

@@ -1,0 +1,97 @@
+// The sheet for sickness and leave. Its button spells out the days, and a notice names each H or T that would change.
+import { type Run, runsOf, spell } from "./lib/spelled";
+import { Texts } from "./lib/texts";
+
+/** Overruled is a session whose code the note would replace. */
+interface Overruled {
+  day: string;
+  number: number; // of the session
+  code: string;
+}
+
+const sheet = document.querySelector(".leavesheet") as HTMLElement;
+const form = sheet.querySelector("form") as HTMLFormElement;
+const button = form.querySelector("button.main") as HTMLButtonElement;
+const notice = form.querySelector("[data-notice]") as HTMLElement;
+const otherDates = form.querySelector<HTMLInputElement>("#other-dates");
+const tiles = [...form.querySelectorAll<HTMLInputElement>('[name^="on."]')];
+
+const texts = new Texts(form.dataset["texts"] ?? "");
+const overruled = JSON.parse(form.dataset["overruled"] ?? "") as Record<string, Overruled[] | null>;
+const today = form.dataset["today"] ?? "";
+const isRequest = form.hasAttribute("data-request");
+let guess = form.querySelector<HTMLInputElement>("[data-guess]");
+
+const valueOf = (name: string): string => String(new FormData(form).get(name) ?? "").trim();
+const wordFor = (kind: string): string => texts.get(`leaveword.${kind}`);
+
+function chosenRuns(): Run[] {
+  if (!otherDates?.checked) return runsOf(tiles.filter((tile) => tile.checked).map((tile) => tile.value));
+  const first = valueOf("first");
+  const last = valueOf("last") || first;
+  return first && first <= last ? [[first, last]] : [];
+}
+
+function describe(): void {
+  const runs = chosenRuns();
+  const kind = valueOf("kind") || valueOf("code");
+  const session = Number(valueOf("session"));
+  const [from, until] = [valueOf("from"), valueOf("until")];
+
+  const hours = [from && texts.get("leave.from", from), until && texts.get("leave.until", until)].join(" ").trim();
+  const when = [spell(runs, today, texts), session && texts.get(`session.${session}`), hours].filter(Boolean).join(", ");
+  const label = isRequest ? texts.get("spelled.send", wordFor(kind), when) : texts.get("spelled.save", wordFor(kind), when);
+  button.textContent = runs.length > 0 ? label : texts.get("spelled.none");
+
+  // Leave for some hours keeps an H.
+  const isChosen = (s: Overruled): boolean => runs.some(([first, last]) => first <= s.day && s.day <= last) && (!session || s.number === session);
+  showNotice(hours ? [] : (overruled[kind] ?? []).filter(isChosen), kind);
+}
+
+function showNotice(sessions: Overruled[], kind: string): void {
+  notice.hidden = sessions.length === 0;
+  const days = spell(runsOf(sessions.map((s) => s.day)), today, texts);
+  const codes = [...new Set(sessions.map((s) => wordFor(s.code)))].join("/");
+
+  // The two codes are bold. They stand between the separators, and so get the odd indexes.
+  const values = [days, `|${codes}|`, `|${wordFor(kind)}|`];
+  const sentence = isRequest ? texts.get("spelled.would_change", ...values) : texts.get("spelled.changes", ...values);
+  notice.textContent = "";
+  notice.append(...sentence.split("|").map((text, i) => (i % 2 ? Object.assign(document.createElement("strong"), { textContent: text }) : text)));
+}
+
+/** choose keeps the tiles and the other dates apart. The user's first choice replaces the preselected day. */
+function choose(box: HTMLInputElement): void {
+  if (box !== otherDates && !tiles.includes(box)) return;
+  if (box.checked) {
+    for (const other of box === otherDates ? tiles : [otherDates, guess]) if (other && other !== box) other.checked = false;
+  }
+  guess = null;
+  enableDates();
+}
+
+/** enableDates keeps a hidden date that is out of range from blocking the form. */
+function enableDates(): void {
+  form.querySelectorAll<HTMLInputElement>('[type="date"]').forEach((field) => (field.disabled = !otherDates?.checked));
+}
+
+form.addEventListener("change", ({ target }) => {
+  choose(target as HTMLInputElement);
+  describe();
+});
+form.addEventListener("input", describe);
+enableDates();
+describe();
+
+// A departure has its own button, so it replaces the form while it is open.
+const departure = sheet.querySelector<HTMLDetailsElement>("#departure");
+departure?.addEventListener("toggle", () => (form.hidden = departure.open));
+
+// The sheet is modal: the rest of the page takes no focus, and Escape closes the sheet.
+for (const element of document.querySelectorAll("body > :not(main):not(dialog), main > :not(.leavesheet):not(.scrim)")) {
+  element.setAttribute("inert", "");
+}
+if (!sheet.contains(document.activeElement)) sheet.focus();
+sheet.addEventListener("keydown", ({ key }) => {
+  if (key === "Escape") sheet.querySelector<HTMLElement>(".lead a")?.click();
+});
