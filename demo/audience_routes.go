@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -189,10 +190,14 @@ func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	proxy := httputil.ReverseProxy{
-		Rewrite:        func(p *httputil.ProxyRequest) { a.rewrite(p, s.token) },
-		ModifyResponse: dropSessions,
-		Transport:      a.front.HTTP.Transport,
-		ErrorLog:       slog.NewLogLogger(a.log.Handler(), slog.LevelDebug),
+		Rewrite: func(p *httputil.ProxyRequest) { a.rewrite(p, s.token) },
+		ModifyResponse: func(resp *http.Response) error {
+			dropSessions(resp)
+			leaveRemovedNode(resp)
+			return nil
+		},
+		Transport: a.front.HTTP.Transport,
+		ErrorLog:  slog.NewLogLogger(a.log.Handler(), slog.LevelDebug),
 		ErrorHandler: func(w http.ResponseWriter, r *http.Request, err error) {
 			a.log.Debug("request of a phone failed", "method", r.Method, "path", r.URL.Path, "error", err)
 			a.askToWait(w, r)
@@ -215,11 +220,22 @@ func (a audienceRoutes) rewrite(p *httputil.ProxyRequest, token string) {
 }
 
 // dropSessions removes all cookies from a response, except the choice of the language.
-func dropSessions(resp *http.Response) error {
+func dropSessions(resp *http.Response) {
 	resp.Header["Set-Cookie"] = slices.DeleteFunc(resp.Header["Set-Cookie"], func(cookie string) bool {
 		return !strings.HasPrefix(cookie, langCookie+"=")
 	})
-	return nil
+}
+
+// leaveRemovedNode redirects a request to any node, if it names a node that the load balancer does not know. A phone
+// that has chosen n4 can therefore still check in after n4 was removed.
+func leaveRemovedNode(resp *http.Response) {
+	_, path, namesNode := front.SplitNode(resp.Request.URL)
+	if !namesNode || resp.StatusCode != http.StatusNotFound || resp.Header.Get(nodeHeader) != "" {
+		return
+	}
+	anyNode := url.URL{Path: path, RawQuery: resp.Request.URL.RawQuery}
+	resp.StatusCode = http.StatusTemporaryRedirect // It keeps the method and the body.
+	resp.Header.Set("Location", anyNode.String())
 }
 
 // refuse responds with a page or a problem. code is that of the problem, and selects the text of the page.
@@ -229,7 +245,7 @@ func (a audienceRoutes) refuse(w http.ResponseWriter, r *http.Request, status in
 		return
 	}
 	// The check-in page ignores a response without this header, and would keep waiting after a restart of the demo.
-	w.Header().Set("X-Hadir-Node", a.site.web.Node)
+	w.Header().Set(nodeHeader, a.site.web.Node)
 	writeProblem(w, status, code, "Only the check-in page is open here, to phones that have scanned the QR code.")
 }
 

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
+// nodeHeader names the node that has made a response.
+const nodeHeader = "X-Hadir-Node"
+
 // site sends the demo's own pages. The demo and its nodes are the same binary, so they have the same assets.
 type site struct {
 	web   web.Config
@@ -26,7 +29,7 @@ func newSite(log *slog.Logger) (*site, error) {
 // request starts a response. It omits X-Hadir-Node, by which clients distinguish a node from the load balancer.
 func (s *site) request(w http.ResponseWriter, r *http.Request) *web.Request {
 	req := s.web.NewRequest(w, r, func(int) error { return nil })
-	w.Header().Del("X-Hadir-Node")
+	w.Header().Del(nodeHeader)
 	return req
 }
 

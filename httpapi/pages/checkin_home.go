@@ -78,8 +78,8 @@ func (s *Site) isAudience(r *auth.Request) bool {
 	return r.HTTP.Header.Get(AudienceHeader) != "" && s.Operator.Demo != nil
 }
 
-// chosenNode returns the name of this node, if the load balancer of a demo has received the request under /n/NODE/. It
-// returns the names of all nodes for such a request, and for a phone of the audience.
+// chosenNode returns the name of this node, if the load balancer of a demo has received the request under /n/NODE/. For
+// such a request, and for a phone of the audience, it also returns the nodes to choose from.
 func (s *Site) chosenNode(r *request) (chosen string, all []string) {
 	if s.Operator.Demo != nil && r.HTTP.Header.Get("X-Forwarded-Prefix") != "" {
 		chosen = s.Node.Name()
@@ -87,7 +87,14 @@ func (s *Site) chosenNode(r *request) (chosen string, all []string) {
 	if chosen == "" && !s.isAudience(r.Request) {
 		return "", nil
 	}
-	return chosen, slices.Sorted(slices.Values(s.nodeNames()))
+
+	for _, n := range s.Node.Status().Nodes {
+		if n.Voter || n.Name == chosen { // A server that is still joining gets no check-ins.
+			all = append(all, n.Name)
+		}
+	}
+	slices.Sort(all)
+	return chosen, all
 }
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.

@@ -35,6 +35,7 @@ func TestNginxOfTheDemoServesPlainHTTPAndTheDemosRoutes(t *testing.T) {
 		"PUT /demo/cuts/node-1":          "demo",
 		"GET /demo/phone/sign-in":        "demo",
 		"POST /demo/resume":              "demo",
+		"GET /demo/audience":             "demo",
 		"GET /demo/morning":              "demo",
 		"POST /demo/pupils":              "demo",
 		"POST /api/v1/demo/morning/stop": "demo",
