@@ -219,12 +219,13 @@ func (d *composeDemo) watchers(dial dialFunc) []watcher {
 	return all
 }
 
-// composeBanner has the URL, the other links, and the accounts. The command that deletes data names its project,
-// because after make secrets a plain docker compose addresses the installation.
+// composeBanner has the URL, the other links, the accounts and a first API call. The command that deletes data names
+// its project, because after make secrets a plain docker compose addresses the installation.
 const composeBanner = `
 ================================================================================
   The hadir demo is ready. Open %s
 
+%s
 %s
 %s
   docker compose kill node-1            kills a server
@@ -262,7 +263,8 @@ func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 	if link := d.audience.link(); link != "" {
 		links += fmt.Sprintln("  The audience joins at", link, "(QR code on the Replicas tab)")
 	}
-	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, links, describeAccounts(school))
+	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, links, describeAccounts(school),
+		describeFirstCall(d.cfg.URL, school))
 }
 
 // awaitReady waits until each node is ready behind nginx, for readyTimeout at most.

@@ -32,6 +32,7 @@ func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 	}
 	fmt.Fprintln(&b)
 	b.WriteString(describeAccounts(s.school))
+	fmt.Fprintf(&b, "\n%s", describeFirstCall(s.url(), s.school))
 	kept := "removed at the end; use --dir DIR to keep it"
 	if !s.temp {
 		kept = "kept"
@@ -53,4 +54,14 @@ func describeAccounts(school *sample.School) string {
 	}
 	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
 	return b.String()
+}
+
+// firstCall has the demo's URL, a token and a user id.
+const firstCall = `  check a pupil in; a second run is a duplicate, from another node:
+  curl %s/api/v1/checkins --oauth2-bearer %s -H 'Content-Type: application/json' -d '{"user_id":%d,"type":"in"}'
+`
+
+// describeFirstCall returns a command that checks in the pupil of the sign-in page, whom no morning uses.
+func describeFirstCall(url string, school *sample.School) string {
+	return fmt.Sprintf(firstCall, url, sample.GateToken, school.Groups[0].Members[0])
 }

@@ -189,10 +189,12 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 	return nil, last
 }
 
-// turn returns the position of a request in its rotation. Check-ins from browsers have their own rotation. Polls and
-// the simulated morning would otherwise take turns between them, and 30 check-ins would not reach ten per node.
+// turn returns the position of a request in its rotation. Check-ins that a person sends, from a browser or without a
+// key, have their own rotation. Polls and the simulated morning would otherwise take turns between them: 30 check-ins
+// would not reach ten per node, and two from curl might reach the same node.
 func (f *Front) turn(req *http.Request) uint64 {
-	if req.URL.Path == checkInsPath && req.Header.Get("Cookie") != "" {
+	isByHand := req.Header.Get("Cookie") != "" || req.Header.Get("Idempotency-Key") == ""
+	if req.URL.Path == checkInsPath && isByHand {
 		return f.browserTurns.Add(1)
 	}
 	return f.otherTurns.Add(1)

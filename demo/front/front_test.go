@@ -409,6 +409,19 @@ func TestFrozenNodeIsLeftOutAtOnce(t *testing.T) {
 	}
 }
 
+func TestRepeatedCheckInWithoutAKeyReachesAnotherNode(t *testing.T) {
+	s := newFront(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"))
+	checkIn := func() string {
+		send(t, "POST", s.URL+checkInsPath, "morning", "{}")
+		w := httptest.NewRecorder()
+		s.Config.Handler.ServeHTTP(w, httptest.NewRequest("POST", checkInsPath, nil))
+		return w.Header().Get("X-Hadir-Node")
+	}
+	if first, second := checkIn(), checkIn(); first == second {
+		t.Errorf("both check-ins reached %q", first)
+	}
+}
+
 func TestCheckInsOfBrowsersAreSpreadEvenlyBesideOtherRequests(t *testing.T) {
 	withoutSecond := map[string]int{"n1": 15, "n3": 15}
 	for name, c := range map[string]struct {

@@ -223,7 +223,7 @@ func TestComposeDemoPassesChaos(t *testing.T) {
 // TestComposeTourOfTheREADME runs the commands of the tour, and compares their output with the README's.
 func TestComposeTourOfTheREADME(t *testing.T) {
 	s := newProject(t, currentCompose)
-	needs.Programs(t, "docker", "curl", "jq")
+	needs.Programs(t, "docker", "curl")
 	s.startDemo(s.demoURL)
 
 	_, tour, _ := strings.Cut(file(t, "README.md"), "\n## A short tour\n")
@@ -231,24 +231,32 @@ func TestComposeTourOfTheREADME(t *testing.T) {
 	compose := "'" + strings.Join(s.compose, "' '") + "'"
 	local := strings.NewReplacer("http://127.0.0.1:8080", s.demoURL, "docker compose", compose)
 	var script strings.Builder
-	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(tour, -1) {
-		script.WriteString(local.Replace(block[1]))
+	for i, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(tour, -1) {
+		commands := local.Replace(block[1])
+		if i == 0 {
+			if banner := s.run("logs", "demo"); !strings.Contains(banner, commands) {
+				t.Errorf("the demo does not print %s:\n%s", commands, banner)
+			}
+			script.WriteString(commands) // The tour says to run it twice.
+		}
+		script.WriteString(commands)
 	}
 	out, err := s.command("bash", "-euo", "pipefail", "-c", script.String())
 	must(t, err)
 	t.Log(out)
 
-	responses := regexp.MustCompile(`\{"status":"(\w+)","record":(\d+),"node":"(node-\d)"\}`)
+	responses := regexp.MustCompile(`\{"status":"(\w+)",.*"attendance":\{"id":(\d+),.*"handled_by":"(node-\d)"`)
 	got, shown := responses.FindAllStringSubmatch(out, -1), responses.FindAllStringSubmatch(tour, -1)
-	if len(got) != 3 || !slices.EqualFunc(got, shown, func(a, b []string) bool { return a[1] == b[1] }) {
-		t.Fatalf("responses = %q, but the README shows %q", got, shown)
+	hasSameStatus := func(a, b []string) bool { return a[1] == b[1] }
+	if len(got) != 3 || !slices.EqualFunc(got[:2], shown, hasSameStatus) || got[2][1] != "accepted" {
+		t.Fatalf("responses = %q, but the README shows %q, and then an accepted check-out", got, shown)
 	}
 	if got[1][2] != got[0][2] || got[1][3] == got[0][3] {
 		t.Errorf("the duplicate %s must name the record of %s, from another node", got[1][0], got[0][0])
 	}
 
 	// The export is asynchronous, so the tour says to repeat its last command.
-	rows := regexp.MustCompile(fmt.Sprintf("^id.*\n%s\tin.*\n%s\tout.*\n$", got[0][2], got[2][2]))
+	rows := regexp.MustCompile(fmt.Sprintf("^id.*\n%s\tout.*\n%s\tin.*\n$", got[2][2], got[0][2]))
 	eventually(t, func() error {
 		out, err := s.command("bash", "-c", lastLines(script.String(), 1))
 		if err == nil && !rows.MatchString(out) {

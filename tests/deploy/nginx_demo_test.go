@@ -92,6 +92,19 @@ func TestNginxOfTheDemoSpreadsTheCheckInsOfBrowsersEvenly(t *testing.T) {
 	}
 }
 
+func TestNginxOfTheDemoSendsARepeatedCheckInWithoutAKeyToAnotherNode(t *testing.T) {
+	lb := startDemoNginx(t)
+	checkIn := func() string {
+		for range len(lb.nodes) - 1 {
+			lb.send(t, "POST", checkIns, "{}", "Idempotency-Key", "morning")
+		}
+		return lb.send(t, "POST", checkIns, "{}").header.Get("X-Hadir-Node")
+	}
+	if first, second := checkIn(), checkIn(); first == second {
+		t.Errorf("both check-ins reached %q", first)
+	}
+}
+
 func TestNginxOfTheDemoLeavesTheOutagePageToTheDemo(t *testing.T) {
 	lb := startDemoNginx(t)
 	for _, n := range lb.nodes {
