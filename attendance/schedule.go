@@ -54,6 +54,10 @@ func NewHours(start, end Minute) Hours {
 // LateFrom returns the first minute in which an arrival is late.
 func (h Hours) LateFrom() Minute { return h.Start + h.Tolerance + 1 }
 
+// HasEarlyCutOff reports whether a person becomes absent while an arrival would still be on time. With a start at 08:00
+// and a tolerance of 10 minutes, that is so if AbsentFrom is before 08:11. Only the API accepts such hours.
+func (h Hours) HasEarlyCutOff() bool { return h.AbsentFrom < min(h.LateFrom(), h.End) }
+
 // LeavesFrom returns the first minute in which a departure is more likely than an arrival.
 func (h Hours) LeavesFrom() Minute { return max(h.End-30, (h.Start+h.End)/2) }
 

@@ -24,7 +24,7 @@ var messageMutants = []mutant{
 	messageMutant("everything-held", "no message leaves by itself", "TestMornings",
 		edit{notices + "hold.go", "if n.Overdue {", "if true {"}),
 	messageMutant("roll-ends-no-doubt", "a message stays held after the roll has missed the child", "TestMornings",
-		edit{notices + "hold.go", "if !pupil.isConfirmed {", "if true {"}),
+		edit{notices + "hold.go", "if !pupil.isConfirmed || pupil.mayBeOnTime {", "if true {"}),
 	messageMutant("expired-in-silence", "a held message leaves the pages when it expires", "TestMornings",
 		edit{notices + "status.go", "StatusFailed, StatusExpired, ", "StatusFailed, "}),
 	messageMutant("error-is-no-delivery", "an error after the delivery repeats the message without end", "TestMornings",

@@ -33,6 +33,7 @@ type pupilState struct {
 	hasCard   bool // the pupil has a card or a PIN, or has checked in without one
 
 	isConfirmed bool // see attendance.Absence
+	mayBeOnTime bool // the teacher may have confirmed the absence while an arrival was still on time
 	isUnlisted  bool // see attendance.Absence
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
 	isUndecided bool // a check-in that would change the attendance code waits for a person
@@ -80,6 +81,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 
 	if m.Code == attendance.Absent || m.Code == attendance.NotYet {
 		s.isConfirmed, s.isUnlisted = a.IsConfirmed, a.IsUnlisted
+		s.mayBeOnTime = a.Session.HasEarlyCutOff() && !a.IsCorrected
 		if s.gateWorked, err = v.turnouts.GateWorked(a); err != nil {
 			return s, err
 		}

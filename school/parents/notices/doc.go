@@ -75,6 +75,8 @@
 //     still sent.
 //   - Every A results in a message, a hold or an open item. An A that arises up to seven days after its session gets
 //     a notice that expires immediately.
+//   - No absence is reported while the pupil could still be on time. If stored hours start at their cut-off of 08:00,
+//     with a tolerance of 10 minutes, the absence is due at 08:11.
 //   - An unknown absence creates no notice; a teacher is asked for a roll call instead. If an A becomes unknown, its
 //     message is retracted only until the session closes.
 //   - A message is retracted only if it may have been delivered. The retraction waits 15 seconds, and then takes

@@ -85,8 +85,8 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	}
 
 	// If a teacher marks the pupil absent at 08:20, no delayed check-in can matter. After a mark at 07:05 one can: the
-	// pupil may have come at 07:30.
-	if !pupil.isConfirmed {
+	// pupil may have come at 07:30. The same applies to a mark at 08:03, if school starts at its cut-off of 08:00.
+	if !pupil.isConfirmed || pupil.mayBeOnTime {
 		holds = slices.Concat(in.clusterDoubts(reasons, n.Due), in.gateDoubts(t, pupil.user, n.Due))
 	}
 	if pupil.isUndecided {

@@ -165,18 +165,30 @@ func (l letters) class() (class uint64) {
 
 // due returns the time from which the attendance code in a message can be reported.
 //
-// An absence is due at the cut-off, 08:00. Approved leave from 07:00 to 10:00 moves that to 11:00. A lateness is due at
-// the arrival, such as 07:20, and never before the start of the session.
+// An absence is due at the cut-off, 08:00. Approved leave from 07:00 to 10:00 moves that to 11:00. It is never due
+// while the pupil could still be on time. A lateness is due at the arrival, such as 07:20, and never before the start
+// of the session.
 func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 	h := l.hours[key.Session-1]
 	if key.About == attendance.Late {
 		return max(l.at(h.Start), l.mark(key.Session).ArrivedAt)
+	}
+	if h.HasEarlyCutOff() {
+		return l.lateFrom(key.Session)
 	}
 	cutOff := l.at(h.AbsentFrom)
 	if then := attendance.Judge(l.facts, l.day, cutOff); then.Marks[key.Session-1].Code == attendance.NotYet {
 		return then.NextChange // Leave for some hours has moved the cut-off.
 	}
 	return cutOff
+}
+
+// lateFrom returns the time from which the pupil can no longer be on time for a session: 08:11 for a start at 08:00 and
+// a tolerance of 10 minutes. Leave postpones it, at most to the end of the session.
+func (l letters) lateFrom(session uint8) attendance.Millis {
+	h := l.hours[session-1]
+	leave := l.facts.Leave(attendance.DatedSession{Day: l.day, Number: session, Hours: h})
+	return l.at(min(leave.LateFrom(), h.End))
 }
 
 // requests returns the undecided requests for leave that would explain an attendance code. byGuardian selects either
@@ -368,7 +380,11 @@ func (p plan) expires(key attendance.NoticeKey) attendance.Millis {
 // for a pupil who is still missing.
 func (p plan) nextDue() (next attendance.Millis) {
 	for i, h := range p.hours {
-		for _, at := range []attendance.Millis{p.at(h.Start), p.at(h.AbsentFrom), p.NextChange, p.Marks[i].ArrivedAt} {
+		cutOff := p.at(h.AbsentFrom)
+		if h.HasEarlyCutOff() {
+			cutOff = p.lateFrom(uint8(i + 1))
+		}
+		for _, at := range []attendance.Millis{p.at(h.Start), cutOff, p.NextChange, p.Marks[i].ArrivedAt} {
 			if at > p.now && (next == 0 || at < next) {
 				next = at
 			}
