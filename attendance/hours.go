@@ -126,25 +126,39 @@ func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 
 // plannedBy is Planned for a caller that already knows the version of the day.
 func (f *JudgeInput) plannedBy(v *Version, day Day) (sessions []Hours, isSpecial bool) {
+	sessions, source := f.plan(v, day)
+	return sessions, source != nil
+}
+
+// SpecialDayOn returns the special day from which [JudgeInput.Planned] takes the sessions of a day, if there is one.
+func (f *JudgeInput) SpecialDayOn(day Day) (_ Fact, ok bool) {
+	if _, source := f.plan(f.Version(day), day); source != nil {
+		return *source, true
+	}
+	return Fact{}, false
+}
+
+// plan returns the sessions of a day, and the special day that sets them. source is nil if the version v sets them.
+func (f *JudgeInput) plan(v *Version, day Day) (sessions []Hours, source *Fact) {
 	if v != nil {
 		sessions = v.Week[day.Weekday()]
 	}
 	if !slices.ContainsFunc(f.Entered, isSpecialDay) {
-		return sessions, false
+		return sessions, nil
 	}
 	for _, target := range []Target{ToSite, ToGroup} {
-		for _, fact := range f.Entered {
+		for i, fact := range f.Entered {
 			s, ok := fact.Content.(SpecialDay)
 			if !ok || !s.Days().Has(day) || (s.KeepDaysOff && len(sessions) == 0) {
 				continue
 			}
 			forAll := target == ToSite && len(s.Groups) == 0 && !f.KeepsOwnHours(s, day)
 			if forAll || (target == ToGroup && f.follows(day, s.ClassWeek, s.Groups...)) {
-				sessions, isSpecial = s.SessionsOn(day.Weekday()), true
+				sessions, source = s.SessionsOn(day.Weekday()), &f.Entered[i]
 			}
 		}
 	}
-	return sessions, isSpecial
+	return sessions, source
 }
 
 func isSpecialDay(f Fact) bool {

@@ -1,14 +1,37 @@
 package ui
 
-import "time"
+import (
+	"fmt"
+	"slices"
+	"time"
+)
 
-// Calendar is the form that adds a special day.
+// Calendar is the form that adds or edits a special day.
 type Calendar struct {
 	Inputs
+	Action     string
+	Stored     *SpecialDay // nil for a new one
+	Overridden []string    // names of later entries for the same days, which saving would override
+
 	Groups     []Choice
 	OwnHours   []string // who would keep their hours
 	MayReplace bool     // the form offers to replace the week of a class
 	Longer     Longer
+}
+
+// HasEnds reports whether the form shows the ends of the weekdays: one is filled in, or a question suggests that.
+func (c Calendar) HasEnds() bool {
+	for weekday := range 7 {
+		if c.Values.Get(fmt.Sprint("end.", weekday)) != "" {
+			return true
+		}
+	}
+	return len(c.Longer.Days) > 0
+}
+
+// HasGroups reports whether the form shows the groups: one is ticked, or a question suggests that.
+func (c Calendar) HasGroups() bool {
+	return len(c.Longer.Days) > 0 || slices.ContainsFunc(c.Groups, func(g Choice) bool { return g.Picked })
 }
 
 // Longer asks for confirmation when special hours would lengthen some days. The zero value asks nothing.
@@ -49,18 +72,4 @@ type SpecialDay struct {
 	Author        string   // who is left out up to AuthorThrough; "" for none
 	AuthorThrough time.Time
 	MayDelete     bool
-}
-
-// HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day.
-type HoursOfDay struct {
-	Special  []SpecialDay
-	Shifts   []SameHoursGroup
-	OwnHours []string // who would keep their hours
-}
-
-// SameHoursGroup lists the groups and people who share the same hours on a day, where these differ from the school's
-// hours.
-type SameHoursGroup struct {
-	Names []string
-	Hours []Hours // empty for a day off
 }

@@ -18,6 +18,8 @@ type AdminHome struct {
 	NeedsTrial  bool    // of the gateway
 	Lapses      []Lapse // one for each kind of duty
 
+	EarlyCutOffs EarlyCutOffs
+
 	AsksAboutCheckIns bool // members can check in from home, and no administrator has chosen that
 
 	Checklist   Checklist  // empty unless one is due
@@ -27,10 +29,14 @@ type AdminHome struct {
 	Live  Live // of Today
 	Today Summary
 	Menu  []MenuGroup
+
+	Calendar CalendarToday
+	IsClosed bool // the calendar's day off applies to all classes, and replaces Today
 }
 
 // HasWaiting reports whether the page has a row about something that waits.
 func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
+	waiting += len(h.EarlyCutOffs.Rows)
 	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More || h.AsksAboutCheckIns || h.NeedsTrial
 }

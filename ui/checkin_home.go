@@ -44,6 +44,8 @@ type Today struct {
 	Next string // in or out: what the user probably does next
 	Rows []Row  // newest first
 
+	Calendar CalendarToday
+
 	NoCheckOut bool // the user is a pupil, and pupils do not check out
 
 	Mark     *Member   // of the present session; nil without a group or a schedule

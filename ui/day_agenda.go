@@ -43,6 +43,8 @@ func (a Agenda) Greeting() string {
 // AgendaBoard is the live part of an Agenda.
 type AgendaBoard struct {
 	Live
+	Calendar CalendarToday
+
 	Untaken      []Untaken // the latest first
 	Requests     []LeaveRequest
 	MoreRequests ByClass
@@ -74,6 +76,15 @@ type OwnClass struct {
 	ByRoll   bool // the session has opened, and only the roll call can show who has come
 	IsWanted bool
 	TakenAt  time.Time
+
+	IsOff bool         // no member has school
+	Came  []EarlyComer // nevertheless; More counts those without a row
+}
+
+// EarlyComer is a person who has checked in on a day without school.
+type EarlyComer struct {
+	Link
+	At time.Time
 }
 
 // Covering names a stand-in, the absent teacher, and the person who has assigned the stand-in.
@@ -84,3 +95,6 @@ type Covering struct {
 
 // Expected returns how many members have school, or have come anyway.
 func (c OwnClass) Expected() int { return c.People - c.Free() }
+
+// CameAs returns the code that marks a member who has come on a day without school. Reports count no code on that day.
+func (OwnClass) CameAs() Code { return Present }

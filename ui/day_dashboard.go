@@ -62,6 +62,10 @@ type Dashboard struct {
 
 	UntakenStaff []Untaken // of the last days, the latest first
 
+	Calendar  CalendarToday
+	IsClosed  bool // the calendar's day off applies to all classes, and replaces the summary
+	SetsHours bool // the user may change today's hours
+
 	OmitsCells bool // the school is too large for a cell for each person
 	OnDuty     bool // the user sees the whole school because of a duty
 	Scheduled  bool // the site has a schedule

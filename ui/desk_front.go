@@ -6,9 +6,10 @@ import "time"
 type FrontDesk struct {
 	Inputs // of today's hours
 	Board  DeskBoard
-
-	Longer Longer // about the special hours of today
 }
+
+// TodaysHours returns the forms about today's hours.
+func (d FrontDesk) TodaysHours() TodaysHours { return TodaysHours{Inputs: d.Inputs, Day: d.Board.Day} }
 
 // DeskBoard is the live part of FrontDesk.
 type DeskBoard struct {
@@ -26,6 +27,7 @@ type DeskBoard struct {
 	NoGate    bool
 	IsOff     bool       // the site has no session
 	Day       HoursOfDay // zero in the live part
+	Calendar  CalendarToday
 	Messages  NoticeLine
 
 	Actions     []DeskAction

@@ -64,6 +64,8 @@ func deskPages() map[string]any {
 	}
 	seen := ui.Seen{Kind: "skipped", At: at, Group: bad, Subject: bad, Periods: bad}
 	sought := []ui.Sought{{Name: bad, LastTick: seen}, {Name: bad, NotInClass: at}}
+	hours := ui.Inputs{Form: inputs.Form, Values: url.Values{"date": {"2026-11-23"}, "name": {bad}, "moved": {"true"}}}
+	board.Calendar = ui.CalendarToday{Off: &ui.NamedDayOff{Name: bad}, Lines: []ui.CalendarLine{{Name: bad}}}
 	return map[string]any{
 		"places":    ui.Places{Inputs: inputs, Places: []ui.Place{{Name: bad, Radius: 100}, {Name: bad, Points: []string{bad}, Outline: bad}}},
 		"no places": ui.Places{},
@@ -112,7 +114,8 @@ func deskPages() map[string]any {
 		},
 		"class lists":      ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
 		"no roll call":     ui.RollCall{},
-		"front desk":       ui.FrontDesk{Inputs: inputs, Board: board},
+		"front desk":       ui.FrontDesk{Inputs: hours, Board: board},
+		"today's hours":    ui.TodaysHours{Inputs: hours, Day: ui.HoursOfDay{HasTwoSessions: true}},
 		"desk report":      ui.DeskReport{DeskBoard: board},
 		"empty front desk": ui.FrontDesk{Board: ui.DeskBoard{Query: bad}},
 		"inside": ui.Inside{

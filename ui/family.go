@@ -32,6 +32,8 @@ type FamilyLive struct {
 
 // FamilyToday shows a child's attendance on the day of the running session.
 type FamilyToday struct {
+	Calendar CalendarToday
+
 	Path        string
 	Name, Class string
 	Teachers    []string

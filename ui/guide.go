@@ -84,6 +84,7 @@ var sections = map[string]string{
 	"CalendarFile":    "hours#import-days-off",
 	"CalendarPreview": "hours#import-days-off",
 	"Duties":          "hours#duties",
+	"TodaysHours":     "hours#special-hours-for-today",
 	"OwnHours":        "hours#other-schedules",
 
 	"Timesheets": "staff#the-timesheet",

@@ -176,6 +176,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			return "", fmt.Errorf("no icon %q", key)
 		},
 		"time":       lang.Time,
+		"dayofyear":  lang.language().Day,
 		"clockfield": func() template.HTMLAttr { return clockField },
 		"looks":      func() []string { return looks },
 		"roles":      func() []string { return []string{"student", "teacher", "admin"} },

@@ -1532,7 +1532,8 @@ paths:
         A special day replaces the schedule with a day off or with different hours. An entry for groups overrides an
         entry for the whole school, and ties go to the later change. Hours for the whole school do not apply to people
         whose usual start differs from the school's by more than three hours: see GET /special-days/{id}/own-hours. The
-        front desk may set only today's hours, and must send keep_days_off.
+        front desk and the principal may only set today's hours, or give the whole school today off. They must send
+        keep_days_off.
       x-access: {admin: allowed}
       x-problems: [own_case, too_many, unknown_group]
       parameters:
@@ -1593,7 +1594,7 @@ paths:
       tags: [Days]
       summary: Change a special day
       description: >-
-        Omitted fields are unchanged. The front desk may change only an entry for today's hours that has keep_days_off.
+        Omitted fields are unchanged. The front desk and the principal may change only an entry that they could create.
       x-access: {admin: allowed}
       x-problems: [fact_changed, own_case, too_many, unknown_fact, unknown_group]
       parameters:
@@ -1618,7 +1619,7 @@ paths:
       operationId: deleteSpecialDaysId
       tags: [Days]
       summary: Delete a special day
-      description: The front desk may delete only an entry for today's hours that has keep_days_off.
+      description: The front desk and the principal may delete only an entry that they could create.
       x-access: {admin: allowed}
       x-problems: [fact_changed, own_case, unknown_fact]
       parameters:

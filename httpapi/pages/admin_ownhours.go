@@ -23,7 +23,7 @@ func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
 		get(ownHoursPath, access.Admins, own.show),
-		post(ownHoursPath, access.Admins, own.form(askingAboutPast(timePath, changeOwnHours))),
+		post(ownHoursPath, access.Admins, own.form(askingAboutPast(timePath, movingCutOff(changeOwnHours)))),
 	}
 }
 
@@ -207,37 +207,45 @@ func changeOwnHours(r *request, in *form, _ *ui.OwnHours) (next, error) {
 	if err := r.query.Done(); err != nil {
 		return errorPage(err), nil
 	}
-	return done(timePath, "hours_saved"), applyOwnHours(r, in, owner)
-}
-
-func applyOwnHours(r *request, in *form, owner facts.Owner) error {
 	entry, err := in.number("delete", 63)
 	if err != nil {
-		return err
+		return nil, err
 	}
+
 	change := facts.OwnerChange{Owner: owner, Key: in.key}
-	switch {
-	case entry != 0:
-		return change.Delete(r.Context(), r.Caller, entry)
-	case in.values.Has("usual_from"):
-		since, err := readDay(in.values, "usual_from")
-		if err != nil {
-			return err
-		}
-		return change.End(r.Context(), r.Caller, since)
+	saved := details{user: owner.UserID, group: owner.GroupID}
+	if entry != 0 {
+		return done(timePath, "hours_deleted").naming(saved), change.Delete(r.Context(), r.Caller, entry)
 	}
+	if !in.values.Has("usual_from") {
+		return setOwnHours(r, in, change, saved)
+	}
+	since, err := readDay(in.values, "usual_from")
+	if err != nil {
+		return nil, err
+	}
+	saved.days = since.Onwards()
+	return done(timePath, "hours_ended").naming(saved), change.End(r.Context(), r.Caller, since)
+}
+
+func setOwnHours(r *request, in *form, change facts.OwnerChange, saved details) (next, error) {
 	week, errWeek := readOwnWeek(in.values)
 	days, errDays := readHoursDays(in)
 	if err := cmp.Or(errWeek, errDays); err != nil {
-		return err
+		return nil, err
+	}
+	if err := checkOwnCutOffs(in.values, week); err != nil {
+		return nil, err
 	}
 	breaks, err := readBreaks(in.values, week)
 	if err != nil {
-		return err
+		return nil, err
 	}
 
 	version := attendance.Version{Week: week, Breaks: breaks}
-	return change.Set(r.Context(), r.Caller, days, version, owner.GroupID != 0 && in.text("replaces_class") != "")
+	err = change.Set(r.Context(), r.Caller, days, version, change.GroupID != 0 && in.text("replaces_class") != "")
+	saved.days, saved.hours = days, facts.WeeklyHours{Version: version}.UsualDay()
+	return done(timePath, "hours_saved").naming(saved), err
 }
 
 // readHoursDays reads the fields since and through. Without a last day the period has no end.

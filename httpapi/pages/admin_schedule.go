@@ -19,7 +19,7 @@ func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)
 	return []auth.Route{
 		get(schedulePath, access.Admins, p.show),
-		post(schedulePath, access.Admins, p.form(askingAboutPast(schedulePath, setWeek))),
+		post(schedulePath, access.Admins, p.form(askingAboutPast(schedulePath, movingCutOff(setWeek)))),
 		post(schedulePath+"/{id}/delete", access.Admins, p.form(askingAboutPast(schedulePath, deleteVersion))),
 	}
 }
@@ -57,13 +57,17 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	if err := cmp.Or(wrong, notDay); err != nil {
 		return nil, err
 	}
+	if h, ok := facts.EarlyCutOff(week); ok {
+		return nil, facts.CheckFormHours(h)
+	}
 	breaks, err := readBreaks(in.values, week)
 	if err != nil {
 		return nil, err
 	}
 
 	version := attendance.Version{Since: since, Week: week, Breaks: breaks}
-	return done(timePath, "fact_saved"), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
+	saved := details{days: since.Onwards(), hours: facts.WeeklyHours{Version: version}.UsualDay()}
+	return done(timePath, "hours_saved").naming(saved), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
 }
 
 func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
@@ -74,7 +78,7 @@ func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 	}
 	ref := facts.Ref{Kind: attendance.ScheduleFact, ID: id}
 	err = facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), ref, since)
-	return done(timePath, "fact_deleted"), err
+	return done(timePath, "hours_deleted").naming(details{days: since.Onwards()}), err
 }
 
 // firstHours returns the first session of a week, or else the usual one.

@@ -26,8 +26,6 @@ func (f sessionFields) wrong(field string) error {
 	return invalid.New(f.name(field), invalid.OutOfRange)
 }
 
-func onWeekday(field string, weekday int) string { return fmt.Sprint(field, ".", weekday) }
-
 // minute returns a time of day, or otherwise if the field is empty. It returns NoTime for an invalid one.
 func (f sessionFields) minute(field string, otherwise attendance.Minute) attendance.Minute {
 	m, ok := attendance.ParseTypedMinute(f.get(field))
@@ -131,6 +129,22 @@ func readOwnWeek(v url.Values) (week attendance.Week, err error) {
 	return week, nil
 }
 
+// checkOwnCutOffs refuses a week of the form in which a person is absent while an arrival would still be on time.
+func checkOwnCutOffs(v url.Values, week attendance.Week) error {
+	for i, sessions := range week {
+		for j, h := range sessions {
+			if !h.HasEarlyCutOff() {
+				continue
+			}
+			if first := (sessionFields{v, 1}); j == 0 && first.get(onWeekday("day", i)) != "" {
+				return first.wrong("absent_from")
+			}
+			return sessionFields{v, 2}.wrong("absent_from")
+		}
+	}
+	return nil
+}
+
 // ownWeekValues is the inverse of readOwnWeek. Without a second session, its fields have the days of the first.
 func ownWeekValues(week attendance.Week) url.Values {
 	v := make(url.Values)
@@ -169,5 +183,6 @@ func (f sessionFields) fill(week attendance.Week) {
 	f.set("tolerance", strconv.Itoa(int(usual.Tolerance)))
 	if usual.AbsentFrom != attendance.NewHours(usual.Start, usual.End).AbsentFrom {
 		f.set("absent_from", usual.AbsentFrom.OnClock().String())
+		f.set(shownField, shownValue(usual))
 	}
 }

@@ -46,6 +46,9 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
 		}
+		if d.EarlyCutOffs, err = readEarlyCutOffs(tx); err != nil {
+			return err
+		}
 		if d.MonthEnd, err = readMonthCard(tx); err != nil {
 			return err
 		}
@@ -138,5 +141,9 @@ func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
 	}
 	refreshAt(&d.Live, classes...)
 	d.Today = summaryOf(classes)
+	if d.Calendar, err = readSchoolsCalendar(tx); err != nil {
+		return err
+	}
+	d.IsClosed = d.Calendar.Off != nil && isOff(classes...)
 	return nil
 }

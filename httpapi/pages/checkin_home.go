@@ -206,6 +206,9 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 			return err
 		}
 		readOwnMark(tx, me, now, &d)
+		if d.Calendar, err = readCalendarToday(tx, me.User); err != nil {
+			return err
+		}
 		d.Next = me.NextKind(page, now, tx.Params().Window).String()
 		if !checksOut(tx, me.User) {
 			d.Next, d.NoCheckOut = attendance.In.String(), true

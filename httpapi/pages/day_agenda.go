@@ -147,6 +147,9 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 	}
 
 	d.Board.Now = siteZone(tx.Params().Zone).local(tx.Now())
+	if d.Board.Calendar, err = readCalendarToday(tx, tx.Viewer, roll.Group.ID); err != nil {
+		return err
+	}
 	d.Roll = &ui.RollCall{Inputs: d.Inputs, ID: roll.Group.ID}
 	d.Roll.Return, d.Roll.Title = firstPath, roll.Group.Name
 	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
@@ -235,10 +238,15 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		if err != nil {
 			return err
 		}
+		var ids []uint64
 		for _, g := range groups {
+			ids = append(ids, g.id)
 			if err := s.addOwnClass(r, b, g, d); err != nil {
 				return err
 			}
+		}
+		if d.Calendar, err = readCalendarToday(tx, tx.Viewer, ids...); err != nil {
+			return err
 		}
 		if len(d.Untaken) > 0 {
 			d.Untaken[0].IsMain = !slices.ContainsFunc(d.Classes, func(c ui.OwnClass) bool { return c.IsWanted })
@@ -290,6 +298,10 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 		// Attendance does not count yet. Omit the class, so that the day does not look like a holiday.
 		return nil
 	}
+	if !d.Counting.NotYet && isOff(roll) {
+		d.Classes = append(d.Classes, withEarlyComers(b.tx, roll, class))
+		return nil
+	}
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
 		class.TakenAt = siteZone(b.tx.Params().Zone).local(roll.TakenAt())
@@ -332,6 +344,37 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	}
 	d.Classes = append(d.Classes, class)
 	return nil
+}
+
+// isOff reports whether the groups have members, and none of them has school.
+func isOff(rolls ...register.Roll) bool {
+	hasMembers := false
+	for m := range everyone(rolls) {
+		if m.Code != attendance.NoSchool {
+			return false
+		}
+		hasMembers = true
+	}
+	return hasMembers
+}
+
+// withEarlyComers returns a class without school, with the members who have come nevertheless.
+func withEarlyComers(tx *access.Scope, roll register.Roll, class ui.OwnClass) ui.OwnClass {
+	class.IsOff = true
+	for _, m := range roll.Members {
+		if !m.Arrived() {
+			continue
+		}
+		if len(class.Came) == maxMissingRows {
+			class.More++
+			continue
+		}
+		class.Came = append(class.Came, ui.EarlyComer{
+			Link: ui.Link{Name: tx.NameInClass(m.ID, m.Name), Href: dayOf(m.ID, m.Session.Day)},
+			At:   siteZone(tx.Params().Zone).local(m.ArrivedAt),
+		})
+	}
+	return class
 }
 
 // readDuties reads the school's counts for a teacher with a duty. For the front desk, it also reads the first people

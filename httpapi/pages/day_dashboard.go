@@ -55,6 +55,13 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		if err := cmp.Or(errSite, err); err != nil {
 			return err
 		}
+		if d.Calendar, err = readSchoolsCalendar(tx); err != nil {
+			return err
+		}
+		if d.SetsHours, err = tx.SetsHours(day.Only()); err != nil {
+			return err
+		}
+		d.IsClosed = d.Calendar.Off != nil && isOff(classes...)
 		d.Scheduled = site.Version(day) != nil
 		d.Summary, d.Nights = summaryOf(classes), nightsOf(tx, slices.Concat(classes, others)...)
 		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People

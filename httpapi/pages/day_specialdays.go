@@ -57,12 +57,24 @@ func uiEnds(day attendance.SpecialDay) (all []ui.WeekdayEnd) {
 	return all
 }
 
-// askIfLonger returns the result of a form with special hours. If they lengthen a day, the form comes back with the
-// question. It joins adjacent weekdays that differ in nothing else.
-func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
+// detailsOfSpecialDay returns what a success message says about a special day.
+func detailsOfSpecialDay(day attendance.SpecialDay) details {
+	d := details{name: day.Name, groups: day.Groups, days: day.Days(), hours: day.Sessions}
+	if day.First == day.Last {
+		d.hours = day.SessionsOn(day.First.Weekday())
+	}
+	if len(day.Sessions) == 0 {
+		d.label = "code.no_school"
+	}
+	return d
+}
+
+// askIfLonger returns the result of a form with special hours that was not saved. If they lengthen a day, the form
+// comes back with the question. It joins adjacent weekdays that differ in nothing else.
+func askIfLonger(q *ui.Longer, err error) (next, error) {
 	all, asks := errors.AsType[facts.LongerDays](err)
 	if !asks {
-		return saved, err
+		return nil, err
 	}
 
 	q.Digest = all.Digest()

@@ -32,11 +32,15 @@ func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
 	return all
 }
 
+// onWeekday returns the name of a field for one weekday, such as end.4.
+func onWeekday(field string, weekday int) string { return field + "." + strconv.Itoa(weekday) }
+
 // hoursValues returns the fields of a form for a session.
 func hoursValues(h attendance.Hours) url.Values {
 	return url.Values{
 		"start": {h.Start.String()}, "tolerance": {strconv.Itoa(int(h.Tolerance))},
 		"absent_from": {h.AbsentFrom.OnClock().String()}, "end": {h.End.OnClock().String()},
+		shownField: {shownValue(h)},
 	}
 }
 

@@ -1,14 +1,109 @@
 package pages
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/ui"
 )
+
+// todaysHoursRoutes are the forms that change today's hours or close the school for today. The front desk's page
+// contains them. They also have a page of their own, for the principal and for errors.
+func (s *Site) todaysHoursRoutes() []auth.Route {
+	p := newPage(s, todayTab.Key, readTodaysHours)
+	remove := func(r *request, in *form, d *ui.TodaysHours) (next, error) {
+		return deleteFact(p, attendance.SpecialDayFact, backFromTodaysHours(in, "calendar_deleted"))(r, in, d)
+	}
+	change := func(path string, act action[ui.TodaysHours]) auth.Route {
+		return post(path, access.TodaysHours, p.form(askingAboutPast(deskPath, act))).FromHome()
+	}
+	return []auth.Route{
+		get(deskHoursPath, access.TodaysHours, p.show).FromHome(),
+		change(deskHoursPath, movingCutOff(setTodaysHours)),
+		change(deskHoursPath+"/close", closeSchoolToday),
+		change(deskHoursPath+"/delete", remove),
+	}
+}
+
+func readTodaysHours(r *request, d *ui.TodaysHours) error {
+	if r.HTTP.Method != http.MethodPost { // The principal cannot return to the front desk.
+		d.Return = cmp.Or(d.Return, firstPath)
+	}
+	return r.readState(func(tx *access.Scope) error {
+		site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
+		if err != nil {
+			return err
+		}
+
+		values := todaysHoursValues(site.Running(tx.Now()))
+		if values != nil && d.Values.Has("closure") {
+			values.Set("closure", d.Values.Get("closure"))
+		}
+		if _, err := readDay(d.Values, "date"); err != nil || !d.Values.Has("start") {
+			d.Values = values
+		}
+		d.Day, err = readHoursOfDay(tx, site)
+		return err
+	})
+}
+
+// todaysHoursValues returns the fields of the form for the site's running session; nil on a day off.
+func todaysHoursValues(running attendance.DatedSession) url.Values {
+	if running.Number == 0 {
+		return nil
+	}
+	v := hoursValues(running.Hours)
+	v.Set("date", running.Day.String())
+	v.Set("session", fmt.Sprint(running.Number))
+	return v
+}
+
+// setTodaysHours replaces one session of the site. Its other session and its margins stay.
+func setTodaysHours(r *request, in *form, d *ui.TodaysHours) (next, error) {
+	day, errDay := readDay(in.values, "date")
+	session, errSession := in.session()
+	h, errHours := hoursForm(in.values, "end").Hours()
+	if err := cmp.Or(errDay, errSession, errHours); err != nil {
+		return nil, err
+	}
+
+	saved, err := facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
+		Name: in.text("name"), Day: day, Session: session, Hours: h, Confirmed: in.text("confirmed"),
+	})
+	if err != nil {
+		return askIfLonger(&d.Longer, err)
+	}
+	return backFromTodaysHours(in, "calendar_saved").naming(detailsOfSpecialDay(saved)), nil
+}
+
+// closeSchoolToday makes the day that the form has shown a day off for everyone.
+func closeSchoolToday(r *request, in *form, _ *ui.TodaysHours) (next, error) {
+	day, err := readDay(in.values, "date")
+	if err != nil {
+		return nil, err
+	}
+	if attendance.CheckName(in.text("closure")) != nil {
+		return nil, invalid.New("closure", invalid.Missing)
+	}
+
+	saved, err := facts.CloseSchool(r.Context(), r.Caller, in.keyFor("close"), in.text("closure"), day)
+	if err != nil {
+		return nil, err
+	}
+	return backFromTodaysHours(in, "calendar_saved").naming(detailsOfSpecialDay(saved)), nil
+}
+
+// backFromTodaysHours redirects to the page that has linked to the form, or else to the front desk.
+func backFromTodaysHours(in *form, what string) next { return in.orReturn(what, done(deskPath, what)) }
 
 // readHoursOfDay returns all that decides the hours of the site's running day besides its week.
 func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfDay, err error) {
@@ -23,7 +118,7 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 	if err := errors.Join(errKeeping, errOthers, err); err != nil {
 		return d, err
 	}
-	d.OwnHours = namesOfOwners(keeping)
+	d.OwnHours, d.HasTwoSessions = namesOfOwners(keeping), len(flood.Sessions) > 1
 
 	for _, owner := range others {
 		hours := uiHours(owner.Sessions)

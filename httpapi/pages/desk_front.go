@@ -1,9 +1,7 @@
 package pages
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -11,7 +9,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/ui"
@@ -20,12 +17,9 @@ import (
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
 	report := newPage(s, "desk", s.readDeskReport, "print", ui.ExpandField)
-	remove := deleteFact(p, attendance.SpecialDayFact, done(deskPath, "fact_deleted"))
 	return []auth.Route{
 		get(deskPath, access.FrontDesk, p.show).FromHome(),
 		part(deskPath+"/board", access.FrontDesk, newPage(s, "", s.readDeskBoard, "q").part("deskboard")).FromHome(),
-		post(deskPath+"/hours", access.FrontDesk, p.form(askingAboutPast(deskPath, setTodaysHours))).FromHome(),
-		post(deskPath+"/hours/delete", access.FrontDesk, p.form(askingAboutPast(deskPath, remove))).FromHome(),
 		get(deskReportPath, access.FrontDesk, report.show).FromHome(),
 		get(deskPath+"/inside", access.FrontDesk, inside.show).FromHome(),
 		part(deskPath+"/inside/list", access.FrontDesk, inside.part("rooms")).FromHome(),
@@ -66,7 +60,11 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			return err
 		}
 		refreshAt(&d.Live, classes...)
-		hours = readTodaysHours(tx, site, d)
+		hours = todaysHoursValues(site.Running(tx.Now()))
+		d.IsOff = hours == nil
+		if d.Calendar, err = readSchoolsCalendar(tx); err != nil {
+			return err
+		}
 		if !r.Route.Part {
 			if d.Day, err = readHoursOfDay(tx, site); err != nil {
 				return err
@@ -169,34 +167,6 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 			mayExcuse(b.tx, m.ID, m.Session.Day)
 	}
 	return p, nil
-}
-
-// readTodaysHours reads the sessions of the site. It returns the running session as a form.
-func readTodaysHours(tx *access.Scope, site attendance.JudgeInput, d *ui.DeskBoard) url.Values {
-	running := site.Running(tx.Now())
-	day := running.Day
-	d.IsOff = len(site.Sessions(day)) == 0
-	if running.Number == 0 {
-		return nil
-	}
-	form := hoursValues(running.Hours)
-	form.Set("date", day.String())
-	form.Set("session", fmt.Sprint(running.Number))
-	return form
-}
-
-// setTodaysHours replaces one session of the site. Its other session and its margins stay.
-func setTodaysHours(r *request, in *form, d *ui.FrontDesk) (next, error) {
-	day, errDay := readDay(in.values, "date")
-	session, errSession := in.session()
-	h, errHours := hoursForm(in.values, "end").Hours()
-	if err := cmp.Or(errDay, errSession, errHours); err != nil {
-		return nil, err
-	}
-	err := facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
-		Name: in.text("name"), Day: day, Session: session, Hours: h, Confirmed: in.text("confirmed"),
-	})
-	return askIfLonger(&d.Longer, done(deskPath, "fact_saved"), err)
 }
 
 // readInside reads the evacuation list. It includes the check-ins that wait on this node.

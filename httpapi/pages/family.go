@@ -200,6 +200,9 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 		return err
 	}
 	d.FamilyToday, d.Requests = familyToday(tx, child, requests), nil
+	if d.Calendar, err = readCalendarToday(tx, tx.Viewer); err != nil {
+		return err
+	}
 	for _, n := range requests {
 		note, err := familyNote(tx, n)
 		if err != nil {

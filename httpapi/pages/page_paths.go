@@ -30,6 +30,7 @@ const (
 	classBatchPath = "/groups/{id}/notes"
 	doubtsPath     = "/doubts"
 	deskPath       = "/desk"
+	deskHoursPath  = deskPath + "/hours"
 	historyPath    = "/history"
 	checkInPath    = "/check-in"
 	noticesPath    = deskPath + "/messages"
@@ -125,6 +126,7 @@ const (
 const (
 	bellsPath          = "/admin/bells"
 	calendarPath       = "/admin/calendar"
+	calendarEntryPath  = calendarPath + "/entries/{id}"
 	calendarImportPath = calendarPath + "/import"
 	checklistPath      = "/admin/checklist"
 	dutiesPath         = "/admin/duties"

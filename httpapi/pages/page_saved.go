@@ -29,6 +29,7 @@ type details struct {
 	days  attendance.DayRange   // may have no end
 	runs  []attendance.DayRange // further days
 	times []attendance.Minute   // one time of day, or a start and an end
+	hours []attendance.Hours    // sessions, with their times of lateness and absence
 	at    attendance.Millis
 
 	from, until attendance.Bound // of leave, which may be open on one side
@@ -193,6 +194,11 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 	}
 	if d.until.Set {
 		parts = append(parts, lang.Text("leave.until", lang.Time(wallTime(d.until.At))))
+	}
+	for _, h := range d.hours {
+		clock := func(m attendance.Minute) string { return lang.Time(wallTime(m)) }
+		parts = append(parts,
+			lang.Text("schedule.hours", clock(h.Start), clock(h.End), clock(h.LateFrom()), clock(h.AbsentFrom)))
 	}
 	if d.at != 0 {
 		at := siteZone(tx.Params().Zone).local(d.at)

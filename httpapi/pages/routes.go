@@ -33,6 +33,7 @@ func (s *Site) Routes() []auth.Route {
 		s.teachingRoutes(),
 		s.lessonRoutes(),
 		s.deskRoutes(),
+		s.todaysHoursRoutes(),
 		s.untakenRoutes(),
 		s.buttonRoutes(),
 		s.daySlipRoutes(),

@@ -37,7 +37,7 @@ var manualRows = map[string]struct {
 	"check in by hand":            {what: checkIn},
 	"send or discard":             {what: tellParents},
 	"print or replace":            {what: reissue},
-	"change schedules":            {what: change},
+	"change schedules":            {what: setHours},
 	"read and change assignments": {what: ordinary},
 }
 

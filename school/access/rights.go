@@ -25,8 +25,11 @@ var rights = [...][]right{
 		{everyone, deskDay, change | setHours | checkIn | tellParents | changeLessons},
 		{activePeople, deskDay, seeGuardians},
 	},
+	principal: {
+		{everyone, anyDay, view | seeRecaps | seeNumbers | seeGuardians | overseeStaff | seeLessons},
+		{everyone, presentDay, setHours},
+	},
 	standIn:     {{coveredClasses, coveredDays, view | change | checkIn}},
-	principal:   {{everyone, anyDay, view | seeRecaps | seeNumbers | seeGuardians | overseeStaff | seeLessons}},
 	counsellor:  {{pupils, anyDay, view | seeRecaps | seeNumbers | seeGuardians}, {everyone, anyDay, seeLessons}},
 	guardian:    {{oneself, anyDay, ordinary}}, // A guardian has the scope of the child.
 	siteDevice:  {{everyone, anyDay, ordinary}},

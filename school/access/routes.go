@@ -70,6 +70,8 @@ type Access struct {
 	Subject Subject
 	// FrontDesk admits teachers with that duty, with the reach Group. Their scope checks the duty.
 	FrontDesk bool
+	// OrPrincipal extends FrontDesk to the principal, whatever the settings are.
+	OrPrincipal bool
 	// Principal does the same for the principal, while settings.WiderRights is on.
 	Principal bool
 }
@@ -91,6 +93,8 @@ var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
 	// FrontDesk are administrators, and the teachers who have that duty today.
 	FrontDesk = Access{Reach: Admins.Reach, FrontDesk: true}
+	// TodaysHours are those who may set today's hours and close the school for today: FrontDesk, and the principal.
+	TodaysHours = Access{Reach: Admins.Reach, FrontDesk: true, OrPrincipal: true}
 	// Principal are administrators, and the principal while settings.WiderRights is on.
 	Principal = Access{Reach: Admins.Reach, Principal: true}
 	Staff     = Access{Reach: [Kinds]Reach{Teacher: Group, Admin: All}}

@@ -67,7 +67,8 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 	if !c.needsDuty() {
 		return s, nil
 	}
-	if c.access.FrontDesk && !s.capacities[frontDesk] {
+	hasDuty := s.capacities[frontDesk] || (c.access.OrPrincipal && s.capacities[principal])
+	if c.access.FrontDesk && !hasDuty {
 		return nil, errNoDuty
 	}
 	if c.access.Principal && !s.capacities[widerPrincipal] {

@@ -56,7 +56,7 @@ func (f Form) Note() (attendance.Note, error) {
 	return as[attendance.Note](n), nil
 }
 
-// Hours returns the session of a form. The caller checks it, with [attendance.Hours.Check].
+// Hours returns the session of a form. The caller checks it, with [CheckFormHours].
 func (f Form) Hours() (attendance.Hours, error) {
 	in, err := f.body()
 	if err != nil {

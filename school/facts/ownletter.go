@@ -12,8 +12,12 @@ import (
 // exception helps.
 //
 // A school may have only one administrator, so an administrator can always give everyone a day off, and delete a
-// mistake.
+// mistake. The front desk and the principal can close the school for everyone, too, and undo that.
 func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
+	if (old.Content == nil || closesSchool(old.Content)) && (changed == nil || closesSchool(changed)) {
+		return changed, nil
+	}
+
 	day, isAdmin := as[attendance.SpecialDay](changed), s.Viewer.Role == attendance.Admin
 	canExcept := s.Meta().Level >= attendance.HoursLevel
 	exceptions := []attendance.Exception{{}}
@@ -66,9 +70,7 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 		}
 
 		after := before
-		after.Entered = slices.DeleteFunc(slices.Clone(before.Entered), func(f attendance.Fact) bool {
-			return f.Kind() == attendance.SpecialDayFact && f.ID == old.ID
-		})
+		after.Entered = withoutSpecialDay(before.Entered, old.ID)
 		if day, ok := changed.(attendance.SpecialDay); ok {
 			after.Entered = append(after.Entered, attendance.Fact{Content: day.For(s.Viewer.ID)})
 		}

@@ -10,7 +10,8 @@ import (
 )
 
 var errAdminsOnly = problem.Forbidden(problem.RuleSchedules,
-	"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
+	"Only administrators change schedules and the calendar. "+
+		"The front desk and the principal set today's hours or close the whole school for today, with keep_days_off.")
 
 var errGuardiansNote = problem.Forbidden(problem.RuleGuardianRequest,
 	"A guardian has sent this request. The guardian or a teacher can withdraw it.")

@@ -2,10 +2,8 @@ package facts
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -18,9 +16,9 @@ var specialDays = Kind{
 	Rights: Rights{
 		List:   access.SignedIn,
 		Get:    access.SignedIn,
-		Create: access.FrontDesk,
-		Change: access.FrontDesk,
-		Delete: access.FrontDesk,
+		Create: access.TodaysHours,
+		Change: access.TodaysHours,
+		Delete: access.TodaysHours,
 	},
 	filters: []string{"date", "from", "to"},
 	read:    readSpecialDay,
@@ -94,57 +92,19 @@ func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Conte
 	return keepOwnLetters(s, old, c)
 }
 
-// checkSpecialDay lets the front desk set the hours of its day.
+// checkSpecialDay lets the front desk and the principal set today's hours, and close the whole school for today. Their
+// entries keep the days off, so they cannot change or delete a holiday that an administrator has entered.
 func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.SpecialDay](c)
 	may, err := s.SetsHours(day.Days())
-	if err != nil || (may && len(day.Sessions) > 0 && day.KeepDaysOff) {
+	if err != nil || (may && day.KeepDaysOff && (len(day.Sessions) > 0 || closesSchool(day))) {
 		return err
 	}
 	return errAdminsOnly
 }
 
-// HoursChange sets new hours for one of the school's sessions on one day.
-type HoursChange struct {
-	Name    string
-	Day     attendance.Day
-	Session uint8 // from 1
-	Hours   attendance.Hours
-
-	Confirmed string // see [AddSpecialDay]
-}
-
-// SetHours stores a change as a special day. The other sessions stay as they are, and so do the margins of this one.
-// A cut-off that was left where it was moves with a start that passes it.
-func SetHours(ctx context.Context, c *access.Caller, key string, change HoursChange) error {
-	day := change.Day
-	special := attendance.SpecialDay{Name: change.Name, KeepDaysOff: true}
-	special.Dates = attendance.Dates{First: day, Last: day}
-	var isRetry bool
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		site, err := s.SiteFacts(day.Only())
-		if err != nil {
-			return err
-		}
-		special.Sessions = slices.Clone(site.Timetable(day))
-		_, isRetry, err = s.Key(c.Principal(), key)
-		return err
-	}); err != nil {
-		return err
-	}
-	if change.Session == 0 || int(change.Session) > len(special.Sessions) {
-		return invalid.New("session", invalid.OutOfRange)
-	}
-
-	h, old := change.Hours, &special.Sessions[change.Session-1]
-	h.Opens, h.Closes = old.Opens, old.Closes
-	h.EarlyTolerance = old.EarlyTolerance
-	if h.AbsentFrom < h.Start && (h.AbsentFrom == old.AbsentFrom.OnClock() || isRetry) {
-		h.AbsentFrom = min(h.Start+old.AbsentFrom-old.Start, h.End)
-	}
-	if err := h.Check(); err != nil {
-		return err
-	}
-	*old = h
-	return addConfirmed(ctx, c, key, special, change.Confirmed)
+// closesSchool reports whether c is a day off for everyone.
+func closesSchool(c attendance.Content) bool {
+	day, ok := c.(attendance.SpecialDay)
+	return ok && len(day.Groups)+len(day.Sessions) == 0
 }

@@ -81,15 +81,20 @@ func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
 			continue
 		}
 		for _, group := range special.Groups {
-			member := *site
-			member.Groups = map[uint64]attendance.DaySet{group: {day.Only()}}
-			sessions, applies := member.Planned(day)
+			sessions, applies := MemberOf(site, group).Planned(day)
 			if applies && (!isSpecial || !slices.Equal(sessions, usual)) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// MemberOf returns the facts of a person who is in one group only, and has no individual hours.
+func MemberOf(site *attendance.JudgeInput, group uint64) *attendance.JudgeInput {
+	member := *site
+	member.Groups = map[uint64]attendance.DaySet{group: {attendance.Always()}}
+	return &member
 }
 
 // NextDayOff returns the first day, within a year from one on, that the calendar takes from the site's school days.

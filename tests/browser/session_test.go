@@ -66,6 +66,7 @@ func TestPagesAtTheEndOfASession(t *testing.T) {
 	t.Run("a roll call is sent after signing in", s.rollCallIsSent)
 	t.Run("a live page stays only with unsaved input", s.livePageStaysWithInput)
 	t.Run("a form survives its buttons and a lost connection", s.formSurvivesItsButtons)
+	t.Run("a form of hours moves only an unchanged cut-off", s.cutOffMovesUntilItIsTyped)
 	t.Run("an old iPhone runs the action of the pressed button", s.oldIPhoneKeepsTheButton)
 	t.Run("signing out clears the other tabs", s.signOutClearsTabs)
 	t.Run("a guardian's sign-out clears the other tabs", s.guardianSignOutClearsTabs)
@@ -252,4 +253,19 @@ func (p *tab) submitFormsWithoutSession() int {
 	value[any](p, "delete localStorage['hadir-lessons']") // A stored roll call would be sent from the next page.
 	must(p.t, restore())
 	return len(actions)
+}
+
+func (s sessionSchool) cutOffMovesUntilItIsTyped(t *testing.T) {
+	p, _ := s.openAsAdmin(t, "/admin/schedule")
+	p.await(`!document.querySelector("[name=shown]")`) // The JavaScript has taken over.
+	retype := func(field, text string) {
+		value[string](p, fmt.Sprintf(`document.getElementById(%q).value = ""`, field))
+		must(t, p.Type("#"+field, text))
+	}
+
+	retype("start", "8.30")
+	p.await(`document.getElementById("absent_from").value === "09:30"`)
+	retype("absent_from", "09.00")
+	retype("start", "08.15")
+	p.await(`document.getElementById("absent_from").value === "09.00"`)
 }

@@ -599,6 +599,12 @@ var probes = map[string]probe{
 	"POST /admin/tokens":               {body: "name=gate", media: formMedia},
 	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: formMedia, want: []int{http.StatusSeeOther}},
 
+	"POST /desk/hours/close":           button("", "closure=A&date="+monday),
+	"GET /admin/calendar/entries/{id}": {path: "/admin/calendar/entries/1"},
+	"POST /admin/calendar/entries/{id}": { // without the version of a page
+		path: "/admin/calendar/entries/1", body: "name=A&first=2026-12-25", media: formMedia,
+		want: []int{http.StatusConflict},
+	},
 	"POST /admin/groups/{id}/join": {
 		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others.5=stay", media: formMedia,
 		want: []int{http.StatusSeeOther},

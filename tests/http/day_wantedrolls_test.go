@@ -98,7 +98,7 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 		Name: "Libur", Dates: attendance.Dates{First: mustDay(t, tuesday), Last: mustDay(t, tuesday)},
 	}})
 	s.setClock(tuesday, "07:12")
-	s.wantWords(principalID, "/dashboard/board", "There is no school today.",
+	s.wantWords(principalID, "/dashboard/board", "No school today Libur",
 		"!"+texttest.Phrase(t, "code.not_taken", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
 		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
 		"!"+texttest.Phrase(t, "tallied.not_taken", "not marked"))

@@ -54,6 +54,7 @@ var (
 		GET /note-batches, POST /note-batches, GET /note-batches/{id}, POST /note-batches/{id},
 
 		GET /desk, GET /desk/board, GET /desk/inside, GET /desk/inside/list, POST /desk/hours, POST /desk/hours/delete,
+		GET /desk/hours, POST /desk/hours/close,
 		GET /desk/report, GET /people/{id}/days/{date}/slip/sheet, POST /people/{id}/days/{date}/arrival,
 		GET /desk/messages, POST /desk/messages/send, POST /desk/messages/discard,
 

@@ -168,21 +168,6 @@ func TestAdministratorKeepsOwnAttendanceCodesOfDaysThatHaveBegun(t *testing.T) {
 	s.must(adminID, "DELETE /special-days/1", "")
 }
 
-func TestCutOffMovesWithTheStartOfTodaysHours(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	const flood = "name=Banjir&session=1&date=" + monday + "&start=08:30&tolerance=10&end=14:15&absent_from="
-	wantParts(t, string(s.form(adminID, "/desk/hours", flood+"06:00", http.StatusBadRequest).body),
-		`aria-describedby="wrong-absent_from" autofocus`)
-	for range 2 {
-		s.form(adminID, "/desk/hours", flood+"08:00&key="+key1, http.StatusSeeOther)
-	}
-	wantParts(t, s.page(adminID, "/desk"), "08:30–14:15 · late from 08:41 · absent from 09:30")
-
-	s.form(adminID, "/desk/hours", strings.Replace(flood, "=10", "=90", 1)+"09:30", http.StatusSeeOther)
-	wantParts(t, s.page(adminID, "/desk"), "08:30–14:15 · on time until 10:00 · absent from 09:30")
-}
-
 func TestHoursOfADayAreSetBeforeAttendanceCounts(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

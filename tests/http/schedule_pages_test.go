@@ -26,7 +26,7 @@ func TestFourAnswersGiveAnUpgradedSiteItsAttendanceCodes(t *testing.T) {
 	s.wantPage(s.get(adminID, "/dashboard"), http.StatusOK, "Atur jam sekolah", `<i class="present"></i><i class="not_yet">`)
 	s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK, "belum diatur", `value="07:00"`)
 	for range 2 {
-		s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm+"&key="+key1), "/admin/time", "fact_saved")
+		s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm+"&key="+key1), "/admin/time", "hours_saved")
 		page := s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK)
 		wantParts(t, page, "Senin–Selasa 06.30–14.15 · terlambat mulai 06.46 · alpa mulai 07.30", `name="end.4" value="11:00"`)
 		wantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "lebih rinci"),
@@ -49,10 +49,10 @@ func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
 		form := strings.ReplaceAll(weekForm, change[0], change[1]) + "&end.6=12:34"
 		s.wantPage(s.postForm(adminID, "/admin/schedule", form), http.StatusBadRequest, `id="wrong-`+field+`"`, `value="12:34"`)
 	}
-	s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/time", "fact_saved")
+	s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/time", "hours_saved")
 	s.wantAni("2026-11-20", "present")
 	s.wantAni(monday, "late 25")
-	s.wantDone(s.postForm(adminID, "/admin/schedule/1/delete", "delete="+monday), "/admin/time", "fact_deleted")
+	s.wantDone(s.postForm(adminID, "/admin/schedule/1/delete", "delete="+monday), "/admin/time", "hours_deleted")
 	s.wantAni(monday, "present")
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, splitDay)+`}`)
 	s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK, "lebih rinci")
@@ -64,16 +64,16 @@ func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
 	gate("in", monday, "06:55")(s)
 	const hours = "name=Ramadan&first=2026-11-23&kind=hours&start=06:30&tolerance=5&absent_from=08:00&end=12:00&keep_days_off=on&pick.1=on"
 	added := s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first="+tuesday)
-	s.wantDone(added, "/admin/time", "fact_saved")
+	s.wantDone(added, "/admin/time", "calendar_saved")
 	s.wantPage(s.postForm(adminID, "/admin/calendar", hours+"&last=2026-11-01"), http.StatusBadRequest, "wrong-last", "Ramadan")
 	_, confirmed := s.askedLonger(adminID, "/admin/calendar", hours+"&last="+sunday)
 	saved := s.postForm(adminID, "/admin/calendar", hours+"&last="+sunday+confirmed)
-	wantParts(t, s.wantDone(saved, "/admin/time", "fact_saved"), "hanya X-1")
+	wantParts(t, s.wantDone(saved, "/admin/time", "calendar_saved"), "hanya X-1")
 	s.wantAni(monday, "late 25")
 	s.wantAni(tuesday, "no_school")
 	s.wantAni(sunday, "no_school")
 	deleted := s.postForm(adminID, "/admin/calendar/delete", "delete=1")
-	wantOnlyInMessage(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), "Nyepi")
+	wantOnlyInMessage(t, s.wantDone(deleted, "/admin/time", "calendar_deleted"), "Nyepi")
 	s.wantAni(tuesday, "not_yet")
 }
 

@@ -130,9 +130,9 @@ func TestSchoolTimeMarksTheDaysAsTheyAreEvaluated(t *testing.T) {
 	wantParts(t, card, "month=2026-11#days", "month=2027-01#days", "only X-1")
 
 	deleted := s.postForm(adminID, "/admin/calendar/delete?month=2026-12", "delete=1&past_since=2026-11-10")
-	wantParts(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), `id="month">Desember 2026`)
+	wantParts(t, s.wantDone(deleted, "/admin/time", "calendar_deleted"), `id="month">Desember 2026`)
 	added := s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first=2027-03-09")
-	wantParts(t, s.wantDone(added, "/admin/time", "fact_saved"), `id="month">Maret 2027`)
+	wantParts(t, s.wantDone(added, "/admin/time", "calendar_saved"), `id="month">Maret 2027`)
 	for _, month := range []string{"2026-13", "0026-11", "besok"} {
 		s.wantPage(s.get(adminID, "/admin/time?month="+month), http.StatusBadRequest)
 	}

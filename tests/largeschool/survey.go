@@ -32,7 +32,7 @@ var ranks = []struct {
 	{1, regexp.MustCompile(`^/admin/promotion(/graduates|/strays)?$`)},
 	{2, regexp.MustCompile(`^/admin/promotion/undo$`)},
 	{3, regexp.MustCompile(`^/admin/(people/import|imports/)`)},
-	{5, regexp.MustCompile(`^/admin/(params|checklist/|bells/delete)`)},
+	{5, regexp.MustCompile(`^(/admin/(params|checklist/|bells/delete)|/desk/hours/close)`)},
 	{4, regexp.MustCompile(`/(delete|erase|active|leave|revoke|end)$`)},
 }
 

@@ -16,7 +16,7 @@ import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
-document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+document.querySelectorAll<HTMLInputElement>('input[name$="absent_from"]').forEach(keepCutOff);
 document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);
 
 document.addEventListener("click", (event) => {

@@ -4,5 +4,5 @@ import { keepCutOff } from "./lib/hours";
 const part = document.querySelector<HTMLElement>(".sheet [data-poll]");
 part?.addEventListener("hadir:shown", () => {
   part.dataset["poll"] = ""; // A refresh would replace what the user has typed.
-  part.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+  part.querySelectorAll<HTMLInputElement>('input[name$="absent_from"]').forEach(keepCutOff);
 });

@@ -1,27 +1,37 @@
+// Moves the time "absent from" of a form while the user types. school/facts/cutoff.go has the same rule.
 const day = 24 * 60;
+const usual = 60; // minutes from the start to the cut-off
 
-const minutesOf = (time: string): number => (/^\d\d:\d\d$/.test(time) ? Number(time.slice(0, 2)) * 60 + Number(time.slice(3)) : NaN);
+/** minutesOf parses a time as the server does: 07:30, 7.30, 7,30 or 730, but not the ambiguous 1.30. It returns NaN for other texts. */
+function minutesOf(time: string): number {
+  const [, hour, minute] = /^\s*([06-9]|[01]\d|2[0-4])[:.,]?([0-5]\d)\s*$/.exec(time) ?? [];
+  return Number(hour) * 60 + Number(minute);
+}
+
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
 
 /** after returns the minutes from one time on a clock to the next other one; NaN unless both are times. */
 export const after = (from: string, to: string): number => (minutesOf(to) - minutesOf(from) + day) % day;
 
-/** cutOff returns the time that is some minutes after a start, and at most the end if there is one. */
-export function cutOff(start: string, minutes: number, end: string): string | undefined {
-  const at = (minutesOf(start) + Math.min(minutes, after(start, end) || day)) % day;
+/** cutOff returns the time that is some minutes after a start. It is after the tolerance, and at most the end if there is one. */
+export function cutOff(start: string, minutes: number, tolerance: number, end: string): string | undefined {
+  const distance = minutes <= tolerance ? Math.max(usual, tolerance + 1) : minutes;
+  const at = (minutesOf(start) + Math.min(distance, after(start, end) || day)) % day;
   return Number.isNaN(at) ? undefined : `${twoDigits(Math.floor(at / 60))}:${twoDigits(at % 60)}`;
 }
 
-/** keepCutOff moves the time "absent from" of a form with the start, at the distance that it was last given. */
+/** keepCutOff moves the time "absent from" of a session with its start, until the user types that time. */
 export function keepCutOff(absent: HTMLInputElement): void {
-  const field = (name: string) => absent.form?.querySelector<HTMLInputElement>(`[name="${name}"]`);
-  const start = field("start");
-  const end = field("end");
+  const prefix = absent.name.slice(0, -"absent_from".length);
+  const field = (name: string) => absent.form?.querySelector<HTMLInputElement>(`[name="${prefix}${name}"]`);
+  const [start, tolerance, end] = ["start", "tolerance", "end"].map(field);
   if (!start) return;
-  const usual = 60;
+  field("shown")?.remove(); // Otherwise the server would move a time that the user has typed back.
+
   let minutes = absent.hasAttribute("aria-invalid") ? usual : after(start.value, absent.value);
-  absent.addEventListener("input", () => (minutes = after(start.value, absent.value)));
-  for (const changed of [start, end]) {
-    changed?.addEventListener("input", () => (absent.value = cutOff(start.value, minutes, end?.value ?? "") ?? absent.value));
-  }
+  absent.addEventListener("input", () => (minutes = NaN));
+  const move = (): void => {
+    absent.value = cutOff(start.value, minutes, Number(tolerance?.value), end?.value ?? "") ?? absent.value;
+  };
+  for (const changed of [start, tolerance, end]) changed?.addEventListener("input", move);
 }

@@ -1,0 +1,65 @@
+package pages
+
+import (
+	"cmp"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// maxEarlyCutOffs bounds the rows on the home page. The API can give each person such hours.
+const maxEarlyCutOffs = 5
+
+// readEarlyCutOffs returns the hours of today and of later days in which a person is absent while an arrival would
+// still be on time. They come from the API, or from the forms of release 0.7.0 and earlier.
+func readEarlyCutOffs(tx *access.Scope) (d ui.EarlyCutOffs, _ error) {
+	today := tx.Today()
+	site, errSite := tx.SiteFacts(today.Onwards())
+	entries, errEntries := facts.ReadEntries(tx)
+	groups, errGroups := tx.AllGroups()
+	if err := cmp.Or(errSite, errEntries, errGroups); err != nil {
+		return d, err
+	}
+	users, err := usersWithHours(tx, entries)
+	if err != nil {
+		return d, err
+	}
+
+	add := func(link ui.Link, since attendance.Day, week attendance.Week) bool {
+		h, ok := facts.EarlyCutOff(week)
+		if ok {
+			hours := uiHours([]attendance.Hours{h})[0]
+			d.Rows = append(d.Rows, ui.EarlyCutOff{Link: link, Since: max(since, today).Time(), Hours: hours})
+		}
+		return ok
+	}
+	addFirst := func(link ui.Link, terms []facts.WeeklyHours) {
+		for _, term := range terms {
+			if add(link, term.Since, term.Week) {
+				return
+			}
+		}
+	}
+
+	for _, f := range site.Entered {
+		if special, ok := f.Content.(attendance.SpecialDay); ok && special.Last >= today {
+			add(ui.Link{Name: special.Name, Href: calendarEntryOf(f.ID)}, special.First, special.Week())
+		}
+	}
+	addFirst(ui.Link{Href: schedulePath}, facts.WeeklyHoursFrom(&site, today))
+	addOwner := func(o facts.Owner, name string) {
+		addFirst(ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).WeeklyHoursFrom(today))
+	}
+	for _, g := range groups {
+		addOwner(facts.Owner{GroupID: g.ID}, g.Name)
+	}
+	for _, u := range users {
+		addOwner(facts.Owner{UserID: u.ID}, u.Name)
+	}
+
+	d.More = max(0, len(d.Rows)-maxEarlyCutOffs)
+	d.Rows = d.Rows[:len(d.Rows)-d.More]
+	return d, nil
+}

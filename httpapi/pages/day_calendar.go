@@ -1,0 +1,109 @@
+package pages
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// maxBreakDays is how far a day off looks ahead for the next school day. It spans the longest holidays.
+const maxBreakDays = 92
+
+// readSchoolsCalendar returns today's entries of the calendar for the site, and for all groups that differ from it.
+func readSchoolsCalendar(tx *access.Scope) (ui.CalendarToday, error) {
+	site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
+	if err != nil {
+		return ui.CalendarToday{}, err
+	}
+	var groups []uint64
+	for _, f := range site.Entered {
+		if special, ok := f.Content.(attendance.SpecialDay); ok {
+			groups = attendance.Union(groups, special.Groups)
+		}
+	}
+	return readCalendarToday(tx, attendance.User{}, groups...)
+}
+
+// readCalendarToday returns the entry of the calendar that applies to the running day of a user, followed by the other
+// entries that apply to some groups. The zero user is the site.
+func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64) (d ui.CalendarToday, err error) {
+	site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
+	if err != nil {
+		return d, err
+	}
+	isSpecial := func(f attendance.Fact) bool { return f.Kind() == attendance.SpecialDayFact }
+	if !slices.ContainsFunc(site.Entered, isSpecial) { // Open pages poll this, and most days have no entry.
+		return d, nil
+	}
+	own, err := tx.ScheduleOf(user, tx.Today().Only())
+	if err != nil {
+		return d, err
+	}
+
+	day := own.Running(tx.Now()).Day
+	entry, ok := own.SpecialDayOn(day)
+	if line := calendarLine(entry, day); ok && len(line.Hours) > 0 {
+		d.Lines = append(d.Lines, line)
+	} else if ok {
+		if d.Off, err = readDayOff(tx, user, line.Name, day); err != nil {
+			return d, err
+		}
+	}
+
+	others, err := readGroupsLines(tx, &site, groups, entry.ID)
+	if err != nil {
+		return d, err
+	}
+	d.Lines = append(d.Lines, others...)
+	return d, nil
+}
+
+// readGroupsLines returns a line for each entry that applies to some groups today, except the entry with the id shown.
+func readGroupsLines(
+	tx *access.Scope, site *attendance.JudgeInput, groups []uint64, shown uint64,
+) (lines []ui.CalendarLine, _ error) {
+	var ids []uint64 // of the lines
+	for _, group := range groups {
+		entry, ok := facts.MemberOf(site, group).SpecialDayOn(tx.Today())
+		if !ok || entry.ID == shown {
+			continue
+		}
+		g, err := tx.AnyGroup(group)
+		if err != nil {
+			return nil, err
+		}
+
+		if !slices.Contains(ids, entry.ID) {
+			ids, lines = append(ids, entry.ID), append(lines, calendarLine(entry, tx.Today()))
+		}
+		line := &lines[slices.Index(ids, entry.ID)]
+		line.Groups = append(line.Groups, g.Name)
+	}
+	return lines, nil
+}
+
+func calendarLine(entry attendance.Fact, day attendance.Day) ui.CalendarLine {
+	special, _ := entry.Content.(attendance.SpecialDay)
+	return ui.CalendarLine{Name: special.Name, Hours: uiExtents(special.SessionsOn(day.Weekday()))}
+}
+
+// readDayOff returns a day off of a user, with the start of the next school day.
+func readDayOff(tx *access.Scope, user attendance.User, name string, day attendance.Day) (*ui.NamedDayOff, error) {
+	ahead := attendance.DayRange{Since: day + 1, Until: day + 1 + maxBreakDays}
+	f, err := tx.ScheduleOf(user, ahead)
+	if err != nil {
+		return nil, err
+	}
+
+	off := &ui.NamedDayOff{Name: name}
+	for next := ahead.Since; next < ahead.Until; next++ {
+		if sessions := f.Timetable(next); len(sessions) > 0 && (len(f.Groups) == 0 || f.IsMember(next)) {
+			off.NextDay, off.NextStart = next.Time(), wallTime(sessions[0].Start)
+			break
+		}
+	}
+	return off, nil
+}

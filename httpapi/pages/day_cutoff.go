@@ -1,0 +1,91 @@
+package pages
+
+import (
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/facts"
+)
+
+// Each session of a form of hours has these fields, besides start, tolerance, absent_from and end.
+const (
+	// shownField contains the start and the cut-off that the form has shown, such as 07:00/08:00. JavaScript moves the
+	// cut-off while the user types, and does not send this field.
+	shownField = "shown"
+	// movedField is never sent. It makes the template say that the cut-off has moved.
+	movedField = "moved"
+)
+
+func shownValue(h attendance.Hours) string {
+	return h.Start.String() + "/" + h.AbsentFrom.OnClock().String()
+}
+
+// movingCutOff returns the action of a form of hours for a browser without JavaScript. If an unchanged cut-off has to
+// move, the action saves nothing and shows the form with the new time. The user therefore sees each time that is saved.
+func movingCutOff[T any](act action[T]) action[T] {
+	return func(r *request, in *form, d *T) (next, error) {
+		if in.text("kind") == "off" { // A day off ignores the hours.
+			return act(r, in, d)
+		}
+
+		hasMoved := false
+		for _, prefix := range []string{"", "1.", "2."} {
+			hasMoved = moveCutOff(r.inputs.Values, prefix) || hasMoved
+		}
+		if hasMoved {
+			return stay(http.StatusOK), nil
+		}
+		return act(r, in, d)
+	}
+}
+
+// moveCutOff applies [facts.MoveCutOff] to the session whose fields have a prefix, and reports whether its cut-off has
+// moved. It leaves invalid fields for the action to refuse.
+func moveCutOff(v url.Values, prefix string) bool {
+	start, cutOff, _ := strings.Cut(v.Get(prefix+shownField), "/")
+	shownStart, hasStart := attendance.ParseMinute(start)
+	shown, hasCutOff := attendance.ParseMinute(cutOff)
+	sent, isTime := attendance.ParseTypedMinute(v.Get(prefix + "absent_from"))
+	h, isValid := typedSession(v, prefix)
+	if !hasStart || !hasCutOff || !isTime || !isValid || sent != shown {
+		return false
+	}
+
+	h.AbsentFrom = facts.MoveCutOff(h, (shown - shownStart + attendance.DayMinutes).OnClock())
+	if h.AbsentFrom.OnClock() == sent {
+		return false
+	}
+	v.Set(prefix+"absent_from", h.AbsentFrom.OnClock().String())
+	v.Set(prefix+shownField, shownValue(h))
+	v.Set(prefix+movedField, "true")
+	return true
+}
+
+// typedSession returns the start, the tolerance and the end of a session, and reports whether they are valid. The form
+// of the school's week has an end for each ticked day, of which the earliest counts.
+func typedSession(v url.Values, prefix string) (h attendance.Hours, ok bool) {
+	start, hasStart := attendance.ParseTypedMinute(v.Get(prefix + "start"))
+	tolerance, err := strconv.ParseUint(v.Get(prefix+"tolerance"), 10, 16)
+	if !hasStart || err != nil {
+		return h, false
+	}
+
+	ends := v[prefix+"end"]
+	for i := range len(attendance.Week{}) {
+		if !v.Has(prefix+"end") && v.Has(onWeekday("pick", i)) {
+			ends = append(ends, v.Get(onWeekday("end", i)))
+		}
+	}
+	h = attendance.Hours{Start: start, Tolerance: attendance.Minute(tolerance), End: start + attendance.DayMinutes}
+	for _, text := range ends {
+		end, isTime := attendance.ParseTypedMinute(text)
+		if !isTime {
+			return h, false
+		}
+		h.End = min(h.End, attendance.EndAfter(start, end))
+	}
+	return h, h.End > start
+}

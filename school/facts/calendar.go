@@ -1,0 +1,172 @@
+package facts
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+)
+
+// CalendarChange is the form that adds or edits a special day. The form has at most one session.
+type CalendarChange struct {
+	ID, Seq uint64 // of the special day that the form has shown; both are 0 for a new one
+	Form    Form
+
+	Confirmed string // the digest of the [LongerDays] that the user has accepted
+}
+
+// SaveSpecialDay stores a change with one command, and returns the special day. An edit keeps what the form lacks: the
+// margins of the first session, and the second session. If the hours lengthen a day, the error is [LongerDays], unless
+// the change confirms them.
+func SaveSpecialDay(
+	ctx context.Context, c *access.Caller, key string, change CalendarChange,
+) (attendance.SpecialDay, error) {
+	old, err := base(ctx, c, key, Ref{attendance.SpecialDayFact, change.ID})
+	if err != nil {
+		return attendance.SpecialDay{}, err
+	}
+	content, err := change.Form.content(specialDays, old.Content, c.User.ID)
+	if err != nil {
+		return attendance.SpecialDay{}, err
+	}
+
+	day := as[attendance.SpecialDay](content)
+	if len(day.Sessions) > 0 {
+		day.Sessions, err = withSession(as[attendance.SpecialDay](old.Content).Sessions, 0, day.Sessions[0])
+		if err != nil {
+			return attendance.SpecialDay{}, err
+		}
+	}
+	return day, change.put(ctx, c, key, old, day)
+}
+
+// HoursChange sets new hours for one of the school's sessions on one day.
+type HoursChange struct {
+	Name    string
+	Day     attendance.Day
+	Session uint8 // from 1
+	Hours   attendance.Hours
+
+	Confirmed string // see [CalendarChange]
+}
+
+// SetHours stores a change as a special day, and returns that. The other session stays as it is, and so do the margins
+// of this one.
+func SetHours(ctx context.Context, c *access.Caller, key string, change HoursChange) (attendance.SpecialDay, error) {
+	var usual []attendance.Hours
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		site, err := s.SiteFacts(change.Day.Only())
+		if err != nil {
+			return err
+		}
+		usual = site.Timetable(change.Day)
+		return nil
+	})
+	if err != nil {
+		return attendance.SpecialDay{}, err
+	}
+	if change.Session == 0 || int(change.Session) > len(usual) {
+		return attendance.SpecialDay{}, invalid.New("session", invalid.OutOfRange)
+	}
+
+	day := onOneDay(change.Name, change.Day)
+	if day.Sessions, err = withSession(usual, int(change.Session)-1, change.Hours); err != nil {
+		return attendance.SpecialDay{}, err
+	}
+	return day, CalendarChange{Confirmed: change.Confirmed}.put(ctx, c, key, attendance.Fact{}, day)
+}
+
+// CloseSchool stores a day off for everyone, and returns it.
+func CloseSchool(
+	ctx context.Context, c *access.Caller, key, name string, on attendance.Day,
+) (attendance.SpecialDay, error) {
+	day := onOneDay(name, on)
+	return day, CalendarChange{}.put(ctx, c, key, attendance.Fact{}, day)
+}
+
+// onOneDay returns a day off that the front desk may store on that day.
+func onOneDay(name string, day attendance.Day) attendance.SpecialDay {
+	return attendance.SpecialDay{Name: name, Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
+}
+
+// withSession returns a copy of some sessions, in which the session at index i has the times of a form and keeps its
+// margins. Without sessions, it returns only h.
+func withSession(sessions []attendance.Hours, i int, h attendance.Hours) ([]attendance.Hours, error) {
+	if err := CheckFormHours(h); err != nil {
+		return nil, err
+	}
+	if len(sessions) == 0 {
+		return []attendance.Hours{h}, nil
+	}
+	if i > 0 && h.Start < sessions[i-1].End {
+		return nil, invalid.New("start", invalid.OutOfRange)
+	}
+	if i+1 < len(sessions) && h.End > sessions[i+1].Start {
+		return nil, invalid.New("end", invalid.OutOfRange)
+	}
+
+	h.Opens, h.Closes = sessions[i].Opens, sessions[i].Closes
+	h.EarlyTolerance = sessions[i].EarlyTolerance
+	sessions = slices.Clone(sessions)
+	sessions[i] = h
+	return sessions, nil
+}
+
+// put replaces old, which is zero for a new special day, unless it has changed since the form has shown it.
+func (change CalendarChange) put(
+	ctx context.Context, c *access.Caller, key string, old attendance.Fact, day attendance.SpecialDay,
+) error {
+	if err := cmp.Or(attendance.CheckName(day.Name), day.CheckDates()); err != nil {
+		return problem.Of(err)
+	}
+
+	var longer LongerDays
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		s.MarkChecked() // callers may repeat their own request
+		_, isRetry, err := s.Key(c.Principal(), key)
+		if err != nil || isRetry {
+			return err
+		}
+		if old.Seq != change.Seq {
+			return refusal(attendance.FactChanged)
+		}
+		if err := checkChange(s, old.Content, day); err != nil || len(day.Sessions) == 0 {
+			return err
+		}
+		longer, err = longerDays(s, old, day)
+		return err
+	})
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	if len(longer) > 0 && longer.Digest() != change.Confirmed {
+		return longer
+	}
+
+	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: old.ID, Seq: old.Seq, Content: day})
+	return err
+}
+
+// Overridden returns the special days that take precedence over a stored special day, and would lose it if that were
+// saved again. Of two entries for the same people, the later change applies. site must cover the days of the entry.
+func Overridden(site *attendance.JudgeInput, entry attendance.Fact) (all []attendance.SpecialDay) {
+	edited := as[attendance.SpecialDay](entry.Content)
+	isShared := func(group uint64) bool { return slices.Contains(edited.Groups, group) }
+	for _, f := range site.Entered {
+		other, ok := f.Content.(attendance.SpecialDay)
+		if !ok || f.Seq <= entry.Seq || other.Days().Within(edited.Days()).IsEmpty() {
+			continue
+		}
+		if len(other.Sessions) == 0 && (edited.KeepDaysOff || len(edited.Sessions) == 0) { // The day stays free.
+			continue
+		}
+		if len(other.Groups)+len(edited.Groups) == 0 || slices.ContainsFunc(other.Groups, isShared) {
+			all = append(all, other)
+		}
+	}
+	return all
+}

@@ -1,0 +1,23 @@
+package ui
+
+import "time"
+
+// CalendarToday names today's entries of the calendar on a first page. The zero value shows nothing.
+type CalendarToday struct {
+	Off   *NamedDayOff // nil unless the user, or the school on an overview, has a day off
+	Lines []CalendarLine
+}
+
+// NamedDayOff is a day off from the calendar.
+type NamedDayOff struct {
+	Name      string
+	NextDay   time.Time // the next school day; zero if it is not known
+	NextStart time.Time // its date has no meaning
+}
+
+// CalendarLine is an entry with special hours, or a day off for some groups.
+type CalendarLine struct {
+	Name   string
+	Hours  []Extent // empty for a day off
+	Groups []string // empty if the entry applies to the user, or to the school on an overview
+}

@@ -1,0 +1,31 @@
+package ui
+
+import "time"
+
+// TodaysHours is the page that changes today's hours, or closes the school for today. Its values are nil on a day off.
+type TodaysHours struct {
+	Inputs
+	Day    HoursOfDay
+	Longer Longer
+}
+
+// Date returns the day that the forms save.
+func (h TodaysHours) Date() (time.Time, error) {
+	return time.Parse(time.DateOnly, h.Values.Get("date"))
+}
+
+// HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day.
+type HoursOfDay struct {
+	Special  []SpecialDay
+	Shifts   []SameHoursGroup
+	OwnHours []string // who would keep their hours
+
+	HasTwoSessions bool // of the school
+}
+
+// SameHoursGroup lists the groups and people who share the same hours on a day, where these differ from the school's
+// hours.
+type SameHoursGroup struct {
+	Names []string
+	Hours []Hours // empty for a day off
+}
