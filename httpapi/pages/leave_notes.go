@@ -77,6 +77,10 @@ func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	if adoptEarlierForm(r, in) {
 		return nil, invalid.New("when", invalid.Missing)
 	}
+	if in.text("when") != ui.OtherDates { // The question about a closed month would name these unused dates.
+		in.values.Del("first")
+		in.values.Del("last")
+	}
 	saved, err := createLeave(r, in, user, attendance.Approved)
 	if err != nil {
 		return nil, err

@@ -38,7 +38,7 @@ func (s school) form(who int, path, body string, status int) reply {
 var (
 	tags       = regexp.MustCompile(`(?s)<svg.*?</svg>|<span class="avatar.*?</span>|<[^>]*>`)
 	rowPattern = regexp.MustCompile(`(?s)<li id="([a-z]+-\d+)"(?: class="row")?>(.*?)</li>`)
-	inputs     = regexp.MustCompile(`<input type="hidden" name="([\w.]+)" value="([^"]*)">`)
+	inputs     = regexp.MustCompile(`<input type="hidden" name="([\w.-]+)" value="([^"]*)">`)
 )
 
 // wordsOf returns the text of some HTML, with single spaces.

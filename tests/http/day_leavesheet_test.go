@@ -96,6 +96,22 @@ func TestRefusedSheetStoresNothingAndKeepsItsInput(t *testing.T) {
 	s.wantCount("notes", 0)
 }
 
+func TestQuestionAboutAClosedMonthOmitsTheUnusedDates(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.callRolls(1, "2026-11-16", "2026-11-20", aniID)
+	s.closeNovember()
+
+	form := tiles("sick", "2026-11-17", "2026-11-19") + "&first=2026-12-03&text=surat"
+	asked := s.confirm(adminID, anisMonday+"/notes", form)
+	wantNone(t, asked, "3 December", "3 Desember")
+	s.wantCount("notes", 2)
+
+	// A correction overrules a wrong note of a closed month.
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-17","code":"present","reason":"keliru"}`)
+	s.wantAni("2026-11-17", "present corrected")
+}
+
 func TestFormWithAHiddenFirstDayIsShownAgainWithBothDays(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

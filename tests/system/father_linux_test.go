@@ -64,7 +64,7 @@ func (p *pc) fatherReportsWithoutASlip() (key string) {
 	toOpen := taps
 
 	father.follow(`.child a[href$="code=sick"]`)
-	father.follow(".report button.main")
+	father.follow(".leavesheet button.main")
 	father.await(`document.querySelector(".child .done")`)
 	t.Logf("%d taps open the page, and %d report the child sick", toOpen, taps-toOpen)
 	if toOpen > maxTapsToOpen || taps-toOpen > maxReportTaps {

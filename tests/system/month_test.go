@@ -281,7 +281,7 @@ func (m *schoolMonth) nameStandIn() {
 	m.at(6, 15)
 	p := m.openAddress(dewi)
 	p.open(m.base + "/history/sick")
-	p.onElement("[for=other-dates]", `document.querySelector("[for=other-dates]").click()`)
+	p.onElement("[for=other-dates]", "el.click()")
 	p.pickDay(".leavesheet #first", m.days[illDay])
 	p.pickDay(".leavesheet #last", m.days[illDay+1])
 	p.follow(".leavesheet button.main")
