@@ -188,7 +188,7 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 	for _, m := range d.times {
 		times = append(times, lang.Time(wallTime(m)))
 	}
-	parts = append(parts, joinSome(days, ", "), joinSome(times, "–"))
+	parts = append(parts, joinSome(days, "; "), joinSome(times, "–"))
 	if d.from.Set {
 		parts = append(parts, lang.Text("leave.from", lang.Time(wallTime(d.from.At))))
 	}

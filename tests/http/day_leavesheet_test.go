@@ -66,7 +66,7 @@ func TestSheetStoresOneNoteForEachRunOnce(t *testing.T) {
 	form := tiles("sick", "2026-11-17", "2026-11-19", "2026-11-20") + "&first=" + monday + "&key=" + key1
 	for range 2 {
 		saved := s.follow(teacherID, s.form(teacherID, anisMonday+"/notes", form, http.StatusSeeOther))
-		wantParts(t, string(saved.body), "Ani · Sakit · Selasa, 17 November 2026, 19 Nov 2026 – 20 Nov 2026")
+		wantParts(t, string(saved.body), "Ani · Sakit · Selasa, 17 November 2026; 19 Nov 2026 – 20 Nov 2026")
 	}
 	s.wantCount("notes", 2)
 	s.wantAni("2026-11-17", "sick")
