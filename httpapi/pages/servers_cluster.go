@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -64,6 +65,9 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 		if n.Name == status.Node {
 			d.Seq = n.Seq
 		}
+		if isHealthyLeader(status, n) {
+			n.Seq, n.Lag = n.Seq+n.Lag, 0
+		}
 		d.Nodes = append(d.Nodes, ui.Node{
 			Name: n.Name, URL: nodeURL(r, n), State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
 			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt), Stall: string(n.Stall),
@@ -79,6 +83,12 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 		d.Servers = new(s.servers(r))
 	}
 	return nil
+}
+
+// isHealthyLeader reports whether a node leads and works. Such a node has every event that another node has, so its
+// lag means only that its last report is older than theirs.
+func isHealthyLeader(status cluster.Status, n cluster.NodeStatus) bool {
+	return n.Name == status.Leader && n.Reachable && n.Stall == "" && !n.Damaged
 }
 
 func (s *Site) transfer(r *auth.Request) error {

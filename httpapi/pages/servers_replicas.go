@@ -61,6 +61,17 @@ type replicaJSON struct {
 	Seq       uint64            `json:"seq"`
 	Hashes    map[uint64]string `json:"hashes"` // by event; only the last event of a log entry has a stored hash
 	After     uint64            `json:"after"`  // the position from which a stream replays the requested rows
+	Members   []memberJSON      `json:"members"`
+}
+
+// memberJSON is what a member of the cluster has last reported to this node. The page needs it for the nodes that it
+// cannot ask: a joining node cannot check a session yet, and the load balancer does not know a node added by hand.
+type memberJSON struct {
+	ID        string `json:"id"`
+	IsLeader  bool   `json:"is_leader"`
+	Votes     bool   `json:"votes"`
+	Reachable bool   `json:"reachable"`
+	Seq       uint64 `json:"seq"`
 }
 
 // sendReplica responds from this node's state alone, so it also works on a node that is cut off. The parameter rows is
@@ -74,6 +85,11 @@ func (s *Site) sendReplica(r *auth.Request) error {
 
 	status := s.Node.Status()
 	body := replicaJSON{IsLeader: status.Leader == status.Node, HasLeader: status.Leader != ""}
+	for _, n := range status.Nodes {
+		body.Members = append(body.Members, memberJSON{
+			ID: n.Name, IsLeader: n.Name == status.Leader, Votes: n.Voter, Reachable: n.Reachable, Seq: n.Seq,
+		})
+	}
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		body.Epoch, body.Seq = tx.Meta().History(), tx.Meta().Seq
 		body.Hashes = latestHashes(tx)

@@ -62,11 +62,37 @@ func TestReplicasPageKeepsACutAfterAReloadAndTheRowsOfADeadNode(t *testing.T) {
 	p.awaitText(".outcome", "n3 sudah menyusul")
 
 	s.kill(t, "n3")
-	p.awaitText("[data-node=n3][data-state=down] ol", "Diterima")
+	p.awaitText("[data-node=n3][data-state=down] ol", "Datang")
 	p.click("[data-node=n3] [data-act=checkin]")
 	p.awaitText(".stage[data-verdict=failed]", "n3 belum memastikan")
 	p.checkAccessibility(script, "a dead node")
 	s.restart(t)
 	p.click("[data-node=n3] [data-act=checkin]")
 	p.awaitText(".stage[data-verdict=done]", "absen di n3")
+}
+
+func TestReplicasPageAddsAndRemovesAServer(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	port, err := ports.Free(harness.DemoPorts(4))
+	must(t, err)
+	s := startDemo(t, harness.DemoOptions{Port: port})
+	defer s.Close()
+	p := newTab(t, newDevice(t, b, chromium.Desktop), s.Client.Base)
+	p.signIn(s.account(t, "admin"))
+	p.open(replicas.Path)
+	p.awaitText(".quorum", "2 of 3")
+	p.click("#add")
+	p.awaitText("[data-node=n4] .lead", "same history")
+	p.awaitText(".quorum", "3 of 4 servers. They tolerate only one failure")
+	p.click("[data-node=n4] [data-act=checkin]")
+	p.awaitText(".stage[data-verdict=done]", "checked in at n4")
+
+	p.click(".tabs a[href='/admin/queue']")
+	p.awaitText("main", "Nothing has failed.")
+	p.open(replicas.Path)
+	p.awaitText("[data-step=realtime]", "✓")
+	p.click("[data-node=n1] [data-act=remove]")
+	p.awaitText(".replica:first-of-type h2", "n2")
+	p.awaitText(".quorum", "2 of 3")
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -48,4 +49,28 @@ func TestReplicaStateHasEarlierHashesAndThePositionOfItsRows(t *testing.T) {
 		}
 	}
 	w.want(w.get(adminID, path+"?rows=-1"), http.StatusBadRequest, "")
+}
+
+func TestReplicaStateListsTheMembers(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	wantParts(t, string(w.get(adminID, "/admin/replicas/state").body),
+		`{"id":"n2","is_leader":true,"votes":true,"reachable":true,"seq":0}`,
+		`{"id":"n3","is_leader":false,"votes":true,"reachable":false,"seq":0}`)
+}
+
+func TestLeaderTrailsItsFollowersOnlyIfItIsUnhealthy(t *testing.T) {
+	t.Parallel()
+	const trailing = `<td class="number">4700</td>`
+	s := newServerPages(t)
+	open := func(isDamaged bool) string {
+		s.setStatus(func(s *cluster.Status) {
+			s.Nodes[0].Seq, s.Nodes[2].Seq = 4713, 4713
+			s.Nodes[1].Seq, s.Nodes[1].Lag = 4700, 13
+			s.Nodes[1].Damaged = isDamaged
+		})
+		return s.open("/cluster/nodes")
+	}
+	wantAbsent(t, open(false), trailing)
+	wantParts(t, open(true), trailing)
 }

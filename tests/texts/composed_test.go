@@ -305,10 +305,13 @@ func ofServers(s *source) map[string]values {
 
 		"replicas.about.*":    s.from(replicas, "Step"),
 		"replicas.history.*":  s.from(replicas, "Agreement"),
+		"replicas.kind.*":     s.from(replicas, "kind"),
+		"replicas.note.*":     s.from(replicas, "Absence"),
 		"replicas.plan.*":     s.from(replicas, "Step"),
 		"replicas.question.*": s.from(replicas, "Step"),
 		"replicas.reply.*":    statuses,
-		"replicas.role.*":     s.from(replicas, "Role"),
+		"replicas.resize.*":   s.among("demo", "busy too_many too_few no_quorum"),
+		"replicas.role.*":     s.from(replicas, "Role", "Absence"),
 		"replicas.status.*":   statuses,
 		"replicas.step.*":     s.from(replicas, "Step"),
 

@@ -7,7 +7,7 @@ import { follow, type Frame } from "./lib/stream";
 import { indicate } from "./lib/sync";
 import { Texts } from "./lib/texts";
 import { assignChanged } from "./stage/assign";
-import { type Card, cardsOf } from "./stage/cards";
+import { type Card, cardsOf, isOutside } from "./stage/cards";
 import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
 import { act, canAct, type Morning, readMorning } from "./stage/demo";
 import { Faults, lastingOf } from "./stage/faults";
@@ -156,12 +156,14 @@ function timeOf(at: number): string {
 }
 
 /** showButtons chooses whom the button in the header kills: a follower and the leader, or after a fault the leader. */
-function showButtons({ summary: { members, leader } }: Scene): void {
-  const follower = members.find(({ id, up }) => up && id !== leader)?.id;
+function showButtons(scene: Scene): void {
+  const { members, leader } = scene.summary;
+  const running = members.filter((member) => member.up && !isOutside(scene, member)).map(({ id }) => id);
+  const follower = running.find((id) => id !== leader);
   const isWhole = members.every(({ up, isCutOff }) => up && !isCutOff);
   page.canAct = canAct(morning);
   page.isCompose = Boolean(morning?.compose);
-  set({ victims: !page.canAct || !leader || !follower ? [] : isWhole ? [follower, leader] : [leader] });
+  set({ victims: !page.canAct || !running.includes(leader) || !follower ? [] : isWhole ? [follower, leader] : [leader] });
   page.victimsText = isWhole ? words.text("stage.kill_two") : words.text("stage.kill_another");
   page.running = morning?.state === "running";
   page.canStart = !page.running && morning?.state !== "finishing";

@@ -5,17 +5,21 @@ import { pageClock } from "./lib/clock";
 import { Texts } from "./lib/texts";
 import { Actions, newestSeq } from "./replicas/actions";
 import { Audience } from "./replicas/audience";
-import { columnOf } from "./replicas/columns";
-import { batch, buttonOf, outcomeOf } from "./replicas/outcome";
+import { columnsOf } from "./replicas/columns";
+import { batch, buttonOf, outcomeOf, refusalOf } from "./replicas/outcome";
 import { Replica, type Row } from "./replicas/replica";
 import { readAudience } from "./replicas/requests";
 import type { Scene, Step } from "./replicas/scene";
+import { Servers } from "./replicas/servers";
+import { readTicks, saveTicks } from "./replicas/ticks";
 import { assignChanged } from "./stage/assign";
+import { quorumOf } from "./stage/quorum";
 import { Words } from "./stage/words";
 
 const nodeInterval = 400; // between two requests to a node
 const demoInterval = 1000;
 const maxVisits = 6; // rows from phones that a column keeps
+const rosterInterval = 500;
 const steps: Step[] = ["balance", "realtime", "conflict", "sync", "resilience"];
 
 const root = document.querySelector("#replicas") as HTMLElement;
@@ -25,19 +29,29 @@ const nodes = JSON.parse(root.dataset["nodes"] ?? "[]") as string[];
 
 const scene: Scene = {
   now: performance.now(),
-  replicas: nodes.map((id) => new Replica(id, (row) => receive(id, row))),
+  replicas: [],
+  members: [],
+  resize: {},
   cuts: new Map(),
   trial: { step: steps.find((step) => location.hash === `#${step}`) ?? "balance", attempts: [] },
   received: new Map(),
   visits: new Map(),
 };
 const actions = new Actions(scene, draw);
-const shown = new Set<Step>(); // the steps that have succeeded
+const servers = new Servers(scene, follow, draw);
+const shown = readTicks(); // the steps that have succeeded
 const page = Alpine.reactive(view());
 const audience = new Audience(words);
 const invitation = Alpine.reactive(audience.view());
 let isOutdated = false; // the scene has changed since it was drawn
 let isDrawing = false;
+
+/** follow returns a replica that is polled until it is closed. */
+function follow(id: string): Replica {
+  const replica = new Replica(id, (row) => receive(id, row));
+  void repeat(nodeInterval, () => replica.poll(newestSeq(scene)), () => replica.isClosed);
+  return replica;
+}
 
 /** receive notes that a node's stream has delivered a check-in. */
 function receive(node: string, row: Row): void {
@@ -52,13 +66,19 @@ function receive(node: string, row: Row): void {
 function view() {
   const { step, isBusy = false } = scene.trial;
   const outcome = outcomeOf(scene, words);
-  if (outcome.verdict === "done") shown.add(step);
+  if (outcome.verdict === "done" && !shown.has(step)) saveTicks(shown.add(step));
+  const voters = scene.members.filter(({ votes }) => votes).length;
   return {
     step,
     isBusy,
     outcome,
     button: buttonOf(scene, words),
-    columns: scene.replicas.map((replica) => columnOf(replica, scene, format)),
+    canAdd: scene.roster?.can_add ?? false,
+    isChanging: scene.roster?.servers.some(({ state }) => state !== "serving") ?? false,
+    isResizing: scene.resize.isBusy ?? false,
+    refusal: refusalOf(scene, words),
+    quorum: voters > 0 ? quorumOf(voters, words) : "",
+    columns: columnsOf(scene, format),
     steps: steps.map((id, i) => ({
       id,
       name: [shown.has(id) ? "✓" : i + 1, words.text(`replicas.step.${id}`)].join(" "),
@@ -71,11 +91,14 @@ function view() {
 function draw(): void {
   isOutdated = false;
   scene.now = performance.now();
+  servers.noteMembers();
   actions.timeReconnection();
   if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
   const { columns, ...rest } = view();
   assignChanged(page, rest);
   assignChanged(invitation, audience.view());
+  document.body.toggleAttribute("data-wide", columns.length > 4);
+  if (columns.map(({ id }) => id).join() !== page.columns.map(({ id }) => id).join()) page.columns = columns;
   page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
 }
 
@@ -96,9 +119,9 @@ async function drawSoon(): Promise<void> {
   isDrawing = false;
 }
 
-/** repeat runs work with pauses in between, while the page is visible. */
-async function repeat(pause: number, work: () => Promise<void>): Promise<never> {
-  for (;;) {
+/** repeat runs work with pauses in between, while the page is visible, until isOver. */
+async function repeat(pause: number, work: () => Promise<void>, isOver = () => false): Promise<void> {
+  while (!isOver()) {
     if (!document.hidden) await work();
     void drawSoon();
     await sleep(pause);
@@ -117,9 +140,13 @@ Alpine.data("replicas", () => ({
     audience.toggle();
     draw();
   },
+  addServer: () => servers.add(),
+  removeServer: (node: string) => servers.remove(node),
   openPhone: () => void open(`/demo/phone?lang=${document.documentElement.lang}`, "phone", "width=420,height=860"),
 }));
+scene.replicas = nodes.map(follow); // until the demo's own list has arrived
+draw();
 Alpine.start();
-for (const replica of scene.replicas) void repeat(nodeInterval, () => replica.poll(newestSeq(scene)));
 void repeat(demoInterval, () => actions.refreshCuts().catch(() => undefined)); // The next request tries again.
 void repeat(demoInterval, () => readAudience().then((report) => audience.update(report), () => undefined));
+void repeat(rosterInterval, () => servers.refresh().catch(() => undefined));

@@ -59,7 +59,7 @@ func (p Page) reconnect(ctx context.Context, cut column) error {
 	}
 	rows := v.Columns[0].own()
 	i := slices.IndexFunc(rows, func(r row) bool {
-		return r.Node == cut.Node && r.Decision == "Accepted" && strings.HasPrefix(cut.Reply, r.Name)
+		return r.Node == cut.Node && r.isRecord() && strings.HasPrefix(cut.Reply, r.Name)
 	})
 	if i < 0 || !v.all(func(c column) bool { return slices.Equal(c.own(), rows) }) {
 		return fmt.Errorf("want a record for %q in equal columns, but the page shows %+v", cut.Reply, v)

@@ -60,6 +60,9 @@ const readView = `new Promise((resolve) => setTimeout(resolve, 100)).then(() => 
 	};
 })`
 
+// isRecord reports whether the row is an accepted arrival or departure.
+func (r row) isRecord() bool { return r.Decision == "In" || r.Decision == "Out" }
+
 // own returns the highlighted rows.
 func (c column) own() []row {
 	return slices.DeleteFunc(slices.Clone(c.Rows), func(r row) bool { return !r.IsOwn })

@@ -118,7 +118,7 @@ func (p Page) CheckIn(ctx context.Context) error {
 	for _, c := range v.Columns {
 		r := c.own()[0]
 		isReported := strings.HasPrefix(v.Headline, r.Name+" checked in at "+r.Node)
-		if r.Seq != v.Columns[0].own()[0].Seq || r.Decision != "Accepted" || r.Note == "" || !isReported {
+		if r.Seq != v.Columns[0].own()[0].Seq || !r.isRecord() || r.Note == "" || !isReported {
 			return fmt.Errorf("want the same record with a delay in each column, but the page shows %+v", v)
 		}
 	}
@@ -171,14 +171,14 @@ func (p Page) race(ctx context.Context) error {
 	}
 	rows := v.Columns[0].own()
 	winner := rows[len(rows)-1]
-	if !strings.HasSuffix(v.Headline, "1 record. The request to "+winner.Node+" won.") {
+	if !winner.isRecord() || !strings.HasSuffix(v.Headline, "1 record. The request to "+winner.Node+" won.") {
 		return fmt.Errorf("the first event is %+v, but the headline is %q", winner, v.Headline)
 	}
 
 	for _, c := range v.Columns {
 		decision, reply := "Duplicate", fmt.Sprintf("Duplicate of %d ", winner.Seq)
 		if c.Node == winner.Node {
-			decision, reply = "Accepted", fmt.Sprintf("Accepted as %d ", winner.Seq)
+			decision, reply = winner.Decision, fmt.Sprintf("Accepted as %d ", winner.Seq)
 		}
 		hasRow := slices.ContainsFunc(rows, func(r row) bool {
 			return r.Node == c.Node && r.Name == winner.Name && r.Decision == decision

@@ -119,6 +119,12 @@ export class Stream {
     socket.close();
   }
 
+  /** close ends the stream permanently. */
+  close(): void {
+    this.drop();
+    this.ended = true;
+  }
+
   /** expectFrame drops the connection unless a frame arrives within a time. A frozen node keeps its connections open. */
   private expectFrame(ms: number): void {
     this.cancelProbe?.();

@@ -10,7 +10,7 @@ import { type Attempt, connected, eventOf, followerOf, type Scene, statusOf, typ
 const maxInFlight = 3;
 
 /** newestSeq returns the newest event that any node has reported. */
-export const newestSeq = ({ replicas }: Scene): number => Math.max(...replicas.map(({ state }) => state?.seq ?? 0));
+export const newestSeq = ({ replicas }: Scene): number => Math.max(0, ...replicas.map(({ state }) => state?.seq ?? 0));
 
 export class Actions {
   private cutsAt = 0; // when the cuts of the scene were requested
@@ -21,6 +21,7 @@ export class Actions {
   select(step: Step): void {
     if (step === this.scene.trial.step) return;
     this.scene.trial = { step, attempts: [] };
+    delete this.scene.resize.failure;
     this.scene.visits.clear();
     this.redraw();
   }
@@ -97,6 +98,7 @@ export class Actions {
   private async begin(step: Step, kept: Attempt[], work: (trial: Trial) => Promise<void>): Promise<void> {
     const trial: Trial = { step, attempts: kept.slice(-batch), isBusy: true };
     this.scene.trial = trial;
+    delete this.scene.resize.failure;
     this.scene.visits.clear();
     this.redraw();
     try {

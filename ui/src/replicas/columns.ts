@@ -1,6 +1,8 @@
 // The texts of a node's column.
 import type { Clock } from "../lib/clock";
 import { hueOf } from "../lib/receipt";
+import { maxLag } from "../stage/cards";
+import { standingOf } from "../stage/demo";
 import type { Words } from "../stage/words";
 import { historyOf } from "./history";
 import { tally } from "./outcome";
@@ -9,15 +11,20 @@ import { type Attempt, type Scene, statusOf } from "./scene";
 
 type Role = "leader" | "follower" | "leaderless" | "cut" | "down" | "connecting";
 
+/** Absence is why the load balancer does not include a node. */
+type Absence = "joining" | "leaving" | "outside";
+
 export interface Column {
   id: string;
-  role: Role;
+  role: Role | Absence;
   roleName: string;
   isCut: boolean;
+  canRemove: boolean;
+  note: string; // why the column has no rows; empty for a server that is serving
   received: number;
   reply: Record<"tone" | "title" | "detail", string>;
   rows: Array<Record<"name" | "note" | "node" | "hue" | "decision" | "tone", string> & { seq: number; isOwn: boolean; isExtra: boolean }>;
-  history: Record<"agreement" | "position" | "text" | "tone", string>;
+  history: Record<"agreement" | "position" | "hash" | "text" | "tone", string>;
 }
 
 export interface Format {
@@ -27,12 +34,57 @@ export interface Format {
 }
 
 const phoneRows = 3;
+const crowdedRows = 5; // Beside four or more servers, the buttons need the room.
 const maxPinned = 6; // The other rows keep moving.
 
 const tones = {
   accepted: "good", duplicate: "warn", review: "info", rejected: "bad", queued: "warn", failed: "bad",
   same: "good", different: "bad", behind: "warn", unknown: "plain",
 };
+
+/** columnsOf returns a column for each of the demo's servers, and for each other member of the cluster. */
+export function columnsOf(scene: Scene, format: Format): Column[] {
+  const { replicas, roster, members } = scene;
+  const others = roster ? [...roster.servers, ...members] : [];
+  const ids = [...new Set([...replicas, ...others].map(({ id }) => id))].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return ids.map((id) => {
+    const replica = replicas.find((other) => other.id === id);
+    return replica ? columnOf(replica, scene, format) : statusColumnOf(id, scene, format.words);
+  });
+}
+
+/** statusColumnOf returns the column of a node that the load balancer does not include. */
+function statusColumnOf(id: string, scene: Scene, words: Words): Column {
+  const role = standingOf(id, scene.roster?.servers) as Absence;
+  return {
+    id,
+    role,
+    roleName: words.text(`replicas.role.${role}`),
+    isCut: false,
+    canRemove: canRemove(id, scene),
+    note: words.text(`replicas.note.${role}`),
+    received: 0,
+    reply: role === "leaving" ? { tone: "warn", title: words.text("replicas.progress.leaving"), detail: "" } : progressOf(id, scene, words),
+    rows: [],
+    history: { agreement: "unknown", position: "", hash: "", text: "", tone: "plain" },
+  };
+}
+
+/** progressOf describes how much of the history a node has, as it has reported that to the leader. */
+function progressOf(id: string, { members }: Scene, { text }: Words): Column["reply"] {
+  const member = members.find((other) => other.id === id);
+  if (!member) return { tone: "warn", title: text("replicas.progress.starting"), detail: "" };
+  if (!member.reachable) return { tone: "warn", title: text("replicas.progress.silent"), detail: "" };
+
+  const newest = Math.max(...members.map(({ seq }) => seq));
+  const detail = text("replicas.progress", String(member.seq), String(newest));
+  const leader = members.find(({ is_leader }) => is_leader);
+  if (leader && newest - member.seq > maxLag) return { tone: "warn", title: text("replicas.progress.copying", leader.id), detail };
+  if (member.is_leader) return { tone: "good", title: text("replicas.role.leader"), detail };
+  return { tone: "good", title: member.votes ? text("replicas.progress.voting") : text("replicas.progress.copied"), detail };
+}
+
+const canRemove = (id: string, { roster }: Scene): boolean => roster?.removable.includes(id) ?? false;
 
 export function columnOf(replica: Replica, scene: Scene, format: Format): Column {
   const { words } = format;
@@ -44,12 +96,15 @@ export function columnOf(replica: Replica, scene: Scene, format: Format): Column
     role,
     roleName: words.text(`replicas.role.${role}`, words.age(scene.now - (scene.cuts.get(id) ?? scene.now))),
     isCut: scene.cuts.has(id),
+    canRemove: canRemove(id, scene),
+    note: "",
     received: scene.received.get(id) ?? 0,
     reply: replyOf(id, scene, format),
     rows: rowsOf(replica, scene, format),
     history: {
       agreement,
-      position: hash && words.text("replicas.position", String(seq), hash.slice(0, 6)),
+      position: hash && words.text("replicas.position", String(seq)),
+      hash: hash && words.text("replicas.hash", hash.slice(0, 6)),
       text: words.text(`replicas.history.${agreement}`, behind),
       tone: tones[agreement],
     },
@@ -95,7 +150,7 @@ function describe({ to, pupil, reply, seen }: Attempt, { words, clock }: Format)
 const newestFirst = (rows: Row[]): Row[] => [...rows].sort((a, b) => b.seq - a.seq);
 
 /** rowsOf returns a node's latest rows. Those of the selected step and of real phones stay among them. */
-function rowsOf({ id, rows }: Replica, { trial, visits }: Scene, { words, clock, names }: Format): Column["rows"] {
+function rowsOf({ id, rows }: Replica, { trial, visits, replicas }: Scene, { words, clock, names }: Format): Column["rows"] {
   const notes = new Map<Row, string>();
   for (const visit of visits.get(id) ?? []) notes.set(visit, "");
   for (const { seen, reply } of trial.attempts) {
@@ -106,15 +161,15 @@ function rowsOf({ id, rows }: Replica, { trial, visits }: Scene, { words, clock,
   }
 
   const pinned = newestFirst([...notes.keys()]).slice(0, maxPinned);
-  const ranked = [...new Set([...pinned, ...rows])].slice(0, maxRows);
+  const ranked = [...new Set([...pinned, ...rows])].slice(0, replicas.length > 3 ? crowdedRows : maxRows);
   return newestFirst(ranked).map((row) => ({
     seq: row.seq,
     name: names[row.user] ?? `#${row.user}`,
     note: notes.get(row) ?? "",
     node: row.node,
     hue: hueOf(row.node),
-    decision: words.text(`replicas.status.${row.decision}`),
-    tone: tones[row.decision],
+    decision: row.decision === "accepted" ? words.text(`replicas.kind.${row.kind}`) : words.text(`replicas.status.${row.decision}`),
+    tone: row.decision === "accepted" && row.kind === "out" ? "plain" : tones[row.decision],
     isOwn: notes.has(row),
     isExtra: ranked.indexOf(row) >= phoneRows,
   }));

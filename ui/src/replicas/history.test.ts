@@ -12,6 +12,8 @@ test.each([
   ["nothing is known without a shared event", [node({ 1: "a" }), node({ 99: "z" })], "unknown 1, unknown 99"],
   ["a dead node confirms nothing", [node({ 1: "a" }), node({ 1: "a" }, { isUp: false })], "unknown 1, unknown 1"],
   ["a node that lags is left out", [node({ 1: "a" }, { expected: 4 }), node({ 4: "d" }), node({ 4: "d" })], "behind 1, same 4, same 4"],
+  ["the leader is never behind", [node({}, { expected: 2, state: { is_leader: true, seq: 1, hashes: { 1: "a" } } }), node({ 1: "a", 2: "b" })], "same 1, same 1"],
+  ["a node that lags is not shown ahead of an older response", [node({ 1: "a" }), node({ 1: "a", 2: "b" }, { expected: 3 })], "unknown 1, same 1"],
 ])("%s", (_, nodes, want) => {
   expect(nodes.map((n) => historyOf(n, nodes)).map((h) => `${h.agreement} ${h.seq}`).join(", ")).toBe(want);
 });

@@ -12,24 +12,25 @@ export interface History {
 
 /**
  * lagOf returns how many events a node lacks. The nodes respond at different times, so only those events count that
- * another node had reported before this node was asked.
+ * another node had reported before this node was asked. The leader has all events, even if it shows them a moment later.
  */
-const lagOf = ({ expected, state }: Replica): number => Math.max(0, expected - (state?.seq ?? 0));
+const lagOf = ({ expected, state }: Replica): number => (state?.is_leader ? 0 : Math.max(0, expected - (state?.seq ?? 0)));
 
-/** historyOf compares a node with all nodes that are up to date, at the newest event for which each has a hash. */
+/**
+ * historyOf compares a node with all nodes that are up to date, at the newest event for which each has a hash. A node
+ * is behind only if it lacks that event, so its column never shows a later event than the leader's column.
+ */
 export function historyOf(replica: Replica, all: Replica[]): History {
   const { seq = 0, hashes = {} } = replica.state ?? {};
   const own: History = { agreement: "unknown", seq, hash: hashes[seq] ?? "", behind: lagOf(replica) };
   if (!replica.isUp) return own;
-  if (own.behind > 0) return { ...own, agreement: "behind" };
 
-  const current = all.filter((other) => other.isUp && lagOf(other) === 0).map(({ state }) => state?.hashes ?? {});
-  const shared = Object.keys(hashes).map(Number).filter((event) => current.every((other) => event in other));
-  if (current.length < 2 || shared.length === 0) return own;
-
-  const event = Math.max(...shared);
-  const hash = hashes[event] ?? "";
-  return { ...own, seq: event, hash, agreement: current.every((other) => other[event] === hash) ? "same" : "different" };
+  const current = all.filter((other) => other.isUp && lagOf(other) === 0);
+  const lists = current.map(({ state }) => state?.hashes ?? {});
+  const event = Math.max(...Object.keys(lists[0] ?? {}).map(Number).filter((n) => lists.every((list) => n in list)));
+  const hash = hashes[event];
+  if (hash === undefined || current.every((other) => other === replica)) return own.behind > 0 ? { ...own, agreement: "behind" } : own;
+  return { ...own, seq: event, hash, agreement: lists.every((list) => list[event] === hash) ? "same" : "different" };
 }
 
 /** areEqualAt reports whether all nodes have the same history up to an event, and their streams have delivered it. */

@@ -34,6 +34,14 @@ export function outcomeOf(scene: Scene, words: Words): Outcome {
   return observe(scene, words) ?? outcome("ready", text(`replicas.question.${trial.step}`), plan);
 }
 
+/** refusalOf explains why no server was added or removed. It returns "" unless that has just happened. */
+export function refusalOf({ resize: { failure } }: Scene, { text }: Words): string {
+  if (!failure) return "";
+  if (failure.http === 0) return text("stage.unanswered");
+  const isKnown = ["busy", "too_many", "too_few", "no_quorum"].includes(failure.code);
+  return isKnown ? text(`replicas.resize.${failure.code}`) : text("replicas.refused", failure.http);
+}
+
 /** tally returns the number of check-ins with each status, such as "Accepted: 20 · Queued: 10". */
 export function tally(attempts: Attempt[], { text }: Words): string {
   const statuses = [...new Set(attempts.flatMap((attempt) => statusOf(attempt) ?? []))].sort();
@@ -61,7 +69,10 @@ function realtime(scene: Scene, words: Words): Outcome | undefined {
   const why = text("replicas.realtime.why");
   if (missing.length > 0) return outcome(waitingSince(sentAt, scene), text("replicas.realtime.missing", pupil.name, words.list(missing)), why);
   const slowest = Math.max(...[...seen.values()].map(({ delay }) => delay));
-  return outcome("done", text("replicas.realtime.done", pupil.name, to, words.duration(slowest)), why);
+  const took = words.duration(slowest);
+  const isAll = scene.members.every(({ id }) => seen.has(id));
+  const headline = isAll ? text("replicas.realtime.done", pupil.name, to, took) : text("replicas.realtime.some", pupil.name, to, took, seen.size);
+  return outcome("done", headline, why);
 }
 
 function conflict({ trial: { attempts } }: Scene, words: Words): Outcome | undefined {

@@ -1,5 +1,5 @@
 // One node's copy of the check-ins, as that node's own stream and API report it.
-import { followNode, type Frame } from "../lib/stream";
+import { followNode, type Frame, type Stream } from "../lib/stream";
 import { abortAfter } from "../lib/timeout";
 
 export type Decision = "accepted" | "duplicate" | "review" | "rejected";
@@ -10,9 +10,19 @@ export interface Row {
   key: string;
   user: number;
   node: string; // that received the request
+  kind: "in" | "out";
   decision: Decision;
   record: number; // that the check-in created or duplicates
   time: number; // from which the check-in counts
+}
+
+/** Member is what a member of the cluster has last reported to a node. */
+export interface Member {
+  id: string;
+  is_leader: boolean;
+  votes: boolean;
+  reachable: boolean;
+  seq: number;
 }
 
 /** State is the response of /admin/replicas/state. */
@@ -23,6 +33,7 @@ export interface State {
   seq: number;
   hashes: Record<number, string>;
   after: number;
+  members: Member[];
 }
 
 export const maxRows = 8;
@@ -32,14 +43,16 @@ const timeout = 5000;
 function rowOf(frame: Frame): Row | undefined {
   const decision = /^attendance\.(accepted|duplicate|review|rejected)$/.exec(String(frame["type"]))?.[1];
   if (!decision) return undefined;
+  const data = frame["data"] as { type: Row["kind"]; timestamp: string };
   return {
     seq: Number(frame.seq),
     key: String(frame["id"]),
     user: Number(frame["user_id"] ?? 0),
     node: String(frame["node_id"]),
+    kind: data.type,
     decision: decision as Decision,
     record: Number(frame["attendance_id"]),
-    time: Date.parse((frame["data"] as { timestamp: string }).timestamp),
+    time: Date.parse(data.timestamp),
   };
 }
 
@@ -50,6 +63,8 @@ export class Replica {
   isStreaming = false;
   streamed = 0; // the last event that the stream has delivered
   expected = 0; // the newest event that any node had reported when the state was requested
+  isClosed = false;
+  private stream: Stream | undefined;
 
   constructor(readonly id: string, private readonly onRow: (row: Row) => void) {}
 
@@ -57,10 +72,16 @@ export class Replica {
   async poll(expected: number): Promise<void> {
     const state = await this.readState().catch(() => undefined);
     this.isUp = state !== undefined || this.isStreaming; // A slow node is not dead.
-    if (!state) return;
+    if (!state || this.isClosed) return;
     if (!this.state) this.follow(state);
     this.state = state;
     this.expected = expected;
+  }
+
+  /** close stops following a node that leaves the cluster. */
+  close(): void {
+    this.isClosed = true;
+    this.stream?.close();
   }
 
   private async readState(): Promise<State | undefined> {
@@ -71,7 +92,7 @@ export class Replica {
 
   private follow({ epoch, after }: State): void {
     this.streamed = after;
-    followNode(this.id, ["attendance"], { epoch, seq: after }, {
+    this.stream = followNode(this.id, ["attendance"], { epoch, seq: after }, {
       connected: (node) => (this.isStreaming = node !== undefined),
       reset: () => location.reload(), // The demo has started again with other data.
       event: (frame) => {

@@ -1,5 +1,6 @@
 // The requests that the page's buttons send.
 import { abortAfter } from "../lib/timeout";
+import type { Server } from "../stage/demo";
 import type { Report } from "./audience";
 import type { Decision } from "./replica";
 
@@ -20,9 +21,9 @@ export interface Reply {
   queuedAt?: number;
 }
 
-/** Failure is a request that has not succeeded. http is 0 without a response. */
+/** Failure is a request that has not succeeded. http is 0 without a response, and code names a problem. */
 export class Failure extends Error {
-  constructor(readonly http: number) {
+  constructor(readonly http: number, readonly code = "") {
     super(`request failed with status ${http}`);
   }
 }
@@ -35,7 +36,10 @@ async function call<T>(method: string, path: string): Promise<T> {
   };
   const response = await fetch(path, { method, signal: abortAfter(timeout), cache: "no-store" }).catch(unanswered);
   if (response.status === 401) location.assign("/");
-  if (!response.ok) throw new Failure(response.status);
+  if (!response.ok) {
+    const problem = (await response.json().catch(() => undefined)) as { code?: string } | undefined;
+    throw new Failure(response.status, problem?.code);
+  }
   return (await response.json().catch(unanswered)) as T;
 }
 
@@ -57,6 +61,19 @@ export async function readCuts(): Promise<Map<string, number>> {
   const { cuts } = await call<{ cuts: Array<{ node: string; for_ms: number }> }>("GET", "/demo/cuts");
   return new Map(cuts.map(({ node, for_ms }) => [node, performance.now() - for_ms]));
 }
+
+/** Roster lists the demo's servers, and the changes that are possible now. */
+export interface Roster {
+  servers: Server[];
+  can_add: boolean;
+  removable: string[];
+}
+
+export const readRoster = (): Promise<Roster> => call("GET", "/demo/servers");
+
+export const addServer = (): Promise<unknown> => call("POST", "/demo/servers");
+
+export const removeServer = (node: string): Promise<unknown> => call("DELETE", `/demo/servers/${node}`);
 
 interface Body {
   status: Decision | "queued" | number; // A problem contains its HTTP status.

@@ -1,6 +1,6 @@
 // What the page has observed. Times are values of performance.now().
-import type { Replica, Row } from "./replica";
-import type { Pupil, Reply } from "./requests";
+import type { Member, Replica, Row } from "./replica";
+import type { Failure, Pupil, Reply, Roster } from "./requests";
 
 export type Step = "balance" | "realtime" | "conflict" | "sync" | "resilience";
 
@@ -33,7 +33,10 @@ export interface Reconnection {
 
 export interface Scene {
   now: number;
-  replicas: Replica[];
+  replicas: Replica[]; // of the servers that are serving
+  roster?: Roster;
+  members: Member[]; // as the leader has last reported them
+  resize: { isBusy?: boolean; failure?: Failure }; // the latest request to add or remove a server
   cuts: Map<string, number>; // since when each node is cut off
   trial: Trial;
   received: Map<string, number>; // how many of this page's check-ins each node has responded to

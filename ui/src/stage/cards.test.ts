@@ -37,3 +37,10 @@ test("a cut-off container can be reconnected without the profile, and its visito
   expect(card).toMatchObject({ buttons: [{ action: "reconnect" }], commands: [] });
   expect(card.figures.at(-1)).toMatchObject({ name: "stage.online", value: "–" });
 });
+
+test("a container that was added by hand has no buttons and no commands", () => {
+  const servers = [{ id: "node-2", state: "serving" }, { id: "node-3", state: "serving" }];
+  const [outside, own] = cards({ servers, compose: { buttons: true, repairs } });
+  expect(outside).toMatchObject({ about: "stage.outside", buttons: [], commands: [] });
+  expect(own.commands).toEqual(commands[1]);
+});

@@ -1,11 +1,11 @@
 // The card of each node: its role in a word and a sentence, its figures, and the buttons and commands of the demo.
-import { canAct, type Compose } from "./demo";
+import { canAct, type Compose, standingOf } from "./demo";
 import { lastingOf } from "./faults";
 import { lastFault, leaderAt, type Scene } from "./scene";
 import type { Member } from "./summary";
 import type { Words } from "./words";
 
-export type Role = "leader" | "follower" | "replica" | "candidate" | "alone" | "cut" | "behind" | "stuck" | "starting" | "frozen" | "down" | "unknown";
+export type Role = "leader" | "follower" | "replica" | "candidate" | "joining" | "alone" | "cut" | "behind" | "stuck" | "starting" | "frozen" | "down" | "unknown";
 
 /** looks has the icon and the tone of each role. */
 const looks: Record<Role, [icon: string, tone: string]> = {
@@ -13,6 +13,7 @@ const looks: Record<Role, [icon: string, tone: string]> = {
   follower: ["server", "plain"],
   replica: ["server", "plain"],
   candidate: ["question", "warn"],
+  joining: ["play", "warn"],
   alone: ["review", "warn"],
   cut: ["review", "bad"],
   behind: ["duplicate", "warn"],
@@ -24,7 +25,7 @@ const looks: Record<Role, [icon: string, tone: string]> = {
 };
 
 /** maxLag is how many events a follower may lack. Its figures are up to half a second older than those of others. */
-const maxLag = 50;
+export const maxLag = 50;
 
 export interface Button {
   action: "kill" | "freeze" | "thaw" | "start" | "reconnect";
@@ -54,6 +55,7 @@ export function roleOf(scene: Scene, member: Member): Role {
   const isOpen = fault?.until === Infinity;
   if (isOpen && fault.kind !== "silent" && fault.kind !== "cut") return fault.kind === "frozen" ? "frozen" : "down";
   if (lastingOf(scene.faults, "cut").has(member.id)) return "cut";
+  if (standingOf(member.id, scene.morning?.servers) === "joining" && member.id !== leader) return "joining";
   if (!member.up && fault?.caughtUp === Infinity) return "starting";
   if (!member.up) return verdict === "unreachable" || scene.summary.blocked?.includes(member.id) ? "unknown" : "down";
   if (member.stall || member.damaged) return "stuck";
@@ -64,6 +66,9 @@ export function roleOf(scene: Scene, member: Member): Role {
   return member.voter ? "follower" : "replica";
 }
 
+/** isOutside reports whether a node was added to a demo by hand. The demo can neither act on it nor send it requests. */
+export const isOutside = ({ morning }: Scene, { id }: Member): boolean => standingOf(id, morning?.servers) === "outside";
+
 /** cardsOf returns the cards. online has the number of connected people by node. */
 export function cardsOf(scene: Scene, online: Map<string, number> | undefined, words: Words): Card[] {
   const { summary } = scene;
@@ -73,17 +78,15 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
     const role = roles[i] ?? "unknown";
     const figure = (name: string, n: number | undefined, tone = ""): Card["figures"][number] =>
       ({ name, value: n === undefined ? "–" : words.number(n), tone: n ? tone : "" });
-    const isKnown = member.applied > 0;
-    const lag = member.up && !member.isCutOff ? member.lag : isKnown && summary.leader ? summary.seq - member.seq : undefined;
+    const lag = member.up && !member.isCutOff ? member.lag : member.seq > 0 && summary.leader ? summary.seq - member.seq : undefined;
     const [icon, tone] = looks[role];
-    const buttons = scene.isDemo ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [];
+    const buttons = scene.isDemo && !isOutside(scene, member) ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [];
     return {
       id: member.id, role, tone, icon: `#icon-${icon}`,
       name: words.text(`stage.role.${role}`),
       about: aboutOf(scene, member, role, words),
       term: member.term ? words.text("stage.term", member.term) : "",
       figures: [
-        figure(words.text("stage.applied"), isKnown ? member.applied : undefined),
         member.up && member.outbox > 0
           ? figure(words.text("stage.held"), member.outbox, "warn")
           : figure(words.text("stage.behind"), lag, ["down", "stuck", "behind"].includes(role) ? tone : ""),
@@ -110,6 +113,7 @@ function commandOf(action: Button["action"], id: string, { repairs }: Compose): 
 
 function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string {
   if (role === "stuck") return member.damaged ? words.text("stage.damaged") : words.text(`stage.stall.${member.stall}`);
+  if (member.up && isOutside(scene, member)) return words.text("stage.outside");
   const fault = lastFault(scene, member.id);
   if (role !== "down" || fault?.until !== Infinity) return words.text(`stage.about.${role}`);
 

@@ -17,6 +17,19 @@ export interface Compose {
   repairs: Record<string, string>; // by node: the command that makes it run again
 }
 
+/** Server is a node that the demo runs. The load balancer includes only those that are serving. */
+export interface Server {
+  id: string;
+  state: "joining" | "serving" | "leaving";
+}
+
+/** Standing is the state of a server, or "outside" for a member of the cluster that was added by hand. */
+type Standing = Server["state"] | "outside";
+
+/** standingOf returns how the demo treats a node. Without the demo's list, every node is serving. */
+export const standingOf = (id: string, servers: Server[] | undefined): Standing =>
+  servers ? (servers.find((server) => server.id === id)?.state ?? "outside") : "serving";
+
 /** Morning is the report of the school morning, with times of the server's clock. */
 export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "review" | "rejected" | "waiting", number> {
   state: string;
@@ -26,6 +39,7 @@ export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "rev
   doubled: number | null;
   compared: number;
   checked: string[] | null;
+  servers: Server[];
   compose?: Compose; // only if the nodes are containers
 }
 

@@ -13,3 +13,9 @@ test("no wire between two cards crosses a third", () => {
     }
   }
 });
+
+test("no wire leads to or from an element without a size", () => {
+  const [card] = row(1, 272, 0);
+  const hidden = { left: -200, right: -200, top: -150, bottom: -150 };
+  expect([routeOf(card, hidden, "copy"), routeOf(hidden, card, "in")]).toEqual([[], []]);
+});

@@ -26,8 +26,11 @@ const clear = 8; // between a wire and a box
 
 const middle = (box: Box): number => Math.round((box.left + box.right) / 2);
 
-/** routeOf returns the corners of a wire. */
+const hasSize = (box: Box): boolean => box.left < box.right && box.top < box.bottom;
+
+/** routeOf returns the corners of a wire. An element that is not laid out yet has no position, and gets no wire. */
 export function routeOf(a: Box, b: Box, kind: Wire["kind"]): Point[] {
+  if (!hasSize(a) || !hasSize(b)) return [];
   if (a.top === b.top) return betweenCards(a, b, kind);
   const [from, to] = [Math.max(a.left, b.left) + 24, Math.min(a.right, b.right) - 24];
   const isFront = a.bottom - a.top < b.bottom - b.top;

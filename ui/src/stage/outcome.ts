@@ -1,11 +1,15 @@
 // The top of the stage: one figure and two sentences.
 import type { Gap } from "./demo";
+import { quorumOf } from "./quorum";
 import { awayOf, type Failover, isFrozen, type Scene } from "./scene";
 import type { Summary } from "./summary";
 import { capital, type Words } from "./words";
 
 /** A failover that is over keeps the headline for so long. */
 const recent = 10 * 60_000;
+
+/** A larger cluster states its quorum. */
+const usualVoters = 3;
 
 /** isCurrent reports whether a failover explains the present state. Another one may have begun without a known fault. */
 function isCurrent(scene: Scene, f: Failover): boolean {
@@ -70,7 +74,9 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   if (!f) return calm(scene, words);
 
   const back = running.filter((id) => f.faults.some(({ node, kind }) => node === id && kind !== "replaced"));
-  return [back.length > 0 ? words.count("stage.back", back.length, words.list(back)) : successor(f, leader, words), spare(scene.summary, words)];
+  const { voters } = scene.summary;
+  const detail = voters > usualVoters ? quorumOf(voters, words) : spare(scene.summary, words);
+  return [back.length > 0 ? words.count("stage.back", back.length, words.list(back)) : successor(f, leader, words), detail];
 }
 
 function successor(f: Failover | undefined, leader: string, { text }: Words): string {
@@ -95,6 +101,7 @@ function calm({ summary, isDemo, morning }: Scene, words: Words): Outcome {
   const { canLose } = summary;
   const spare = canLose > 0 ? words.count("stage.any", canLose, words.spelled(canLose)) : words.text("stage.none");
   const headline = `${servers} ${spare}`;
-  if (!isDemo) return [headline, words.text("stage.works")];
-  return [headline, morning?.state === "running" ? words.text("stage.morning", summary.leader) : words.text("stage.invitation")];
+  const prompt = morning?.state === "running" ? words.text("stage.morning", summary.leader) : words.text("stage.invitation");
+  const detail = isDemo ? prompt : words.text("stage.works");
+  return [headline, summary.voters > usualVoters ? `${detail} ${quorumOf(summary.voters, words)}` : detail];
 }

@@ -26,7 +26,7 @@ function page() {
       node_id: self, leader_id: leader, term: elections.at(-1).term, elections, ...more,
       nodes: ids.map((id) => ({
         id, voter: true, reachable: up.includes(id), last_contact_ms: up.includes(id) ? 100 : now - heard,
-        seq: 100, applied: 120, lag: 0, outbox: 0, started_at: iso(0), http: "", ...nodes[id],
+        seq: 100, lag: 0, outbox: 0, started_at: iso(0), http: "", ...nodes[id],
       })),
     });
     const polls = new Map(ids.map((id) => [id, up.includes(id) ? { view: view(id), at: now, answers: true } : { at: 0, answers: false }]));

@@ -66,12 +66,16 @@ function aheadOf(scene: Scene, f: Failover, words: Words): Step[] {
   const [cut] = lastingOf(scene.faults, "cut");
   if (cut) return undo(text("stage.reconnect", cut));
   if (!scene.isDemo || verdict !== "healthy" || voters < 3 || f.faults.length > 1) return now;
-  return next(scene.faults.some(({ kind }) => kind === "frozen") ? text("stage.try.two") : text("stage.try.freeze"));
+  return next(scene.faults.some(({ kind }) => kind === "frozen") ? killTwo(voters, words) : text("stage.try.freeze"));
 }
 
+/** killTwo returns the advice to kill two servers. Five voters keep their quorum. */
+const killTwo = (voters: number, { text }: Words): string => (voters < 5 ? text("stage.try.two") : text("stage.try.two.spare"));
+
 /** guideOf returns what to try in a demo in which nothing has failed yet. */
-export function guideOf({ summary, morning }: Scene, { text }: Words): Step[] {
-  const all = [text("stage.try.morning"), text("stage.try.kill", summary.leader), text("stage.try.start"), text("stage.try.freeze"), text("stage.try.two")];
+export function guideOf({ summary, morning }: Scene, words: Words): Step[] {
+  const { text } = words;
+  const all = [text("stage.try.morning"), text("stage.try.kill", summary.leader), text("stage.try.start"), text("stage.try.freeze"), killTwo(summary.voters, words)];
   const steps = summary.voters < 3 ? [text("stage.try.morning"), text("stage.try.only", summary.leader), text("stage.try.start")] : all;
   const current = morning?.state === "running" ? 1 : 0;
   return steps.map((step, i) => ({ time: String(i + 1), tone: i <= current ? "good" : "plain", text: step }));

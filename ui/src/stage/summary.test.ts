@@ -85,3 +85,8 @@ test.each([
   const refusing = { ...view("n2", "n2", 7), refusals: [{ node_id: "n1", cause }] };
   expect(summarize([down(), up(refusing), down()]).blocked).toEqual(link);
 });
+
+test("a leader trails its followers only if it is stalled", () => {
+  const lagOfLeader = (n1) => summarize([down(), up(view("n2", "n1", 7, "n1 n3", { n1 })), up(view("n3", "n1", 7, "n1 n2", { n1 }))]).members[0].lag;
+  expect([lagOfLeader({ lag: 4 }), lagOfLeader({ lag: 4, stall: "disk" })]).toEqual([0, 4]);
+});

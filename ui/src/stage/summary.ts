@@ -6,9 +6,9 @@ export interface NodeView {
   http: string;
   state: string;
   voter: boolean;
+  replica?: boolean; // it will never vote
   reachable: boolean;
   last_contact_ms: number | null;
-  applied: number;
   seq: number;
   lag: number;
   outbox: number;
@@ -163,7 +163,8 @@ function memberOf(seen: NodeView, polls: Map<string, Poll>, alive: Map<string, V
     isCutOff: false,
     voter: seen.voter,
     seq: Math.max(own.seq, seen.seq),
-    applied: Math.max(own.applied, seen.applied),
+    // A leader that works has every event. Its lag means only that its report is older than a follower's.
+    lag: id === leader && !own.stall && !own.damaged ? 0 : own.lag,
     term: alive.get(id)?.term ?? (poll?.view && !poll.view.isDerived ? poll.view.term : 0),
     heard: lastHeard(id, polls),
     candidate: up ? Date.parse(poll?.view?.candidate_since ?? "") : NaN,

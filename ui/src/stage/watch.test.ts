@@ -20,7 +20,7 @@ function viewOf(self, slow = 0) {
   const elections = now >= Date.parse(second.at) ? [second, first] : [first];
   const nodes = ids.map((id) => {
     const age = 100 + (id === "n1" ? Math.max(0, now - killed) : 0);
-    return { id, voter: true, reachable: age < 2000, last_contact_ms: age, seq: 1, applied: 1, started_at: iso(0) };
+    return { id, voter: true, reachable: age < 2000, last_contact_ms: age, seq: 1, started_at: iso(0) };
   });
   return { node_id: self, leader_id: elections[0].leader, term: elections[0].term, now: iso(now - slow), elections, nodes };
 }

@@ -1,5 +1,6 @@
 // Which wires there are, and how much passes each. The rates come from the counters of the nodes.
 import type { Copy } from "./copies";
+import { standingOf } from "./demo";
 import type { Wire } from "./flow";
 import type { Rates } from "./rates";
 import type { Scene } from "./scene";
@@ -16,14 +17,13 @@ export function wiresOf({ summary, morning, now }: Scene, copies: Copy[], servin
   for (const { id, up, isCutOff, received, seq } of members) {
     const [arriving, copied] = [rates.of(`received ${id}`, received, now), rates.of(`seq ${id}`, seq || undefined, now)];
     const follows = leader !== "" && id !== leader;
+    if (standingOf(id, morning?.servers) === "serving") wires.push({ from: front, to: id, kind: up ? "in" : "cut", rate: up ? arriving : 0 });
     if (!up) {
-      wires.push({ from: front, to: id, kind: "cut", rate: 0 });
       if (follows) wires.push({ from: leader, to: id, kind: "cut", rate: 0 });
       continue;
     }
 
     total += arriving;
-    wires.push({ from: front, to: id, kind: "in", rate: arriving });
     if (follows && isCutOff) wires.push({ from: leader, to: id, kind: "cut", rate: 0 });
     if (!follows || isCutOff) continue;
     wires.push({ from: id, to: leader, kind: "in", rate: arriving, label: words.text("stage.passes") });
