@@ -25,6 +25,10 @@ bench-replicas: build ## Benchmark: measure the demo's Replicas page (REPLICAS: 
 bench-audience: build ## Benchmark: measure a class that joins the demo by phone (AUDIENCE: arguments)
 	go run ./tests/bench/audience $(AUDIENCE)
 
+.PHONY: bench-grow
+bench-grow: build ## Benchmark: measure how soon a server that is added to the demo serves (GROW: arguments)
+	go run ./tests/bench/grow $(GROW)
+
 .PHONY: bench-faults
 bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
 	go run ./tests/bench/faults $(FAULTS)

@@ -33,6 +33,7 @@ func TestNginxOfTheDemoServesPlainHTTPAndTheDemosRoutes(t *testing.T) {
 		"GET /n/node-3":                  "node-3",
 		"POST /n/node-3" + checkIns:      "node-3",
 		"PUT /demo/cuts/node-1":          "demo",
+		"GET /demo/servers":              "demo",
 		"GET /demo/phone/sign-in":        "demo",
 		"POST /demo/resume":              "demo",
 		"GET /demo/audience":             "demo",

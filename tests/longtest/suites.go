@@ -146,6 +146,8 @@ var All = []Suite{
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
 		checks("demo/*.go deploy/deploy.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),
+	long("resize", "./tests/system", "TestDemoFinishesEachChangeOfItsServersDespiteFaults").
+		checks("demo/*.go demo/front demo/proc cluster/admission.go cluster/promotion.go cluster/removal.go"),
 	long("chaos", "./tests/system", "TestChaos").set("RACE=1").
 		checks("client/chaos demo/front demo/proc cluster queue"),
 

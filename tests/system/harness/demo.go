@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/client/api"
@@ -155,6 +156,26 @@ func (d *Demo) Control(ctx context.Context, admin api.Client, node, action strin
 		return fmt.Errorf("%s of %s: %s", action, node, resp)
 	}
 	return nil
+}
+
+// AwaitServing waits until the demo consists of exactly the given nodes, and the load balancer includes them all.
+func (d *Demo) AwaitServing(ctx context.Context, admin api.Client, nodes ...string) error {
+	return api.Await(ctx, func() error {
+		var list struct{ Servers []struct{ ID, State string } }
+		if err := admin.Get(ctx, "/demo/servers", &list); err != nil {
+			return err
+		}
+		var serving []string
+		for _, s := range list.Servers {
+			if s.State == "serving" {
+				serving = append(serving, s.ID)
+			}
+		}
+		if len(serving) != len(list.Servers) || !slices.Equal(serving, nodes) {
+			return fmt.Errorf("the servers are %v, want %v", list.Servers, nodes)
+		}
+		return nil
+	})
 }
 
 // Log returns the output of the demo and its nodes.
