@@ -122,10 +122,16 @@ func (l *layout) ports(nodes []nodeLayout) (ports []int) {
 func (l *layout) lastPort() int { return slices.Max(l.ports(l.list())) }
 
 // add stores a new node, which is joining. Its ports are free, and differ from those of the nodes that are down.
-func (l *layout) add() (n nodeLayout, err error) {
+// Its name differs from those of the cluster's members, which may include a node that was added by hand.
+func (l *layout) add(members ...string) (n nodeLayout, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	n = nodeLayout{ID: nodeName(l.Last + 1), Joining: true}
+	number := l.Last + 1
+	for slices.Contains(members, nodeName(number)) {
+		number++
+	}
+	n = nodeLayout{ID: nodeName(number), Joining: true}
+
 	taken := l.ports(l.Nodes)
 	for _, port := range []*int{&n.HTTP, &n.Peer, &n.Gossip} {
 		if *port, err = freePort(l.front+l.Founders+1, taken...); err != nil {
@@ -133,7 +139,7 @@ func (l *layout) add() (n nodeLayout, err error) {
 		}
 		taken = append(taken, *port)
 	}
-	l.Last++
+	l.Last = number
 	return n, l.save(append(slices.Clone(l.Nodes), n))
 }
 

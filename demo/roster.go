@@ -64,7 +64,7 @@ func (r *roster) checkAdd() error { return checkGrowth(r.layout.info()) }
 
 func (r *roster) checkRemove(id string) error { return checkShrinkage(r.layout.info(), id) }
 
-func (r *roster) add(token string) error {
+func (r *roster) add(ctx context.Context, token string) error {
 	r.changing.Lock()
 	defer r.changing.Unlock()
 	if !r.isOpen {
@@ -73,15 +73,20 @@ func (r *roster) add(token string) error {
 	if err := r.checkAdd(); err != nil {
 		return err
 	}
+	caller := r.session(token)
+	members, err := readMembers(ctx, caller)
+	if err != nil {
+		return err
+	}
 
-	n, err := r.layout.add()
+	n, err := r.layout.add(members...)
 	if err != nil {
 		return err
 	}
 	if err := r.startNode(n); err != nil {
 		return errors.Join(err, r.forget(n.ID))
 	}
-	r.resume(n, r.session(token))
+	r.resume(n, caller)
 	return nil
 }
 
@@ -98,8 +103,8 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 		return err
 	}
 	caller := r.session(token)
-	if view, err := caller.Cluster(ctx); err != nil || view.LeaderID == "" {
-		return errNoQuorum
+	if _, err := readMembers(ctx, caller); err != nil {
+		return err
 	}
 
 	r.pause() // A node that is joining must not begin to serve from here on.
@@ -107,6 +112,18 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 	n, _ := r.layout.node(id)
 	r.resume(n, caller)
 	return err
+}
+
+// readMembers returns the names of the cluster's members. It returns errNoQuorum unless the cluster has a leader.
+func readMembers(ctx context.Context, caller api.Client) (names []string, err error) {
+	view, err := caller.Cluster(ctx)
+	if err != nil || view.LeaderID == "" {
+		return nil, errNoQuorum
+	}
+	for _, n := range view.Nodes {
+		names = append(names, n.ID)
+	}
+	return names, nil
 }
 
 // beginRemoval marks a node as leaving, and removes it from the cluster. It undoes the mark if the cluster refuses.

@@ -35,7 +35,7 @@ type resizer interface {
 	checkAdd() error
 	checkRemove(id string) error
 	// add starts a new node, which is then joining.
-	add(token string) error
+	add(ctx context.Context, token string) error
 	// remove makes a node leave. It returns nil for a node that is already leaving.
 	remove(ctx context.Context, token, id string) error
 }
@@ -45,7 +45,7 @@ type fixedSize struct{}
 
 func (fixedSize) checkAdd() error                              { return errFixed }
 func (fixedSize) checkRemove(string) error                     { return errFixed }
-func (fixedSize) add(string) error                             { return errFixed }
+func (fixedSize) add(context.Context, string) error            { return errFixed }
 func (fixedSize) remove(context.Context, string, string) error { return errFixed }
 
 // Server is a node that the demo runs.
@@ -80,7 +80,7 @@ func (s serverRoutes) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET "+serversPath, func(w http.ResponseWriter, _ *http.Request) { s.respond(w, nil) })
 	mux.HandleFunc("POST "+serversPath, func(w http.ResponseWriter, r *http.Request) {
-		s.respond(w, s.sizer.add(tokenOf(r)))
+		s.respond(w, s.sizer.add(r.Context(), tokenOf(r)))
 	})
 	mux.HandleFunc("DELETE "+serversPath+"/{node}", func(w http.ResponseWriter, r *http.Request) {
 		// The change is completed even if the browser leaves the page.

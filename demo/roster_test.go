@@ -74,11 +74,11 @@ func TestChangedLayoutIsReusedWithItsFirstOrCurrentSize(t *testing.T) {
 	}
 	_, errFourth := l.add()
 	errRemove := l.remove("n4")
-	added, errAgain := l.add()
+	added, errAgain := l.add("n5") // n5 was added by hand.
 	if err := errors.Join(errFourth, errRemove, errAgain); err != nil {
 		t.Fatal(err)
 	}
-	if added.ID != "n5" || added.state() != Joining {
+	if added.ID != "n6" || added.state() != Joining {
 		t.Errorf("node after a removal: %+v", added)
 	}
 	// No node runs, so only the layout shows which ports are taken.
