@@ -24,14 +24,16 @@ func (s *supervisor) awaitNodes(ctx context.Context) error {
 	for {
 		late := ""
 		for _, n := range serving(s.layout.info()) {
-			switch {
-			case ready[n.ID]:
-			case api.Client{HTTP: s.client, Base: n.URL}.Ready(ctx) == nil:
-				ready[n.ID] = true
-				fmt.Fprintf(s.cfg.Out, "%s is ready after %.1f s\n", n.ID, time.Since(started).Seconds())
-			default:
-				late = n.ID
+			if ready[n.ID] {
+				continue
 			}
+			node := api.Client{HTTP: s.client, Base: n.URL}
+			if node.Ready(ctx) != nil {
+				late = n.ID
+				continue
+			}
+			ready[n.ID] = true
+			fmt.Fprintf(s.cfg.Out, "%s is ready after %.1f s\n", n.ID, time.Since(started).Seconds())
 		}
 		if late == "" {
 			return nil

@@ -93,7 +93,8 @@ func (d *resizedDemo) awaitVoters(nodes ...string) (leader string) {
 			return err
 		}
 		isVoter := func(n api.Node, id string) bool { return n.ID == id && n.Voter && n.Reachable }
-		if leader = view.LeaderID; leader == "" || !slices.EqualFunc(view.Nodes, nodes, isVoter) {
+		leader = view.LeaderID
+		if leader == "" || !slices.EqualFunc(view.Nodes, nodes, isVoter) {
 			return fmt.Errorf("want the voters %v: %s", nodes, view.Raw)
 		}
 		return nil

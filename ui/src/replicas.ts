@@ -91,13 +91,13 @@ function view() {
 function draw(): void {
   isOutdated = false;
   scene.now = performance.now();
+  scene.isInviting = audience.view().isShown;
   servers.noteMembers();
   actions.timeReconnection();
   if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
   const { columns, ...rest } = view();
   assignChanged(page, rest);
   assignChanged(invitation, audience.view());
-  document.body.toggleAttribute("data-wide", columns.length > 4);
   if (columns.map(({ id }) => id).join() !== page.columns.map(({ id }) => id).join()) page.columns = columns;
   page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
 }

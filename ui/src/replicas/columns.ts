@@ -34,7 +34,7 @@ export interface Format {
 }
 
 const phoneRows = 3;
-const crowdedRows = 5; // Beside four or more servers, the buttons need the room.
+const crowdedRows = 5; // The QR code, or the button that removes a server, needs the room.
 const maxPinned = 6; // The other rows keep moving.
 
 const tones = {
@@ -150,7 +150,7 @@ function describe({ to, pupil, reply, seen }: Attempt, { words, clock }: Format)
 const newestFirst = (rows: Row[]): Row[] => [...rows].sort((a, b) => b.seq - a.seq);
 
 /** rowsOf returns a node's latest rows. Those of the selected step and of real phones stay among them. */
-function rowsOf({ id, rows }: Replica, { trial, visits, replicas }: Scene, { words, clock, names }: Format): Column["rows"] {
+function rowsOf({ id, rows }: Replica, { trial, visits, replicas, isInviting }: Scene, { words, clock, names }: Format): Column["rows"] {
   const notes = new Map<Row, string>();
   for (const visit of visits.get(id) ?? []) notes.set(visit, "");
   for (const { seen, reply } of trial.attempts) {
@@ -161,7 +161,7 @@ function rowsOf({ id, rows }: Replica, { trial, visits, replicas }: Scene, { wor
   }
 
   const pinned = newestFirst([...notes.keys()]).slice(0, maxPinned);
-  const ranked = [...new Set([...pinned, ...rows])].slice(0, replicas.length > 3 ? crowdedRows : maxRows);
+  const ranked = [...new Set([...pinned, ...rows])].slice(0, replicas.length > 3 || isInviting ? crowdedRows : maxRows);
   return newestFirst(ranked).map((row) => ({
     seq: row.seq,
     name: names[row.user] ?? `#${row.user}`,

@@ -35,6 +35,7 @@ export interface Scene {
   now: number;
   replicas: Replica[]; // of the servers that are serving
   roster?: Roster;
+  isInviting?: boolean; // the page shows the QR code for the audience
   members: Member[]; // as the leader has last reported them
   resize: { isBusy?: boolean; failure?: Failure }; // the latest request to add or remove a server
   cuts: Map<string, number>; // since when each node is cut off
