@@ -256,7 +256,20 @@ func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	if err != nil {
 		return nil, invalid.New("delete", invalid.NotID)
 	}
-	return in.orReturn("withdrawn", done(childPath, "withdrawn")), link.Withdraw(r.Context(), r.Caller, id)
+	if err := link.Withdraw(r.Context(), r.Caller, id); err != nil {
+		return nil, err
+	}
+
+	var withdrawn details
+	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+		note, err := tx.Fact(attendance.NoteFact, id)
+		if err != nil {
+			return err
+		}
+		withdrawn.addFact(note)
+		return nil
+	})
+	return in.orReturn("withdrawn", done(childPath, "withdrawn")).naming(withdrawn), err
 }
 
 func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, error) {

@@ -234,7 +234,9 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(batchAt(batch.ID), "batch_saved").naming(batchDetails(batch)), nil
+	saved := batchDetails(batch)
+	saved.groups = groups
+	return done(batchAt(batch.ID), "batch_saved").naming(saved), nil
 }
 
 // changeBatch sets the state of the batch in the path, or the other fields.

@@ -46,6 +46,7 @@ const (
 	detailsSeconds = 60
 	maxDetails     = 600 // bytes; nginx allows 4 KiB for all headers of a response
 	maxNamed       = 3   // people or groups; further ones are counted
+	maxRuns        = 7   // likewise; the sheet for leave has seven tiles
 )
 
 // naming adds details to the success message of then, which must end in done.
@@ -184,6 +185,9 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 	var days, times []string
 	for _, run := range append([]attendance.DayRange{d.days}, d.runs...) {
 		days = append(days, daysText(lang, run))
+	}
+	if len(d.runs) > maxRuns {
+		days = []string{lang.Text("saved.others", joinSome(days[:1+maxRuns], ", "), len(d.runs)-maxRuns)}
 	}
 	for _, m := range d.times {
 		times = append(times, lang.Time(wallTime(m)))

@@ -144,7 +144,7 @@ func TestFormerListsLeadToTheirSectionOfSchoolTime(t *testing.T) {
 	for from, want := range map[string]string{
 		"/admin/hours":                   "/admin/time#others",
 		"/admin/hours?q=citra&lang=en":   "/admin/time?q=citra&lang=en#others",
-		"/admin/calendar?did=fact_saved": "/admin/time?did=fact_saved#days",
+		"/admin/calendar?did=days_imported": "/admin/time?did=days_imported#days",
 	} {
 		if got := s.get(adminID, from).Header.Get("Location"); got != want {
 			t.Errorf("%s leads to %q, want %q", from, got, want)
