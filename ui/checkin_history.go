@@ -7,8 +7,9 @@ import (
 
 // History shows the user's own month, notes and records.
 type History struct {
-	Inputs            // of a request for leave
-	Month      *Month // nil for a person without a group
+	Inputs              // of a request for leave
+	Month      *Month   // nil for a person without a group
+	Semester   Semester // of that month; only for a pupil
 	Notes      []Note
 	MayRequest bool
 	Sheet      *LeaveSheet // nil unless it is open

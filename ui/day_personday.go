@@ -48,7 +48,8 @@ type Semester struct {
 	Totals    []Total // without the codes that no day has
 	Coverage  Counting
 	IsCurrent bool
-	IsExtract bool // the user may see only some of the days
+	IsExtract bool   // the user may see only some of the days
+	Sheet     string // URL of the sheet to print; "" on the pupil's own page, and for staff
 }
 
 // Sighting is an observation: a roll call or a lesson has marked the person present or absent.

@@ -40,6 +40,7 @@ var sections = map[string]string{
 	"StandIn":     "principal#a-teacher-is-away",
 	"Groups":      "principal#the-overview",
 	"Recap":       "recap",
+	"SingleSheet": "recap#more-sheets",
 	"MonthPapers": "recap#close-a-month",
 	"MonthEnd":    "recap#close-a-month",
 	"Reviews":     "phones#decide-a-phones-time",

@@ -20,6 +20,8 @@ type Recap struct {
 
 	// URLs; "" for none.
 	Previous, Next, Index, All string
+	Summary, Absentees         string // of the whole school
+	Notes                      string // the file with the notes of the only sheet
 
 	NoClass  bool // the user sees no group on these days
 	TooLarge bool // for one file

@@ -140,6 +140,10 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	if d.Month, err = readMonth(tx, user, day, link, false); err != nil || tx.Viewer.Role != attendance.Student {
 		return err
 	}
+	if d.Semester, err = readSemesterBeside(tx, user, day, d.Month); err != nil {
+		return err
+	}
+
 	days := day.Month()
 	if days.Has(today) {
 		days = min(days.Since, tx.RecentDays().Since).Onwards()

@@ -207,30 +207,42 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 }
 
 // readSemester reads the totals of the day's semester, unless the caller sees only that day.
-func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) error {
+func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
 	if d.Month == nil {
 		return nil
 	}
-	sum, err := recap.ReadPersonTotals(tx, p.user.ID, p.day)
-	if err != nil {
+	if d.Semester, err = readSemesterBeside(tx, p.user.ID, p.day, d.Month); err != nil {
 		return err
 	}
+	if p.user.Role == attendance.Student {
+		d.Semester.Sheet = address(pathOf(pupilSheetPath, p.user.ID), "date", p.day.String())
+	}
+	return nil
+}
 
-	days := recap.Semester(p.day)
-	d.Semester = ui.Semester{
+// readSemesterBeside returns a person's totals in the semester of a day, for a page that also shows a month. If both
+// begin to count on the same day, it removes that notice from the month.
+func readSemesterBeside(tx *access.Scope, user uint64, day attendance.Day, month *ui.Month) (ui.Semester, error) {
+	sum, err := recap.ReadPersonTotals(tx, user, day)
+	if err != nil {
+		return ui.Semester{}, err
+	}
+
+	days := recap.Semester(day)
+	semester := ui.Semester{
 		Dates: ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()}, Coverage: uiCoverage(sum.Coverage),
 		IsCurrent: days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
 	}
-	if !d.Semester.IsExtract && d.Semester.Coverage == d.Month.Coverage { // The semester's row has said it.
-		d.Month.Coverage = ui.Counting{}
+	if !semester.IsExtract && semester.Coverage == month.Coverage {
+		month.Coverage = ui.Counting{}
 	}
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		if n := sum.Totals[code]; n > 0 {
-			d.Semester.Totals = append(d.Semester.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(n)})
+			semester.Totals = append(semester.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(n)})
 		}
 	}
 	if n := sum.Totals[attendance.Unknown]; n > 0 {
-		d.Semester.Totals = append(d.Semester.Totals, ui.Total{Code: ui.Unknown, Halves: int(n)})
+		semester.Totals = append(semester.Totals, ui.Total{Code: ui.Unknown, Halves: int(n)})
 	}
-	return nil
+	return semester, nil
 }

@@ -50,6 +50,10 @@ const (
 const (
 	monthEndPath        = "/month-end"
 	recapPath           = "/recap"
+	absenteesPath       = "/recap/absentees"
+	summaryPath         = "/recap/summary"
+	classNotesPath      = "/recap/notes"
+	pupilSheetPath      = "/people/{id}/semester"
 	earlierTotalsPath   = "/recap/{id}/earlier-totals"
 	atRiskPath          = "/at-risk"
 	weeksPath           = "/weeks"

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -120,6 +121,13 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	if len(d.List) > 1 && seesSchool && !list.IsTooLarge && sel.View != recap.ReportCard { // That counts a day twice.
 		d.School = uiSchool(recap.SchoolOf(list.Sheets), lang)
+	}
+	if seesSchool && sel.GroupID == 0 && !all && len(list.Sheets) > 0 {
+		d.Summary = address(summaryPath, datesOf(sel.Days)...)
+		d.Absentees = address(absenteesPath, "date", min(attendance.DateOf(d.Now), sel.Days.Until-1).String())
+	}
+	if single && !list.Sheets[0].IsOfStaff() && list.Sheets[0].HasRoll {
+		d.Notes = address(classNotesPath, datesOf(sel.Days, "group_id", web.Cursor(list.Sheets[0].GroupID))...)
 	}
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)

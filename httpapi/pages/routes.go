@@ -45,6 +45,7 @@ func (s *Site) Routes() []auth.Route {
 
 		// These are the reports.
 		s.recapRoutes(),
+		s.paperRoutes(),
 		s.earlierTotalsRoutes(),
 		s.monthEndRoutes(),
 		s.timesheetRoutes(),

@@ -453,8 +453,16 @@ var probes = map[string]probe{
 	"POST /admin/address":        button("", "method=http&domain=a.sch.id"),
 	"POST /admin/address/delete": button("", "delete=domain"),
 
-	"GET /api/v1/recap":     {shows: `"user_id":{user},`, noOwn: true},
-	"GET /recap":            {path: "/recap?all=true", shows: `href="/people/{user}/days`, noOwn: true},
+	"GET /api/v1/recap":               {shows: `"user_id":{user},`, noOwn: true},
+	"GET /recap":                      {path: "/recap?all=true", shows: `href="/people/{user}/days`, noOwn: true},
+	"GET /recap/absentees":            {counts: true},
+	"GET /recap/absentees/excel":      {counts: true},
+	"GET /recap/summary":              {counts: true},
+	"GET /recap/summary/excel":        {counts: true},
+	"GET /recap/notes":                {path: "/recap/notes?group_id={group}", noOwn: true},
+	"GET /people/{id}/semester":       {path: "/people/{user}/semester", noOwn: true},
+	"GET /people/{id}/semester/excel": {path: "/people/{user}/semester/excel", noOwn: true},
+
 	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
 	"POST /recap": {
 		path: "/recap?month=2026-10&group_id=1", media: formMedia, body: "reason=x", want: []int{http.StatusConflict},

@@ -70,6 +70,8 @@ var (
 		GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
 		GET /month-end/{month}, POST /month-end/{month}, GET /month-end/{month}/sheets, GET /month-end/{month}/excel,
 		GET /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals/delete,
+		GET /recap/absentees, GET /recap/absentees/excel, GET /recap/summary, GET /recap/summary/excel,
+		GET /recap/notes, GET /people/{id}/semester, GET /people/{id}/semester/excel,
 		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
 )
 

@@ -3,7 +3,8 @@
 //
 // [Read] returns a [Sheet] per group. [Sheet.Table] produces the single table behind the screen, print, XLSX and CSV
 // views. [RunReport] writes a large file in a job, [ReadList] lists the groups of a large school, and [SchoolOf]
-// totals the classes. A [ChangeIndex] lists the closed months that differ from their revisions.
+// totals the classes. [ReadPersonSheet] returns the semester of one pupil. A [ChangeIndex] lists
+// the closed months that differ from their revisions.
 //
 // # Invariants
 //

@@ -10,6 +10,38 @@ type PersonTotals struct {
 	Totals    attendance.Totals
 	Coverage  attendance.Coverage
 	IsExtract bool // the caller may see only some of the person's school days, and Totals omits the others
+
+	Parts []PersonPart   // ascending; their sum is Totals
+	Last  attendance.Day // the last school day that is counted from attendance codes; 0 for none
+
+	row       Row    // has the user, the days that were not taken, and the gaps
+	lastClass uint64 // on the day Last; 0 for none
+}
+
+// PersonPart is a month of [PersonTotals], or the days of totals that were copied from a paper register.
+type PersonPart struct {
+	Days     attendance.DayRange
+	Totals   attendance.Totals
+	IsCopied bool
+}
+
+// addCopied adds totals from a paper register.
+func (sum *PersonTotals) addCopied(x attendance.EarlierTotals) {
+	part := PersonPart{Days: x.Days(), IsCopied: true}
+	part.Totals.AddMissed(x.Missed)
+	sum.Totals.AddMissed(x.Missed)
+	sum.Parts = append(sum.Parts, part)
+}
+
+// addDay adds the attendance codes of a school day. The days must be added in order.
+func (sum *PersonTotals) addDay(day attendance.Day, letters attendance.Letters) {
+	if n := len(sum.Parts); n == 0 || sum.Parts[n-1].IsCopied || sum.Parts[n-1].Days != day.Month() {
+		sum.Parts = append(sum.Parts, PersonPart{Days: day.Month()})
+	}
+	sum.Parts[len(sum.Parts)-1].Totals.Add(letters)
+	sum.Totals.Add(letters)
+	sum.row.NotTaken.Add(day, letters)
+	sum.Last = day
 }
 
 // ReadPersonTotals returns a person's totals in the semester of a day. Like a report card, they include the totals from
@@ -36,10 +68,10 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		return PersonTotals{}, err
 	}
 
-	sum := PersonTotals{Coverage: row.Coverage}
+	sum := PersonTotals{Coverage: row.Coverage, row: Row{User: u}}
 	for _, x := range row.Earlier {
 		if seen, _ := visible.Find(x.Days()); x.Days().Within(seen) == x.Days() {
-			sum.Totals.AddMissed(x.Missed)
+			sum.addCopied(x)
 		} else {
 			sum.IsExtract = true
 		}
@@ -49,11 +81,21 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		if day > s.Today() {
 			break
 		}
+		if !IsSchoolDay(letters) {
+			continue
+		}
 		if visible.Overlaps(day.Only()) {
-			sum.Totals.Add(letters)
-		} else if IsSchoolDay(letters) {
+			sum.addDay(day, letters)
+		} else {
 			sum.IsExtract = true
 		}
+	}
+
+	if sum.Last != 0 && !sum.IsExtract {
+		sum.row.Gaps = person.Facts.Gaps(attendance.DayRange{Since: days.Since, Until: sum.Last + 1}, 0, row.Earlier)
+	}
+	if classes := person.Facts.Classes(sum.Last); len(classes) > 0 {
+		sum.lastClass = classes[0]
 	}
 	return sum, nil
 }

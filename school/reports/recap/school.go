@@ -1,9 +1,11 @@
 package recap
 
 import (
+	"context"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
@@ -14,6 +16,24 @@ type School struct {
 	NotTaken NotTaken
 	Pupils   int // one who has changed class counts once
 	Days     int // on which a class had school
+
+	IsExtract bool // it has only the classes that the caller may see
+}
+
+// ReadSchool returns the totals of all classes on some days, however large the school is. A teacher gets an extract
+// with her own classes.
+func ReadSchool(ctx context.Context, s *access.Scope, days attendance.DayRange) (School, error) {
+	sel := Selection{Days: days, View: Totals}
+	if days == days.Since.Month() { // Only this view has the revisions.
+		sel.View = Days
+	}
+	sheets, err := ReadEach(s, sel, ctx.Err)
+	if err != nil {
+		return School{}, err
+	}
+	school := SchoolOf(sheets)
+	school.IsExtract = !s.ToSeeRecaps(days).AllPupils()
+	return school, nil
 }
 
 // SchoolOf sums up the classes among some sheets.
@@ -40,7 +60,8 @@ func SchoolOf(sheets []Sheet) (school School) {
 	return school
 }
 
-// Table returns a row for each class with the totals and the revision of its sheet. It needs at least one class.
+// Table returns a row for each class with its totals and, for a month, the revision of its sheet. It needs at least one
+// class.
 func (school School) Table(l sheet.Language) sheet.Table {
 	first := school.Classes[0]
 	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Totals: school.Totals, NotTaken: school.NotTaken}
@@ -51,8 +72,13 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	t := sum.Table(l)
 	t.Name, t.School = l.Text("recap.school"), first.School
 	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
-	if slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
+	isMonth := first.View == Days
+	if isMonth && slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
 		t.Status = l.Text("sheet.draft")
+	}
+	if school.IsExtract {
+		t.Name, t.Status = l.Text("recap.own_classes"), l.Text("sheet.partial")
+		t.Signatures = nil
 	}
 
 	var covered attendance.Coverage
@@ -72,9 +98,30 @@ func (school School) Table(l sheet.Language) sheet.Table {
 		Class: "total", Title: l.Text("sheet.column.pupils"), Width: 8, Centred: true,
 		Foot: sheet.Number(float64(school.Pupils)),
 		Cell: func(i int) sheet.Cell { return sheet.Number(float64(len(school.Classes[i].Rows))) },
-	}}, figures, []sheet.Column{{
-		Class: "closing", Title: l.Text("recap.state"), Width: 40,
-		Cell: func(i int) sheet.Cell { return sheet.Text(school.Classes[i].status(l)) },
-	}})
+	}}, figures)
+	if isMonth {
+		t.Columns = append(t.Columns, sheet.Column{
+			Class: "closing", Title: l.Text("recap.state"), Width: 40,
+			Cell: func(i int) sheet.Cell { return sheet.Text(school.Classes[i].status(l)) },
+		})
+	}
+	return t
+}
+
+// Summary is like Table, but leaves the percentage empty for a class whose attendance was never taken. A 0 would read
+// as a class without absences.
+func (school School) Summary(l sheet.Language) sheet.Table {
+	t := school.Table(l)
+	percent := &t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "percent" })]
+	cellOf := percent.Cell
+	percent.Cell = func(i int) sheet.Cell {
+		if school.Classes[i].Totals.SchoolDays() == 0 {
+			return sheet.Cell{}
+		}
+		return cellOf(i)
+	}
+	if school.Totals.SchoolDays() == 0 {
+		percent.Foot = sheet.Cell{}
+	}
 	return t
 }

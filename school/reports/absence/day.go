@@ -1,0 +1,132 @@
+package absence
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+)
+
+// Day lists the pupils who were sick, excused or absent on one day.
+type Day struct {
+	Day     attendance.Day
+	School  string
+	IsWhole bool    // the caller sees all pupils on that day
+	Classes []Class // all that the caller sees, also those without an absentee
+	Totals  attendance.Totals
+}
+
+// Class is the part of a [Day] about one class.
+type Class struct {
+	Name      string
+	Absentees []recap.Row // by name; each has one day
+	Unknown   int         // pupils whose attendance was not taken
+	Awaited   int         // pupils who may still come
+}
+
+// ReadDay returns the absentees of a day. A pupil who has missed only one of two sessions is listed, too.
+func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, error) {
+	sheets, err := recap.ReadEach(s, recap.Selection{Days: day.Only(), View: recap.Totals}, ctx.Err)
+	if err != nil {
+		return Day{}, err
+	}
+
+	d := Day{Day: day, School: s.Params().School, IsWhole: s.ToSeeRecaps(day.Only()).AllPupils()}
+	isCounted := make(map[uint64]bool) // A pupil may be in two classes.
+	for _, sheet := range recap.SchoolOf(sheets).Classes {
+		class := Class{Name: sheet.Name}
+		for _, row := range sheet.Rows {
+			if !isCounted[row.ID] && recap.IsSchoolDay(row.Days[0]) {
+				isCounted[row.ID] = true
+				class.add(row)
+				d.Totals.Add(row.Days...)
+			}
+		}
+		d.Classes = append(d.Classes, class)
+	}
+	return d, nil
+}
+
+func (c *Class) add(row recap.Row) {
+	if row.Totals.Absences() > 0 {
+		c.Absentees = append(c.Absentees, row)
+	}
+	codes := row.Days[0].Codes()
+	if slices.Contains(codes, attendance.Unknown) {
+		c.Unknown++
+	}
+	if slices.Contains(codes, attendance.NotYet) {
+		c.Awaited++
+	}
+}
+
+// Table returns the absentees of some of d.Classes. Its notes are about all classes.
+func (d Day) Table(classes []Class, l sheet.Language) sheet.Table {
+	var rows []recap.Row
+	var classNames []string
+	for _, class := range classes {
+		rows = append(rows, class.Absentees...)
+		classNames = append(classNames, slices.Repeat([]string{class.Name}, len(class.Absentees))...)
+	}
+
+	t := sheet.Table{
+		Title: l.Text("absence.title.day"), Name: l.Text("recap.school"), Period: l.Date(d.Day.Time()),
+		School: d.School, Len: len(rows), Layout: sheet.Paper, Notes: d.notes(l),
+	}
+	if !d.IsWhole {
+		t.Name, t.Status = l.Text("recap.own_classes"), l.Text("sheet.partial")
+	}
+	t.Columns = []sheet.Column{
+		sheet.RowNumbers(l),
+		textColumn("group", l.Text("sheet.column.group"), 12, func(i int) string { return classNames[i] }),
+		textColumn("nis", l.Text("sheet.column.nis"), 12, func(i int) string { return rows[i].NIS }),
+		textColumn("name", l.Text("sheet.column.name"), 32, func(i int) string { return rows[i].Name }),
+		{
+			Class: "code", Title: l.Text("recap.state"), Width: 8, Centred: true,
+			Cell: func(i int) sheet.Cell { return recap.DayCell(l, rows[i].Days[0]) },
+		},
+	}
+	return t
+}
+
+// notes returns the totals, and names the classes about which the list may be incomplete.
+func (d Day) notes(l sheet.Language) []string {
+	days := func(code attendance.Code) string { return l.Decimal(d.Totals[code].Days()) }
+	unknown := d.classesWith(func(c Class) int { return c.Unknown })
+	awaited := d.classesWith(func(c Class) int { return c.Awaited })
+	if d.Totals.SchoolDays() == 0 && unknown == "" && awaited == "" {
+		return []string{l.Text("absence.no_school")}
+	}
+
+	notes := []string{l.Text("absence.totals", days(attendance.Sick), days(attendance.Excused),
+		days(attendance.Absent), l.Decimal(d.Totals.SchoolDays().Days()))}
+	if unknown != "" {
+		notes = append(notes, l.Text("absence.unknown", unknown))
+	}
+	if awaited != "" {
+		notes = append(notes, l.Text("absence.awaited", awaited))
+	}
+	return notes
+}
+
+// classesWith lists the classes whose count is not 0, as in "7A (3), 8B (30)".
+func (d Day) classesWith(count func(Class) int) string {
+	var all []string
+	for _, class := range d.Classes {
+		if n := count(class); n > 0 {
+			all = append(all, fmt.Sprintf("%s (%d)", class.Name, n))
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+func textColumn(class, title string, width float64, text func(row int) string) sheet.Column {
+	return sheet.Column{
+		Class: class, Title: title, Width: width, Cell: func(i int) sheet.Cell { return sheet.Text(text(i)) },
+	}
+}

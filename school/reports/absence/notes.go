@@ -1,0 +1,110 @@
+package absence
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+)
+
+// Notes lists the sick and leave notes of a group, with their texts.
+type Notes struct {
+	Sheet recap.Sheet
+	Rows  []NoteRow // by the person's name, and then by the first day
+}
+
+// NoteRow is a note with the person whom it is about.
+type NoteRow struct {
+	attendance.Note
+	Person attendance.User
+}
+
+// ReadNotes returns the notes of a group's members that have a day of the period in that group. It omits withdrawn
+// notes, and those that the caller may not read. group must not be 0.
+func ReadNotes(ctx context.Context, s *access.Scope, group uint64, days attendance.DayRange) (Notes, error) {
+	sheets, err := recap.Read(ctx, s, recap.Selection{GroupID: group, Days: days, View: recap.Totals})
+	if err != nil {
+		return Notes{}, err
+	}
+
+	all := Notes{Sheet: sheets[0]}
+	for _, row := range all.Sheet.Rows {
+		notes, err := notesOf(s, row, days)
+		if err != nil {
+			return Notes{}, err
+		}
+		all.Rows = append(all.Rows, notes...)
+	}
+	return all, nil
+}
+
+func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []NoteRow, _ error) {
+	stored, err := s.FactsAbout(row.ID, days)
+	if err != nil {
+		return nil, err
+	}
+
+	isInGroup := func(day attendance.Letters) bool { return day != attendance.Letters{} }
+	for _, f := range stored {
+		n, isNote := f.Content.(attendance.Note)
+		shared := n.Days().Within(days)
+		if !isNote || shared.IsEmpty() || n.State == attendance.Withdrawn || !facts.Sees(s, f) {
+			continue
+		}
+		if slices.ContainsFunc(row.Days[shared.Since-days.Since:shared.Until-days.Since], isInGroup) {
+			notes = append(notes, NoteRow{Note: n, Person: row.User})
+		}
+	}
+	slices.SortStableFunc(notes, func(a, b NoteRow) int { return cmp.Compare(a.First, b.First) })
+	return notes, nil
+}
+
+// Table returns the notes in a language.
+func (all Notes) Table(l sheet.Language) sheet.Table {
+	column := func(title string, width float64, text func(NoteRow) string) sheet.Column {
+		return textColumn("words", l.Text(title), width, func(i int) string { return text(all.Rows[i]) })
+	}
+	t := sheet.Table{
+		Title: l.Text("absence.title.notes"), Name: all.Sheet.Name, Period: recap.PeriodName(all.Sheet.Days, l),
+		School: all.Sheet.School, Len: len(all.Rows), Layout: sheet.Paper, Notes: []string{l.Text("absence.private")},
+	}
+	if all.Sheet.IsPartial {
+		t.Status = l.Text("sheet.partial")
+	}
+	t.Columns = []sheet.Column{
+		sheet.RowNumbers(l),
+		column("sheet.column.nis", 12, func(n NoteRow) string { return n.Person.NIS }),
+		column("sheet.column.name", 32, func(n NoteRow) string { return n.Person.Name }),
+		column("absence.column.first", 17, func(n NoteRow) string { return boundText(n.First, n.From) }),
+		column("absence.column.last", 17, func(n NoteRow) string { return boundText(n.Last, n.Until) }),
+		column("absence.column.code", 22, func(n NoteRow) string { return kindText(n.Note, l) }),
+		column("recap.state", 20, func(n NoteRow) string { return l.Text("notestate." + n.State.String()) }),
+		column("absence.column.text", 50, func(n NoteRow) string { return n.Text }),
+	}
+	return t
+}
+
+// boundText returns the first or the last day of a note, with its time if the note has one: "2027-01-21 10:30".
+func boundText(day attendance.Day, b attendance.Bound) string {
+	if !b.Set {
+		return day.String()
+	}
+	return day.String() + " " + b.At.OnClock().String()
+}
+
+// kindText returns the code of a note, and says if the note covers only a part of each day.
+func kindText(n attendance.Note, l sheet.Language) string {
+	kind := l.Text("code." + n.Code.String())
+	if n.Session != 0 {
+		return l.Text("absence.in_session", kind, n.Session)
+	}
+	if n.HasHours() && n.First != n.Last && !n.IsOneSpan() {
+		return l.Text("absence.each_day", kind)
+	}
+	return kind
+}
