@@ -28,7 +28,6 @@ type Step struct {
 	Href     string
 	Done     bool
 	Optional bool      // it may be put aside
-	IsExtra  bool      // many schools leave it out
 	CanWait  bool      // it is begun, and goes on beside the other steps
 	Aside    bool      // it was put aside
 	Figures  []any     // values of the text sofar.KEY; empty for none
@@ -52,18 +51,6 @@ func (c Checklist) Settled() int { return len(c.Steps) - len(c.Open()) }
 // IsSettled reports whether no step is open.
 func (c Checklist) IsSettled() bool { return !slices.ContainsFunc(c.Steps, Step.Open) }
 
-// IsDue reports whether the list belongs on the first page. Of the extras, only the servers put it there. Release 0.4.0
-// lacked the others, so the list would return to a school that had finished it before an upgrade.
-func (c Checklist) IsDue() bool {
-	return c.AsksFor("servers") || slices.ContainsFunc(c.Open(), func(s Step) bool { return !s.IsExtra })
-}
-
-// HasOnlyExtras reports whether several steps are open, and many schools leave each of them out.
-func (c Checklist) HasOnlyExtras() bool {
-	open := c.Open()
-	return len(open) > 1 && !slices.ContainsFunc(open, func(s Step) bool { return !s.IsExtra })
-}
-
 // AsksFor reports whether the step with a key is open.
 func (c Checklist) AsksFor(key string) bool {
 	return slices.ContainsFunc(c.Open(), func(s Step) bool { return s.Key == key })
@@ -78,12 +65,16 @@ func (c Checklist) Next() *Step {
 	return &ready[max(0, slices.IndexFunc(ready, func(s Step) bool { return !s.CanWait }))]
 }
 
-// Covered returns the warnings that an open step will fix. Pages show them below the steps.
-func (c Checklist) Covered(all []Warning) []Warning {
-	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return !c.AsksFor(w.Step) })
+// Unlisted returns the warnings whose open step is neither Next nor among Later. Home shows them below those steps.
+func (c Checklist) Unlisted(all []Warning) []Warning {
+	listed := Checklist{Steps: c.Later()}
+	if next := c.Next(); next != nil {
+		listed.Steps = append(listed.Steps, *next)
+	}
+	return slices.DeleteFunc(listed.Uncovered(all), func(w Warning) bool { return !c.AsksFor(w.Step) })
 }
 
-// Uncovered returns the warnings that [Checklist.Covered] leaves out.
+// Uncovered returns the warnings that no open step will fix. A step that a page shows replaces its warning.
 func (c Checklist) Uncovered(all []Warning) []Warning {
 	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return c.AsksFor(w.Step) })
 }

@@ -17,7 +17,6 @@ type Params struct {
 	Same     bool        // the form would change nothing
 	Now      time.Time
 
-	Undecided bool      // no day counts until one is saved
 	FirstKept time.Time // first day of the oldest school year that is kept
 	DeleteOn  time.Time // day on which earlier ones will be deleted; zero for none
 	Oldest    time.Time // day of the oldest event

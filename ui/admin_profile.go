@@ -1,9 +1,6 @@
 package ui
 
-import (
-	"strings"
-	"time"
-)
+import "strings"
 
 // Profile is the page with the settings that apply to the whole school. It shows the letterhead in its [Frame].
 type Profile struct {
@@ -11,7 +8,7 @@ type Profile struct {
 	Places []Place
 	Limits []Tally // by the name of their field; 0 for one that is off
 
-	CountsFrom time.Time // zero unless a day is chosen
+	Counting Counting // as in [FirstDay]
 }
 
 // Access is the page with the school's address, and with its settings for access from the internet.

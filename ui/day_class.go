@@ -23,6 +23,7 @@ type Class struct {
 	InBatch       []Pupil    // the members who are away with one of them
 	IsUntaken     bool       // in a school without a gate
 	NotYetOnLeave int        // members who become absent later than Hours says
+	Truants       int        // rows of Open who have come, and skip class
 	MayExcuse     bool
 	IsClass       bool   // false for a department
 	StandInHref   string // "" unless the user may name a stand-in
@@ -38,8 +39,30 @@ type Class struct {
 	Coming ComingClass // without pupils from the first day on
 }
 
-// OtherRows returns how many rows of Open are not among the missing, whom its heading counts.
-func (c Class) OtherRows() int { return max(0, len(c.Open)-c.Missing()) }
+// OtherTallies counts the rows of Open that are on leave or skip class. The heading lists them after the missing.
+func (c Class) OtherTallies() []Tally {
+	var rows Count
+	for _, p := range c.Open {
+		if p.Code == Sick || p.Code == Excused || p.Code == OnDuty {
+			rows.Add(p.Code)
+		}
+	}
+
+	all := rows.Only(Sick, Excused, OnDuty)
+	if c.Truants > 0 {
+		all = append(all, Tally{"skipped", c.Truants})
+	}
+	return all
+}
+
+// OtherRows returns how many rows of Open are neither among the missing nor in OtherTallies.
+func (c Class) OtherRows() int {
+	n := len(c.Open) - c.Missing()
+	for _, t := range c.OtherTallies() {
+		n -= t.Count
+	}
+	return max(0, n)
+}
 
 // OffersAllPresent reports whether the page offers the roll call with all members marked present. It does while the
 // roll call is not taken and most members have no arrival, as in a school without a gate.

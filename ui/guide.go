@@ -158,6 +158,7 @@ var sections = map[string]string{
 	"AdminMenu":  "admin",
 	"AdminHome":  "admin",
 	"Checklists": "first-week",
+	"FirstDay":   "hours#the-first-day-that-counts",
 
 	"Me":        "",
 	"ErrorPage": "",

@@ -74,7 +74,9 @@ type Pulse struct {
 	Node   string   // node that serves the page
 	Epoch  string   // changes with each restore, after which phones resend their forms
 	Leader string   // "" if there is none
-	Worst  *Warning // health finding, for an administrator; nil if all is well
+	Worst  *Warning // health finding, for an administrator; nil if there are at most reminders
+	// HasReminders reports whether a finding waits for a setup step. No page may then say that all is well.
+	HasReminders bool
 	// School survives restores. Browsers send what they have stored only to the same school.
 	School     string
 	IsRestored bool // whether the school has had an earlier epoch

@@ -11,6 +11,7 @@ type StandIn struct {
 	Dates       // on which the teacher is away
 	Class       string
 	Path, Query string // of the page; Query begins with "?"
+	Back        Link   // the page that has led here
 
 	Away, Kind string // the teacher with leave, and its kind as on a timesheet; "" without leave
 	Note, Seq  uint64 // of the leave with which a new stand-in ends; 0 for none

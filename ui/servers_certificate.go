@@ -9,4 +9,8 @@ type Certificate struct {
 	SignInURL    string // URL with the user name of a password slip; "" unless a slip has led here
 	DomainURL    string // needs no installation; "" without a domain
 	Code         QR     // of PageURL
+	System       string // of the browser: android, iphone or windows; "" if it is unknown
 }
+
+// IsOnPhone reports whether the page is open on a phone or a tablet. On a PC it is also the sheet that a school prints.
+func (c Certificate) IsOnPhone() bool { return c.System == "android" || c.System == "iphone" }

@@ -11,7 +11,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/ui"
@@ -25,8 +24,6 @@ type step struct {
 	path string
 	// required keeps a school from putting the step aside.
 	required bool
-	// isExtra marks a step that many schools leave out. When only such steps are open, one button puts them aside.
-	isExtra bool
 	// isGradual marks a step that takes weeks. Once it is begun, the other steps come first.
 	isGradual bool
 	// forGate hides the step from a school without a gate.
@@ -41,7 +38,8 @@ var (
 	cardsStep     = step{key: "cards", path: cardsPath, forGate: true, progress: checklist.Cards}
 )
 
-// setupSteps returns the steps of a new school, in their order.
+// setupSteps returns the steps of a new school, in their order. They end with the first day that counts. Whatever can
+// wait until after that day is only under Settings.
 func (s *Site) setupSteps() []step {
 	all := []step{
 		{key: "hours", path: schedulePath, required: true, progress: checklist.Hours},
@@ -55,14 +53,9 @@ func (s *Site) setupSteps() []step {
 		cardsStep,
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", forGate: true, progress: checklist.Kiosk},
 		{key: "area", path: placesPath, progress: areaProgress},
-		{key: "address", path: addressPath, progress: s.domainProgress},
-		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
 		{key: health.SheetStep, path: sheetPath, progress: s.sheetProgress},
-		{key: "phone", path: letterheadPath + "#school_phone", isExtra: true, progress: phoneProgress},
-		{key: "messages", path: gatewayPath, isExtra: true, progress: s.messagesProgress},
-		{key: "home", path: fromHomePath, isExtra: true, progress: homeProgress},
-		{key: "servers", path: addServerPath, isExtra: true, progress: s.serversProgress},
+		{key: "counting", path: firstDayPath, required: true, progress: checklist.Counting},
 	}
 
 	// A hosted school chooses no place for its backups. Only there does a phone's check-in need the area.
@@ -113,49 +106,19 @@ func setAside[T any](path string) action[T] {
 			return nil, err
 		}
 
-		isNamed := func(st ui.Step) bool { return st.Name == name && st.Optional }
-		if !slices.ContainsFunc(slices.Concat(lists.Setup.Steps, lists.Year.Steps), isNamed) {
+		steps := slices.Concat(lists.Setup.Steps, lists.Year.Steps)
+		i := slices.IndexFunc(steps, func(st ui.Step) bool { return st.Name == name && st.Optional })
+		if i < 0 {
 			return nil, invalid.New("aside", invalid.Unknown)
 		}
-		return done(path, "changed"), checklist.SetAside(r.Context(), r.Caller, name, in.text("aside") != "")
-	}
-}
 
-// skipExtras puts the open steps of the setup aside that many schools leave out.
-func skipExtras(r *request, _ *form, _ *ui.AdminHome) (next, error) {
-	var lists ui.Checklists
-	if err := r.readState(func(tx *access.Scope) error { return r.site.readLists(tx, &lists) }); err != nil {
-		return nil, err
-	}
-	for _, st := range lists.Setup.Open() {
-		if !st.IsExtra {
-			continue
+		isAside, then := in.text("aside") != "", done(path, "step_resumed")
+		if isAside {
+			then = done(path, "step_skipped")
 		}
-		if err := checklist.SetAside(r.Context(), r.Caller, st.Name, true); err != nil {
-			return nil, err
-		}
+		err := checklist.SetAside(r.Context(), r.Caller, name, isAside)
+		return then.naming(details{label: "step." + steps[i].Key}), err
 	}
-	return done(adminPath, "changed"), nil
-}
-
-// setFirstDay sets the day from which attendance counts. It rejects a past day, and a replacement of a day that is
-// already set. Both can change attendance codes, so only the "General settings" page accepts them.
-func setFirstDay(r *request, in *form, _ *ui.AdminHome) (next, error) {
-	day, err := readDay(in.values, countsField)
-	if err != nil {
-		return nil, err
-	}
-	if err := r.readState(func(tx *access.Scope) error {
-		if day < tx.Today() || countsText(tx.Params()) != "" {
-			return invalid.New(countsField, invalid.OutOfRange)
-		}
-		return nil
-	}); err != nil {
-		return nil, err
-	}
-
-	_, err = admin.SetCountsFrom(r.Context(), r.Caller, in.key, day)
-	return done(adminPath, "changed"), err
 }
 
 func (s *Site) readChecklists(r *request, d *ui.Checklists) error {
@@ -178,7 +141,7 @@ func (s *Site) readLists(tx *access.Scope, d *ui.Checklists) error {
 }
 
 // readDueList returns the checklist that the administrator is to work on; an empty one if none is due. That of a new
-// year comes first. The setup ends when the school is in use, and a demo has neither.
+// year comes first. The setup ends on the first day that counts, and a demo has neither.
 func (s *Site) readDueList(school checklist.School) (ui.Checklist, error) {
 	if s.Operator.Demo != nil {
 		return ui.Checklist{}, nil
@@ -188,15 +151,15 @@ func (s *Site) readDueList(school checklist.School) (ui.Checklist, error) {
 	if err != nil {
 		return ui.Checklist{}, err
 	}
-	if year.IsDue() {
+	if !year.IsSettled() {
 		return year, nil
 	}
-	if checklist.InUse(school.ReadTx) {
+	if checklist.HasBegun(school.ReadTx, school.Today()) {
 		return ui.Checklist{}, nil
 	}
 
 	setup, err := s.readSetupList(school)
-	if err != nil || !setup.IsDue() {
+	if err != nil || setup.IsSettled() {
 		return ui.Checklist{}, err
 	}
 	return setup, nil
@@ -241,7 +204,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 
 		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
 		row.Done, row.Figures = p.Done, p.Figures
-		row.IsExtra, row.CanWait = st.isExtra, st.isGradual && len(p.Figures) > 0
+		row.CanWait = st.isGradual && len(p.Figures) > 0
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
 		if p.From != 0 {
 			row.From = p.From.Time()

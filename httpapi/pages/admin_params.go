@@ -63,7 +63,6 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 			return err
 		}
 		d.Now, d.Held = siteZone(present.Zone).local(tx.Now()), present.IsHeld
-		d.Undecided = present.CountsFrom == attendance.Undecided
 		if d.Seen == "" {
 			d.Seen = fingerprint(present.Params)
 		}
@@ -74,12 +73,18 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 				continue
 			}
 			_, isTyped := typed[setting.Name]
-			if setting.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx) || isTyped {
+			if isOnForm(tx, setting) || isTyped {
 				d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
 			}
 		}
 		return describeRetention(tx.ReadTx, tx.Today(), d)
 	})
+}
+
+// isOnForm reports whether a new form has a setting. The first day that counts has its own page, but a form of release
+// 0.7.0 still sends it.
+func isOnForm(tx *access.Scope, s settings.Setting) bool {
+	return s.Name != countsField && (s.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx))
 }
 
 func uiSetting(
@@ -257,7 +262,12 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
 			return nil, err
 		}
-		return in.orReturn("changed", done(path, "changed")), endOffer(r, s)
+
+		then := in.orReturn("switch_off", done(path, "switch_off"))
+		if answer == "yes" {
+			then = in.orReturn("switch_on", done(path, "switch_on"))
+		}
+		return then.naming(details{label: "param." + s.Name}), endOffer(r, s)
 	}
 }
 

@@ -3,7 +3,6 @@ package pages
 import (
 	"errors"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/risk"
@@ -34,9 +33,7 @@ func (s *Site) readProfile(r *request, d *ui.Profile) error {
 		for _, f := range limits.Fields() {
 			d.Limits = append(d.Limits, ui.Tally{Name: f.Name, Count: *f.Value})
 		}
-		if from := tx.Params().CountsFrom; from != 0 && from != attendance.Undecided {
-			d.CountsFrom = from.Time()
-		}
+		d.Counting = firstCounted(tx.Params())
 		return nil
 	})
 }

@@ -21,8 +21,6 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 		get(adminPath, access.Admins, p.show),
 		part(adminPath+"/today", access.Admins, newPage(s, "", s.readLiveFigures).part("schooltoday")),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
-		post(adminPath+"/aside/extras", access.Admins, p.form(skipExtras)),
-		post(adminPath+"/first-day", access.Admins, p.form(askingAboutPast(adminPath, setFirstDay))),
 		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
 	}
 }

@@ -119,6 +119,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		came := m.Arrived() && !isVisitor(m)
 		if d.Show != "" || !came || p.Request != nil || p.MayReturn || m.Skipping() || p.Evidence.IsDoubtful() {
 			d.Open = append(d.Open, p)
+			d.Truants += oneIf(came && m.Skipping())
 			continue
 		}
 		d.Arrivals = append(d.Arrivals, p)

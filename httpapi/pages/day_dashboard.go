@@ -64,6 +64,9 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.IsClosed = d.Calendar.Off != nil && isOff(classes...)
 		d.Scheduled = site.Version(day) != nil
 		d.Summary, d.Nights = summaryOf(classes), nightsOf(tx, slices.Concat(classes, others)...)
+		if len(d.ToDecide)+len(d.WithTeachers) > 0 { // Those lists count all days, and a chip would count only today.
+			d.Summary.Requests = 0
+		}
 		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People
 		if settings.StaffAttendance.IsOn(tx.ReadTx) {
 			d.Staff = staffToday(staffOf(others))

@@ -66,7 +66,7 @@ func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) 
 func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
 	a := ui.Attendance{Link: link}
 	if t.SchoolDays() > 0 {
-		a.Percent = strconv.Itoa(attendedShare(t, 100))
+		a.Percent = strconv.Itoa(recap.AttendedShare(t, 100))
 	}
 
 	t[attendance.Present] += t[attendance.OnDuty]
@@ -76,16 +76,6 @@ func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance
 		a.Totals = append(a.Totals, uiMiss(t, code, lang))
 	}
 	return a
-}
-
-// attendedShare returns the share of the school days that were not missed, in parts of per. It complements the sheet's
-// share of absences, except that rounding never yields all or nothing: 1 absence in 500 days is 99%.
-func attendedShare(t attendance.Totals, per int) int {
-	share := per - t.Rate(per)
-	if t.Absences() == 0 || t.Absences() == t.SchoolDays() {
-		return share
-	}
-	return min(max(share, 1), per-1)
 }
 
 // openRollOf returns the URL of the latest roll call that is not taken on a draft sheet. It returns "" if the caller

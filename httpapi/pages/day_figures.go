@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -100,7 +101,7 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 	if s.Due == 0 || unknown > s.Due {
 		return ui.Share{}
 	}
-	s.Percent = attendedShare(attendance.Totals{ // A pupil who has yet to come counts as absent.
+	s.Percent = recap.AttendedShare(attendance.Totals{ // A pupil who has yet to come counts as absent.
 		attendance.Present: attendance.Halves(s.Came), attendance.OnDuty: attendance.Halves(s.OnDuty),
 		attendance.Absent: attendance.Halves(s.Due - s.Came - s.OnDuty),
 	}, 100)

@@ -95,7 +95,7 @@ func attended(t attendance.Totals, lang ui.Lang) string {
 	if t.SchoolDays() == 0 {
 		return ""
 	}
-	return lang.Decimal(input.Decimal(int64(attendedShare(t, 1000)), 1))
+	return lang.Decimal(input.Decimal(int64(recap.AttendedShare(t, 1000)), 1))
 }
 
 // uiWeeks returns the weeks from an index on.
@@ -105,7 +105,7 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 		t := risk.Sum(w)
 		all[i] = ui.Week{
 			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
-			PerMille: attendedShare(t, 1000),
+			PerMille: recap.AttendedShare(t, 1000),
 		}
 		if len(v.NotTaken) > 0 {
 			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))

@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -150,13 +149,4 @@ func (s *Site) answerTrial(r *request, in *form, d *ui.Gateway) (next, error) {
 func (s *Site) readTrialOffer(tx *access.Scope, d *ui.AdminHome) (err error) {
 	d.NeedsTrial, err = notices.NeedsTrial(tx.ReadTx, s.ItemKeys)
 	return err
-}
-
-// messagesProgress is the step of the checklist. It is done when messages are on, and need no trial.
-func (s *Site) messagesProgress(school checklist.School) (checklist.Progress, error) {
-	stored, err := notices.StoredSettings(school.ReadTx, s.ItemKeys)
-	if err != nil && !errors.Is(err, items.ErrSealed) {
-		return checklist.Progress{}, err
-	}
-	return checklist.Progress{Done: stored.Enabled && !stored.NeedsTrial(school.ReadTx)}, nil
 }

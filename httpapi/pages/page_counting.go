@@ -18,6 +18,9 @@ func countingOn(p attendance.Params, day attendance.Day) ui.Counting {
 	return c
 }
 
+// firstCounted returns from when attendance counts. Its From is the chosen day, even if that day has passed.
+func firstCounted(p attendance.Params) ui.Counting { return countingOn(p, 0) }
+
 // uiCoverage returns the day from which a page's numbers count. It returns the zero value if they cover the whole
 // period.
 func uiCoverage(c attendance.Coverage) ui.Counting {

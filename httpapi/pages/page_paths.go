@@ -141,6 +141,7 @@ const (
 	hoursPath          = "/admin/hours"
 	ownHoursPath       = hoursPath + "/own"
 	paramsPath         = "/admin/params"
+	firstDayPath       = "/admin/first-day"
 	peoplePath         = "/admin/people"
 	selectionPath      = peoplePath + "/selection"
 	movePath           = peoplePath + "/move"

@@ -59,7 +59,7 @@ var siteMap = []menuSection{
 	{menu: settingsTab, key: "school", pages: []menuPage{
 		{
 			item:  ui.HubItem{Key: "profile", Href: profilePath, Icon: "school"},
-			parts: []string{paramsPath, letterheadPath, placesPath, limitsPath},
+			parts: []string{paramsPath, firstDayPath, letterheadPath, placesPath, limitsPath},
 		},
 		{item: ui.HubItem{Key: "gateway", Href: gatewayPath, Icon: "chat"}},
 		{

@@ -71,15 +71,17 @@ func besideStage(all []ui.Warning) (shown []ui.Warning) {
 	return shown
 }
 
-// addVerdict adds the health status to an administrator's frame.
+// addVerdict adds the health status to an administrator's frame. A setup step that is still open, such as the backups,
+// is a reminder: it may last for weeks, so the header of every page leaves it to the pages that list warnings.
 func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 	if !f.Admin() {
 		return
 	}
 	all := s.verdict(r)
-	if len(all) > 0 {
-		f.Pulse.Worst = &all[0]
+	if i := slices.IndexFunc(all, func(w ui.Warning) bool { return w.Step == "" }); i >= 0 {
+		f.Pulse.Worst = &all[i]
 	}
+	f.Pulse.HasReminders = slices.ContainsFunc(all, func(w ui.Warning) bool { return w.Step != "" })
 	if showsWarnings(f.Here) { // A copy has a line on every page.
 		f.Warnings = slices.DeleteFunc(slices.Clone(all), func(w ui.Warning) bool { return w.Key == "copy" })
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -97,6 +98,7 @@ func readStandIn(r *request, d *ui.StandIn) error {
 				d.Note, d.Seq = gap.Leave.ID, gap.Leave.Seq
 			}
 		}
+		d.Back = pageBeforeStandIn(r, gap, d)
 		if gap.Open.First == 0 {
 			return nil
 		}
@@ -111,6 +113,21 @@ func readStandIn(r *request, d *ui.StandIn) error {
 		d.Candidates, d.Others = all[:min(len(all), maxCandidates)], all[min(len(all), maxCandidates):]
 		return nil
 	})
+}
+
+// pageBeforeStandIn returns the link back to the page that has led here. Without a known one, it leads to the class.
+func pageBeforeStandIn(r *request, gap facts.Gap, d *ui.StandIn) ui.Link {
+	path, _, _ := strings.Cut(d.Return, "?")
+	if isBelow(path, "/people") && d.Away != "" {
+		return ui.Link{Name: d.Away, Href: d.Return}
+	}
+	if path == firstPath {
+		return ui.Link{Name: langOf(r.Request).Text("nav.today"), Href: d.Return}
+	}
+	if _, p := locate(path); p.item.Href == path && path != "" {
+		return ui.Link{Name: langOf(r.Request).Text("hub." + p.item.Key), Href: d.Return}
+	}
+	return ui.Link{Name: d.Class, Href: classPath(gap.Class.ID)}
 }
 
 // keepCandidate selects the teacher whom a refused form has named, if any.

@@ -76,7 +76,7 @@ func (s *Site) Routes() []auth.Route {
 		s.profileRoutes(),
 		s.placesRoutes(),
 		s.letterheadRoutes(),
-		s.paramsRoutes(),
+		s.paramsRoutes(), s.firstDayRoutes(),
 		s.checklistRoutes(),
 
 		// These are for devices and cards.

@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/servers"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -129,10 +128,6 @@ func (s *Site) removeServer(r *request, _ *form, _ *ui.RemoveServer) (next, erro
 		err = nil
 	}
 	return done(addServerPath, "server_removed"), err
-}
-
-func (s *Site) serversProgress(checklist.School) (checklist.Progress, error) {
-	return servers.Progress(s.Node.Status()), nil
 }
 
 // otherNodes returns links to a page on the other nodes.

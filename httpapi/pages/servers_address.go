@@ -10,7 +10,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/backups"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
@@ -118,10 +117,4 @@ func reachableHost(r *auth.Request, served domain.Served) string {
 		return strings.TrimPrefix(own, "https://")
 	}
 	return r.HTTP.Host
-}
-
-// domainProgress is the step of the checklist. It is done unless phones need the school's own CA.
-func (s *Site) domainProgress(checklist.School) (checklist.Progress, error) {
-	served := s.Address.Served()
-	return checklist.Progress{Done: !served.OffersAuthority() || served.Domain != ""}, nil
 }

@@ -27,7 +27,7 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 	*d = ui.Certificate{
 		Fingerprint: strings.ReplaceAll(served.Fingerprint, ":", " "), DomainURL: served.DomainURL,
 		URL: "https://" + host, PageURL: "http://" + host + certificatePath,
-		Name: served.Name, HasRootKey: served.HasRootKey,
+		Name: served.Name, HasRootKey: served.HasRootKey, System: systemOf(r.HTTP.UserAgent()),
 	}
 	if login := r.query.Text("login"); login != "" {
 		d.SignInURL = address(d.URL+firstPath, "login", login)
@@ -52,6 +52,20 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
 	return s.send(r.Request, http.StatusOK, ui.TemplateOf(*d), f, *d)
+}
+
+// systemOf returns the system whose instructions fit a User-Agent, or "" if none is sure to fit. Safari on an iPad
+// calls itself a Macintosh, so that browser gets all instructions.
+func systemOf(agent string) string {
+	switch {
+	case strings.Contains(agent, "Android"):
+		return "android"
+	case strings.Contains(agent, "iPhone"), strings.Contains(agent, "iPad"):
+		return "iphone"
+	case strings.Contains(agent, "Windows"):
+		return "windows"
+	}
+	return ""
 }
 
 // ownHost returns the host at which phones get a certificate from the school's own CA.

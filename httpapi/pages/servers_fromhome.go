@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -81,13 +80,4 @@ func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, err
 		return stay(http.StatusBadRequest), nil
 	}
 	return done(fromHomePath, "home_checked"), nil
-}
-
-// homeProgress is the step of the checklist. It is done when an address has passed its check.
-func homeProgress(school checklist.School) (checklist.Progress, error) {
-	way, err := home.Stored(school.ReadTx)
-	if err != nil {
-		return checklist.Progress{}, err
-	}
-	return checklist.Progress{Done: way.Origin() != ""}, nil
 }

@@ -197,10 +197,9 @@ func (s *lateSchool) importList(file, totals, warning string) {
 }
 
 func (s *lateSchool) countFrom(day time.Time) {
-	s.open("/admin/params")
+	s.open("/admin/first-day")
 	value[string](s.tab, fmt.Sprintf(`document.querySelector("#counts_from").value = %q`, day.Format(time.DateOnly)))
-	s.follow("[value=show]")
-	s.follow("[value=apply]")
+	s.follow("button.main")
 }
 
 // items returns a list of the API, as the administrator's browser reads it.

@@ -545,7 +545,6 @@ var probes = map[string]probe{
 	"GET /desk/cards/{id}":     {path: "/desk/cards/1", want: []int{http.StatusNotFound}},
 	"POST /desk/cards/{id}":    {path: "/desk/cards/1", body: "user_id=3", media: formMedia, want: []int{http.StatusNotFound}},
 
-	"POST /admin/aside/extras":          button("", ""),
 	"GET /admin/machines":               {want: []int{http.StatusSeeOther}},
 	"POST /admin/machines":              button("", "name=Lobi&serial=A1"),
 	"GET /admin/machines/{id}":          {path: "/admin/machines/1", want: []int{http.StatusNotFound}},

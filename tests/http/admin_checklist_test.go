@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -93,9 +92,9 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 
 	api("POST", "/tokens", `{"name":"Belum dipasangkan","scope":"kiosk"}`)
 	want("kiosk", "open")
-	w.wantDone(w.postForm(adminID, "/admin/checklist", "aside=kiosk"), "/admin/checklist", "changed")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "aside=kiosk"), "/admin/checklist", "step_skipped")
 	want("kiosk", "aside")
-	w.wantDone(w.postForm(adminID, "/admin/checklist", "resume=kiosk"), "/admin/checklist", "changed")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "resume=kiosk"), "/admin/checklist", "step_resumed")
 	want("kiosk", "open")
 	api("POST", "/tokens", `{"name":"Pembaca"}`)
 	want("kiosk", "done")
@@ -103,55 +102,70 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	for _, form := range []string{"aside=counting", "aside=nothing", ""} {
 		w.wantPage(w.postForm(adminID, "/admin/checklist", form), http.StatusBadRequest)
 	}
-	w.wantDone(w.postForm(adminID, "/admin/aside/extras", ""), "/admin", "changed")
-	for _, step := range []string{"phone", "messages", "home"} {
-		want(step, "aside")
-	}
 	want("backup", "open")
 	for step, state := range w.steps("/admin/checklist") {
 		if state == "open" && step != "counting" {
-			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
+			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "step_skipped")
 		}
 	}
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	w.node.setUp(t, attendance.SetParams{Params: params})
-	past := w.postForm(adminID, "/admin/first-day", "counts_from=2026-11-22")
-	w.wantPage(past, http.StatusBadRequest, "wrong-first-day")
 	want("counting", "open")
-	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
+	saved := w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23&return=/admin")
+	wantParts(t, w.wantDone(saved, "/admin", "first_day"), "<strong>Selasa, 23 Maret 2027</strong>")
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK),
 		texttest.Phrase(t, "checklist.tally", "langkah selesai"))
 }
 
-func TestChecklistFinishedBeforeAnUpgradeStaysOffTheFirstPage(t *testing.T) {
+func TestSetupEndsWithTheFirstDayThatCounts(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, withoutDemo)
-	params := attendance.DefaultParams()
-	params.CountsFrom = 20_000
-	s.node.setUp(t, attendance.SetParams{Params: params})
-	week := strings.Repeat(`[{"start":"07:00","end":"14:15"}],`, 5)
-	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[`+week+`[],[]]}`)
+	steps := stepPattern.FindAllStringSubmatch(s.page(adminID, "/admin/checklist"), -1)
+	if last := steps[len(steps)-1][1]; last != "counting" {
+		t.Errorf("the last step is %s", last)
+	}
 
-	recent := []string{"phone", "messages", "home"}
-	for step, state := range s.steps("/admin/checklist") {
-		if state != "open" || slices.Contains(recent, step) {
-			continue
-		}
-		if !s.beginsWithChecklist() {
-			t.Errorf("the first page lacks the checklist while step %s is open", step)
-		}
-		s.form(adminID, "/admin/checklist", "aside="+step, http.StatusSeeOther)
+	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2027-02-08","kind":"off"}`)
+	const result = "/admin/time?did=saved"
+	s.must(adminID, "PATCH /settings", `{"counts_from":"`+tuesday+`"}`)
+	wantParts(t, s.page(adminID, result), `id="next-step"`)
+	if !s.beginsWithChecklist() {
+		t.Error("the first page lacks the checklist before the first day")
 	}
+
+	s.setClock(tuesday, "05:00")
+	wantAbsent(t, s.page(adminID, result), `id="next-step"`)
 	if s.beginsWithChecklist() {
-		t.Errorf("the first page has the checklist for %v", s.steps("/admin"))
+		t.Errorf("on the first day, the first page still has the steps %v", s.steps("/admin"))
 	}
-	for _, step := range recent {
-		if got := s.steps("/admin/checklist")[step]; got != "open" {
-			t.Errorf("step %s is %q, want it open", step, got)
-		}
+	if got := s.steps("/admin/checklist")["principal"]; got != "open" {
+		t.Errorf("the whole list has the step principal as %q, want it open", got)
 	}
+}
+
+func TestFirstDayHasItsOwnForm(t *testing.T) {
+	t.Parallel()
+	const path = "/admin/first-day"
+	s := newSchool(t)
+	s.must(adminID, "PATCH /settings", `{"counts_from":"undecided"}`)
+	wantAbsent(t, s.page(adminID, "/admin/params"), `name="counts_from"`)
+	s.wantWords(adminID, "/admin/profile", "Attendance counts from not chosen yet")
+	wantParts(t, s.posted(path, "counts_from=besok", http.StatusBadRequest), `id="wrong-counts_from"`, `value="besok"`)
+
+	// A coming day is saved at once, and the other settings leave it alone.
+	s.form(adminID, path, "counts_from="+tuesday, http.StatusSeeOther)
+	s.form(adminID, "/admin/params", s.settingsForm()+"&school_name=B&step=apply", http.StatusSeeOther)
+	wantParts(t, s.page(adminID, path), `value="`+tuesday+`"`)
+	s.wantWords(adminID, "/admin/profile", "Attendance counts from 24 Nov 2026")
+
+	// A change of past days is confirmed first.
+	s.form(adminID, path, "counts_from="+lastFriday, http.StatusOK)
+	s.wantLetters(budiID, lastFriday, "no_school")
+	s.confirm(adminID, path, "always=true")
+	s.wantLetters(budiID, lastFriday, unknown)
+	s.wantWords(adminID, "/admin/profile", "Attendance counts from every day")
 }
 
 func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
@@ -217,13 +231,13 @@ func TestBegunPhoneNumbersGiveWayToTheOtherSteps(t *testing.T) {
 	hours := fmt.Sprintf(`{"since":%q,"week":[%s[],[]]}`, week.Since, strings.Repeat(day+",", 5))
 	w.want(w.do(adminID, "PATCH", "/api/v1/schedules/1", hours), http.StatusOK, "")
 	for _, step := range []string{"homerooms", "principal", "front_desk"} {
-		w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
+		w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "step_skipped")
 	}
 	wantOrder(t, "Home", w.englishPage("/admin"), "step-guardians", "step-calendar")
 
 	w.addGuardian(aniID, "6280000001234")
 	wantOrder(t, "Home", w.englishPage("/admin"), "step-calendar", "step-guardians")
-	w.englishPage("/admin/time?did=changed", `id="next-step"><a class="row" href="/admin/calendar`)
+	w.englishPage("/admin/time?did=saved", `id="next-step"><a class="row" href="/admin/calendar`)
 }
 
 func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
@@ -238,4 +252,32 @@ func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
 	wantParts(t, above, "backup_failed")
 	wantAbsent(t, above, "same_disk", "no_sheet", texttest.English(t, "health.good"))
 	wantParts(t, below, "same_disk", "no_sheet")
+}
+
+func TestOpenBackupStepIsShownOnceOnHomeAndInNoHeader(t *testing.T) {
+	t.Parallel()
+	pc := newSinglePC(t)
+	pc.set(nil, func(r *backup.Report) { r.SameDisk = true })
+	const step, warning = `id="step-backup"`, `data-warning="same_disk"`
+	wantOnHome := func(shown, absent string) {
+		t.Helper()
+		home := pc.englishPage("/admin", shown)
+		wantAbsent(t, home, absent, `class="state`, texttest.English(t, "health.good"))
+		wantAbsent(t, pc.englishPage("/admin/people")+pc.englishPage("/pulse"), `class="state`)
+	}
+	wantOnHome(warning, step) // Earlier steps fill the list.
+	wantAbsent(t, pc.englishPage("/admin/checklist", step), warning)
+
+	for _, name := range []string{"homerooms", "principal", "front_desk", "guardians", "calendar", "cards"} {
+		pc.wantDone(pc.postForm(adminID, "/admin/checklist", "aside="+name), "/admin/checklist", "step_skipped")
+	}
+	wantOnHome(step, warning)
+
+	params := attendance.DefaultParams()
+	params.CountsFrom = 20_000
+	pc.node.setUp(t, attendance.SetParams{Params: params})
+	wantOnHome(warning, step)
+
+	pc.set(nil, func(r *backup.Report) { r.Fault = backup.ErrMissing })
+	pc.englishPage("/pulse", `class="state warn"`)
 }

@@ -33,7 +33,9 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 	s := newSchool(t)
 	page := s.page(adminID, "/admin/params")
 	for _, setting := range settings.All {
-		wantParts(t, page, `name="`+setting.Name+`"`)
+		if setting.Name != "counts_from" { // It has its own page.
+			wantParts(t, page, `name="`+setting.Name+`"`)
+		}
 	}
 
 	// The form turns the gate off and the wider permissions on. Meanwhile, another page ends the check-out.
@@ -66,7 +68,7 @@ func TestExistingSchoolIsOfferedTheWiderPermissionsOnce(t *testing.T) {
 		s := newSchool(t)
 		wantParts(t, s.page(adminID, "/admin"), `action="/admin/params/wider-rights"`)
 		answered := s.postForm(adminID, "/admin/params/wider-rights", "return=/admin&wider_rights="+answer)
-		s.wantDone(answered, "/admin", "changed")
+		s.wantDone(answered, "/admin", map[bool]string{true: "switch_on", false: "switch_off"}[want])
 
 		wantAbsent(t, s.page(adminID, "/admin"), "wider-rights")
 		if got := s.switches()["wider_rights"]; got != want {

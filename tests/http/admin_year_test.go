@@ -60,10 +60,11 @@ func TestSchoolThatBeginsInJulyIsSetUpAndNotPromoted(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, withoutDemo)
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2027-07-12"}`)
-	for _, day := range []string{"2027-06-21", "2027-07-19"} {
-		s.travelTo(day)
-		s.wantWords(adminID, "/admin", "Setting up", "!"+texttest.Phrase(t, "checklist.year", "School year"))
-	}
+	newYear := texttest.Phrase(t, "checklist.year", "School year")
+	s.travelTo("2027-06-21")
+	s.wantWords(adminID, "/admin", "Setting up", "!"+newYear)
+	s.travelTo("2027-07-19")
+	s.wantWords(adminID, "/admin", "!"+newYear)
 }
 
 func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {

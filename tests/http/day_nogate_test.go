@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-
-	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
@@ -39,7 +37,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 	}
 	wantAsked(true)
 
-	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
+	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "switch_off")
 	wantAsked(false)
 	s.wantPage(s.get(teacherID, "/check-in"), http.StatusOK, `name="type" value="out"`) // The staff need it.
 	if r := s.must(adminID, "GET /days?user_id=3", ""); !strings.Contains(string(r.body), "no_check_out") {
@@ -47,22 +45,6 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 	}
 
 	s.wantPage(s.postForm(adminID, "/admin/params/gate", "gate=perhaps"), http.StatusBadRequest)
-	s.wantDone(s.postForm(adminID, "/admin/params/gate", "gate=yes"), "/admin/params", "changed")
+	s.wantDone(s.postForm(adminID, "/admin/params/gate", "gate=yes"), "/admin/params", "switch_on")
 	wantAsked(true)
-}
-
-func TestSchoolWithoutAGateLeavesItsSetupAfterSixWeeks(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t, withoutDemo)
-	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=no"), "/admin/checklist", "changed")
-	params := attendance.DefaultParams()
-	today, _ := params.Zone.Day(attendance.MillisOf(s.clock.Now()))
-
-	for days, isFirstPage := range map[attendance.Day]bool{41: true, 42: false} {
-		params.CountsFrom = today - days
-		s.node.setUp(t, attendance.SetParams{Params: params})
-		if got := s.beginsWithChecklist(); got != isFirstPage {
-			t.Errorf("after %d days the checklist is the first page: %t", days, got)
-		}
-	}
 }

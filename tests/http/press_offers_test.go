@@ -38,7 +38,6 @@ var notOffered = map[string]string{
 	"POST /family/key":             "only a message leads to its form",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
-	"POST /admin/aside/extras":     "it needs a setup near its end; the long test year presses it",
 }
 
 // TestEveryLinkAndFormOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has

@@ -44,13 +44,13 @@ func TestNumbersAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 			"43% 2 of 7 pupils came to school Includes late arrivals. 1 pupil on school duty counts as present.",
 			"X-1 2/7 2 absent",
 			"1 of 1 staff present 1 late",
-			chips + " 1 with no school 1 open request 1 left",
+			chips + " 1 with no school 1 left", "1 request waits for a teacher",
 		},
 		"/desk": {
 			chips + " 1 with no school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
 			"Needs action 1 Ani", "2 absent Agus", "3 sick, on leave or on school duty", "Sinta X-1 · Sick",
 		},
-		"/groups/1": {chips + " 1 left"},
+		"/groups/1": {chips + " 1 left", "2 absent · 1 sick · 1 excused · 1 on school duty"},
 		"/groups/1/members": {
 			"2 of 7 have arrived 1 on time · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent",
 		},

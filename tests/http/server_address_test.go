@@ -16,7 +16,6 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 var (
@@ -219,9 +218,9 @@ func TestPagesBehindAProxyHaveItsAddressAndNoOwnCertificate(t *testing.T) {
 	served := managedNode
 	served.Proxy = "https://smp1.yayasan.test"
 	serve(served)
-	for _, path := range []string{"/admin/address", "/admin/address/authority", "/admin/checklist", "/certificate"} {
+	for _, path := range []string{"/admin/address", "/admin/address/authority", "/certificate"} {
 		wantNone(t, s.page(adminID, path), "192.168.1.5", `href="/certificate"`, "hadir.crt", `name="domain"`,
-			"AB CD", "K7Q2ZD", texttest.Phrase(t, "todo.address", "need no certificate"))
+			"AB CD", "K7Q2ZD")
 	}
 	wantParts(t, s.page(adminID, "/admin/address"), `href="`+served.Proxy+`"`, "A proxy in front of this server")
 	r := s.do(adminID, "POST", "/admin/tokens", "name=Gerbang&scope="+attendance.KioskScope.String(),

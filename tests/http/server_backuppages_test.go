@@ -218,9 +218,9 @@ func TestSkippedStepEndsItsWarning(t *testing.T) {
 	const warning = "Choose a USB disk, or add a server."
 	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
 	w.englishPage("/admin", warning)
-	w.wantDone(w.englishForm("/admin/checklist", "aside=backup"), "/admin/checklist", "changed")
+	w.wantDone(w.englishForm("/admin/checklist", "aside=backup"), "/admin/checklist", "step_skipped")
 	wantAbsent(t, w.englishPage("/admin", "no_sheet"), warning)
-	w.wantDone(w.englishForm("/admin/checklist", "aside=sheet"), "/admin/checklist", "changed")
+	w.wantDone(w.englishForm("/admin/checklist", "aside=sheet"), "/admin/checklist", "step_skipped")
 	wantAbsent(t, w.englishPage("/admin"), "no_sheet")
 }
 

@@ -116,10 +116,9 @@ func (m *schoolMonth) setUp() {
 	v.choose("#vacancies .field:nth-child(1) select", sri)
 	v.follow("#vacancies button.main")
 
-	v.open(m.base + "/admin/params")
+	v.open(m.base + "/admin/first-day")
 	v.pickDay("#counts_from", m.days[0])
-	v.follow("[value=show]")
-	v.follow("[value=apply]")
+	v.follow("button.main")
 }
 
 func (m *schoolMonth) importPeople(file string) {

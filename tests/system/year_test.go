@@ -198,11 +198,9 @@ func (y *schoolYear) setUp(first time.Time) {
 	v.pair(y.kiosk)
 
 	v.follow("a.brand")
-	v.follow(`[name=aside][value=address]`)
+	v.follow(`[name=aside][value=backup]`)
 	v.pickDay("#counts_from", first)
 	v.follow("#step-counting button.main")
-	v.follow(`[name=aside][value=backup]`)
-	v.follow("#skip-extras")
 	v.await("!document.querySelector('#checklist')")
 }
 

@@ -112,7 +112,7 @@ func ofTheDay(s *source) map[string]values {
 		"flag.*":       s.from(rules, "flagNames").but("not_taken"),
 		"kind.*":       kinds,
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
-		"tallied.*":    codes.but("skipped").and(s.among("ui", "left arrived visitors requests")),
+		"tallied.*":    codes.and(s.among("ui", "left arrived visitors requests")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
 		"latereason.*": s.among("ui", "traffic overslept rain vehicle family"),
 		"incomplete.*": s.from("school/incomplete", "names").and(s.among("httpapi/pages", "starting")),
@@ -235,7 +235,7 @@ func ofAdmins(s *source) map[string]values {
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,
-		"sofar.*": steps.but("area hours principal front_desk duties address backup sheet phone messages home"),
+		"sofar.*": steps.but("area hours principal front_desk duties backup sheet"),
 
 		"pagetab.*":   s.from(pages, "pageTab.key"),
 		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("node/sample", "subject_teacher")).but("stand_in"),

@@ -92,10 +92,11 @@ func (s Sheet) LaterNote(l sheet.Language) string {
 	return strings.TrimSpace(s.newcomersNote(l) + " " + s.gapsNote(l))
 }
 
+// newcomersNote omits a pupil who has moved to another class, because the sheet of that class names her.
 func (s Sheet) newcomersNote(l sheet.Language) string {
 	names := make(map[attendance.Day][]string)
 	for _, row := range s.Rows {
-		if c := row.Coverage; c.Since > s.Coverage.Since && !c.IsEmpty() {
+		if c := row.Coverage; c.Since > s.Coverage.Since && !c.IsEmpty() && !row.HasMoved {
 			names[c.Since] = append(names[c.Since], row.Name)
 		}
 	}

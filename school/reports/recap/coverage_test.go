@@ -68,6 +68,12 @@ func TestTotalsNameAPupilWhoTransferredIn(t *testing.T) {
 			t.Errorf("%s: %q with the notes %q", view, table.Coverage, table.Notes)
 		}
 	}
+
+	other := s.AddGroup("7Z", attendance.Class, nil)
+	s.Do(attendance.Join{GroupID: other, Users: []uint64{newcomer}, DayRange: (attended + 4).Onwards()})
+	if note := readSheet(s, class, recap.Totals).LaterNote(l); note != "" {
+		t.Errorf("after her move, her former class has the note %q", note)
+	}
 }
 
 func TestReportCardNamesTheDaysBetweenTwoClasses(t *testing.T) {

@@ -75,7 +75,11 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	if s.View != ReportCard {
 		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())
 		exact := l.Decimal(ExactPercent(s.Totals))
-		t.Notes = []string{l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
+		shares := l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100))
+		if s.Totals.SchoolDays() > 0 {
+			shares += " · " + l.Text("sheet.attended", AttendedShare(s.Totals, 100))
+		}
+		t.Notes = []string{shares, l.Text("sheet.legend")}
 	}
 	if note := s.LaterNote(l); note != "" {
 		t.Notes = append(t.Notes, note)
@@ -137,6 +141,16 @@ func Signature(role string, users ...attendance.User) sheet.Signature {
 	}
 	names.Sort(all, func(name string) string { return name })
 	return sheet.Signature{Role: role, Name: strings.Join(all, " / ")}
+}
+
+// AttendedShare returns the share of the school days that were not missed, in parts of per. It complements the sheet's
+// share of absences, except that rounding never yields all or nothing: 1 absence in 500 days is 99%.
+func AttendedShare(t attendance.Totals, per int) int {
+	share := per - t.Rate(per)
+	if t.Absences() == 0 || t.Absences() == t.SchoolDays() {
+		return share
+	}
+	return min(max(share, 1), per-1)
 }
 
 // teacherSignature returns the signature of the group's teachers, or of the stand-in who runs the class for them.

@@ -92,7 +92,7 @@ func Kiosk(s School) (Progress, error) {
 func Counting(s School) (Progress, error) {
 	from := s.Params().CountsFrom
 	if from == 0 || from == attendance.Undecided {
-		return Progress{Done: from == 0 && InUse(s.ReadTx)}, nil
+		return Progress{Done: from == 0 && inUse(s.ReadTx)}, nil
 	}
 	return Progress{Done: true, Figures: []any{from.Time()}}, nil
 }
@@ -116,17 +116,21 @@ func share(n, all int) Progress {
 // weeks of arrivals and departures.
 const settledRecords = 60
 
-// settledDays is the same time for a school without a gate, which has no records.
-const settledDays = 42
-
-// InUse reports whether the school is past its setup, whatever the steps say. A school without a first day that counts
+// inUse reports whether the school is past its setup, whatever the steps say. A school without a first day that counts
 // never went through them: it is in use when it has a record for each user, or without a gate after a roll call.
-func InUse(tx *store.ReadTx) bool {
+func inUse(tx *store.ReadTx) bool {
 	m, from := tx.Meta(), tx.Params().CountsFrom
 	if from == 0 {
 		return (m.Users > 1 && m.Records >= m.Users) || (!settings.Gate.IsOn(tx) && hasRollCall(tx))
 	}
-	return m.Records >= settledRecords*m.Users || (!settings.Gate.IsOn(tx) && tx.DayAt(m.Clock)-from >= settledDays)
+	return m.Records >= settledRecords*m.Users
+}
+
+// HasBegun reports whether the school has reached its first day that counts, or is in use without such a day.
+func HasBegun(tx *store.ReadTx, today attendance.Day) bool {
+	from := tx.Params().CountsFrom
+	isReached := from != 0 && from != attendance.Undecided && from <= today
+	return isReached || inUse(tx)
 }
 
 func hasRollCall(tx *store.ReadTx) bool {

@@ -63,7 +63,8 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 
 	wantsBackups := !slices.Contains(aside, BackupStep)
 	hasBackups := sum.Nightly || sum.Recent > 0
-	needsBackups := b.ByDefault || hasBackups || !b.IsSample && isCounting(tx, now)
+	today := tx.DayAt(attendance.MillisOf(now))
+	needsBackups := b.ByDefault || hasBackups || !b.IsSample && checklist.HasBegun(tx, today)
 	if wantsBackups && needsBackups && !hasBackups {
 		v.add("no_backup", Warning)
 	}
@@ -77,13 +78,6 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 		v.add("no_sheet", Warning)
 	}
 	return nil
-}
-
-// isCounting reports whether the school has reached its first day that counts, or is in use without such a day.
-func isCounting(tx *store.ReadTx, now time.Time) bool {
-	from := tx.Params().CountsFrom
-	isReached := from != 0 && from != attendance.Undecided && from <= tx.DayAt(attendance.MillisOf(now))
-	return isReached || checklist.InUse(tx)
 }
 
 func (v *Verdict) addRestore(tx *store.ReadTx) error {

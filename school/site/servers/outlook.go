@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/school/site/checklist"
 )
 
 // Outlook describes what would happen if a server failed now.
@@ -95,18 +94,4 @@ func SlowRoundTrip(n cluster.NodeStatus) time.Duration {
 		return 0
 	}
 	return n.RoundTrip
-}
-
-// Progress is done when the cluster has three voters. It reports the number of servers.
-func Progress(s cluster.Status) checklist.Progress {
-	voters := 0
-	for _, n := range s.Nodes {
-		if n.Voter {
-			voters++
-		}
-	}
-	if len(s.Nodes) < 2 {
-		return checklist.Progress{}
-	}
-	return checklist.Progress{Done: voters >= 3, Figures: []any{len(s.Nodes)}}
 }

@@ -1,4 +1,4 @@
-package pages
+package recap
 
 import (
 	"testing"
@@ -14,7 +14,7 @@ func TestShareIsNeverRoundedToAllOrNothing(t *testing.T) {
 		{500, 0, 100, 100}, {499, 1, 100, 99}, {9, 1, 100, 90}, {1, 499, 100, 1}, {0, 5, 100, 0}, {4999, 1, 1000, 999},
 	} {
 		totals := attendance.Totals{attendance.Present: c.present, attendance.Sick: c.sick}
-		if got := attendedShare(totals, c.per); got != c.want {
+		if got := AttendedShare(totals, c.per); got != c.want {
 			t.Errorf("%+v: got %d", c, got)
 		}
 	}
