@@ -192,4 +192,6 @@ const (
 	OldClockLevel = 19
 	// RunsClassLevel adds Cover.RunsClass.
 	RunsClassLevel = 19
+	// SheetChoiceLevel allows an import with choices for its sheets. An older node would run the job without them.
+	SheetChoiceLevel = 19
 )

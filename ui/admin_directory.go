@@ -13,6 +13,8 @@ type People struct {
 	Total               int    // of all pages
 	Action              string // URL of the form with the checkboxes
 	HasGate             bool
+
+	IDs string // the ranges to which the list is limited; "" for everyone
 }
 
 // LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.

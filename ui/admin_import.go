@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -10,6 +11,7 @@ type Import struct {
 	Inputs
 	On, Passwords string // values in the form
 	Deactivate    bool
+	IsTeachers    bool // the user has said that the file lists teachers
 	HasGate       bool
 	FileError     Reason // why the file cannot be read
 	Recent        []RecentImport
@@ -33,20 +35,36 @@ type ImportJob struct {
 
 // Report is the result of an import.
 type Report struct {
-	DryRun, CanApply                         bool
-	On                                       time.Time // first day in the new classes
-	Totals                                   []Tally   // by status
-	KeptActive, Slips                        int
-	NewGroups, IgnoredColumns, IgnoredSheets []string
-	Refused, Changes                         []ImportList // by kind of refusal, and by status
+	DryRun, CanApply         bool
+	Role                     string    // student or teacher; "" for a list of both
+	On                       time.Time // first day in the new classes
+	Totals                   []Tally   // by status
+	KeptActive, Slips        int
+	NewGroups, IgnoredSheets []string
+	Refused, Changes         []ImportList // by kind of refusal, and by status
+
+	Count       int    // of the people who change
+	NewRole     string // their role if all are new and have the same, or else ""
+	KeepsPlaces bool   // no existing person changes class or role, or is deactivated
+	Created     int    // people whom CreatedHref lists
+	CreatedHref string
 
 	Past              PastChanges
+	Admins            AdminChanges
 	Warnings, Skipped []ImportList     // by kind
 	Many              *ManyDeactivated // nil unless that needs a confirmation
 	Reading           *ImportReading   // nil unless the file can be checked again
 	Whose             *WhosePhone      // nil without such columns
 	Guardians         int              // created or changed
 }
+
+// IsSkippedExpanded reports whether the user has asked for all rows of a list of skipped lines.
+func (r Report) IsSkippedExpanded() bool {
+	return slices.ContainsFunc(r.Skipped, func(l ImportList) bool { return l.Rest.IsExpanded })
+}
+
+// AdminChanges lists the people who become administrators, and the administrators who get another role.
+type AdminChanges struct{ Gain, Lose []ImportRow }
 
 // ImportList is the rows of a report that share a status or a kind of refusal.
 type ImportList struct {
@@ -78,35 +96,11 @@ type ImportRow struct {
 // ManyDeactivated reports how many people an import deactivates, out of how many.
 type ManyDeactivated struct{ Count, Of int }
 
-// ImportReading is a form that shows how an imported file was interpreted, and lets the user correct that.
-type ImportReading struct {
-	Fault          Reason // of the header; zero for none
-	Tables         []ImportTable
-	Used, Unused   []ImportColumn
-	Role           string // "" unless it is stated
-	IgnoreHeadings bool
-}
-
 // WhosePhone asks whose phone numbers some columns contain, if their titles do not say so.
 type WhosePhone struct {
 	Columns []string
 	Owner   string // "" until it is answered
 	Owners  []string
-}
-
-// ImportTable is one list of people in an imported file, with the role and class that its headings state.
-type ImportTable struct {
-	Sheet       string
-	Line, Rows  int
-	Role, Class string
-	Leavers     bool
-}
-
-// ImportColumn is a column of a file, with its meaning.
-type ImportColumn struct {
-	Input, Title, Example string
-	Field                 string
-	Choices               []string
 }
 
 // ImportTemplate returns the name of the empty list of people, and the titles of its columns.

@@ -250,6 +250,14 @@ const (
 	KeepsTeaching  Code = "keeps_teaching"   // post
 	TeachesForNow  Code = "teaches_for_now"  // post
 	TooManyMissing Code = "too_many_missing" // number now, number in the preview
+	NoSheet        Code = "no_sheet"         // name
+	FilledTwice    Code = "filled_twice"     // classes, first sheet, second sheet
+	UnknownHeader  Code = "unknown_header"   // text of the line
+	NotSheetChoice Code = "not_sheet_choice"
+	NotNewRole     Code = "not_new_role"
+	GainsAdmin     Code = "gains_admin"
+	LosesAdmin     Code = "loses_admin"
+	UnseenAdmin    Code = "unseen_admin"
 )
 
 // Codes for files exported by an attendance machine.
@@ -420,6 +428,14 @@ var texts = map[Code]string{
 	NoLetter:       "has no letter: correct it, or delete the line",
 	OnlyName:       "has no running number, and may be a remark: if it is about a person, number it like the others",
 	NoTitle:        "has no column %q: state only titles that the file has",
+	NoSheet:        "has no visible sheet %q: state only sheets that the file shows",
+	FilledTwice:    "%v is filled by the sheets %q and %q: if one sheet is old, leave it out",
+	UnknownHeader:  "%q is read as the header, but has no known title: if it is a person, say so",
+	NotSheetChoice: `is not a JSON object such as {"Sheet1":{"read":true,"class":"7A","no_header":false}}`,
+	NotNewRole:     "chooses only between pupil and teacher: set any other role on the person's page",
+	GainsAdmin:     "makes this person an administrator",
+	LosesAdmin:     "ends this person's permissions as an administrator",
+	UnseenAdmin:    "changes who is an administrator, which the preview did not show: check the file again",
 	NotOwnNumber:   "is not a number: it needs a digit, and may have letters, dots, slashes and hyphens",
 	StrayWord:      "is %q, and was read as %v: if a word is no part of the number, delete it",
 	Hash:           "is a hash from another program, and is not stored: generate a password, or write one",
@@ -445,11 +461,11 @@ var texts = map[Code]string{
 	GroupList:      "is %q, which may be several: put | between them, or remove the comma",
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",
 	NoClassName:    "is not named: write it into the cell, such as VII A",
-	NoClassColumn:  "is named by no column, title or tab: add the column class, or state which one it is",
+	NoClassColumn:  "is named by no column, title or tab: state the class of the sheet, or which column has it",
 	NotAClass:      "%q is created, though it may be a remark: leave the cell empty for a pupil without a new class",
 	UnreadColumn:   "%q is not read, so its values change nothing: state what it holds, or that it is ignored",
 	NotPromoted:    "%v moves up on %v without this pupil: add the pupil to that promotion, or import with that day",
-	TwoHeadings:    "is %q in the title and %q on the tab: correct one, or add the column class",
+	TwoHeadings:    "is %q in the title and %q on the tab: correct one, or state the class of the sheet",
 	StaffRole:      "is needed in a list that may be of staff: add the column role, or state the role of the list",
 	IsPupil:        "is student, though the list is of teachers: add the column role to change it",
 	NotStatus:      "is not known: write Aktif or Tidak Aktif",

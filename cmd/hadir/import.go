@@ -37,6 +37,11 @@ type userImportCmd struct {
 	Role           string   `help:"Role for new people whose row gives no role: student or teacher." placeholder:"ROLE"`
 	IgnoreHeadings bool     `help:"Do not infer a class, role or status from headings and sheet names."`
 
+	SkipSheet  []string `help:"Leave a sheet out." placeholder:"SHEET" sep:"none"`
+	ReadSheet  []string `help:"Read a sheet that has no column of identifiers." placeholder:"SHEET" sep:"none"`
+	SheetClass []string `help:"Class of a sheet's pupils. The sheet * means all." placeholder:"SHEET=CLASS" sep:"none"`
+	NoHeader   []string `help:"A sheet starts with a person. Its columns are #1, #2, …" placeholder:"SHEET" sep:"none"`
+
 	PhoneOwner string `help:"Phone owner for column HP: parent, father, mother, guardian or pupil." placeholder:"WHO"`
 }
 
@@ -100,6 +105,13 @@ func (c *userImportCmd) addMapping(options url.Values) error {
 	if c.PhoneOwner != "" {
 		options.Set("phone_owner", c.PhoneOwner)
 	}
+	sheets, err := c.sheetChoices()
+	if err != nil {
+		return err
+	}
+	if err := sheets.AddTo(options); err != nil {
+		return err
+	}
 	if len(c.Column) == 0 {
 		return nil
 	}
@@ -123,6 +135,39 @@ func (c *userImportCmd) addMapping(options url.Values) error {
 	return nil
 }
 
+// sheetChoices returns the choices of the flags about sheets.
+func (c *userImportCmd) sheetChoices() (api.SheetChoices, error) {
+	all := make(api.SheetChoices)
+	for _, name := range c.ReadSheet {
+		all[name] = api.SheetChoice{Read: new(true)}
+	}
+	for _, name := range c.SkipSheet {
+		if slices.Contains(c.ReadSheet, name) {
+			return nil, fmt.Errorf("--read-sheet and --skip-sheet both name %q", name)
+		}
+		all[name] = api.SheetChoice{Read: new(false)}
+	}
+
+	for _, name := range c.NoHeader {
+		choice := all[name]
+		choice.NoHeader = true
+		all[name] = choice
+	}
+	for _, pair := range c.SheetClass {
+		at := strings.LastIndexByte(pair, '=')
+		if at <= 0 {
+			return nil, fmt.Errorf("--sheet-class %q needs the form SHEET=CLASS, where * means every sheet", pair)
+		}
+		choice := all[pair[:at]]
+		if choice.Class != nil {
+			return nil, fmt.Errorf("--sheet-class names %q twice", pair[:at])
+		}
+		choice.Class = new(pair[at+1:])
+		all[pair[:at]] = choice
+	}
+	return all, nil
+}
+
 // describe returns the first rows of each outcome, and a summary. page is the address of the report.
 func (c *userImportCmd) describe(r roster.Report, page string) string {
 	var out strings.Builder
@@ -130,7 +175,8 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 		writeFirst(&out, rows, c.AllRows, func(row roster.Row) { writeRow(&out, row) })
 	}
 	for _, notes := range roster.ByKind(r.Warnings) {
-		writeFirst(&out, notes, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
+		all := c.AllRows || roster.IsAdminChange(notes[0].Code)
+		writeFirst(&out, notes, all, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
 	}
 	for _, notes := range roster.ByKind(r.SkippedRows) {
 		writeFirst(&out, notes, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "skipped", n) })
@@ -142,6 +188,12 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 		what := choose(t.Role == "", "", " role "+t.Role) + choose(t.Class == "", "", " class "+t.Class)
 		fmt.Fprintf(&out, "%-12sline %s:%s\n", "table", t.Place(), what)
 	})
+
+	if len(r.Sheets) > 1 {
+		for _, sheet := range r.Sheets {
+			writeSheet(&out, sheet)
+		}
+	}
 
 	var columns []string
 	for _, column := range r.Columns {
@@ -193,6 +245,17 @@ func writeFirst[T any](out io.Writer, items []T, all bool, write func(T)) {
 	}
 }
 
+func writeSheet(out io.Writer, s roster.Sheet) {
+	text := choose(s.Read, "read", "not read")
+	if s.Rows > 0 {
+		text += fmt.Sprintf(", %d rows, starting with %s", s.Rows, s.FirstPerson)
+	}
+	if len(s.Classes) > 0 {
+		text += ", in " + strings.Join(s.Classes, ", ")
+	}
+	fmt.Fprintf(out, "%-12s%s: %s\n", "sheet", s.Name, text)
+}
+
 func writeDiagnostic(out io.Writer, kind string, n roster.Diagnostic) {
 	text := strings.TrimSpace(n.Field + " " + n.Reason)
 	if n.Line != 0 {
@@ -210,7 +273,9 @@ func writeRow(out io.Writer, row roster.Row) {
 		return
 	}
 	change := func(old, now string) string { return choose(old == "", now, old+" → "+cmp.Or(now, "none")) }
-	parts := []string{change(row.OldName, row.Name), row.Login, row.Role, change(row.OldClass, row.Class)}
+	parts := []string{
+		change(row.OldName, row.Name), row.Login, change(row.OldRole, row.Role), change(row.OldClass, row.Class),
+	}
 	if len(row.Changed) > 0 {
 		parts = append(parts, "changed: "+strings.Join(row.Changed, " "))
 	}

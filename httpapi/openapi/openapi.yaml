@@ -4356,6 +4356,15 @@ paths:
             JSON object that maps column titles to fields, such as {"No. Absen":"nis","Email":"ignore"}. The schema
             ImportColumn describes the titles and fields. Other columns are recognised by their titles as usual.
           schema: {type: string}
+        - name: sheets
+          in: query
+          description: >-
+            JSON object with choices by the name of a sheet, such as {"Old":{"read":false},"B":{"class":"7B"}}. The name
+            * applies to every sheet, and to a CSV file. read leaves a sheet out, or reads a sheet that lacks the
+            identifiers of the others. class is the class of all its pupils; an empty class discards the class of its
+            heading. no_header states that its first line is a person; its columns then have the titles #1, #2 and so
+            on. It needs every node to run 0.8.0 or later.
+          schema: {type: string}
         - name: role
           in: query
           description: Default role for new users.
@@ -7103,12 +7112,13 @@ components:
         'on': {type: string, description: First day in the new groups., examples: ['2027-07-12']}
         new_groups: {type: array, items: {type: string}, description: Names of the groups created.}
         ignored_columns: {type: array, items: {type: string}, description: Titles of unknown columns.}
-        ignored_sheets: {type: array, items: {type: string}, description: Sheets that are hidden or have no header.}
+        ignored_sheets: {type: array, items: {type: string}, description: 'Sheets that are hidden or have no header, unless the parameter sheets leaves them out.'}
         items:
           type: array
           items: {$ref: '#/components/schemas/ImportRow'}
           description: Lines in the order of the file, then the deactivated users.
         active: {type: integer, description: Number of active users before the import.}
+        sheets: {type: array, items: {$ref: '#/components/schemas/ImportSheet'}, description: How each sheet was read.}
         tables: {type: array, items: {$ref: '#/components/schemas/ImportTable'}, description: Tables found in the file.}
         columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}, description: How columns were read.}
         skipped_rows:
@@ -7118,7 +7128,9 @@ components:
         warnings:
           type: array
           items: {$ref: '#/components/schemas/ImportNote'}
-          description: Suspicious values and invalid cells that did not cause a line to be refused.
+          description: >-
+            Suspicious values and invalid cells that did not cause a line to be refused. The codes gains_admin and
+            loses_admin name each person whose role changes to or from administrator.
         guardians: {type: integer, description: Number of guardians created or changed; omitted if there are none.}
         phone_columns:
           type: array
@@ -7160,6 +7172,20 @@ components:
             properties:
               id: {type: integer, description: Id of the group.}
               name: {type: string, description: Name of the group in its last revision.}
+    ImportSheet:
+      type: object
+      required: [read, rows]
+      properties:
+        name: {type: string, description: Name of the sheet; omitted unless the file is a workbook.}
+        read: {type: boolean, description: True if its lines are imported., examples: [true]}
+        hidden: {type: boolean, description: 'True for a hidden sheet, which is never read.'}
+        rows: {type: integer, description: 'Number of lines with people, also if the sheet is left out.', examples: [1]}
+        first_person: {type: string, description: Name in the first of these lines., examples: [Ani]}
+        class: {type: string, description: 'Class of all its pupils, from its heading or from the parameter sheets.'}
+        classes: {type: array, items: {type: string}, description: 'Classes of its pupils, as the file spells them.'}
+        filled_twice: {type: array, items: {type: string}, description: Those of its classes that another sheet fills.}
+        no_header: {type: boolean, description: True if its first line is stated to be a person.}
+        unknown_header: {type: string, description: 'Start of its header, if that has no known title and may be a person.'}
     ImportTable:
       type: object
       required: [row, rows]
@@ -7186,7 +7212,8 @@ components:
             Meaning of the column: name, nis, nisn, nip, nuptk, email, login, role, class, homeroom, groups, sex, card,
             machine_pin, password, status, dapodik, nis_nisn, nisn_nis, nip_nuptk, year, year_class, duty, post, male,
             female, left, father_name, father_phone, mother_name, mother_phone, parent_name, parent_phone, guardian_name,
-            guardian_phone, phone, telephone, section or ignore.
+            guardian_phone, phone, telephone, section, new_role or ignore. new_role chooses between pupil and teacher, only
+            for a new user.
           examples: [nis]
     ImportNote:
       type: object
@@ -7220,6 +7247,7 @@ components:
         old_name: {type: string, description: 'Name before the import, if it differs.'}
         login: {type: string, description: Identifier to sign in with., examples: ['12345']}
         role: {type: string, enum: [student, teacher, admin], description: Role after the import.}
+        old_role: {type: string, enum: [student, teacher, admin], description: 'Role before the import, if it differs.'}
         non_teaching: {type: boolean, description: True for a new user whom the import marks as not teaching.}
         class: {type: string, description: Names of the user's classes., examples: [X-1]}
         old_class: {type: string, description: Names of the classes before a move.}

@@ -18,7 +18,10 @@ import (
 // filtered list.
 var peopleParams = []string{"q", "role", "active", "class", "lacks"}
 
-// peopleFilter returns the pairs of peopleParams in a request, with a value for lacks.
+// idsParam limits the list of people to some idRanges, such as the people whom an import has created.
+const idsParam = "ids"
+
+// peopleFilter returns the pairs of peopleParams and idsParam in a request, with a value for lacks.
 func peopleFilter(r *request, lack string) (pairs []string) {
 	for _, name := range peopleParams {
 		value := r.query.Text(name)
@@ -27,7 +30,7 @@ func peopleFilter(r *request, lack string) (pairs []string) {
 		}
 		pairs = append(pairs, name, value)
 	}
-	return pairs
+	return append(pairs, idsParam, r.longParam(idsParam))
 }
 
 // filtered returns a path with the filters of the list of people.
@@ -38,6 +41,9 @@ func filtered(r *request, path string) string {
 // readPeople reads a page of the list of people.
 func readPeople(r *request, d *ui.People) error {
 	filter := people.ReadDirectoryFilter(r.query)
+	if ids := r.readRanges(idsParam); ids != nil {
+		filter.HasID, d.IDs = ids.has, ids.String()
+	}
 	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
 	d.Query, d.Action = r.query.Text("q"), filtered(r, selectionPath)
 

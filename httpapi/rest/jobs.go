@@ -92,7 +92,7 @@ func (a *API) postReport(r *auth.Request) error {
 
 func (a *API) postImport(r *auth.Request) error {
 	q := r.Query("dry_run", "on", "deactivate_missing", "generate_passwords", "replace_passwords",
-		"columns", "role", "ignore_headings", "phone_owner")
+		"columns", "sheets", "role", "ignore_headings", "phone_owner")
 	options := roster.Options{
 		DryRun: q.Flag("dry_run"), DeactivateMissing: q.Flag("deactivate_missing"),
 		GeneratePasswords: q.Flag("generate_passwords"), ReplacePasswords: q.Flag("replace_passwords"),

@@ -61,6 +61,16 @@ func (q *Query) Has(name string) bool { return q.values.Has(name) }
 // Text returns a parameter, or "".
 func (q *Query) Text(name string) string { return q.values.Get(name) }
 
+// LongText returns a parameter that is exempt from the limit on length, such as a JSON object, or "".
+func (q *Query) LongText(name string) string {
+	if utf8.ValidString(q.Text(name)) {
+		q.errs = slices.DeleteFunc(q.errs, func(f invalid.Field) bool {
+			return f.Name == name && f.Code == invalid.Malformed
+		})
+	}
+	return q.Text(name)
+}
+
 // Flag returns a boolean parameter, false by default.
 func (q *Query) Flag(name string) bool {
 	switch q.Text(name) {

@@ -78,6 +78,8 @@ type DirectoryFilter struct {
 	UserFilter
 	Class uint64 // keeps its present and planned people; 0 for all
 	Lack  Lack   // "" for all
+
+	HasID func(user uint64) bool // nil for all
 }
 
 // ReadDirectoryFilter reads the parameters of [ReadUserFilter], class and lacks. It searches names by words.
@@ -115,6 +117,9 @@ func ReadDirectory(s *access.Scope, f DirectoryFilter, after uint64, limit int) 
 	d.Users, d.Next, err = pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
 		return eachUser(s, f.UserFilter, func(u attendance.User) {
 			if !f.keeps(u) || f.Class != 0 && !slices.Contains(inClass, u.ID) {
+				return
+			}
+			if f.HasID != nil && !f.HasID(u.ID) {
 				return
 			}
 			d.Lacks[u.ID] = lacks[u.ID]

@@ -67,5 +67,5 @@ func TestPreviewExplainsTheEffectOfItsWarnings(t *testing.T) {
 		file += fmt.Sprintf("Siswa %d,%d,XI-1,080011110001,%d,pendek\n", i, 100+i, i+1)
 	}
 	w.wantPage(w.get(adminID, w.preview(file)), http.StatusOK, "tertulis di 20 baris", "dapat membuka halaman mereka",
-		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "Tulis kelas siswa")
+		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "Isi kelasnya di daftar lembar")
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/imports/roster"
-	"github.com/hadir-school/hadir/tests/texts/texttest"
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
@@ -118,7 +117,6 @@ func TestInvalidOptionalCellIsAWarning(t *testing.T) {
 		"2 email is the same for several people: give each their own, or leave it empty",
 		"3 nisn shows #N/A instead of a value: correct the formula",
 		"3 email is the same for several people",
-		`3 class "10-1" is created beside "X-1": if both are one class, spell it the same`,
 		"4 card is not the number of a card",
 		"4 nis keeps its dots, as in 3.001: if they separate thousands, format the column as text",
 		"4 email belongs to another person",
@@ -231,7 +229,7 @@ func TestPreviewChangesTheMeaningOfColumns(t *testing.T) {
 	w := newImportWorld(t)
 	page := w.preview("Sekolah Contoh\nAnak,Kode,Sandi\nDewi,7,rahasia-sekali\n")
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "perlu kolom nama", "Dewi", `name="column-1"`)
-	wantAbsent(t, body, texttest.Phrase(t, "import.apply", "Terapkan"), "rahasia-sekali")
+	wantAbsent(t, body, applyButton, "rahasia-sekali")
 	w.wantPage(w.postForm(adminID, page, ""), http.StatusBadRequest)
 
 	page = w.next(page, "column-0=name&column-1=nisn&column-2=password&role=&check=on")
@@ -253,7 +251,7 @@ func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
 	w := newImportWorld(t) // It has five active people.
 	const ani, budi = "nama,email\nAni,ani@sekolah.test\n", "Budi,budi@sekolah.test\n"
 	fifth := w.preview(ani+budi, "deactivate_missing", "on")
-	wantAbsent(t, w.wantPage(w.get(adminID, fifth), http.StatusOK, "Terapkan"), `name="confirm"`)
+	wantAbsent(t, w.wantPage(w.get(adminID, fifth), http.StatusOK, applyButton), `name="confirm"`)
 
 	// The school grows between the preview and its confirmation.
 	w.addPupil("Dewi", attendance.NIS, "1")

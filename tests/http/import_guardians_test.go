@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // dapodikList has the header of Dapodik's export, a valid number and one that a spreadsheet has rounded.
@@ -80,11 +79,11 @@ func TestPreviewAsksWhoseNumberItIs(t *testing.T) {
 	page := w.preview(dapodikList)
 	body := w.wantPage(w.get(adminID, page), http.StatusOK,
 		"Nomor siapa di kolom HP?", "Siswa sendiri: jangan dipakai", "Lanjutkan", "belum diimpor sampai Anda memilih")
-	wantAbsent(t, body, texttest.Phrase(t, "import.apply", "Terapkan"), " checked")
+	wantAbsent(t, body, applyButton, "required checked")
 
 	page = w.next(page, "phone_owner=father&check=on")
 	page = w.next(page, "phone_owner=parent") // Apply, after another answer
-	w.wantPage(w.get(adminID, page), http.StatusOK, `value="parent" form="import" required checked`, "Terapkan",
+	w.wantPage(w.get(adminID, page), http.StatusOK, `value="parent" form="import" required checked`, applyButton,
 		"Orang tua yang ditambah atau diubah: 2.", "kehilangan angka di Excel")
 	w.wantGuardians("map[]")
 	w.next(page, "phone_owner=parent")

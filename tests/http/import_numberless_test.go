@@ -79,7 +79,7 @@ func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
 
 	const twins = "name many_namesakes, name many_namesakes"
 	for name, c := range map[string]struct{ file, want, warnings string }{
-		"class in Roman":   {"nama,nis,kelas\nM. Rizky,102,VII A", "moved nis class", "by_name"},
+		"class in Roman":   {"nama,nis,kelas\nM. Rizky,102,VII A", "updated nis", "by_name"},
 		"no class column":  {"nama,nis\nM. Rizky,102", "class no_class_column", ""},
 		"two classes fit":  {"nama,nis\nDewi Sartika,101", "class no_class_column", ""},
 		"never in a class": {"nama,kelas\nIndra,7B", "updated class", "by_name"},

@@ -26,7 +26,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-const importPath = "/api/v1/imports"
+const (
+	importPath = "/api/v1/imports"
+	// applyButton starts the button that applies a preview.
+	applyButton = `<button class="main">`
+)
 
 // importWorld is a world that runs imports.
 type importWorld struct {
@@ -484,7 +488,8 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 		t.Errorf("the page of a waiting job stays as it is: %s", r.body)
 	}
 	w.work()
-	page := w.wantPage(w.get(adminID, checked), http.StatusOK, "belum ada yang berubah", "Terapkan", "sudah ada di baris 2", "“bos” bukan siswa")
+	page := w.wantPage(w.get(adminID, checked), http.StatusOK, "belum ada yang berubah", applyButton,
+		"sudah ada di baris 2", "“bos” bukan siswa")
 	wantAbsent(t, page, ` lang="en">`, "pendek")
 	w.wantPage(w.get(adminID, checked+"/slips"), http.StatusOK, "tidak membuat kata sandi")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/api/v1/jobs/"+jobID+"/result"), http.StatusOK), `"file"`)
@@ -493,7 +498,7 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 	}
 
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	w.wantPage(w.postForm(adminID, checked, ""), http.StatusServiceUnavailable, "Terlalu sedikit server", "Terapkan")
+	w.wantPage(w.postForm(adminID, checked, ""), http.StatusServiceUnavailable, "Terlalu sedikit server", applyButton)
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	applied := w.postForm(adminID, checked, "").Header.Get("Location")
 	if again := w.postForm(adminID, checked, "").Header.Get("Location"); again != applied {

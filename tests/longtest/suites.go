@@ -132,6 +132,7 @@ var All = []Suite{
 	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
 		"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
 		"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
+		"TestOperatorCorrectsHowAWorkbookIsRead",
 		"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
 		"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
 		"TestRecordsHoldNewRowsBackWhileTheUserReads",

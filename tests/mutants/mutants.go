@@ -742,8 +742,10 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "import-unconfirmed", breaks: "the page deactivates much of a school without a second confirmation",
-		edits: []edit{{"school/imports/roster/importer.go", "if result.DeactivatesMany() && !many {", "if false {"}},
-		pkgs:  []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
+		edits: []edit{
+			{"school/imports/roster/importer.go", "if result.DeactivatesMany() && !given.Many {", "if false {"},
+		},
+		pkgs: []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
 	},
 	{
 		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",

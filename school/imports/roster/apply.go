@@ -96,6 +96,9 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 			report.Slips++
 		}
 		for _, why := range w.warnings {
+			if IsAdminChange(why.Code) && !w.isPut { // The row was refused, so the role stays.
+				continue
+			}
 			warning := newDiagnostic(w.Sheet, w.Line, w.Name, why.Field)
 			warning.LeftOut = why.leftOut
 			report.Warnings = append(report.Warnings, warning)

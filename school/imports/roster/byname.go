@@ -26,17 +26,29 @@ type candidate struct {
 
 // unmatched contains the lines and the active users that no number connects.
 type unmatched struct {
-	lines   map[string][]*entry         // by nameKey
-	byName  map[string][]candidate      // by nameKey
-	byClass map[grade.Class][]candidate // The zero class contains the teachers.
-	shifted map[string]bool             // by nameKey; see isShifted
+	lines     map[string][]*entry         // by nameKey
+	byName    map[string][]candidate      // by nameKey
+	byClass   map[grade.Class][]candidate // The zero class contains the teachers.
+	shifted   map[string]bool             // by nameKey; see isShifted
+	leftovers map[*entry]*attendance.User // see assignLeftovers
+	fitting   map[uint64][]*entry         // the first two lines that fit a user; see fitsAnother
 }
+
+// namedPlace is a nameKey in a class. The zero class contains the staff, and the lines without a class.
+type namedPlace struct {
+	name  string
+	class grade.Class
+}
+
+// maxPairs bounds the comparisons between the lines and the users that share one name.
+const maxPairs = maxCompared * maxCompared
 
 // findUnmatched reads the whole file first, so that the order of its lines decides no match.
 func (p *planner) findUnmatched(entries []entry) error {
 	p.unmatched = unmatched{
 		lines: make(map[string][]*entry), byName: make(map[string][]candidate),
 		byClass: make(map[grade.Class][]candidate), shifted: make(map[string]bool),
+		leftovers: make(map[*entry]*attendance.User), fitting: make(map[uint64][]*entry),
 	}
 	hasLine := make(map[uint64]bool)
 	for i := range entries {
@@ -61,10 +73,82 @@ func (p *planner) findUnmatched(entries []entry) error {
 			return err
 		}
 	}
-	for key, lines := range p.unmatched.lines {
-		p.unmatched.shifted[key] = isShifted(lines, p.unmatched.byName[key])
+	for key := range p.unmatched.lines {
+		if p.unmatched.isTooCommon(key) {
+			continue
+		}
+		if err := p.assignLeftovers(key); err != nil {
+			return err
+		}
+		p.unmatched.shifted[key] = isShifted(p.unmatched.lines[key], p.unmatched.byName[key])
 	}
 	return nil
+}
+
+// isTooCommon reports whether so many lines and users share a name that it identifies nobody. This happens if the
+// wrong column is read as the name.
+func (u unmatched) isTooCommon(key string) bool {
+	return len(u.lines[key])*len(u.byName[key]) > maxPairs
+}
+
+// assignLeftovers continues an import that stopped after it had created namesakes, and before it had put them into
+// their classes. Each such pupil fits every line with the name. But the pupils differ in nothing, so each line that
+// lacks its pupil may take any of them. Both then leave the unmatched.
+func (p *planner) assignLeftovers(key string) error {
+	u := p.unmatched
+	if len(u.lines[key]) < 2 || !slices.ContainsFunc(u.byName[key], candidate.isBlank) {
+		return nil
+	}
+
+	var rest []*entry
+	for _, e := range u.lines[key] {
+		at, err := p.findLeftover(e, u.byName[key])
+		if err != nil {
+			return err
+		}
+		if at < 0 {
+			rest = append(rest, e)
+			continue
+		}
+		u.leftovers[e] = u.byName[key][at].User
+		u.byName[key] = slices.Delete(u.byName[key], at, at+1)
+	}
+	u.lines[key] = rest
+	return nil
+}
+
+// findLeftover returns the index of a namesake who is exactly what a line would have created, or -1. It also returns -1
+// if the line fits a pupil who has a class. A pupil with the line's guardians comes before a pupil without guardians.
+func (p *planner) findLeftover(e *entry, namesakes []candidate) (at int, err error) {
+	isCreatable := cmp.Or(e.wrong, e.wrongClass, e.lostIdentifier()) == nil && p.checkNumberless(e) == nil
+	if !isCreatable || len(e.user.Identifiers()) > 0 || e.role() != attendance.Student {
+		return -1, nil
+	}
+
+	at = -1
+	for i, c := range namesakes {
+		if !e.fits(c, nil) {
+			continue
+		}
+		guardians, err := p.tx.GuardiansOf(c.ID)
+		if err != nil {
+			return -1, err
+		}
+		parents := compareParents(guardians, e.guardians)
+		if !c.isUnplaced && parents != differs {
+			return -1, nil
+		}
+		isSame := c.isBlank() && c.Name == e.user.Name && c.Sex == e.user.Sex
+		if isSame && (parents == agrees || len(guardians) == 0 && at < 0) {
+			at = i
+		}
+	}
+	return at, nil
+}
+
+// isBlank reports whether a candidate has never had a group, and has nothing by which to check in.
+func (c candidate) isBlank() bool {
+	return c.isUnplaced && len(c.Identifiers()) == 0 && c.PrintedCard == "" && c.Nickname == ""
 }
 
 // isShifted reports whether the lines with one name may be those of the next school year: one line fits a namesake,
@@ -124,8 +208,13 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 		return none, nil
 	}
 
+	if u := p.unmatched.leftovers[e]; u != nil {
+		e.warn(nameField, invalid.ByName, u.Name)
+		return *u, nil
+	}
+
 	key := nameKey(e.user.Name)
-	if p.unmatched.shifted[key] && e.role() == attendance.Student {
+	if p.unmatched.isTooCommon(key) || p.unmatched.shifted[key] && e.role() == attendance.Student {
 		return none, invalid.New(nameField, invalid.ManyNamesakes)
 	}
 
@@ -144,8 +233,7 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 		if c.Role == attendance.Student && !c.isUnplaced && len(e.classes) == 0 {
 			return none, cmp.Or[error](e.wrongClass, invalid.New(classField, invalid.NoClassColumn))
 		}
-		alsoFits := func(other *entry) bool { return other != e && other.fits(c, guardians) }
-		if found != nil || slices.ContainsFunc(p.unmatched.lines[key], alsoFits) {
+		if found != nil || p.unmatched.fitsAnother(e, c, guardians) {
 			return none, invalid.New(nameField, invalid.ManyNamesakes)
 		}
 		found = c.User
@@ -156,6 +244,20 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 
 	e.warn(nameField, invalid.ByName, found.Name)
 	return *found, nil
+}
+
+// fitsAnother reports whether a candidate with these guardians fits an unmatched line other than e.
+func (u unmatched) fitsAnother(e *entry, c candidate, guardians []attendance.Guardian) bool {
+	lines, isKnown := u.fitting[c.ID]
+	if !isKnown {
+		for _, other := range u.lines[nameKey(c.Name)] {
+			if len(lines) < 2 && other.fits(c, guardians) {
+				lines = append(lines, other)
+			}
+		}
+		u.fitting[c.ID] = lines
+	}
+	return slices.ContainsFunc(lines, func(other *entry) bool { return other != e })
 }
 
 // fits reports whether a line may be about a candidate with these guardians. The caller compares the names.
@@ -200,7 +302,7 @@ func (e *entry) role() attendance.Role {
 	if e.isStaff() {
 		return attendance.Teacher
 	}
-	return max(e.user.Role, attendance.Student)
+	return cmp.Or(e.user.Role, e.newRole, attendance.Student)
 }
 
 // place returns the class of a pupil's line. It returns the zero class for the staff, and for a line without a class.
@@ -208,7 +310,7 @@ func (e *entry) place() grade.Class {
 	if e.role() != attendance.Student || len(e.classes) == 0 {
 		return grade.Class{}
 	}
-	return grade.Parse(e.classes[0])
+	return e.parsedClass
 }
 
 // hasNumber reports whether a user has an identifier of one of the matchKinds.

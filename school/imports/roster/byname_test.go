@@ -2,12 +2,14 @@ package roster
 
 import (
 	"cmp"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -113,6 +115,17 @@ func TestNobodyIsSilentlyMergedOrCreatedTwice(t *testing.T) {
 		"respelled, but listed":   {"M. Rizky,7A", names + "Rizki,8A|M. Rizky,7A", "created, unchanged by_name"},
 		"another name":            {"M. Rizky,7A", numbers + "Muhammad Fajar,8A,1", "created"},
 
+		"interrupted, one created":  {"Siti", names + "Siti,7A|Siti,7B", "updated by_name, created"},
+		"interrupted, both created": {"Siti|Siti", names + "Siti,7A|Siti,7B", twoMatched},
+		"interrupted, one placed": {
+			"Siti,7B|Siti", names + "Siti,7A|Siti,7B", "updated by_name, unchanged by_name",
+		},
+		"interrupted, beside twins":     {"Siti", names + "Siti,7A|Siti,7A|Siti,7B", twoUnclear + ", updated by_name"},
+		"unplaced, spelled its own way": {"SITI", names + "Siti,7A|Siti,7B", twoUnclear},
+
+		"class spelled differently": {"Ani,7A,1", numbers + "Ani,VII-A,1", "unchanged"},
+		"school has both spellings": {"Ani,7A,1|Eka,VII A,2", numbers + "Ani,VII A,1", "moved"},
+
 		"one line lacks its number": {"Ani,7A", numbers + "Siti,7A,123|Siti,7A,", "created, " + unclear},
 		"the same, a second time":   {"Siti,7A,123", numbers + "Siti,7A,|Siti,7A,123", unclear + ", unchanged"},
 		"the same, in two classes":  {"Ani,7A", numbers + "Siti,7A,123|Siti,7B,", "created, created"},
@@ -120,5 +133,32 @@ func TestNobodyIsSilentlyMergedOrCreatedTwice(t *testing.T) {
 		if got := planned(t, storePupils(t, c.stored), c.file); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestInterruptedImportOfNamesakesEndsLikeACompleteOne(t *testing.T) {
+	const file = "nama,kelas,jk,nama ibu\nSiti,7A,P,Wati\nSiti,8A,P,Yuni\nSiti,VII B,P,\nNur,7A,L,\nNur,7B,P,\n"
+	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
+		admin := s.AddUser("Admin", attendance.Admin)
+		inject(func() { _, _ = runImport(s, admin, file, spec{}) }) // The second run must succeed after any outcome.
+		second, err := runImport(s, admin, file, spec{})
+		s.Must(err)
+		third, err := runImport(s, admin, file, spec{})
+		s.Must(err)
+		if second.Errors > 0 || third.Unchanged != 5 || third.Active != 6 || third.Items[4].Class != "VII B" {
+			s.T.Errorf("the second run reports %+v, and the third %+v", second.Items, third)
+		}
+	})
+}
+
+func TestNameInEveryRowIsComparedABoundedNumberOfTimes(t *testing.T) {
+	const rows = maxCompared + 1
+	var stored, file []string
+	for i := range rows {
+		stored, file = append(stored, fmt.Sprint("Siswa,7A,", 1000+i)), append(file, fmt.Sprint("Siswa,7A,", 5000+i))
+	}
+	got := planned(t, storePupils(t, strings.Join(stored, "|")), "nama,kelas,nis|"+strings.Join(file, "|"))
+	if strings.Count(got, "many_namesakes") != rows {
+		t.Errorf("%d rows are compared with as many namesakes: %.60s", rows, got)
 	}
 }

@@ -2,7 +2,6 @@ package roster
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"regexp"
@@ -13,13 +12,13 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/imports/table"
-	"github.com/hadir-school/hadir/school/input"
 )
 
 // The fields that a column can have, besides the kinds of identifier.
 const (
 	nameField      = "name"
 	roleField      = "role"
+	newRoleField   = "new_role" // chooses between pupil and teacher, only for a new person
 	sexField       = "sex"
 	maleField      = "male" // a mark in one of two columns
 	femaleField    = "female"
@@ -65,7 +64,9 @@ var fields = []field{
 	{nuptkField, "", "nomornuptk"},
 	{"email", "surel alamatemail", "emailaddress emailsiswa emailguru posel"},
 	{"login", "username namapengguna", ""},
-	{roleField, "peran", "level leveluser levelpengguna hakakses jenispengguna tipepengguna"},
+	{roleField, "peran", "level"},
+	// Under these titles, a list usually has the permissions of another application.
+	{newRoleField, "", "leveluser levelpengguna hakakses jenispengguna tipepengguna"},
 	{classField, "kelas rombel namarombel rombelsaatini",
 		"kls namakelas rombonganbelajar kelasrombel rombelkelas kelassaatini kelassekarang classname"},
 	{homeroomField, "walikelas", "walas walikelasdari"},
@@ -137,6 +138,7 @@ var meanings = func() map[string]meaning {
 	delete(all, yearField)
 	delete(all, postField)
 	delete(all, sectionField)
+	delete(all, compact(newRoleField))
 	all[statusField] = meaning{statusField, likely}
 	return all
 }()
@@ -203,63 +205,6 @@ func identifies(field string) bool {
 		slices.Contains([]string{nuptkField, nisNISNField, nisnNISField, nipNUPTKField}, field)
 }
 
-// Mapping specifies how to read a file. With the zero value, the file's titles determine everything.
-type Mapping struct {
-	// Columns has a field or Ignore by the title of a column, as Column has it. Other columns keep their meaning.
-	Columns map[string]string `json:",omitempty"`
-	// Role is that of new people whose line has none: student or teacher.
-	Role attendance.Role `json:",omitempty"`
-	// IgnoreHeadings takes nothing from the names of sheets, or from the lines above a header.
-	IgnoreHeadings bool `json:",omitempty"`
-	// PhoneOwner is one of PhoneOwners: whose number a column such as "HP" has. Without it, that column is not read.
-	PhoneOwner string `json:",omitempty"`
-}
-
-// ReadMapping reads the parameters columns, role, ignore_headings and phone_owner.
-func ReadMapping(q *input.Query) Mapping {
-	m := Mapping{IgnoreHeadings: q.Flag("ignore_headings"), PhoneOwner: q.Text("phone_owner")}
-	if q.Has("columns") && json.Unmarshal([]byte(q.Text("columns")), &m.Columns) != nil {
-		q.Wrong("columns", invalid.NotObject)
-	}
-	if role, known := attendance.ParseRole(q.Text("role")); known {
-		m.Role = role
-	} else if q.Text("role") != "" {
-		q.Wrong("role", invalid.Choice, "student, teacher")
-	}
-	return m
-}
-
-func (m Mapping) isZero() bool {
-	return len(m.Columns) == 0 && m.Role == 0 && !m.IgnoreHeadings && m.PhoneOwner == ""
-}
-
-// maxStated bounds the columns of a Mapping, which a job stores.
-const maxStated = 200
-
-// check returns an invalid.Field that is named after a parameter of the API, or nil.
-func (m Mapping) check() error {
-	if m.Role != 0 && m.Role != attendance.Student && m.Role != attendance.Teacher {
-		return invalid.New("role", invalid.Choice, "student, teacher")
-	}
-	if m.PhoneOwner != "" && !slices.Contains(PhoneOwners(), m.PhoneOwner) {
-		return invalid.New("phone_owner", invalid.Choice, strings.Join(PhoneOwners(), ", "))
-	}
-	if len(m.Columns) > maxStated {
-		return invalid.New("columns", invalid.TooMany, maxStated)
-	}
-	choices, seen := append(Fields(), Ignore), make(map[string]bool)
-	for _, title := range slices.Sorted(maps.Keys(m.Columns)) {
-		if !slices.Contains(choices, m.Columns[title]) {
-			return invalid.New("columns", invalid.Choice, strings.Join(choices, ", "))
-		}
-		if seen[titleKey(title)] {
-			return invalid.New("columns", invalid.Repeated)
-		}
-		seen[titleKey(title)] = true
-	}
-	return nil
-}
-
 // titleKey returns the form in which a Mapping and a file have the same title.
 func titleKey(title string) string { return strings.ToLower(shorten(clean(title))) }
 
@@ -296,7 +241,9 @@ func (l layout) has(fields ...string) bool {
 
 // helpers are the fields that only add to others. The first column with one of them counts.
 var helpers = append(
-	[]string{statusField, leftField, yearField, sectionField, dutyField, postField, maleField, femaleField},
+	[]string{
+		statusField, leftField, yearField, sectionField, dutyField, postField, maleField, femaleField, newRoleField,
+	},
 	guardianFields...,
 )
 

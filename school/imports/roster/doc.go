@@ -7,8 +7,8 @@
 //
 // Package table locates the tables in a file. This package interprets their column titles (columns.go,
 // guardiancolumns.go), the headings above them (headings.go), cells (cells.go, classes.go) and rows (entry.go). A
-// [Mapping] overrides titles and headings. To support a new column, add it to the fields table, and read it in
-// readEntry.
+// [Mapping] overrides each of these guesses, and chooses the sheets (sheets.go). Prefer a new choice to a new guess: a
+// title that gains a meaning changes what a school's unchanged file does.
 //
 // A basic import (basic.go) follows the rules of release 0.1.0: the only columns are name, email, role, password and
 // groups; the email address identifies a user; and groups must already exist. It runs within its request, because its
@@ -23,8 +23,10 @@
 //   - Generated passwords are derived from a per-job secret, so every run of a job reports the same passwords.
 //   - An existing password changes only with ReplacePasswords. Only the class column can end a membership.
 //   - An empty cell keeps the stored value, except for the class in a file that is imported as a complete list.
-//   - Missing users are deactivated only if every sheet was read and every row was accepted, because an unread row
-//     might refer to them.
+//   - Missing users are deactivated only if every row was accepted, and every sheet was read or left out by the user.
+//     An unread row might refer to them.
+//   - Only the column role changes the role of an existing user, or makes an administrator. Each change of who is an
+//     administrator causes a warning, and needs a confirmation after a preview (roles.go).
 //   - An identifier that a spreadsheet has altered, for example by dropping leading zeros, never creates a second
 //     user (match.go). The row matches the existing user if the names agree, and is rejected otherwise.
 //   - If a row's identifiers match no user, the row is matched by name, provided that the name is unique in its class

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/imports/table"
@@ -26,6 +27,9 @@ type entry struct {
 
 	listRole  attendance.Role // of the list as a whole; 0 if it says nothing
 	needsRole bool            // the list may be of staff
+	// newRole is the role of the person if the line creates one. It is never administrator.
+	newRole     attendance.Role
+	newRoleCell string
 
 	post          string
 	hasPostColumn bool
@@ -33,7 +37,9 @@ type entry struct {
 	classes        []string
 	classCell      string // as it is written, since a class may exist with that name
 	wrongClass     error
-	isHeadingClass bool // the class is that of a title or a tab
+	parsedClass    grade.Class // the first of the classes; the planner sets it
+	isSheetClass   bool        // the class is that of a whole table, and so applies only to pupils
+	isStatedClass  bool        // the user has stated that class
 	hasClassColumn bool
 	lostClass      bool // its empty cell may have been merged with the one above
 	// classlessHeader is the line of the header if the table names no classes and no groups, or else 0.
@@ -129,6 +135,7 @@ func readEntry(c cells) entry {
 	e.readIdentifiers(c)
 	e.readSex(c)
 	e.readStatus(c)
+	e.readNewRole(c)
 
 	var err error
 	e.groups, err = readGroups(groupsField, c[groupsField].Text)
@@ -265,6 +272,13 @@ func (e *entry) readRole(c cells) error {
 	return nil
 }
 
+func (e *entry) readNewRole(c cells) {
+	e.newRoleCell = c.text(newRoleField)
+	if role := roleWords[compact(e.newRoleCell)]; role != attendance.Admin {
+		e.newRole = role
+	}
+}
+
 // readPassword takes a password as it is. It leaves out a hash and a short password, and quotes neither.
 func (e *entry) readPassword(c cells) error {
 	if e.password = strings.TrimSpace(c[passwordField].Text); e.password == "" || e.password == "-" {
@@ -320,6 +334,31 @@ func (e *entry) readClass(c cells, l layout) {
 	}
 	e.classCell = strings.TrimSpace(content.Text)
 	e.classes, e.wrongClass = readClasses(content)
+}
+
+// addYear puts the year in front of each class that lacks one, as in "XI" and "Teknik Mesin".
+func (e *entry) addYear(year string) {
+	for i, name := range e.classes {
+		switch {
+		case hasYear(name):
+			continue
+		case year == "":
+			e.warn(yearField, invalid.Missing)
+			continue
+		case ditto.MatchString(year):
+			e.wrongClass = invalid.New(classField, invalid.NoClassName)
+		case hasYear(year):
+			name = withYear(year, name)
+		default:
+			name = year + " " + name
+		}
+		e.classes[i] = name
+		tooLong := attendance.CheckText(classField, name, attendance.MaxName)
+		e.wrongClass = cmp.Or(e.wrongClass, checkFormula(classField, year), tooLong)
+	}
+	if e.wrongClass != nil {
+		e.classes = nil
+	}
 }
 
 // readSection completes a class that is only a year, such as "1" beside the section "A".

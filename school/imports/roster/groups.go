@@ -50,6 +50,9 @@ func (p *planner) readGroups(entries []entry) error {
 			add(e.classes, attendance.Class)
 			add(e.groups, attendance.Department)
 		}
+		if len(e.classes) > 0 {
+			e.parsedClass = grade.Parse(e.classes[0])
+		}
 	}
 	return p.findStaff()
 }
@@ -163,17 +166,20 @@ func (x groupIndex) named(name string) []*attendance.Group {
 	return x.byClean[attendance.Fold(name)]
 }
 
-// preferExisting gives a row a class that exists, where its cell has no valid name or its heading has another spelling.
+// preferExisting gives a row a class that exists, if its cell has no valid name, or spells that class differently.
+// "VII A" means 7A, unless a class has exactly that name.
 func (x groupIndex) preferExisting(e *entry) {
 	isUnread := len(e.classes) == 0 && e.classCell != "" && e.classCell != "-"
 	if same := x.named(clean(e.classCell)); isUnread && len(same) > 0 && same[0].ID != 0 {
 		e.classes, e.wrongClass = []string{same[0].Name}, nil
 	}
-	if !e.isHeadingClass || len(x.named(e.classes[0])) > 0 {
-		return
-	}
-	if same := x.byMeaning[grade.Parse(e.classes[0])]; len(same) == 1 {
-		e.classes = []string{same[0].Name}
+	for i, name := range e.classes {
+		if len(x.named(name)) > 0 || compact(name) == "" {
+			continue
+		}
+		if same := x.byMeaning[grade.Parse(name)]; len(same) == 1 {
+			e.classes[i] = same[0].Name
+		}
 	}
 }
 
@@ -225,7 +231,7 @@ func (p *planner) checkPromotions(w *work, e *entry) {
 
 // isCoveredBy reports whether the class of a heading is only a year, in which the user has a class already.
 func (e *entry) isCoveredBy(have []move) bool {
-	return e.isHeadingClass && isYear(e.classes[0]) && slices.ContainsFunc(classNames(have), func(name string) bool {
+	return !e.isStatedClass && isYear(e.classes[0]) && slices.ContainsFunc(classNames(have), func(name string) bool {
 		return grade.Parse(name).Year == grade.Parse(e.classes[0]).Year
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -49,6 +50,9 @@ type Options struct {
 	// the result, too.
 	KeepFile bool
 	Mapping  Mapping `json:",omitzero"`
+	// ConfirmedAdmins contains the adminKey of each change of administrators that a person has confirmed. Confirm sets
+	// it. It is nil without a preview.
+	ConfirmedAdmins map[string]bool `json:",omitzero"`
 
 	basic bool // see the package comment
 }
@@ -81,6 +85,16 @@ type Result struct {
 // that.
 var ErrUnconfirmed = problem.InvalidField("confirm", invalid.Missing)
 
+// ErrUnconfirmedAdmins means that an import changes who is an administrator, and the caller has not confirmed that.
+var ErrUnconfirmedAdmins = problem.InvalidField("admins", invalid.Missing)
+
+// Consent contains what a person has confirmed after a dry run.
+type Consent struct {
+	Many   bool     // the deactivation of more than a fifth of the school
+	Admins bool     // the changes of who is an administrator
+	Months []string // the closed months that change
+}
+
 // Start starts an import. Errors of the options and of the file as a whole are returned at once.
 func (m *Importer) Start(ctx context.Context, c *access.Caller, file []byte, o Options) (jobs.Job, error) {
 	if err := o.Mapping.check(); err != nil {
@@ -108,22 +122,25 @@ func (m *Importer) kept(ctx context.Context, c *access.Caller, dryRun jobs.Job) 
 	return result, s, nil
 }
 
-// Recheck starts a dry run with KeepFile again, with another mapping.
+// Recheck starts a dry run with KeepFile again, with another mapping. It drops the stated columns whose titles the file
+// no longer has, because a first line has become a person or a header.
 func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Mapping) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
 		return jobs.Job{}, err
 	}
 	s.Mapping = how
+	if file, err := parse(result.File, s.Options); err == nil { // Start reports the error.
+		s.Mapping.Columns = maps.Clone(how.Columns)
+		maps.DeleteFunc(s.Mapping.Columns, func(title, _ string) bool { return !file.titles[titleKey(title)] })
+	}
 	return m.Start(ctx, c, result.File, s.Options)
 }
 
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
-// has failed. If the dry run deactivates more than a fifth of the school, it returns ErrUnconfirmed unless many is set.
-// The import deactivates that many only if the dry run did. months must name each closed month that changes.
-func (m *Importer) Confirm(
-	ctx context.Context, c *access.Caller, dryRun jobs.Job, many bool, months []string,
-) (jobs.Job, error) {
+// has failed. It returns an error unless the consent covers the dry run. The import deactivates many people, and
+// changes an administrator, only if the dry run did.
+func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job, given Consent) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
 		return jobs.Job{}, err
@@ -131,10 +148,17 @@ func (m *Importer) Confirm(
 	if result.Fault != nil {
 		return jobs.Job{}, problem.InvalidField("columns", invalid.Missing)
 	}
-	if result.DeactivatesMany() && !many {
+	if result.DeactivatesMany() && !given.Many {
 		return jobs.Job{}, ErrUnconfirmed
 	}
-	s.Confirmed = &classlist.Confirmation{Since: result.Since(), Months: months}
+	s.ConfirmedAdmins = make(map[string]bool)
+	for _, row := range result.AdminChanges() {
+		s.ConfirmedAdmins[row.adminKey()] = true
+	}
+	if len(s.ConfirmedAdmins) > 0 && !given.Admins {
+		return jobs.Job{}, ErrUnconfirmedAdmins
+	}
+	s.Confirmed = &classlist.Confirmation{Since: result.Since(), Months: given.Months}
 	if !s.Confirmed.Covers(result.Impact) {
 		return jobs.Job{}, problem.InvalidField("closed", invalid.Missing)
 	}
@@ -153,9 +177,7 @@ func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s s
 	if _, err := c.Read(ctx, s.consistency(), func(tx *access.Scope) error {
 		s.Began = cmp.Or(s.Began, tx.Meta().Clock)
 		switch {
-		case tx.Meta().Level < attendance.PeopleLevel: // an older node could run the job
-			return cluster.ErrUpgrading
-		case tx.Meta().Level < attendance.APILevel && !s.Mapping.isZero(): // Such a node would ignore the mapping.
+		case tx.Meta().Level < s.Mapping.level():
 			return cluster.ErrUpgrading
 		case s.DeactivateMissing && s.On > m.today(tx): // a deactivation has no date
 			return problem.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
@@ -230,9 +252,9 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	file.entries = nil
 	result := Result{Report: Report{
 		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{}, Impact: r.impact,
-		Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
+		Sheets: file.sheets, Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
 		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
-		Warnings: slices.Concat(file.question(), file.unread, r.warnings), PhoneColumns: file.phoneColumns,
+		Warnings: slices.Concat(file.question(), file.warnings, r.warnings), PhoneColumns: file.phoneColumns,
 	}}
 	if err := r.apply(ctx, &result.Report); err != nil {
 		return out, fmt.Errorf("import stopped early: %w", err)

@@ -174,7 +174,7 @@ func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool 
 	case !u.Active || u.Role == attendance.Admin || e.lostNumber():
 		return false
 	case u.Role == attendance.Teacher: // a pupil may have the address of a parent who teaches
-		isTeacher := by == attendance.NIP || e.user.Role == u.Role || e.listRole == u.Role
+		isTeacher := by == attendance.NIP || e.user.Role == u.Role || e.newRole == u.Role || e.listRole == u.Role
 		return isTeacher && e.password == "" && !slices.ContainsFunc(ids, isNew)
 	case e.isStaff():
 		return false
@@ -187,7 +187,7 @@ func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool 
 
 // isStaff reports whether a row has no role, and may be about a member of the staff.
 func (e *entry) isStaff() bool {
-	return e.user.Role == 0 && (e.listRole == attendance.Teacher || e.needsRole)
+	return e.user.Role == 0 && e.newRole != attendance.Student && (e.listRole == attendance.Teacher || e.needsRole)
 }
 
 // keepStored gives a row the name and the identifiers of its user where the file has only another form of them. So

@@ -53,8 +53,11 @@ func (p *planner) checkNumberless(e *entry) error {
 
 	created := candidate{User: &u, classes: []grade.Class{e.place()}}
 	isTwin := func(other *entry) bool { return other != e && other.fits(created, e.guardians) }
-	if slices.ContainsFunc(p.lines[nameKey(u.Name)], isTwin) {
-		return invalid.New(nameField, invalid.ManyNamesakes)
+	for _, class := range slices.Compact([]grade.Class{e.place(), {}}) { // A line without a class may be in any.
+		namesakes := p.classmates[namedPlace{nameKey(u.Name), class}]
+		if len(namesakes) > maxCompared || slices.ContainsFunc(namesakes, isTwin) {
+			return invalid.New(nameField, invalid.ManyNamesakes)
+		}
 	}
 	return nil
 }

@@ -3,12 +3,10 @@ package roster
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/table"
 )
@@ -28,29 +26,37 @@ type parser struct {
 	Mapping
 	stated map[string]string // the fields of Mapping.Columns, keyed by titleKey
 	seen   map[string]int    // index into columns, keyed by titleKey; -1 if omitted because of maxColumns
+	titles map[string]bool   // the titleKey of each column, also on sheets that are left out
 
 	entries       []entry
+	sheets        []Sheet
 	tables        []Table
 	columns       []Column
 	examples      map[string]string
 	skipped       []Diagnostic
-	ignoredSheets []string
+	ignoredSheets []string     // those that are unread although the user has not left them out
 	phoneColumns  []string     // titles of phone columns whose owner is unknown
-	unread        []Diagnostic // warnings about ignored columns; see checkColumns
+	warnings      []Diagnostic // about whole sheets and columns
+	wrongSheet    string       // the first sheet with an invalid header
 	fault         *Diagnostic  // the header error; set only with KeepFile
 }
 
-// parse parses a roster file. It returns an error only if the whole file is unusable; row errors are stored in
-// the entries. With o.KeepFile, an invalid header of several columns is reported in the result instead, so that
-// the user can map the columns manually.
-func parse(content []byte, o Options) (*parser, error) {
+func newParser(m Mapping) *parser {
 	p := &parser{
-		Mapping: o.Mapping, stated: make(map[string]string), seen: make(map[string]int),
+		Mapping: m, stated: make(map[string]string), seen: make(map[string]int), titles: make(map[string]bool),
 		examples: make(map[string]string),
 	}
 	for title, field := range p.Columns {
 		p.stated[titleKey(title)] = field
 	}
+	return p
+}
+
+// parse parses a roster file. It returns an error only if the whole file is unusable; row errors are stored in
+// the entries. With o.KeepFile, an invalid header is reported in the result instead, so that the user can correct
+// how the file is read. A file with a single cell leaves nothing to correct.
+func parse(content []byte, o Options) (*parser, error) {
+	p := newParser(o.Mapping)
 	file, err := p.findTables(content)
 	if err != nil {
 		return nil, err
@@ -58,13 +64,17 @@ func parse(content []byte, o Options) (*parser, error) {
 	if len(file.Tables) == 0 && (file.Nearest == nil || !slices.ContainsFunc(file.Nearest.Columns, hasWords)) {
 		return nil, invalid.New("header", invalid.EmptyFile)
 	}
+	if err := p.checkSheetNames(file); err != nil {
+		return nil, err
+	}
 
 	err = p.read(file)
-	if why, found := errors.AsType[invalid.Field](err); found && o.KeepFile && len(p.columns) > 1 {
-		fault := newDiagnostic("", 0, "", why)
-		return &parser{columns: p.columns, examples: p.examples, fault: &fault}, nil
+	why, found := errors.AsType[invalid.Field](err)
+	if !found || !o.KeepFile || len(p.columns) < 2 && len(p.examples) == 0 && len(p.Sheets) == 0 {
+		return p, err
 	}
-	return p, err
+	fault := newDiagnostic(p.wrongSheet, 0, "", why)
+	return &parser{sheets: p.sheets, titles: p.titles, columns: p.columns, examples: p.examples, fault: &fault}, nil
 }
 
 // counterTitle matches the compact title of a column of running numbers.
@@ -81,20 +91,41 @@ var headerRules = []func(layout, table.Columns) bool{
 
 // findTables reads a file with the strictest of the headerRules that finds a table. A weaker rule would take more lines
 // for headers: a label "Nama Guru" above the list, or a sheet of marks that repeats the pupils without their numbers.
+// A sheet that the user requires gets weaker rules until it has a table. A sheet that the user leaves out still counts,
+// so that this choice changes no other sheet.
 func (p *parser) findTables(content []byte) (file *table.File, err error) {
-	for _, rule := range headerRules {
+	ruleOf := make(map[string]int) // index into headerRules, by sheet
+	rulesFor := func(sheet string) table.SheetRules {
 		isHeader := func(found table.Columns) bool {
 			l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
-			return l.has(nameField) && rule(l, found)
+			return l.has(nameField) && headerRules[ruleOf[sheet]](l, found)
 		}
+		return table.SheetRules{IsHeader: isHeader, NoHeader: p.choiceFor(sheet).NoHeader}
+	}
+
+	for range headerRules {
 		file, err = table.Read(content, table.Schema{
-			Field: p.field, IsHeader: isHeader, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
+			Field: p.field, RulesFor: rulesFor, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
 		})
-		if err != nil || len(file.Tables) > 0 {
+		if err != nil {
+			return nil, err
+		}
+
+		hasHeader := slices.ContainsFunc(file.Tables, func(t *table.Table) bool {
+			return !p.choiceFor(t.Sheet).NoHeader
+		})
+		isSettled := true
+		for _, t := range file.Unread {
+			if !hasHeader || p.choiceFor(t.Sheet).isRequired() {
+				ruleOf[t.Sheet]++
+				isSettled = false
+			}
+		}
+		if isSettled {
 			break
 		}
 	}
-	return file, err
+	return file, nil
 }
 
 // hasWords reports whether a column's title contains more than separators and spaces.
@@ -153,64 +184,6 @@ func (p *parser) resolve(found table.Columns) []column {
 	return columns
 }
 
-// read converts all tables of a file into entries. It returns an error if a header is invalid, or if the Mapping
-// names a title that the file lacks. Even then, p.columns lists the columns of all tables.
-func (p *parser) read(file *table.File) (wrong error) {
-	sheet := func(name string) string {
-		if len(file.Sheets) > 1 {
-			return name
-		}
-		return ""
-	}
-	for _, s := range file.Sheets {
-		if s.Ignored != "" {
-			p.ignoredSheets = append(p.ignoredSheets, s.Name)
-		}
-	}
-	for _, s := range file.Skipped {
-		p.skipped = append(p.skipped, newDiagnostic(sheet(s.Sheet), s.Line, s.Text, invalid.New("", s.Why)))
-	}
-
-	tables := file.Tables
-	if len(tables) == 0 {
-		tables = []*table.Table{file.Nearest}
-	}
-	var h headings
-	for i, t := range tables {
-		continues := i > 0 && tables[i-1].Sheet == t.Sheet
-		isAlone := !continues && (i+1 == len(tables) || tables[i+1].Sheet != t.Sheet)
-		switch {
-		case p.IgnoreHeadings:
-		case continues:
-			h = h.next(t.Sheet, t.Titles)
-		default:
-			h = readHeadings(t.Sheet, t.Titles, isAlone)
-		}
-		wrong = cmp.Or(wrong, p.readTable(t, sheet(t.Sheet), h))
-	}
-	dropShared(p.entries)
-	checkSharedPhones(p.entries)
-
-	for _, title := range slices.Sorted(maps.Keys(p.Columns)) {
-		if _, found := p.seen[titleKey(title)]; !found {
-			return invalid.New("header", invalid.NoTitle, shorten(title))
-		}
-	}
-	return wrong
-}
-
-// list is one table of people, with the interpretation of its columns and of the headings above it.
-type list struct {
-	*table.Table
-	layout
-	headings
-	columns   []column
-	role      attendance.Role // the default role; 0 if the list implies no role
-	needsRole bool
-
-	phoneOwner attendance.Relation // the owner of phone numbers whose column title names no owner
-}
-
 // readTable appends an entry for each row of t, and adds t to the report. If the header is invalid, it records
 // only the columns and returns the error.
 func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
@@ -218,7 +191,7 @@ func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 	var err error
 	l.layout, err = newLayout(l.columns)
 	l.findRole(p.Role)
-	l.dropUnfit()
+	l.dropUnfit(p.Role)
 	p.askWhose(&l)
 	p.addColumns(l)
 	if err != nil {
@@ -247,125 +220,6 @@ func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 	return nil
 }
 
-var (
-	pupilTitle   = regexp.MustCompile(`^(namalengkap|nama|nm)?(siswa|murid|pesertadidik|santri|pd$|student|pupil)`)
-	teacherTitle = regexp.MustCompile(`^(namalengkap|nama)?(guru|ptk|gtk|pegawai|pendidik|dosen|walikelas|teacher)`)
-	// roleTitle matches the titles that can only mean the role. "Level" may also be a year.
-	roleTitle = regexp.MustCompile(`peran|role`)
-)
-
-// findRole sets the list's default role. A stated role takes precedence. Otherwise the role is teacher if the
-// headings and columns indicate only teachers, as the title "Nama Guru" does. If the list may contain staff but
-// is ambiguous, findRole sets needsRole instead.
-func (l *list) findRole(statedRole attendance.Role) {
-	title := ""
-	if at, found := l.layout[nameField]; found {
-		title = compact(l.columns[at].title)
-	}
-	pupils := l.pupils || l.hasPupilNumbers() || pupilTitle.MatchString(title)
-	teachers := l.teachers || l.has(nuptkField, nipNUPTKField) || teacherTitle.MatchString(title)
-	isTeacher := func(text string) bool { return roleWords[compact(text)] > attendance.Student }
-	// A list of names and classes may have its teacher's name in a heading, as in "Nama Wali Kelas Budi".
-	mayBePupils := !l.hasIdentifier() && (l.has(classField) || l.class != "") && !teacherTitle.MatchString(title)
-	switch {
-	case statedRole != 0:
-		l.role = statedRole
-	case teachers && !pupils && !mayBePupils:
-		l.role = attendance.Teacher
-	default:
-		l.needsRole = teachers || l.hasValue(statusField, isTeacher) || (!pupils && l.has("nip", dutyField))
-	}
-}
-
-// dropUnfit unmaps columns whose titles are misleading in this list, such as a "Status" column without any known
-// status value. Stated fields are kept. It also discards the class from the headings if the list contains
-// teachers, or if its rows name their own classes.
-func (l *list) dropUnfit() {
-	drop := func(fields ...string) {
-		for _, field := range fields {
-			if at, found := l.layout[field]; found && l.columns[at].certainty != stated {
-				delete(l.layout, field)
-			}
-		}
-	}
-	if !l.hasValue(statusField, isStatus) && len(l.Rows) > 0 {
-		drop(statusField)
-	}
-	isRole := func(text string) bool { return roleWords[compact(text)] != 0 }
-	at, hasRoles := l.layout[roleField]
-	if hasRoles && !roleTitle.MatchString(compact(l.columns[at].title)) && !l.hasValue(roleField, isRole) {
-		drop(roleField)
-	}
-	if l.has(sexField) || !l.has(maleField) || !l.has(femaleField) {
-		drop(maleField, femaleField)
-	}
-	// In a pupil list, the homeroom column contains a teacher's name rather than a class to assign.
-	isStaff := l.role == attendance.Teacher || (l.role == 0 && !l.hasPupilNumbers() && l.has("nip", roleField))
-	if !isStaff {
-		drop(homeroomField, dutyField)
-	}
-	if l.role == attendance.Teacher {
-		drop(guardianFields...)
-	}
-	if l.has(homeroomField, classField, yearClassField) {
-		drop(dutyField)
-	}
-	if !l.has(classField) {
-		drop(yearField)
-	}
-
-	isFilled := func(text string) bool { return text != "" }
-	if l.role == attendance.Teacher || l.hasValue(classField, isFilled) || l.hasValue(yearClassField, isFilled) {
-		l.class, l.wrongClass = "", nil
-	}
-}
-
-// hasValue reports whether f returns true for any cell in the field's column.
-func (l *list) hasValue(field string, f func(string) bool) bool {
-	at, found := l.layout[field]
-	return found && slices.ContainsFunc(l.Rows, func(row table.Row) bool { return f(row.At(l.Columns[at]).Text) })
-}
-
-// cellsOf returns the cells of a row that have a field and a text.
-func (l *list) cellsOf(row table.Row) cells {
-	c := make(cells, len(l.layout))
-	for field, at := range l.layout {
-		if content := row.At(l.Columns[at]); content.Text != "" {
-			c[field] = content
-		}
-	}
-	return c
-}
-
-// readRow converts a row into an entry. It applies what the list as a whole specifies: the role, the class, and
-// whether its people have left the school.
-func (l *list) readRow(row table.Row) entry {
-	c := l.cellsOf(row)
-	e := readEntry(c)
-	e.readClass(c, l.layout)
-	e.readGuardians(c, l.layout, l.phoneOwner)
-	e.wrong = cmp.Or(row.Err, e.wrong)
-
-	e.post, e.hasPostColumn = c.text(postField), l.has(postField)
-	e.listRole = l.role
-	isPupil := cmp.Or(e.user.NIS, e.user.NISN, e.user.Dapodik) != ""
-	e.needsRole = l.role == 0 && (e.user.NIP != "" || e.isNUPTK || (l.needsRole && (!isPupil || l.teachers)))
-	e.needsRole = e.needsRole || homeroom.MatchString(e.user.Name) // A list of pupils may name their teacher.
-	if l.class != "" {
-		e.classes, e.isHeadingClass = []string{l.class}, true
-	}
-	e.readSection(c)
-	e.wrongClass = cmp.Or(e.wrongClass, l.wrongClass)
-	if l.leavers && !activeWords.MatchString(compact(c.text(statusField))) {
-		e.hasLeft = true
-	}
-	e.hasLeft = e.hasLeft && row.Err == nil
-	if row.Hidden {
-		e.warn("", invalid.HiddenRow)
-	}
-	return e
-}
-
 // addColumns adds a list's columns to the report, with a sample value for each column except passwords. A title
 // that occurs in several tables is reported once, with the first field that it maps to.
 func (p *parser) addColumns(l list) {
@@ -374,6 +228,7 @@ func (p *parser) addColumns(l list) {
 		fields[at] = field
 	}
 	for i, c := range l.columns {
+		p.titles[titleKey(c.title)] = true
 		field := cmp.Or(fields[i], Ignore)
 		if c.certainty == stated {
 			field = c.field

@@ -66,6 +66,7 @@ type planner struct {
 	checked map[*attendance.Group]bool // by checkNewGroup
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
+	classmates map[namedPlace][]*entry // the entries of lines, divided by class
 	unmatched  unmatched
 	created    map[*work]*entry
 	promotions []attendance.Promotion // the last one of each class
@@ -81,7 +82,7 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		Options: o, tx: tx, caller: caller, today: today,
 		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string][]*entry),
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
-		created: make(map[*work]*entry),
+		created: make(map[*work]*entry), classmates: make(map[namedPlace][]*entry),
 	}
 	if !o.basic {
 		if p.stored, err = readDirectory(tx); err != nil {
@@ -94,14 +95,15 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.readGroups(entries); err != nil {
 		return nil, err
 	}
-	if err := p.findUnmatched(entries); err != nil {
-		return nil, err
-	}
 	for i := range entries {
 		if e := &entries[i]; !e.hasLeft {
 			key := nameKey(e.user.Name)
-			p.lines[key] = append(p.lines[key], e)
+			seat := namedPlace{key, e.place()}
+			p.lines[key], p.classmates[seat] = append(p.lines[key], e), append(p.classmates[seat], e)
 		}
+	}
+	if err := p.findUnmatched(entries); err != nil {
+		return nil, err
 	}
 	for i := range entries {
 		if e := &entries[i]; !e.hasLeft {
@@ -170,7 +172,8 @@ func (p *planner) possibleUsers(e *entry) (all []*attendance.User) {
 			all = append(all, u)
 		}
 	}
-	for _, c := range p.unmatched.byName[nameKey(e.user.Name)] {
+	namesakes := p.unmatched.byName[nameKey(e.user.Name)]
+	for _, c := range namesakes[:min(len(namesakes), maxCompared)] {
 		if e.fits(c, nil) {
 			all = append(all, c.User)
 		}
@@ -213,13 +216,16 @@ func (p *planner) planRow(w *work, e *entry) error {
 		return e.weak
 	}
 	if w.ID == 0 {
-		e.user.Role = cmp.Or(e.user.Role, e.listRole)
+		e.chooseRole()
 	}
 	w.diff(e.user)
 	u := w.put.Apply(w.old)
 	w.Name, w.Login = u.Name, u.SignInName()
 	w.Role = u.Role.String()
 	if err := p.checkUser(w, e, u); err != nil {
+		return err
+	}
+	if err := p.checkAdministration(w, e); err != nil {
 		return err
 	}
 	if u.Role == attendance.Teacher {
@@ -271,6 +277,9 @@ func (w *work) diff(row attendance.User) {
 	}
 	if row.Role != 0 && row.Role != w.old.Role {
 		w.put.Role = row.Role
+		if w.old.ID != 0 {
+			w.OldRole = w.old.Role.String()
+		}
 		w.change("role")
 	}
 	if row.Sex != 0 && row.Sex != w.old.Sex {
@@ -334,7 +343,7 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		lasting := p.during(all, (p.today + 1).Onwards())
 		have = slices.DeleteFunc(have, func(m move) bool { return !slices.Contains(lasting, m) })
 	}
-	if e.isHeadingClass && (role != attendance.Student || e.isCoveredBy(have)) {
+	if e.isSheetClass && len(e.classes) > 0 && (role != attendance.Student || e.isCoveredBy(have)) {
 		e.classes = nil
 	}
 	want, own, err := p.namedGroups(e, role)

@@ -45,6 +45,7 @@ type Report struct {
 	Items          []Row    `json:"items"`
 
 	Active      int          `json:"active"` // users before the import
+	Sheets      []Sheet      `json:"sheets,omitempty"`
 	Tables      []Table      `json:"tables,omitempty"`
 	Columns     []Column     `json:"columns,omitempty"`
 	SkippedRows []Diagnostic `json:"skipped_rows,omitempty"`
@@ -134,6 +135,16 @@ func (r *Report) CreatedAs(role attendance.Role) (count int) {
 	return count
 }
 
+// CreatedIDs returns the ids of the new users. It returns none for a dry run.
+func (r *Report) CreatedIDs() (ids []uint64) {
+	for _, row := range r.Items {
+		if row.Status == Created && row.ID != 0 {
+			ids = append(ids, row.ID)
+		}
+	}
+	return ids
+}
+
 // DeactivatesMany reports whether the import deactivates more than a fifth of the school.
 func (r *Report) DeactivatesMany() bool { return isMany(r.Deactivated, r.Active) }
 
@@ -147,6 +158,7 @@ type Row struct {
 	OldName  string       `json:"old_name,omitempty"`
 	Login    string       `json:"login,omitempty"`
 	Role     string       `json:"role,omitempty"`
+	OldRole  string       `json:"old_role,omitempty"`
 	Class    string       `json:"class,omitempty"`
 	OldClass string       `json:"old_class,omitempty"`
 	Changed  []string     `json:"changed,omitempty"`
@@ -172,6 +184,7 @@ func (r *Row) refuse(why invalid.Field) {
 	r.Field, r.Code = why.Name, why.Code
 	r.Reason = why.Text()
 	r.Changed, r.NonTeaching = nil, false
+	r.OldRole = ""
 	r.Args = argsOf(why)
 }
 

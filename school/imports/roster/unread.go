@@ -90,19 +90,23 @@ func (p *parser) checkColumns(l list, sheet string) {
 			continue
 		}
 		warning := newDiagnostic(sheet, l.Line, "", invalid.New("", invalid.UnreadColumn, c.title))
-		if !slices.ContainsFunc(p.unread, func(d Diagnostic) bool { return d.Reason == warning.Reason }) {
-			p.unread = append(p.unread, warning)
+		if !slices.ContainsFunc(p.warnings, func(d Diagnostic) bool { return d.Reason == warning.Reason }) {
+			p.warnings = append(p.warnings, warning)
 		}
 	}
 }
 
-// mayMatter reports whether a column has new values of a field, or other classes than those that are read.
+// mayMatter reports whether a column has new values of a field, the years of the classes, or other classes than those
+// that are read.
 func (l *list) mayMatter(c column, cells table.Column) bool {
 	if m := newTitle.FindStringSubmatch(compact(c.title)); m != nil && meaningOf(m[1]+m[2]).field != "" {
 		return len(cells.Samples) > 0
 	}
 
 	at, hasClasses := l.layout[classField]
+	if c.field == yearField && hasClasses && !l.has(yearField) { // Each class would mix several years.
+		return len(cells.Samples) > 1
+	}
 	return c.isAboutClass() && slices.ContainsFunc(l.Rows, func(row table.Row) bool {
 		text := row.At(cells).Text
 		if text == "" || (hasClasses && text == row.At(l.Columns[at]).Text) {

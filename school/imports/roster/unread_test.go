@@ -20,8 +20,8 @@ func TestUnreadColumnOfClassesIsComparedInEveryRow(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", tt.name, err)
 		}
-		if len(p.unread) != tt.warnings {
-			t.Errorf("%s: warnings %v, want %d", tt.name, p.unread, tt.warnings)
+		if len(p.warnings) != tt.warnings {
+			t.Errorf("%s: warnings %v, want %d", tt.name, p.warnings, tt.warnings)
 		}
 	}
 }

@@ -15,7 +15,8 @@
 //		}
 //	}
 //
-// [Scan] reads the lines of a file that has no header. [Decode] returns the text of a file that is not a table.
+// [SheetRules] let the caller state that a sheet has no header. [Scan] reads the bare lines of a file.
+// [Decode] returns the text of a file that is not a table.
 //
 // # Formats
 //

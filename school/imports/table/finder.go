@@ -28,6 +28,10 @@ type finder struct {
 	body  *body   // of the last table; nil before the first header
 	known Columns // of the last table, those with a field
 
+	noHeader bool   // see SheetRules
+	nearest  *Table // the line above the first header that is most like one
+	score    []int  // of nearest
+
 	tried int   // lines that noteLateHeader has examined
 	late  error // the header is below more than maxAbove lines
 
@@ -79,7 +83,9 @@ func (f *finder) step() {
 
 	l, used := f.queue[0], 1
 	var h header
-	if !f.hasKey(l) {
+	if f.noHeader {
+		f.prepareWithoutHeader(l)
+	} else if !f.hasKey(l) {
 		h = f.findHeader(f.queue)
 	}
 	f.arrangeSides(h)

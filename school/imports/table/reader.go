@@ -22,8 +22,7 @@ type reader struct {
 	fields map[string]string // caches Schema.Field
 	sheet  *finder           // nil before the first line of a sheet
 
-	withoutTable []string // names of sheets
-	nearest      []int    // the score of file.Nearest
+	bestScore []int // of file.Nearest
 
 	rows, columns, examined, kept, text int // counted against the limits
 }
@@ -35,10 +34,18 @@ func (r *reader) add(l Line) error {
 		}
 	}
 	if r.sheet == nil {
-		r.sheet = &finder{reader: r, name: l.Sheet}
+		r.startSheet(l.Sheet)
 	}
 	r.sheet.add(l)
 	return r.checkLimits()
+}
+
+func (r *reader) startSheet(name string) {
+	r.sheet = &finder{reader: r, name: name}
+	if r.RulesFor != nil {
+		rules := r.RulesFor(name)
+		r.IsHeader, r.sheet.noHeader = rules.IsHeader, rules.NoHeader
+	}
 }
 
 func (r *reader) checkLimits() error {
@@ -67,8 +74,14 @@ func (r *reader) endSheet() error {
 		return f.late
 	}
 	if len(f.tables) == 0 {
-		r.withoutTable = append(r.withoutTable, f.name)
+		r.file.Unread = append(r.file.Unread, f.nearest)
+		if slices.Compare(f.score, r.bestScore) > 0 {
+			r.file.Nearest, r.bestScore = f.nearest, f.score
+		}
 		return r.checkLimits()
+	}
+	if f.noHeader {
+		f.dropEmptyColumns()
 	}
 
 	slices.SortStableFunc(f.skipped, func(a, b Skip) int { return cmp.Compare(a.Line, b.Line) })
@@ -107,17 +120,17 @@ func (r *reader) isTitle(c Cell) bool { return r.fieldOf(c.Text) != "" }
 func (r *reader) hasTitle(l Line) bool { return slices.ContainsFunc(l.Cells, r.isTitle) }
 
 // noteNearest keeps the line with the most known titles, and among equals the first that has the most words.
-func (r *reader) noteNearest(l Line) {
-	score := []int{count(l.Cells, r.isTitle), count(l.Cells, hasLetter)}
+func (f *finder) noteNearest(l Line) {
+	score := []int{count(l.Cells, f.isTitle), count(l.Cells, hasLetter)}
 	if score[1] < 2 || slices.ContainsFunc(l.Cells, isColon) {
 		score[0] = 0
 	}
-	if slices.Compare(score, r.nearest) > 0 {
-		r.nearest = score
-		r.file.Nearest = &Table{Sheet: l.Sheet, Line: l.Number, Columns: r.parseHeader([]Line{l}).columns}
-	} else if t := r.file.Nearest; t.Sheet == l.Sheet {
-		sample(t.Columns, l, 0)
+	if slices.Compare(score, f.score) <= 0 {
+		sample(f.nearest.Columns, l, 0)
+		return
 	}
+	f.score = score
+	f.nearest = &Table{Sheet: l.Sheet, Line: l.Number, Columns: f.parseHeader([]Line{l}).columns}
 }
 
 // sample adds the values of a line to the samples of the columns. The line begins in the column offset.

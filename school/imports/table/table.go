@@ -25,6 +25,17 @@ type Schema struct {
 	FitsRelative func(Columns) bool
 	// MaxRows limits the rows of all tables together. 0 means the limit of the package.
 	MaxRows int
+	// RulesFor returns the rules of one sheet. The name is "" unless the file is a workbook. It may be nil.
+	RulesFor func(sheet string) SheetRules
+}
+
+// SheetRules describe how to find the tables of one sheet.
+type SheetRules struct {
+	// IsHeader replaces Schema.IsHeader.
+	IsHeader func(Columns) bool
+	// NoHeader states that the sheet has no header. Its columns get the titles "#1", "#2" and so on, and
+	// Schema.Adjust assigns their fields.
+	NoHeader bool
 }
 
 // Ignore is the result of Schema.Field for a column that has no field, whatever its lower title is.
@@ -75,13 +86,15 @@ type File struct {
 	// Nearest is set if there is no table. It has the columns of the line that is most like a header, and no rows.
 	// It is nil for a file without content.
 	Nearest *Table
+	// Unread contains the line that is most like a header for each sheet with content and without a table.
+	Unread []*Table
 }
 
 // Table is a header with its rows. A new header begins a new table, and so does a heading between rows, such as
 // "KELAS VII B". A header that is merely repeated does not.
 type Table struct {
 	Sheet   string   // name of the tab; "" unless the file is a workbook
-	Line    int      // of the header
+	Line    int      // of the header; without one, of the first line
 	Titles  []string // the lines above the table, each with its cells joined by spaces
 	Columns Columns
 	Rows    []Row
@@ -160,7 +173,7 @@ func Read(content []byte, schema Schema) (*File, error) {
 	}
 
 	for i, sheet := range s.sheets {
-		if slices.Contains(r.withoutTable, sheet.Name) {
+		if slices.ContainsFunc(r.file.Unread, func(t *Table) bool { return t.Sheet == sheet.Name }) {
 			s.sheets[i].Ignored = invalid.NoTableOnSheet
 		}
 	}

@@ -7,6 +7,7 @@
 // the responses. The current binary then restores the release's backup, and starts on the release's data directories.
 // Further tests upgrade a school that was set up in the browser, restore it from its nightly backup, upgrade a hosted
 // school that has sent one-time keys to a guardian, and upgrade a school after a time correction and after a restore.
+// Lists of people that the release has imported must change nothing when the current binary imports them again.
 // HADIR_UPGRADE_FROM selects the releases.
 //
 // Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
@@ -87,6 +88,9 @@ func (g *guard) run(sv services) {
 	}
 	if since(g.release, "0.5.0") {
 		parts["hosted"] = func(g *guard) { g.followKeys(sv.zone) }
+	}
+	if since(g.release, "0.6.0") {
+		parts["lists"] = func(g *guard) { g.followLists(sv) }
 	}
 	if since(g.release, "0.7.0") {
 		parts["lost time"] = func(g *guard) { g.followLostTime(sv) }

@@ -1,0 +1,30 @@
+package api
+
+import (
+	"encoding/json"
+	"net/url"
+)
+
+// SheetChoice states how an import reads one sheet. A nil field leaves the decision to the import.
+type SheetChoice struct {
+	Read     *bool   `json:"read,omitempty"`      // false leaves the sheet out
+	Class    *string `json:"class,omitempty"`     // of all its pupils
+	NoHeader bool    `json:"no_header,omitempty"` // its first line is a person
+}
+
+// SheetChoices contains choices by the name of a sheet. The name "*" applies to every sheet.
+type SheetChoices map[string]SheetChoice
+
+// AddTo adds the choices to the options of [Client.StartImport]. Without choices it adds nothing, because nodes before
+// 0.8.0 refuse the parameter.
+func (c SheetChoices) AddTo(options url.Values) error {
+	if len(c) == 0 {
+		return nil
+	}
+	text, err := json.Marshal(c)
+	if err != nil {
+		return err
+	}
+	options.Set("sheets", string(text))
+	return nil
+}

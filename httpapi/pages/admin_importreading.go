@@ -1,0 +1,119 @@
+package pages
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// This file shows how the preview of an import has read its file, and reads the user's corrections.
+
+// readMapping returns the mapping of a dry run with the changes that its form has made, and whether there are any.
+func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, changed bool) {
+	m = checked.Mapping
+	m.Columns, m.Sheets = make(map[string]string), make(map[string]roster.SheetChoice)
+	maps.Copy(m.Columns, checked.Mapping.Columns)
+	maps.Copy(m.Sheets, checked.Mapping.Sheets)
+
+	for i, column := range checked.Columns {
+		if field := values.Get(columnInput(i)); field != "" && field != column.Field {
+			m.Columns[column.Title] = field
+			changed = true
+		}
+	}
+	for i, sheet := range checked.Sheets {
+		before := m.Sheets[sheet.Name]
+		if choice := readSheetChoice(values, sheetInput(i), sheet, before); choice != before {
+			m.Sheets[sheet.Name] = choice
+			changed = true
+		}
+	}
+	if values.Has("role") {
+		m.Role, _ = attendance.ParseRole(values.Get("role")) // An empty choice leaves the role unset.
+		m.IgnoreHeadings = values.Has("ignore_headings")
+	}
+	if owner := values.Get("phone_owner"); owner != "" && owner != m.PhoneOwner {
+		m.PhoneOwner = owner
+		changed = true
+	}
+	return m, changed || m.Role != checked.Mapping.Role || m.IgnoreHeadings != checked.Mapping.IgnoreHeadings
+}
+
+// readSheetChoice adds to the choices for a sheet each input that differs from what the preview has shown. A browser
+// omits an unticked box, so a hidden input shows that the form has the sheet's line. Forms of 0.7.0 lack it.
+func readSheetChoice(values url.Values, input string, shown roster.Sheet, c roster.SheetChoice) roster.SheetChoice {
+	if !values.Has(input) {
+		return c
+	}
+	if isRead := values.Has(input + "-read"); isRead != shown.Read {
+		c.Read = &isRead
+	}
+	if class := strings.TrimSpace(values.Get(input + "-class")); values.Has(input+"-class") && class != shown.Class {
+		c.Class = &class
+	}
+	c.NoHeader = values.Has(input + "-person")
+	return c
+}
+
+func columnInput(i int) string { return fmt.Sprint("column-", i) }
+
+func sheetInput(i int) string { return fmt.Sprint("sheet-", i) }
+
+func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
+	out := &ui.ImportReading{IgnoreHeadings: r.Mapping.IgnoreHeadings}
+	if r.Mapping.Role != 0 {
+		out.Role = r.Mapping.Role.String()
+	}
+	if r.Fault != nil {
+		out.Fault = uiReason(r.Fault.Code, r.Fault.Args, r.Fault.Field+" "+r.Fault.Reason)
+	}
+	out.IsOpen = r.Fault != nil || r.Errors > 0 && r.Errors == r.Rows ||
+		slices.ContainsFunc(r.Warnings, func(d roster.Diagnostic) bool {
+			return d.Code == invalid.StaffRole || d.Code == invalid.UnreadColumn
+		})
+	for i, sheet := range r.Sheets {
+		out.Sheets = append(out.Sheets, uiImportSheet(r, sheet, sheetInput(i)))
+	}
+
+	for i, c := range r.Columns {
+		fields := slices.DeleteFunc(roster.Fields(), func(field string) bool {
+			kind, _ := attendance.ParseIdentifierKind(field)
+			return !hasGate && kind.IsBadge() && field != c.Field
+		})
+		column := ui.ImportColumn{
+			Input: columnInput(i), Title: c.Title, Example: r.Examples[c.Title], Field: c.Field, Choices: fields,
+		}
+		if c.Field == roster.Ignore {
+			out.Unused = append(out.Unused, column)
+		} else {
+			out.Used = append(out.Used, column)
+		}
+	}
+	return out
+}
+
+func uiImportSheet(r roster.Result, s roster.Sheet, input string) ui.ImportSheet {
+	out := ui.ImportSheet{
+		Input: input, Name: s.Name, IsRead: s.Read, IsHidden: s.Hidden, Rows: s.Rows, FirstPerson: s.FirstPerson,
+		Class: s.Class, Classes: s.Classes, FilledTwice: s.FilledTwice,
+		NoHeader: s.NoHeader, UnknownHeader: s.UnknownHeader,
+		NeedsColumns: r.Fault != nil && s.Read && r.Fault.Sheet == s.Name,
+	}
+	for _, t := range r.Tables {
+		if t.Sheet == s.Name || len(r.Sheets) == 1 {
+			out.HasTeachers = out.HasTeachers || t.Role == attendance.Teacher.String()
+			out.HasLeavers = out.HasLeavers || t.Leavers
+		}
+	}
+
+	hasOwnClasses := s.Class == "" && len(s.Classes) > 0
+	out.TakesClass = !s.Hidden && !hasOwnClasses && (s.Class != "" || !out.HasTeachers)
+	return out
+}

@@ -1,0 +1,83 @@
+package roster
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/schooltest"
+)
+
+// schoolWithRoles returns a school with administrators, a teacher and a pupil, and the id of the importing user.
+func schoolWithRoles(t *testing.T) (*schooltest.School, uint64) {
+	t.Helper()
+	const file = "nama,username,peran\nAdi,adi,admin\nBayu,bayu,admin\nGita,gita,guru\nSari,sari,siswa\n"
+	s := schooltest.New(t)
+	caller := s.AddUser("Operator", attendance.Admin)
+	_, err := runImport(s, caller, file, spec{})
+	must(t, err)
+	return s, caller
+}
+
+// rolesIn returns the outcome and the role of each row, and the codes of the warnings.
+func rolesIn(r Report) string {
+	var all []string
+	for _, row := range r.Items {
+		all = append(all, cmp.Or(string(row.Code), string(row.Status))+" "+row.Role)
+	}
+	for _, w := range r.Warnings {
+		all = append(all, fmt.Sprintf("%s: %s", w.Text, w.Code))
+	}
+	return strings.Join(all, ", ")
+}
+
+func TestGuessedColumnChoosesOnlyTheRoleOfANewPupilOrTeacher(t *testing.T) {
+	const rows = "\nAdi,adi,Guru\nGita,gita,Siswa\nSari,sari,Admin\nNia,nia,Guru\nOki,oki,Admin\nUli,uli,operator\n"
+	const want = "unchanged admin, unchanged teacher, unchanged student, created teacher, created student, " +
+		"created student, : no_class_column, Oki: not_new_role, Uli: not_new_role"
+	s, caller := schoolWithRoles(t)
+	for _, title := range []string{"Hak Akses", "Level User", "Level Pengguna", "Jenis Pengguna", "Tipe Pengguna"} {
+		r, err := runImport(s, caller, "nama,username,"+title+rows, spec{Options: Options{DryRun: true}})
+		must(t, err)
+		if got := rolesIn(r); got != want {
+			t.Errorf("%s: %s, want %s", title, got, want)
+		}
+	}
+}
+
+func TestStatedRoleBeatsAGuessedColumn(t *testing.T) {
+	s, caller := schoolWithRoles(t)
+	how := spec{Options: Options{Mapping: Mapping{Role: attendance.Teacher}}}
+	r, err := runImport(s, caller, "nama,username,hak akses\nNia,nia,siswa\n", how)
+	must(t, err)
+	if got := rolesIn(r); got != "created teacher" {
+		t.Error(got)
+	}
+}
+
+func TestEachChangeOfAdministratorsIsReportedAndMustHaveBeenPreviewed(t *testing.T) {
+	const file = "nama,username,level\nAdi,adi,guru\nGita,gita,admin\nNia,nia,admin\n"
+	s, caller := schoolWithRoles(t)
+	shown, err := runImport(s, caller, file, spec{Options: Options{DryRun: true}})
+	must(t, err)
+	const warnings = "Adi: loses_admin, Gita: gains_admin, Nia: gains_admin"
+	if got := rolesIn(shown); got != "updated teacher, updated admin, created admin, "+warnings {
+		t.Fatalf("the dry run reports %s", got)
+	}
+
+	confirmed := map[string]bool{shown.Items[0].adminKey(): true, shown.Items[2].adminKey(): true}
+	r, err := runImport(s, caller, file, spec{Options: Options{ConfirmedAdmins: confirmed}})
+	must(t, err)
+	const confirmedWarnings = "Adi: loses_admin, Nia: gains_admin"
+	if got := rolesIn(r); got != "updated teacher, unseen_admin admin, created admin, "+confirmedWarnings {
+		t.Errorf("the import reports %s", got)
+	}
+
+	r, err = runImport(s, caller, file, spec{Options: Options{ConfirmedAdmins: map[string]bool{}}})
+	must(t, err)
+	if got := rolesIn(r); got != "unchanged teacher, unseen_admin admin, unchanged admin" {
+		t.Errorf("after a preview without such changes, the import reports %s", got)
+	}
+}

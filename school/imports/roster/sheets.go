@@ -1,0 +1,217 @@
+package roster
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/table"
+)
+
+// This file applies the user's choices to the sheets of a file, and describes each sheet for the report.
+
+// Sheet describes how a sheet is read. The schema ImportSheet describes its fields.
+type Sheet struct {
+	Name          string   `json:"name,omitempty"`
+	Read          bool     `json:"read"`
+	Hidden        bool     `json:"hidden,omitempty"`
+	Rows          int      `json:"rows"`
+	FirstPerson   string   `json:"first_person,omitempty"`
+	Class         string   `json:"class,omitempty"`
+	Classes       []string `json:"classes,omitempty"`
+	FilledTwice   []string `json:"filled_twice,omitempty"`
+	NoHeader      bool     `json:"no_header,omitempty"`
+	UnknownHeader string   `json:"unknown_header,omitempty"`
+}
+
+// sheetsOf returns the sheets of a file. A file that is no workbook has one sheet, whose name is "".
+func sheetsOf(file *table.File) []table.Sheet {
+	if file.Sheets == nil {
+		return []table.Sheet{{}}
+	}
+	return file.Sheets
+}
+
+// placeName returns the name by which the place of a line refers to a sheet. It is "" if the file has no other sheet.
+func placeName(file *table.File, sheet string) string {
+	if len(file.Sheets) > 1 {
+		return sheet
+	}
+	return ""
+}
+
+// checkSheetNames returns an error if the Mapping names a sheet that the file lacks, or requires a hidden sheet.
+func (p *parser) checkSheetNames(file *table.File) error {
+	sheets := sheetsOf(file)
+	for _, name := range slices.Sorted(maps.Keys(p.Sheets)) {
+		if name == AllSheets || name == "" && len(sheets) == 1 {
+			continue
+		}
+		at := slices.IndexFunc(sheets, func(s table.Sheet) bool { return s.Name == name })
+		if at < 0 || sheets[at].Ignored == invalid.HiddenSheet && p.Sheets[name].isRequired() {
+			return invalid.New("file", invalid.NoSheet, shorten(name))
+		}
+	}
+	return nil
+}
+
+// read converts all sheets of a file into entries. It returns an error if a header is invalid, or if the Mapping
+// names a title that the file lacks. Even then, p.sheets and p.columns are complete.
+func (p *parser) read(file *table.File) (wrong error) {
+	tables, unread := make(map[string][]*table.Table), make(map[string]*table.Table)
+	for _, t := range file.Tables {
+		tables[t.Sheet] = append(tables[t.Sheet], t)
+	}
+	for _, t := range file.Unread {
+		unread[t.Sheet] = t
+		if t == file.Nearest || p.choiceFor(t.Sheet).isRequired() { // Its header gets an error, and a form.
+			tables[t.Sheet] = []*table.Table{t}
+		}
+	}
+
+	for _, s := range sheetsOf(file) {
+		if s.Ignored != "" && !p.choiceFor(s.Name).isSkipped() {
+			p.ignoredSheets = append(p.ignoredSheets, s.Name)
+		}
+		switch {
+		case tables[s.Name] != nil:
+			if err := p.addSheet(tables[s.Name], placeName(file, s.Name)); err != nil && wrong == nil {
+				wrong, p.wrongSheet = err, s.Name
+			}
+			delete(tables, s.Name) // A damaged workbook may repeat a name.
+		case unread[s.Name] != nil:
+			p.sheets = append(p.sheets, Sheet{Name: s.Name, UnknownHeader: unknownHeader(unread[s.Name])})
+		case s.Ignored == invalid.HiddenSheet:
+			p.sheets = append(p.sheets, Sheet{Name: s.Name, Hidden: true})
+		}
+	}
+	for _, s := range file.Skipped {
+		if !p.choiceFor(s.Sheet).isSkipped() {
+			why := invalid.New("", s.Why)
+			p.skipped = append(p.skipped, newDiagnostic(placeName(file, s.Sheet), s.Line, s.Text, why))
+		}
+	}
+	p.findFilledTwice()
+	dropShared(p.entries)
+	checkSharedPhones(p.entries)
+
+	for _, title := range slices.Sorted(maps.Keys(p.Columns)) {
+		if !p.titles[titleKey(title)] {
+			return invalid.New("header", invalid.NoTitle, shorten(title))
+		}
+	}
+	return wrong
+}
+
+// addSheet reads the tables of one sheet. A sheet that the user leaves out is read by a parser of its own, so that the
+// report can still describe it.
+func (p *parser) addSheet(tables []*table.Table, place string) error {
+	choice := p.choiceFor(tables[0].Sheet)
+	target := p
+	if choice.isSkipped() {
+		target = newParser(p.Mapping)
+		target.titles = p.titles
+	}
+
+	// Valid with an error: the form that corrects the header lists the sheet.
+	sheet, err := target.readSheet(tables, place, choice)
+	sheet.Read = !choice.isSkipped()
+	p.sheets = append(p.sheets, sheet)
+	if !sheet.Read {
+		return nil
+	}
+	return err
+}
+
+// readSheet appends the entries of a sheet's tables, and returns its description. The error is that of the first
+// invalid header.
+func (p *parser) readSheet(tables []*table.Table, place string, choice SheetChoice) (sheet Sheet, wrong error) {
+	first := tables[0]
+	sheet = Sheet{Name: first.Sheet, NoHeader: choice.NoHeader}
+	if !choice.NoHeader {
+		sheet.UnknownHeader = unknownHeader(first)
+	}
+	if sheet.UnknownHeader != "" {
+		why := invalid.New("", invalid.UnknownHeader, sheet.UnknownHeader)
+		p.warnings = append(p.warnings, newDiagnostic(place, first.Line, "", why))
+	}
+
+	entriesBefore, tablesBefore := len(p.entries), len(p.tables)
+	var h headings
+	for i, t := range tables {
+		if !p.IgnoreHeadings {
+			h = h.ofTable(t, i == 0, len(tables) == 1)
+		}
+		wrong = cmp.Or(wrong, p.readTable(t, place, h.withClass(choice.Class)))
+	}
+
+	sheet.describe(p.tables[tablesBefore:], p.entries[entriesBefore:])
+	if choice.Class != nil {
+		sheet.Class = cmp.Or(sheet.Class, clean(*choice.Class))
+	}
+	return sheet, wrong
+}
+
+// unknownHeader returns the text of a header that has no known title, or else "". Such a line may be a person.
+func unknownHeader(t *table.Table) string {
+	var titles []string
+	for _, c := range t.Columns {
+		if field := meaningOf(c.Title).field; field != "" && field != maleField && field != femaleField {
+			return ""
+		}
+		titles = append(titles, c.Title)
+	}
+	return shorten(clean(strings.Join(titles, " ")))
+}
+
+// describe sets what a sheet's tables and entries show.
+func (s *Sheet) describe(tables []Table, entries []entry) {
+	s.Rows = len(entries)
+	if len(entries) > 0 {
+		s.FirstPerson = shorten(entries[0].user.Name)
+	}
+	if len(tables) > 0 && !slices.ContainsFunc(tables, func(t Table) bool { return t.Class != tables[0].Class }) {
+		s.Class = tables[0].Class
+	}
+
+	seen := make(map[string]bool)
+	for i := range entries {
+		e := &entries[i]
+		if e.hasLeft || e.role() != attendance.Student || len(e.classes) == 0 || seen[e.classes[0]] {
+			continue
+		}
+		seen[e.classes[0]] = true
+		s.Classes = append(s.Classes, e.classes[0])
+	}
+}
+
+// findFilledTwice marks the classes of each sheet that another sheet, which is read, has filled first. If both sheets
+// are read, it also warns, because one of them is often from an earlier year.
+func (p *parser) findFilledTwice() {
+	filler := make(map[grade.Class]string)
+	for _, s := range p.sheets {
+		for _, name := range s.Classes {
+			if class := grade.Parse(name); s.Read && filler[class] == "" {
+				filler[class] = s.Name
+			}
+		}
+	}
+
+	for i := range p.sheets {
+		s, other := &p.sheets[i], ""
+		for _, name := range s.Classes {
+			if first := filler[grade.Parse(name)]; first != "" && first != s.Name {
+				s.FilledTwice, other = append(s.FilledTwice, name), cmp.Or(other, first)
+			}
+		}
+		if s.Read && other != "" {
+			classes := shorten(strings.Join(s.FilledTwice, ", "))
+			why := invalid.New(classField, invalid.FilledTwice, classes, other, s.Name)
+			p.warnings = append(p.warnings, newDiagnostic(s.Name, 0, "", why))
+		}
+	}
+}
