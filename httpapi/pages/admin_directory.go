@@ -93,6 +93,7 @@ func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
 }
 
 func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.PersonRow, error) {
+	u = u.WithoutPlaceholders()
 	row := ui.PersonRow{
 		Person: uiPerson(labelledIfNumberless(tx, u)), Number: cmp.Or(u.NIS, u.NISN, u.NIP, u.SignInName()),
 		NoClass: lacks.Has(u.ID, people.NoClass), NoPhone: lacks.Has(u.ID, people.NoPhone),

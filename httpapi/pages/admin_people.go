@@ -174,7 +174,7 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 	}
 	for _, kind := range changed {
 		switch text := f.text(kind.String()); {
-		case !people.IsBlank(attendance.Identifier{Kind: kind, Value: text}):
+		case !attendance.Identifier{Kind: kind, Value: text}.IsBlank():
 			people.SetIdentifier(f.Body, &b, kind, text)
 		case id != 0:
 			people.SetIdentifier(f.Body, &b, kind, "")

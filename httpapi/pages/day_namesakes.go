@@ -21,7 +21,7 @@ func labelled(tx *access.Scope, u attendance.User) attendance.User {
 
 // labelledIfNumberless is like labelled, for a list that shows each pupil's number anyway.
 func labelledIfNumberless(tx *access.Scope, u attendance.User) attendance.User {
-	if u.NIS == "" && u.NISN == "" {
+	if attendance.IsPlaceholder(u.NIS) && attendance.IsPlaceholder(u.NISN) {
 		u.Name = tx.NameInSchool(u.ID, u.Name)
 	}
 	return u

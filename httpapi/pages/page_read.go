@@ -134,7 +134,8 @@ func namesOf(tx *store.ReadTx) func(uint64) (string, error) {
 
 func uiPerson(u attendance.User) ui.Person {
 	return ui.Person{
-		ID: u.ID, Name: u.Name, Login: u.SignInName(), Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
+		ID: u.ID, Name: u.Name, Login: u.WithoutPlaceholders().SignInName(),
+		Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
 		NonTeaching: u.NonTeaching,
 	}
 }

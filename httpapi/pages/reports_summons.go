@@ -84,6 +84,7 @@ func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *u
 func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	u := letter.Pupil
 	d.Name = u.Name
+	u = u.WithoutPlaceholders()
 	d.NIS, d.NISN = u.NIS, u.NISN
 	d.Class, d.Guardians = letter.Class, letter.Guardians
 	d.Month = dayOf(u.ID, letter.Judged.Until-1)
@@ -94,7 +95,9 @@ func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	if letter.Hidden != 0 {
 		d.Hidden = lang.Decimal(letter.Hidden.Days())
 	}
-	signer := func(role string, u attendance.User) ui.Signer { return ui.Signer{Role: role, Name: u.Name, NIP: u.NIP} }
+	signer := func(role string, u attendance.User) ui.Signer {
+		return ui.Signer{Role: role, Name: u.Name, NIP: u.WithoutPlaceholders().NIP}
+	}
 	role := "teacher"
 	if letter.IsActing {
 		role = "acting_teacher"

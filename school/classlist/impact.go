@@ -165,7 +165,7 @@ func markMonths(reports map[report]bool, group uint64, all attendance.DaySet) {
 
 // compareDays counts the school days of a person that change, and marks the reports that contain them.
 func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error) {
-	result := PastDays{ID: p.user.ID, Name: p.user.Name, Login: p.user.SignInName()}
+	result := PastDays{ID: p.user.ID, Name: p.user.Name, Login: p.user.WithoutPlaceholders().SignInName()}
 	inactive, err := d.tx.InactiveDays(p.user)
 	if err != nil {
 		return PastDays{}, err

@@ -3,7 +3,6 @@ package people
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -16,36 +15,12 @@ import (
 // identifier literally, because a client may look up exactly the value that it has stored.
 
 var (
-	// placeholder matches the letters and digits of a placeholder, in lower case.
-	placeholder = regexp.MustCompile(`^(0*|x{3,}|na|nan|nil|null|none|nihil|kosong|menyusul|(dalam|masih)?proses|` +
-		`(belum|blm|tidak|tdk)(ada|punya|memiliki|diisi|terbit|keluar|tahu|diketahui)?|tanparombel)$`)
 	// grouped matches digits with separators between them, such as 2627.009 and 123/045.
 	grouped = regexp.MustCompile(`^\d+([./-]\d+)+$`)
 	decimal = regexp.MustCompile(`^\d+\.\d+$`)
 
 	separators = strings.NewReplacer(".", "", "/", "", "-", "")
 )
-
-// IsPlaceholder reports whether a text stands for "no value", as "", "-", "0" and "belum ada" do.
-func IsPlaceholder(text string) bool { return placeholder.MatchString(lettersAndDigits(text)) }
-
-// IsBlank reports whether an identifier that is typed into a form, or stored, is a placeholder. For a user name, only
-// punctuation is one, because "nan" and "nil" may be names.
-func IsBlank(id attendance.Identifier) bool {
-	if id.Kind == attendance.Login {
-		return lettersAndDigits(id.Value) == ""
-	}
-	return IsPlaceholder(id.Value)
-}
-
-func lettersAndDigits(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsNumber(r) {
-			return r
-		}
-		return -1
-	}, names.Key(text))
-}
 
 // SameNumber reports whether two identifiers are spellings of one number. They may differ in leading zeros (00123 and
 // 123), in zeros after a decimal point (2627.010 and 2627.01), or because one omits the separators (2627.009 and

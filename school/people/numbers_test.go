@@ -3,33 +3,7 @@ package people
 import (
 	"strings"
 	"testing"
-
-	"github.com/hadir-school/hadir/attendance"
 )
-
-func TestPlaceholderIsToldFromANumber(t *testing.T) {
-	for want, texts := range map[bool][]string{
-		true:  {"", "-", "–", "?", "0", "0000000000", "belum ada", "belumada", "Tdk punya", "N/A", "xxx"},
-		false: {"1", "007", "100", "X-01", "ani", "belum ada 12", "ani@sekolah.test"},
-	} {
-		for _, text := range texts {
-			if IsPlaceholder(text) != want {
-				t.Errorf("%q: want %t", text, want)
-			}
-		}
-	}
-}
-
-func TestOnlyPunctuationIsABlankUserName(t *testing.T) {
-	for text, want := range map[string]bool{"": true, "-": true, "?": true, "nan": false, "nil": false, "na": false} {
-		if IsBlank(attendance.Identifier{Kind: attendance.Login, Value: text}) != want {
-			t.Errorf("user name %q: want %t", text, want)
-		}
-		if !IsBlank(attendance.Identifier{Kind: attendance.NIS, Value: text}) {
-			t.Errorf("%q counts as a NIS", text)
-		}
-	}
-}
 
 func TestSpellingsOfANumberAreTheSameNumber(t *testing.T) {
 	for want, pairs := range map[bool][]string{

@@ -67,7 +67,7 @@ func prepareReset(ctx context.Context, c *access.Caller, user uint64) (u attenda
 			return s.NeedToReissue(user) // That permission is narrower, so this returns its refusal.
 		}
 		u, err = s.User(user)
-		if err != nil || u.SignInName() != "" {
+		if err != nil || u.WithoutPlaceholders().SignInName() != "" {
 			return err
 		}
 

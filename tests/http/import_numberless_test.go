@@ -160,3 +160,22 @@ func TestFormReadsNumbersAsAnImportDoes(t *testing.T) {
 		t.Errorf("the API has stored %+v", u)
 	}
 }
+
+func TestStoredPlaceholderIsNeverPrinted(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	id := w.addPupil("Dewi Sartika", attendance.NIS, "belumada")
+	w.importFile("nama,kelas\nDewi Sartika,X-1\n", "")
+	const key = "key=01930000-0000-7000-8000-000000000001"
+	cards := w.postForm(adminID, printPage, key).Header.Get("Location")
+
+	for _, page := range []reply{
+		w.get(adminID, "/admin/people"), w.get(adminID, cards),
+		w.postForm(adminID, fmt.Sprintf("/people/%d/password", id), key),
+	} {
+		wantAbsent(t, w.wantPage(page, http.StatusOK, "Dewi Sartika"), "belumada")
+	}
+	if login := w.storedUser(id).Login; login != "dewi.sartika" {
+		t.Errorf("the slip has the user name %q", login)
+	}
+}

@@ -116,7 +116,10 @@ func (s Set) Label(showsNumbers bool) string {
 
 func nickname(u attendance.User) string { return u.Nickname }
 
-func number(u attendance.User) string { return cmp.Or(u.NIS, u.NISN) }
+func number(u attendance.User) string {
+	u = u.WithoutPlaceholders()
+	return cmp.Or(u.NIS, u.NISN)
+}
 
 func lastDigits(u attendance.User) string {
 	const shown = 2

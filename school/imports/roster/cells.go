@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/imports/table"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/people"
 )
 
 // isDate reports whether a workbook stores a date or a time of day in a cell.
@@ -56,7 +55,9 @@ func compact(text string) string {
 var formulaError = regexp.MustCompile(`^(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#+)|Err:\d+)$`)
 
 // isNone reports whether a text stands for an empty cell. A failed formula does not, because it hides a value.
-func isNone(text string) bool { return people.IsPlaceholder(text) && !formulaError.MatchString(text) }
+func isNone(text string) bool {
+	return attendance.IsPlaceholder(text) && !formulaError.MatchString(text)
+}
 
 // checkFormula returns an error if a cell shows that its formula has failed.
 func checkFormula(field, text string) error {

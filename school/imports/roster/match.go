@@ -45,7 +45,7 @@ func readDirectory(tx *store.ReadTx) (directory, error) {
 		if err != nil {
 			return d, err
 		}
-		d.users = append(d.users, withoutPlaceholders(u))
+		d.users = append(d.users, u.WithoutPlaceholders())
 	}
 	for i := range d.users {
 		u := &d.users[i]
@@ -62,17 +62,6 @@ func readDirectory(tx *store.ReadTx) (directory, error) {
 		}
 	}
 	return d, nil
-}
-
-// withoutPlaceholders returns a stored user without the identifiers that mean "no number", such as the NIS "-".
-func withoutPlaceholders(u attendance.User) attendance.User {
-	var removal attendance.PutUser
-	for _, id := range u.OtherIdentifiers() {
-		if people.IsBlank(id) {
-			removal.SetIdentifier(attendance.Identifier{Kind: id.Kind})
-		}
-	}
-	return removal.Apply(u)
 }
 
 // readings returns the identifiers that match a user: the stored ones, and what those mean in a cell.
@@ -145,7 +134,7 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 			continue
 		}
 
-		u = withoutPlaceholders(u)
+		u = u.WithoutPlaceholders()
 		switch {
 		case p.basic || e.mayRename(u, kind):
 			return u, p.checkPerson(e, u, kind)
