@@ -196,11 +196,20 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 		r.Confirmation = new(in.confirmation())
 		err := changeSettings(r, in.key, before, after)
 		if _, asks := errors.AsType[classlist.UnconfirmedError](err); !asks { // The preview contains the question.
-			return done(paramsPath, "params_set"), err
+			return done(paramsPath, "params_set").naming(changedSettings(langOf(r.Request), d.Changes)), err
 		}
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.
 	return stay(status), nil
+}
+
+// changedSettings returns the names of the settings that some changes concern.
+func changedSettings(lang ui.Lang, changes []ui.Change) details {
+	var names []string
+	for _, c := range changes {
+		names = append(names, lang.Text("param."+c.Name))
+	}
+	return details{name: joinSome(names, " · ")}
 }
 
 // uiSettingChange returns a row of the preview, with its dates in the user's language.

@@ -142,8 +142,8 @@ func TestFormerListsLeadToTheirSectionOfSchoolTime(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	for from, want := range map[string]string{
-		"/admin/hours":                   "/admin/time#others",
-		"/admin/hours?q=citra&lang=en":   "/admin/time?q=citra&lang=en#others",
+		"/admin/hours":                      "/admin/time#others",
+		"/admin/hours?q=citra&lang=en":      "/admin/time?q=citra&lang=en#others",
 		"/admin/calendar?did=days_imported": "/admin/time?did=days_imported#days",
 	} {
 		if got := s.get(adminID, from).Header.Get("Location"); got != want {
