@@ -67,13 +67,14 @@ func TestEveryLinkAndFormOfEveryPageWorks(t *testing.T) {
 	withoutGate.widenRights()
 	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors(seen.isWide))
 	wantAllPagesReached(t, withGate.routes(), seen.routes)
+	wantAllExceptionsUsed(t)
 }
 
 // breadthOf returns how much of the pages a visitor presses. The guide is the same for all, so guests read it.
 func breadthOf(role string, isWide bool) presstest.Breadth {
-	b := presstest.Breadth{PerFamily: 1, Refusals: true}
+	b := presstest.Breadth{PerFamily: 1, Refusals: true, Shown: true}
 	if isWide {
-		b = presstest.Breadth{PerFamily: 2, Choices: true, Refusals: true}
+		b = presstest.Breadth{PerFamily: 2, Choices: true, Refusals: true, Shown: true}
 	}
 	if !strings.HasPrefix(role, "guest") {
 		b.Leaves = []string{"/guide"}

@@ -1,6 +1,6 @@
 package main
 
-// pageMutants make a page offer what its server refuses.
+// pageMutants make a page offer what its server refuses, or hide what its form saves.
 var pageMutants = []mutant{
 	{
 		name: "scattered-class-too-long", breaks: "the button for the cards of a class leads to an error page",
@@ -12,5 +12,15 @@ var pageMutants = []mutant{
 			},
 		},
 		pkgs: []string{"./tests/http"}, run: "TestButtonsPrintAClassWhoseIDsAreScattered",
+	},
+	{
+		name: "hidden-first-day", breaks: "a sick note begins on a day that its form does not show, as in 0.7.0",
+		edits: []edit{{"ui/templates/leave_sheet.html", `name="first" type="date"`, `name="first" type="hidden"`}},
+		pkgs:  []string{"./tests/http"}, run: "TestEveryLinkAndFormOfEveryPageWorks",
+	},
+	{
+		name: "message-without-values", breaks: "no success message names the people and days that were saved",
+		edits: []edit{{"httpapi/pages/page_saved.go", "r.details = &d", "r.details = &details{name: d.name}"}},
+		pkgs:  []string{"./tests/http"}, run: "TestEveryLinkAndFormOfEveryPageWorks",
 	},
 }

@@ -35,6 +35,7 @@ type Breadth struct {
 	Choices   bool // each form is also sent with the other choices of its lists and radio buttons
 	OnlyLinks bool // no form is sent
 	Refusals  bool // each kind of form must keep its values after a refusal; the site must be a Refuser
+	Shown     bool // each form and its success message must show what the form saves; the site must be a Speller
 	// Leaves has the prefixes of paths whose pages are opened, but whose offers are left alone.
 	Leaves []string
 }
@@ -61,6 +62,9 @@ func Crawl(ctx context.Context, site Site, v Visitor, breadth Breadth) (Report, 
 	if router, ok := site.(Router); ok {
 		c.router, c.checked = router, make(map[string]bool)
 	}
+	if breadth.Shown {
+		c.reported = make(map[string]bool)
+	}
 
 	var first []offer
 	for _, start := range v.Start {
@@ -85,6 +89,8 @@ type crawler struct {
 	router  Router          // nil unless the site implements it
 	checked map[string]bool // by method and path
 	report  Report
+
+	reported map[string]bool // the faults of Breadth.Shown, by family and text
 }
 
 // exploreFork presses some offers in a fork of a site, and then all the links that they lead to. The forms that it
@@ -160,7 +166,11 @@ func (c *crawler) press(ctx context.Context, b browser, o offer) ([]offer, error
 	if o.isPart {
 		at = o.page
 	}
-	return offersOf(at, doc, c.answers, c.Choices)
+	found, err := offersOf(at, doc, c.answers, c.Choices)
+	if err != nil || !c.Shown {
+		return found, err
+	}
+	return found, c.checkShown(b.site, o, at, doc, found)
 }
 
 func (c *crawler) addFault(o offer, status int, text string) {

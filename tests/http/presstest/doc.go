@@ -18,6 +18,10 @@
 // With [Breadth.Refusals], each kind of form is also submitted with changed values to a [Refuser], and must come back
 // with those values. Submitted without a session, it must lead to a page that says that nothing was saved.
 //
+// With [Breadth.Shown], a form must show each date, time, person and class that it sends in a hidden field, in the
+// value of its button or in its action. The form's text counts, and so do its row and the page's heading. The success
+// message must be specific, and name what the form has sent. A [Speller] tells how the site writes such values.
+//
 // A real process cannot be forked. [Walk] takes one offer of each kind on the site itself, waits for progress pages,
 // and reports the time and the size of each response. [Remote] connects it to a socket.
 //

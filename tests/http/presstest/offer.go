@@ -25,6 +25,11 @@ type offer struct {
 	part   *url.URL // of the fragment that contains the offer; only a walk sets it
 
 	form *submission // nil for a link
+	link *html.Node  // nil for a form
+
+	// These are set only for Breadth.Shown.
+	heading string  // of the page into which a script puts the response, with the row of the link
+	saves   []Value // of a form
 }
 
 // offersOf returns the offers of a page, in the order of its links and then of its forms.
@@ -39,7 +44,7 @@ func offersOf(page *url.URL, doc *html.Node, answers map[string]string, withChoi
 			if err != nil {
 				return nil, err
 			}
-			all = append(all, offer{page: page, method: http.MethodGet, url: to, isPart: isPart})
+			all = append(all, offer{page: page, method: http.MethodGet, url: to, isPart: isPart, link: n})
 		}
 	}
 
