@@ -209,7 +209,7 @@ func (w *writer) duty(d attendance.Duty) {
 		w.uint("group_id", d.GroupID)
 		w.uint("note_id", d.NoteID)
 		w.uint("named_by", d.NamedBy)
-		w.bool("runs_class", d.RunsClass)
+		w.flag("runs_class", d.RunsClass)
 	}
 }
 

@@ -5945,7 +5945,7 @@ components:
             Leave note that a stand-in covers, or 0. The duty applies only on the days of that leave, but first and last
             keep the values that were entered.
         named_by: {type: integer, description: User who assigned the stand-in.}
-        runs_class: {type: boolean, description: Whether the stand-in is the acting homeroom teacher; omitted for other kinds.}
+        runs_class: {type: boolean, description: True if the stand-in is the acting homeroom teacher; otherwise omitted.}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}

@@ -2,7 +2,6 @@ package http_test
 
 import (
 	"bytes"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -134,7 +133,8 @@ func TestStandInIsToldHowToGetTheReports(t *testing.T) {
 		s.want(r, http.StatusForbidden, "")
 		wantParts(t, wordsOf(string(r.body)), texttest.English(t, "problem.forbidden."+rule))
 	}
-	wantParts(t, string(s.nameBayu(adminID, longLeave).body), `"runs_class":false`)
+	// The JSON of a plain stand-in stays as in 0.7.0, because the SQL export verifies its old events against it.
+	wantAbsent(t, string(s.nameBayu(adminID, longLeave).body), "runs_class")
 	s.wantWords(adminID, decemberOfX1, "Homeroom teacher Guru", "!Bayu")
 	wantRefusal(decemberOfX1, "stand_in")
 	wantRefusal("/people/3/guardians", "stand_in")
@@ -162,7 +162,9 @@ func TestEachFormThatNamesAStandInOffersTheChoice(t *testing.T) {
 			s := newSmallSchool(t, true)
 			wantParts(t, s.page(adminID, path), `name="runs_class" value="on" aria-describedby="about-runs-class">`)
 			saved := s.form(adminID, path, fields+choice, http.StatusSeeOther)
-			wantParts(t, string(s.must(adminID, "GET /duties/2", "").body), fmt.Sprint(`"runs_class":`, runs))
+			if duty := string(s.must(adminID, "GET /duties/2", "").body); strings.Contains(duty, "runs_class") != runs {
+				t.Errorf("the choice %q has saved %s", choice, duty)
+			}
 			if path == "/admin/duties" {
 				page := string(s.follow(adminID, saved).body)
 				wantParts(t, page, "<strong>Bayu · X-1 · ", "13 Jan 2027 – 14 Jan 2027<")
