@@ -19,6 +19,7 @@ type HoursOfDay struct {
 	Special  []SpecialDay
 	Shifts   []SameHoursGroup
 	OwnHours []string // who would keep their hours
+	StayOpen []string // groups whose special hours also apply on a day off
 
 	HasTwoSessions bool // of the school
 }

@@ -95,11 +95,20 @@ func closeSchoolToday(r *request, in *form, _ *ui.TodaysHours) (next, error) {
 		return nil, invalid.New("closure", invalid.Missing)
 	}
 
+	var before ui.TodaysHours
+	if err := readTodaysHours(r, &before); err != nil {
+		return nil, err
+	}
+	what := "calendar_saved"
+	if len(before.Day.StayOpen) > 0 {
+		what = "closed_partly"
+	}
+
 	saved, err := facts.CloseSchool(r.Context(), r.Caller, in.keyFor("close"), in.text("closure"), day)
 	if err != nil {
 		return nil, err
 	}
-	return backFromTodaysHours(in, "calendar_saved").naming(detailsOfSpecialDay(saved)), nil
+	return backFromTodaysHours(in, what).naming(detailsOfSpecialDay(saved)), nil
 }
 
 // backFromTodaysHours redirects to the page that has linked to the form, or else to the front desk.
@@ -141,6 +150,9 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 		}
 		row.MayDelete = f.Days() == day.Only() && facts.MayDeleteSpecialDay(tx, f)
 		d.Special = append(d.Special, row)
+		if len(special.Sessions) > 0 && !special.KeepDaysOff {
+			d.StayOpen = append(d.StayOpen, row.Groups...)
+		}
 	}
 	return d, nil
 }

@@ -82,6 +82,18 @@ func TestPrincipalAndFrontDeskCloseTheSchoolForTodayOnly(t *testing.T) {
 	}
 }
 
+func TestClosureNamesTheGroupsThatKeepTheirHours(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.assignDuty("principal")
+	s.must(adminID, "POST /special-days", fmt.Sprintf(
+		`{"name":"Ujian","first":%q,"kind":"hours","groups":[1],"sessions":[{"start":"07:30","end":"11:00"}]}`, monday))
+	s.wantWords(teacherID, "/desk/hours", "Today still counts for X-1")
+
+	saved := s.submit(teacherID, "/desk/hours/close", "closure=Banjir&return=/dashboard&date="+monday, http.StatusSeeOther)
+	wantParts(t, s.messageAfter(teacherID, saved), "some groups keep their special hours", "Banjir")
+}
+
 func TestCounsellorCannotCloseTheSchool(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
