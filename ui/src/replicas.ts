@@ -48,6 +48,7 @@ let isDrawing = false;
 
 /** follow returns a replica that is polled until it is closed. */
 function follow(id: string): Replica {
+  scene.visits.clear(); // The new column lacks these older rows, and would look different from the others.
   const replica = new Replica(id, (row) => receive(id, row));
   void repeat(nodeInterval, () => replica.poll(newestSeq(scene)), () => replica.isClosed);
   return replica;
