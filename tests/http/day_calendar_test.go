@@ -91,7 +91,7 @@ func TestClosureNamesTheGroupsThatKeepTheirHours(t *testing.T) {
 	s.wantWords(teacherID, "/desk/hours", "Today still counts for X-1")
 
 	saved := s.submit(teacherID, "/desk/hours/close", "closure=Banjir&return=/dashboard&date="+monday, http.StatusSeeOther)
-	wantParts(t, s.messageAfter(teacherID, saved), "some groups keep their special hours", "Banjir")
+	wantParts(t, s.messageAfter(teacherID, saved), "tetap memakai jam khususnya", "Banjir")
 }
 
 func TestCounsellorCannotCloseTheSchool(t *testing.T) {
