@@ -276,6 +276,15 @@ func wantAllExceptionsUsed(t *testing.T) {
 	}
 }
 
+// This small part of TestEveryLinkAndFormOfEveryPageWorks is quick enough for the mutants.
+func TestFormsOfATeacherShowWhatTheySave(t *testing.T) {
+	t.Parallel()
+	s := newLivedSchool(t, false)
+	seen := &crawls{routes: make(map[string]bool)}
+	teacher := map[string]presstest.Visitor{"homeroom teacher": s.user(managedNode.URL, teacherID)}
+	seen.crawl(t, "without a gate", s.site, teacher)
+}
+
 // The crawl reaches most success messages, and in one language. This test covers the others.
 func TestNoSuccessMessageIsGeneric(t *testing.T) {
 	t.Parallel()

@@ -287,7 +287,11 @@ func (m mutant) write(dir string) (string, error) {
 func (m mutant) packages() []string {
 	var pkgs []string
 	for _, e := range m.edits {
-		pkgs = append(pkgs, "./"+filepath.ToSlash(filepath.Dir(e.file)))
+		dir := filepath.Dir(e.file)
+		if filepath.Ext(e.file) == ".html" { // The package above the folder of a template embeds it.
+			dir = filepath.Dir(dir)
+		}
+		pkgs = append(pkgs, "./"+filepath.ToSlash(dir))
 	}
 	slices.Sort(pkgs)
 	return slices.Compact(pkgs)

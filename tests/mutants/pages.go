@@ -16,11 +16,11 @@ var pageMutants = []mutant{
 	{
 		name: "hidden-first-day", breaks: "a sick note begins on a day that its form does not show, as in 0.7.0",
 		edits: []edit{{"ui/templates/leave_sheet.html", `name="first" type="date"`, `name="first" type="hidden"`}},
-		pkgs:  []string{"./tests/http"}, run: "TestEveryLinkAndFormOfEveryPageWorks",
+		pkgs:  []string{"./tests/http"}, run: "TestFormsOfATeacherShowWhatTheySave",
 	},
 	{
 		name: "message-without-values", breaks: "no success message names the people and days that were saved",
 		edits: []edit{{"httpapi/pages/page_saved.go", "r.details = &d", "r.details = &details{name: d.name}"}},
-		pkgs:  []string{"./tests/http"}, run: "TestEveryLinkAndFormOfEveryPageWorks",
+		pkgs:  []string{"./tests/http"}, run: "TestFormsOfATeacherShowWhatTheySave",
 	},
 }
