@@ -112,6 +112,7 @@ func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
 		p.awaitText(".outcome h1", leader+fault.headline)
 		p.awaitText(".story", "Check-ins were recorded again")
 		p.awaitText(".story", "became the leader")
+		p.awaitText(".story", "called an election") // Only the winner's view has this step, and it may arrive last.
 		demo.checkStory(t, p)
 		p.awaitText(".loss", "0 lost")
 		checkLooks("servers after " + fault.button)
