@@ -265,9 +265,16 @@ func (s *Scope) includesGroup(w audience, group uint64) (bool, error) {
 
 // isClass reports whether a group is a class, or was one when it was deleted.
 func (s *Scope) isClass(group uint64) (bool, error) {
+	if group != 0 && group == s.root.knownClass {
+		return true, nil
+	}
 	g, err := s.AnyGroup(group)
 	if errors.Is(err, store.ErrNotFound) {
 		return false, nil
 	}
-	return err == nil && g.Kind == attendance.Class, err
+	if err != nil || g.Kind != attendance.Class {
+		return false, err
+	}
+	s.root.knownClass = group
+	return true, nil
 }

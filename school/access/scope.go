@@ -39,6 +39,9 @@ type Scope struct {
 
 	root    *Scope // of which this scope is a copy, or the scope itself
 	nameErr error  // the first error of NameInClass and NameInSchool; set only in root
+	// knownClass is the group that isClass has last found to be a class; set only in root. A page asks about the same
+	// class for each of its rows.
+	knownClass uint64
 }
 
 // scope reads the caller's permissions again, because the state may be newer than when the request was admitted.
