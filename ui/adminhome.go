@@ -32,6 +32,8 @@ type AdminHome struct {
 
 	Calendar CalendarToday
 	IsClosed bool // the calendar's day off applies to all classes, and replaces Today
+
+	Decisions []LeaveRequest // on the user's own requests
 }
 
 // HasWaiting reports whether the page has a row about something that waits.

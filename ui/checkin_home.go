@@ -22,6 +22,8 @@ type Home struct {
 	// node. Nodes are offered as a choice on such a page, and to the audience.
 	Node  string
 	Nodes []string
+
+	Decisions []LeaveRequest // on the user's own requests
 }
 
 // Prefix returns the beginning of the paths that the page requests.

@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Agenda is a teacher's home page. It begins with her open tasks.
 type Agenda struct {
@@ -43,7 +46,8 @@ func (a Agenda) Greeting() string {
 // AgendaBoard is the live part of an Agenda.
 type AgendaBoard struct {
 	Live
-	Calendar CalendarToday
+	Calendar  CalendarToday
+	Decisions []LeaveRequest // on the teacher's own requests
 
 	Untaken      []Untaken // the latest first
 	Requests     []LeaveRequest
@@ -63,6 +67,23 @@ type AgendaBoard struct {
 // Waits reports whether something waits for the teacher.
 func (b AgendaBoard) Waits() bool {
 	return len(b.Untaken)+len(b.Requests)+len(b.Doubtful)+b.Untold.Pupils > 0
+}
+
+// OnlyClassOff returns the id of the teacher's class if she has exactly one, and it has no school. Otherwise it returns
+// 0.
+func (b AgendaBoard) OnlyClassOff() uint64 {
+	classes := slices.DeleteFunc(slices.Clone(b.Classes), func(c OwnClass) bool { return !c.IsClass })
+	if len(classes) != 1 || !classes[0].IsOff {
+		return 0
+	}
+	return classes[0].ID
+}
+
+// NeedsDialog reports whether the board has links that open in a dialog, or gets one with the roll call. Without the
+// dialog, such a link opens its page.
+func (b AgendaBoard) NeedsDialog() bool {
+	byRoll := func(c OwnClass) bool { return c.ByRoll }
+	return b.School != nil || b.Calendar.Off != nil || slices.ContainsFunc(b.Classes, byRoll)
 }
 
 // OwnClass is a group of the teacher, with the members who are missing.

@@ -55,6 +55,8 @@ type Dashboard struct {
 	Trend  WeekChart
 	Own    OwnDay // of the principal, whose first page this is
 
+	Decisions []LeaveRequest // on the principal's own requests
+
 	RiskProgress *Progress // nil once AtRisk and Trend are known
 
 	MonthEnd *MonthCard    // only the whole page has it; nil for none

@@ -2,9 +2,7 @@ package ui
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
-	"strings"
 )
 
 // Guardian is a person whom the school contacts about a pupil.
@@ -23,11 +21,7 @@ func (g Guardian) Chat() string {
 	if !g.IsMobile {
 		return ""
 	}
-	chat := url.URL{Scheme: "https", Host: "wa.me", Path: "/" + g.Digits}
-	if g.Text != "" { // Only %20 is a space for every reader of an address.
-		chat.RawQuery = "text=" + strings.ReplaceAll(url.QueryEscape(g.Text), "+", "%20")
-	}
-	return chat.String()
+	return chatURL(g.Digits, g.Text)
 }
 
 // ContactButton is the button for contacting the guardians of a missing pupil.

@@ -62,6 +62,7 @@ var sections = map[string]string{
 	"Bells":           "lessons#bell-times",
 	"TeachingJournal": "lessons#the-journal",
 
+	"DayMessage": "messages#share-the-day",
 	"NewBatch":   "desks#group-leave",
 	"Batch":      "desks#group-leave",
 	"PermitSlip": "front-desk#leaving-during-the-day",

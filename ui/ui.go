@@ -186,6 +186,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"leaves":     func() []Code { return []Code{Sick, Excused} },
 		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
+		"share":      newShareButton,
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
 		"warning":    func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
 	}

@@ -47,6 +47,9 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		if d.EarlyCutOffs, err = readEarlyCutOffs(tx); err != nil {
 			return err
 		}
+		if d.Decisions, err = readDecisions(tx, nil); err != nil {
+			return err
+		}
 		if d.MonthEnd, err = readMonthCard(tx); err != nil {
 			return err
 		}

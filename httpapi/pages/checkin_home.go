@@ -64,6 +64,11 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 				return err
 			}
 		}
+		if tx.Viewer.Role == attendance.Student { // The staff have another first page.
+			if d.Decisions, err = readDecisions(tx, nil); err != nil {
+				return err
+			}
+		}
 		d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID)
 		return err
 	})

@@ -150,6 +150,9 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 	if d.Board.Calendar, err = readCalendarToday(tx, tx.Viewer, roll.Group.ID); err != nil {
 		return err
 	}
+	if d.Board.Decisions, err = readDecisions(tx, nil); err != nil {
+		return err
+	}
 	d.Roll = &ui.RollCall{Inputs: d.Inputs, ID: roll.Group.ID}
 	d.Roll.Return, d.Roll.Title = firstPath, roll.Group.Name
 	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
@@ -227,6 +230,9 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 			return err
 		}
 		if d.Requests, err = s.readRequests(tx, firstPath); err != nil {
+			return err
+		}
+		if d.Decisions, err = readDecisions(tx, d.Requests); err != nil {
 			return err
 		}
 

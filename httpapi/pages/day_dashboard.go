@@ -49,6 +49,11 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		if err := s.readWaiting(tx, classes, d); err != nil {
 			return err
 		}
+		if seesAllWeeks && r.Kind() == access.Teacher {
+			if d.Decisions, err = readDecisions(tx, d.ToDecide); err != nil {
+				return err
+			}
+		}
 		refreshAt(&d.Live, classes...)
 		site, errSite := tx.SiteFacts(day.Only().Widen(1))
 		since, err := tx.PresentSince(tx.Now())

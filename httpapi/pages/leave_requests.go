@@ -63,6 +63,22 @@ func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRe
 	return row, err
 }
 
+// readDecisions returns the recent decisions on the caller's own requests, except those that the page lists already.
+func readDecisions(tx *access.Scope, listed []ui.LeaveRequest) (rows []ui.LeaveRequest, _ error) {
+	decided, err := facts.OwnDecisions(tx)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range decided {
+		if slices.ContainsFunc(listed, func(x ui.LeaveRequest) bool { return x.ID == f.ID }) {
+			continue
+		}
+		n, _ := f.Content.(attendance.Note)
+		rows = append(rows, ui.LeaveRequest{Note: plainNote(f), Kind: timesheet.KindOf(n.Code, n.Reason).String()})
+	}
+	return rows, nil
+}
+
 // readOwnLeave reads the notes of a teacher or an administrator, who need no department for them. The
 // notes are those of the month of a day; the present month also has all that are recent, open or yet to come.
 func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {

@@ -26,6 +26,7 @@ func (s *Site) Routes() []auth.Route {
 		s.agendaRoutes(),
 		s.dashboardRoutes(),
 		s.classRoutes(),
+		s.dayMessageRoutes(),
 		s.rollCallRoutes(),
 		s.standInRoutes(),
 		s.classListRoutes(),

@@ -478,6 +478,12 @@ var probes = map[string]probe{
 	"POST /groups/{id}/stand-in/delete": button("/groups/1/stand-in/delete", "delete=1"),
 	"POST /groups/{id}/stand-in/rights": button("/groups/1/stand-in/rights", "duty=2&runs_class=on"),
 
+	// The matrix has a day off, whose message lists no classes. day_message_test.go checks which classes a caller gets.
+	"GET /dashboard/share":         {counts: true, noOwn: true},
+	"GET /dashboard/share/sheet":   {counts: true, noOwn: true},
+	"GET /groups/{id}/share":       {path: "/groups/{group}/share", noOwn: true},
+	"GET /groups/{id}/share/sheet": {path: "/groups/{group}/share/sheet", noOwn: true},
+
 	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
 	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},

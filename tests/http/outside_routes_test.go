@@ -42,6 +42,7 @@ var (
 		GET /guide, GET /guide/{page}, GET /guide/images/{lang}/{name},
 
 		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /dashboard/changed,
+		GET /dashboard/share, GET /dashboard/share/sheet, GET /groups/{id}/share, GET /groups/{id}/share/sheet,
 		GET /groups, GET /groups/list,
 		GET /groups/{id}, GET /groups/{id}/board, GET /groups/{id}/members, GET /groups/{id}/class-list,
 		GET /groups/{id}/practice, POST /groups/{id}/practice,

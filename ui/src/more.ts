@@ -20,7 +20,13 @@ document.querySelectorAll<HTMLInputElement>('input[name$="absent_from"]').forEac
 document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);
 
 document.addEventListener("click", (event) => {
-  if ((event.target as Element).closest("[data-print]")) print();
+  const target = event.target as HTMLElement;
+  if (target.closest("[data-print]")) print();
+
+  // This button copies a day's message. Unlike navigator.clipboard, execCommand works without HTTPS.
+  if (target.id !== "share-copy") return;
+  getSelection()?.selectAllChildren(document.querySelector("#share-text") as Element);
+  if (document.execCommand("copy")) target.textContent = target.dataset["copied"] ?? "";
 });
 
 const clock = pageClock();

@@ -13,7 +13,7 @@ export function sheet(dialog: HTMLDialogElement): void {
     title.textContent = link.dataset["title"] ?? "";
     part.textContent = "";
     part.dataset["poll"] = link.dataset["sheet"];
-    dialog.showModal();
+    if (!dialog.open) dialog.showModal(); // The link may be in the dialog.
     document.dispatchEvent(new CustomEvent("hadir:refresh"));
   });
   dialog.addEventListener("close", () => {

@@ -1,0 +1,206 @@
+package pages
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const schoolMessagePath = "/dashboard/share"
+
+// messageReloadSeconds is the interval at which the page of a message reloads itself, also without JavaScript.
+const messageReloadSeconds = "60"
+
+// dayMessageRoutes show today's attendance as a text for a chat group: of one class, or of all that the caller sees.
+func (s *Site) dayMessageRoutes() []auth.Route {
+	class := newPage(s, todayTab.Key, s.readClassMessage, "names")
+	school := newPage(s, todayTab.Key, s.readSchoolMessage, "names")
+	one, all := access.Staff.About(access.OneGroup), access.Staff.About(access.People)
+	return []auth.Route{
+		get("/groups/{id}/share", one, class.show).FromHome(),
+		part("/groups/{id}/share/sheet", one, class.part("daymessage")).FromHome(),
+		get(schoolMessagePath, all, school.show).FromHome(),
+		part(schoolMessagePath+"/sheet", all, school.part("daymessage")).FromHome(),
+	}
+}
+
+// readMessage reads what all messages share, and calls read for the figures.
+func (s *Site) readMessage(r *request, d *ui.DayMessage, read func(*access.Scope) error) error {
+	d.Lang, d.HasNames = langOf(r.Request), r.query.Flag("names")
+	fill := func(tx *access.Scope, today attendance.Day) error {
+		d.School, d.Day = tx.Params().School, today.Time()
+		return read(tx)
+	}
+
+	d.IsIncomplete = s.Doubts().Today() != 0
+	err := r.readLive(&d.Live, fill)
+	if err == nil && d.Live.Stale && !d.IsIncomplete { // Only the read itself reports that it is stale.
+		d.IsIncomplete = true
+		err = r.readLive(&d.Live, fill)
+	}
+	if err == nil && !r.Route.Part {
+		r.Header().Set("Refresh", messageReloadSeconds)
+	}
+	return err
+}
+
+func (s *Site) readClassMessage(r *request, d *ui.DayMessage) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	d.Path = classPath(id) + "/share"
+	return s.readMessage(r, d, func(tx *access.Scope) error {
+		roll, err := s.Rolls.Of(tx, id)
+		if err != nil {
+			return err
+		}
+
+		d.Of, d.IsAboutStaff = roll.Group.Name, roll.Group.Kind != attendance.Class
+		d.Total = classFigures(r, tx, roll, d)
+		if session := roll.Session(); session.Number != 0 {
+			d.Day = session.Day.Time()
+		}
+		if !d.Counting.NotYet && isOff(roll) {
+			d.Off, err = readClassDayOff(tx, roll)
+		}
+		return err
+	})
+}
+
+// readClassDayOff returns the day off of a class without school. A class can have its own calendar entries and hours,
+// so the result contains only what applies to all of its members.
+func readClassDayOff(tx *access.Scope, roll register.Roll) (*ui.NamedDayOff, error) {
+	var shared *ui.NamedDayOff
+	for _, m := range roll.Members {
+		user, err := tx.User(m.ID)
+		if err != nil {
+			return nil, err
+		}
+		calendar, err := readCalendarToday(tx, user)
+		if err != nil {
+			return nil, err
+		}
+
+		switch off := calendar.Off; {
+		case off == nil || (shared != nil && off.Name != shared.Name):
+			return &ui.NamedDayOff{}, nil
+		case shared == nil:
+			shared = off
+		case !off.NextDay.Equal(shared.NextDay) || !off.NextStart.Equal(shared.NextStart):
+			shared = &ui.NamedDayOff{Name: off.Name}
+		}
+	}
+	return shared, nil
+}
+
+// readSchoolMessage reads the figures of the overview, and a line for each class.
+func (s *Site) readSchoolMessage(r *request, d *ui.DayMessage) error {
+	d.Path = schoolMessagePath
+	return s.readMessage(r, d, func(tx *access.Scope) error {
+		classes, _, err := s.readClasses(tx)
+		if err != nil {
+			return err
+		}
+		classes = slices.DeleteFunc(slices.Clone(classes), func(c register.Roll) bool { return len(c.Members) == 0 })
+		calendar, err := readSchoolsCalendar(tx)
+		if err != nil {
+			return err
+		}
+
+		var names []string
+		d.Classes = nil
+		for _, class := range classes {
+			names = append(names, class.Group.Name)
+			d.Classes = append(d.Classes, classFigures(r, tx, class, d))
+		}
+		if !tx.ToView(tx.Today().Only()).AllPupils() {
+			d.Of = strings.Join(names, ", ")
+		}
+		if len(classes) == 0 && calendar.Off == nil {
+			d.Total.IsUntaken = true
+			return nil
+		}
+		if len(classes) == 0 || isOff(classes...) {
+			d.Off = calendar.Off
+		}
+
+		d.IsAboutStaff = !slices.ContainsFunc(classes, func(c register.Roll) bool {
+			return c.Group.Kind == attendance.Class
+		})
+		d.Nights = nightsOf(tx, classes...)
+		fillSchoolTotal(classes, d)
+		return nil
+	})
+}
+
+// fillSchoolTotal sets the totals as the overview shows them. Without a gate, they leave out the classes whose roll
+// call is not taken.
+func fillSchoolTotal(classes []register.Roll, d *ui.DayMessage) {
+	counted := classes
+	if hasNoGate(classes) {
+		counted = slices.DeleteFunc(slices.Clone(classes), register.Roll.IsUntaken)
+	}
+	if len(counted) == 0 {
+		d.Total, d.Untaken = ui.DayFigures{IsUntaken: true}, 0
+		return
+	}
+
+	d.Untaken = len(classes) - len(counted)
+	share := summaryOf(classes).Share
+	d.Total = ui.DayFigures{Came: share.Came, Due: share.Due, Counts: make(map[ui.MessagePart]int)}
+	if share.Due == 0 { // Most are unknown, or no session has opened.
+		d.Total.Came = countOf(counted...).Arrived()
+	}
+	for m := range everyone(counted) {
+		d.Total.Counts[messagePartOf(*m, d.IsIncomplete)]++
+	}
+}
+
+// classFigures returns the figures of a class as its card shows them.
+func classFigures(r *request, tx *access.Scope, roll register.Roll, d *ui.DayMessage) ui.DayFigures {
+	card := cardsOf(r, []register.Roll{roll})[0]
+	f := ui.DayFigures{Name: card.Name, IsUntaken: card.IsUntaken || card.People == 0}
+	if f.IsUntaken {
+		return f
+	}
+
+	f.Came, f.Due = card.Arrived(), card.People-card.Free()
+	if card.NoSchool == card.People { // Those who came on a day off are no attendance rate.
+		f.Came, f.Due = 0, 0
+	}
+
+	f.Counts, f.Names = make(map[ui.MessagePart]int), make(map[ui.MessagePart][]string)
+	for _, m := range roll.Members {
+		part := messagePartOf(m, d.IsIncomplete)
+		f.Counts[part]++
+		if d.HasNames {
+			f.Names[part] = append(f.Names[part], tx.NameInClass(m.ID, m.Name))
+		}
+	}
+	if card.StartsLater() { // The start replaces the count of those who come later.
+		f.Start = card.Start
+		delete(f.Counts, ui.PartOf(ui.Later))
+	}
+	return f
+}
+
+// messagePartOf returns the part under which a message counts a member. While check-ins may be missing, a member
+// without one is not known to be away.
+func messagePartOf(m register.Member, isIncomplete bool) ui.MessagePart {
+	code := partOf(m)
+	switch {
+	case isIncomplete && (code == ui.Absent || code == ui.NotYet):
+		return ui.Unsure
+	case code == ui.Absent && hasRequest(m):
+		return ui.Undecided
+	case code == ui.Absent:
+		return ui.NoWord
+	}
+	return ui.PartOf(code)
+}

@@ -1,0 +1,61 @@
+package facts
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// decisionDays is the number of days after its own on which a decision is recent. A decision on Friday is still recent
+// on Monday.
+const decisionDays = 3
+
+// IsRecentDecision reports whether a first page shows that a note was approved or refused at a time. It does for
+// decisionDays. An approval that came in time ends earlier, with the leave: a sick note for Monday that was approved
+// on Monday is not shown on Tuesday.
+func IsRecentDecision(s *access.Scope, n attendance.Note, decidedAt attendance.Millis) bool {
+	day, _ := s.Params().Zone.Day(decidedAt)
+	if s.Today() > day+decisionDays {
+		return false
+	}
+	if n.State == attendance.Approved {
+		return n.Last >= s.Today() || day > n.Last
+	}
+	return n.State == attendance.Refused
+}
+
+// OwnDecisions returns the caller's requests for leave that another person has recently decided, the latest first.
+func OwnDecisions(s *access.Scope) (decided []attendance.Fact, _ error) {
+	all, err := s.FactsAbout(s.Viewer.ID, attendance.Always())
+	if err != nil {
+		return nil, err
+	}
+	slices.SortFunc(all, func(a, b attendance.Fact) int { return cmp.Compare(b.Seq, a.Seq) })
+
+	for _, f := range all {
+		n, ok := f.Content.(attendance.Note)
+		if !ok || n.Code == attendance.Late || !mayHaveBeenRequested(n) || !Sees(s, f) {
+			continue
+		}
+		change, err := s.Event(f.Seq)
+		if errors.Is(err, store.ErrNotFound) { // This event and all earlier ones are pruned.
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		if day, _ := s.Params().Zone.Day(change.At); s.Today() > day+decisionDays {
+			break
+		}
+
+		isByOther := change.Principal.Kind != attendance.UserPrincipal || change.Principal.ID != s.Viewer.ID
+		if change.Type == attendance.FactUpdated && isByOther && IsRecentDecision(s, n, change.At) {
+			decided = append(decided, f)
+		}
+	}
+	return decided, nil
+}

@@ -1,0 +1,236 @@
+package ui
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// maxChatURL is the URL length that RFC 9110, section 4.1, recommends that every server accept.
+const maxChatURL = 8000
+
+// DayMessage is today's attendance as a text that the user sends to a chat group.
+type DayMessage struct {
+	Inputs
+	Live
+	Lang Lang
+	Path string // of the page; its sheet is below that
+
+	School string
+	Of     string    // names the classes; "" for the whole school
+	Day    time.Time // of the attendance
+	Off    *NamedDayOff
+
+	Total   DayFigures
+	Classes []DayFigures // empty for the message of one class
+	Untaken int          // classes that Total leaves out, because their roll call is not taken
+
+	HasNames     bool
+	IsIncomplete bool // check-ins may be missing
+	IsAboutStaff bool
+}
+
+// DayFigures is the attendance of a class, or of several classes, in a DayMessage.
+type DayFigures struct {
+	Name      string
+	Came, Due int
+	Counts    map[MessagePart]int
+	Names     map[MessagePart][]string // empty unless the user has chosen names
+
+	IsUntaken bool
+	Start     time.Time // zero unless the class has yet to start
+}
+
+// MessagePart is a state that a DayMessage counts. It is the key of its text.
+type MessagePart string
+
+// The parts that are not attendance codes. They replace Absent and NotYet where those would say too much.
+const (
+	NoWord    MessagePart = "daymessage.no_word"   // absent, and nobody has reported why
+	Undecided MessagePart = "daymessage.undecided" // absent, with a request for leave that awaits its decision
+	Unsure    MessagePart = "daymessage.unsure"    // has no check-in while check-ins may be missing
+)
+
+// PartOf returns the part of an attendance code.
+func PartOf(c Code) MessagePart { return MessagePart("code." + c) }
+
+var (
+	// awayParts count the people who are known to be away. A message names only those, and the people who were late.
+	awayParts = []MessagePart{PartOf(Sick), PartOf(Excused), PartOf(OnDuty), Undecided, NoWord}
+	// openParts count the people who may still come, or may have come.
+	openParts = []MessagePart{Unsure, PartOf(Unknown), PartOf(NotYet), PartOf(Later)}
+)
+
+// Href returns the URL of the page with or without names.
+func (m DayMessage) Href(hasNames bool) string { return m.address(m.Path, hasNames) }
+
+// SheetHref is like Href, for the part that a dialog shows.
+func (m DayMessage) SheetHref(hasNames bool) string { return m.address(m.Path+"/sheet", hasNames) }
+
+func (m DayMessage) address(path string, hasNames bool) string {
+	query := make(url.Values)
+	if hasNames {
+		query.Set("names", "true")
+	}
+	if m.Return != "" {
+		query.Set("return", m.Return)
+	}
+	return (&url.URL{Path: path, RawQuery: query.Encode()}).String()
+}
+
+// Title returns the first line of the text. It names the day, because the text may be read on another one.
+func (m DayMessage) Title() string {
+	subject := m.Lang.Text("daymessage.title")
+	if m.Off != nil {
+		subject = m.Lang.Text("code.no_school")
+	}
+	return strings.TrimSpace(subject+" "+m.Of) + " · " + m.weekdayAndDay(m.Day)
+}
+
+// Body returns the text after its title, beginning with a line break.
+func (m DayMessage) Body() string { return m.body(m.details()) }
+
+// IsTooLong reports whether the whole text is too long for a URL.
+func (m DayMessage) IsTooLong() bool { return len(chatURL("", m.Title()+m.Body())) > maxChatURL }
+
+// Chat returns the URL that opens WhatsApp with the text and no recipient. If the text is too long, the URL contains
+// only the totals.
+func (m DayMessage) Chat() string {
+	if m.IsTooLong() {
+		return chatURL("", m.Title()+m.body(nil))
+	}
+	return chatURL("", m.Title()+m.Body())
+}
+
+func (m DayMessage) body(details []string) string {
+	if m.Off != nil {
+		return "\n" + joinFilled([]string{m.Off.Name, m.resumption(), m.School}, "\n")
+	}
+
+	var untaken, warning, asOf string
+	if m.Untaken > 0 {
+		untaken = m.Lang.Text("daymessage.untaken", m.Untaken)
+	}
+	if m.IsIncomplete {
+		warning = m.Lang.Text("daymessage.incomplete")
+	}
+	if !m.AsOf.IsZero() {
+		asOf = m.Lang.Text("today.asof", m.Lang.Time(m.AsOf))
+	}
+	came := "daymessage.came"
+	if m.IsAboutStaff {
+		came = "daymessage.came.staff"
+	}
+	return "\n" + joinFilled([]string{
+		m.headline(m.Total, came), m.counts(m.Total, " · "), untaken, strings.Join(details, "\n"), warning,
+		joinFilled([]string{asOf, m.School}, " · "),
+	}, "\n")
+}
+
+func (m DayMessage) resumption() string {
+	day, l := m.Off.NextDay, m.Lang.language()
+	if day.IsZero() {
+		return ""
+	}
+	return m.Lang.Text("dayoff.next", l.Weekday(day), l.Day(day), m.Lang.Time(m.Off.NextStart))
+}
+
+// details returns the lines below the totals: the names of one class, or a line for each class.
+func (m DayMessage) details() []string {
+	if len(m.Classes) == 0 {
+		return m.names(m.Total, "")
+	}
+
+	lines := []string{""}
+	for _, class := range m.Classes {
+		figures := joinFilled([]string{m.headline(class, "daymessage.came.short"), m.counts(class, ", ")}, ", ")
+		lines = append(lines, class.Name+": "+figures)
+		lines = append(lines, m.names(class, "- ")...)
+	}
+	for _, n := range m.Nights {
+		session := m.Lang.Text("night.session", m.weekdayAndDay(n.Day), m.Lang.Time(n.Start), m.Lang.Time(n.End))
+		lines = append(lines, joinFilled([]string{session, strings.Join(n.Groups, ", ")}, ": "))
+	}
+	return append(lines, "")
+}
+
+// headline returns how many have come, in the text with the key came, or why there is no such number.
+func (m DayMessage) headline(f DayFigures, came string) string {
+	late := ""
+	if n := f.Counts[PartOf(Late)]; n > 0 {
+		late = " (" + m.Lang.Text("tallied.late", n) + ")"
+	}
+
+	switch {
+	case m.Counting.NotYet:
+		return m.Lang.Text("code.uncounted")
+	case f.IsUntaken:
+		return m.Lang.Text("code.not_taken")
+	case !f.Start.IsZero():
+		return m.Lang.Text("board.starts", m.Lang.Time(f.Start))
+	case f.Due > 0:
+		return m.Lang.Text(came, f.Came, f.Due) + late
+	case f.Came > 0:
+		return m.Lang.Text("tallied.arrived", f.Came) + late
+	case m.counts(f, "") == "":
+		return m.Lang.Text("code.no_school")
+	}
+	return ""
+}
+
+// counts returns the numbers of those who have not come. It omits each number that is 0.
+func (m DayMessage) counts(f DayFigures, separator string) string {
+	var counts []string
+	for _, part := range slices.Concat(awayParts, openParts) {
+		if n := f.Counts[part]; n > 0 {
+			counts = append(counts, m.Lang.Text("daymessage.count", m.Lang.Text(string(part)), n))
+		}
+	}
+	return strings.Join(counts, separator)
+}
+
+func (m DayMessage) names(f DayFigures, bullet string) (lines []string) {
+	for _, part := range slices.Concat([]MessagePart{PartOf(Late)}, awayParts) {
+		if names := f.Names[part]; len(names) > 0 {
+			lines = append(lines, bullet+m.Lang.Text(string(part))+": "+strings.Join(names, ", "))
+		}
+	}
+	return lines
+}
+
+func (m DayMessage) weekdayAndDay(day time.Time) string {
+	return m.Lang.language().Weekday(day) + ", " + m.Lang.language().Day(day)
+}
+
+// Heading returns the heading of the page.
+func (m DayMessage) Heading() string {
+	if m.Off != nil {
+		return m.Lang.Text("daymessage.heading.off")
+	}
+	if m.Of == "" {
+		return m.Lang.Text("daymessage.heading.school")
+	}
+	return m.Lang.Text("daymessage.heading", m.Of)
+}
+
+// chatURL returns the URL that opens WhatsApp with a text. Without the digits of a number, the user picks the chat.
+func chatURL(digits, text string) string {
+	chat := url.URL{Scheme: "https", Host: "wa.me", Path: "/" + digits}
+	if text != "" { // Some readers of a URL do not take "+" for a space.
+		chat.RawQuery = "text=" + strings.ReplaceAll(url.QueryEscape(text), "+", "%20")
+	}
+	return chat.String()
+}
+
+// shareButton is the link that opens a DayMessage.
+type shareButton struct {
+	Path   string // of the DayMessage
+	Return string // path of the page with the button
+	Title  string // of the dialog
+	IsMain bool
+}
+
+func newShareButton(path, back, title string, isMain bool) shareButton {
+	return shareButton{Path: path, Return: back, Title: title, IsMain: isMain}
+}
