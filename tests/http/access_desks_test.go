@@ -435,8 +435,12 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
 		"2 late ½ sick 16 excused ½ absent 26 minutes late this month.",
 		"Excused · awaiting a decision 2 Dec 2026 · nikahan Withdraw")
-	s.wantWords(aniID, "/history?date=2026-10-31", "October 2026", "!"+texttest.Phrase(t, "tallied.present", "present"),
-		"!"+texttest.Phrase(t, "tallied.absent", "absent"))
+
+	october, semester, _ := strings.Cut(wordsOf(s.page(aniID, "/history?date=2026-10-31")), "This semester")
+	wantParts(t, october, "October 2026")
+	wantAbsent(t, october, texttest.Phrase(t, "tallied.present", "present"),
+		texttest.Phrase(t, "tallied.absent", "absent"))
+	wantParts(t, semester, "½ absent")
 }
 
 func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
