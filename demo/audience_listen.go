@@ -51,7 +51,8 @@ func localHost() (string, error) {
 		return "", err
 	}
 	if len(hosts) == 0 {
-		return "", errors.New("cannot admit an audience: this machine is in no network: connect it to the phones' Wi-Fi")
+		return "", errors.New(
+			"cannot admit an audience: this machine is in no network: connect it to the phones' Wi-Fi")
 	}
 	return hosts[0], nil
 }

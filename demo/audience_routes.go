@@ -209,7 +209,8 @@ func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 // rewrite builds the request to the load balancer. It keeps the Host, because the nodes compare it with Origin.
 func (a audienceRoutes) rewrite(p *httputil.ProxyRequest, token string) {
 	host := strings.TrimPrefix(a.front.Base, "http://")
-	p.Out.URL = &url.URL{Scheme: "http", Host: host, Path: p.In.URL.Path, RawQuery: keepParams(p.In.URL, phoneParams...)}
+	query := keepParams(p.In.URL, phoneParams...)
+	p.Out.URL = &url.URL{Scheme: "http", Host: host, Path: p.In.URL.Path, RawQuery: query}
 
 	maps.DeleteFunc(p.Out.Header, func(name string, _ []string) bool { return !slices.Contains(phoneHeaders, name) })
 	p.Out.Header.Set(pages.AudienceHeader, "true")

@@ -26,7 +26,8 @@ func allPaths() []string {
 	json := rest.New(rest.Config{Operator: operator, Accounts: []admin.Account{{}}})
 	site := &pages.Site{Config: pages.Config{Operator: operator}}
 	paths := []string{
-		"/demo/morning", "/demo/morning/start", "/api/v1/demo/morning/stop", pupilsPath, nodesPath + "n1/kill", cutsPath,
+		"/demo/morning", "/demo/morning/start", "/api/v1/demo/morning/stop", pupilsPath,
+		nodesPath + "n1/kill", cutsPath,
 		cutsPath + "/n1", serversPath, serversPath + "/n4", audiencePath, phonePath, phoneSignInPath, gatewayPath,
 		resumePath, unansweredPath + "/admin", unansweredPath + checkInPath,
 	}
@@ -87,7 +88,7 @@ func TestAudienceReachesOnlyTheDeclaredRoutes(t *testing.T) {
 	if diff := cmp.Diff(public, r.walk("stranger", targets)); diff != "" {
 		t.Errorf("routes that are open to a phone that has not joined (-want +got):\n%s", diff)
 	}
-	want := append(public, "GET /", "GET /pulse", "GET /readyz", "GET /demo/unanswered/check-in")
+	want := append(slices.Clone(public), "GET /", "GET /pulse", "GET /readyz", "GET /demo/unanswered/check-in")
 	for _, node := range []string{"", "/n/n2"} {
 		want = append(want, "GET "+node+"/check-in", "POST "+node+"/check-in", "GET "+node+"/today",
 			"POST "+node+"/api/v1/checkins", "GET "+node+"/api/v1/checkins/1", "GET "+node+"/api/v1/stream")

@@ -39,7 +39,8 @@ type Config struct {
 	// Exports are URLs of databases, which may have passwords. With them or with Full, the demo's own
 	// --export-url-file replaces one in Serve or Env. Optional.
 	Exports []string
-	// Audience lets phones in the local network check in. AudienceAddr replaces the address of their listener. Optional.
+	// Audience lets phones in the local network check in. The optional AudienceAddr replaces the address of their
+	// listener.
 	Audience     bool
 	AudienceAddr string
 	// BuildUI builds the JavaScript before the nodes start, if the binary lacks it. Optional.
