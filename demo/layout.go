@@ -90,14 +90,14 @@ func (l *layout) list() []nodeLayout {
 	return slices.Clone(l.Nodes)
 }
 
-// node returns the node with a name.
-func (l *layout) node(id string) (n nodeLayout, found bool) {
+// node returns the node with a name, or the zero value.
+func (l *layout) node(id string) nodeLayout {
 	nodes := l.list()
 	i := slices.IndexFunc(nodes, func(n nodeLayout) bool { return n.ID == id })
 	if i < 0 {
-		return n, false
+		return nodeLayout{}
 	}
-	return nodes[i], true
+	return nodes[i]
 }
 
 // info describes the current nodes, without their process ids.

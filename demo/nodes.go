@@ -98,7 +98,7 @@ func (s *supervisor) handleEvent(e proc.Event) {
 		s.front.MarkDown(e.Name, errors.New("process has ended"))
 	}
 	s.front.SetFrozen(e.Name, e.State == proc.Frozen)
-	if n, _ := s.layout.node(e.Name); n.Leaving {
+	if s.layout.node(e.Name).Leaving {
 		return // The roster starts and ends this node, and its end is not a fault.
 	}
 	s.morning.NodeChanged(e)
@@ -120,7 +120,7 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 		fmt.Fprintf(s.cfg.Out, "%s started, pid %d\n", e.Name, e.PID)
 	case e.State == proc.Running:
 		verb := "started again"
-		if n, _ := s.layout.node(e.Name); n.Joining {
+		if s.layout.node(e.Name).Joining {
 			verb = "is joining"
 		}
 		fmt.Fprintf(s.cfg.Out, "%s %s, pid %d\n", e.Name, verb, e.PID)

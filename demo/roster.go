@@ -96,7 +96,7 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 	if !r.isOpen {
 		return errBusy
 	}
-	if n, _ := r.layout.node(id); n.Leaving {
+	if r.layout.node(id).Leaving {
 		return nil
 	}
 	if err := r.checkRemove(id); err != nil {
@@ -109,7 +109,7 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 
 	r.pause() // A node that is joining must not begin to serve from here on.
 	err := r.beginRemoval(ctx, caller, id)
-	n, _ := r.layout.node(id)
+	n := r.layout.node(id)
 	r.resume(n, caller)
 	return err
 }
@@ -128,7 +128,7 @@ func readMembers(ctx context.Context, caller api.Client) (names []string, err er
 
 // beginRemoval marks a node as leaving, and removes it from the cluster. It undoes the mark if the cluster refuses.
 func (r *roster) beginRemoval(ctx context.Context, caller api.Client, id string) error {
-	before, _ := r.layout.node(id)
+	before := r.layout.node(id)
 	leaving := before
 	leaving.Leaving = true
 	if err := r.update(leaving); err != nil {

@@ -33,7 +33,8 @@ func startTestServices(t *testing.T, programs string, exports ...string) *superv
 func TestExportPasswordIsOnlyInAFileThatIsRemoved(t *testing.T) {
 	const mysql = "mysql://user:secret@db.example/hadir"
 	s := startTestServices(t, "", mysql)
-	if args := fmt.Sprint(s.args(s.layout.list()[0])); strings.Contains(args, "secret") || !strings.Contains(args, s.services.urlFile) {
+	args := fmt.Sprint(s.args(s.layout.list()[0]))
+	if strings.Contains(args, "secret") || !strings.Contains(args, s.services.urlFile) {
 		t.Error(args)
 	}
 	text, err := os.ReadFile(s.services.urlFile)

@@ -122,7 +122,8 @@ func readAbsentees(r *request, tx *access.Scope, page *ui.SingleSheet) (singleSh
 		return singleSheet{}, err
 	}
 
-	classes := slices.DeleteFunc(slices.Clone(list.Classes), func(c absence.Class) bool { return len(c.Absentees) == 0 })
+	isComplete := func(c absence.Class) bool { return len(c.Absentees) == 0 }
+	classes := slices.DeleteFunc(slices.Clone(list.Classes), isComplete)
 	if page != nil {
 		describe := func(c absence.Class) section { return section{c.Name, len(c.Absentees)} }
 		classes, page.Parts = choosePart(choice, classes, describe, absenteesPath, "date", day.String())

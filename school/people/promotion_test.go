@@ -39,7 +39,8 @@ func TestInterruptedPromotionKeepsItsRepeaters(t *testing.T) {
 		for _, name := range []string{"Ani", "Budi", "Citra", "Dewi"} {
 			pupils = append(pupils, s.AddUser(name, attendance.Student))
 		}
-		seventh, eighth := s.AddGroup("7A", attendance.Class, pupils[:2]), s.AddGroup("8A", attendance.Class, pupils[2:])
+		seventh := s.AddGroup("7A", attendance.Class, pupils[:2])
+		eighth := s.AddGroup("8A", attendance.Class, pupils[2:])
 		ninth := s.AddGroup("9A", attendance.Class, nil)
 		s.At(schooltest.Monday+1, "10:00")
 		caller, ctx := s.Caller(admin), s.T.Context()

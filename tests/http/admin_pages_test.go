@@ -346,7 +346,8 @@ func TestGroupAdminPages(t *testing.T) {
 	sent := w.postForm(adminID, "/admin/groups", "key="+key1+"&name=TU&kind=department")
 	page := w.wantDone(sent, "/admin/groups/3", "group_created")
 	wantParts(t, page, "TU", "kepala bagian", "Tambahkan ke bagian")
-	wantParts(t, w.wantDone(w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department"), "/admin/groups/3", "group_changed"), "Tata Usaha")
+	renamed := w.postForm(adminID, "/admin/groups/3", "name=Tata+Usaha&kind=department")
+	wantParts(t, w.wantDone(renamed, "/admin/groups/3", "group_changed"), "Tata Usaha")
 	w.wantPage(w.postForm(adminID, "/admin/groups/3", "name=&kind=department"), http.StatusBadRequest, `id="wrong-name"`, "<h1>Tata Usaha</h1>")
 
 	// Members are found by email, id or name. An ambiguous name changes nothing.

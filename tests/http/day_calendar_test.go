@@ -90,7 +90,8 @@ func TestClosureNamesTheGroupsThatKeepTheirHours(t *testing.T) {
 		`{"name":"Ujian","first":%q,"kind":"hours","groups":[1],"sessions":[{"start":"07:30","end":"11:00"}]}`, monday))
 	s.wantWords(teacherID, "/desk/hours", "Today still counts for X-1")
 
-	saved := s.submit(teacherID, "/desk/hours/close", "closure=Banjir&return=/dashboard&date="+monday, http.StatusSeeOther)
+	closure := "closure=Banjir&return=/dashboard&date=" + monday
+	saved := s.submit(teacherID, "/desk/hours/close", closure, http.StatusSeeOther)
 	wantParts(t, s.messageAfter(teacherID, saved), "tetap memakai jam khususnya", "Banjir")
 }
 

@@ -291,7 +291,8 @@ func TestTickedPeopleLeaveTheSchoolAfterTheQuestionAboutPastDays(t *testing.T) {
 	wantParts(t, s.posted(path, picks+"&last_day=soon", http.StatusBadRequest), "wrong-last_day", `name="pick.4"`)
 
 	form := "key=" + key1 + "&last_day=" + s.dateIn(-10) + "&" + picks
-	since := regexp.MustCompile(`name="past_since" value="([^"]+)"`).FindStringSubmatch(s.posted(path, form, http.StatusOK))
+	question := s.posted(path, form, http.StatusOK)
+	since := regexp.MustCompile(`name="past_since" value="([^"]+)"`).FindStringSubmatch(question)
 	if since == nil {
 		t.Fatal("the page does not ask about the past days")
 	}

@@ -132,7 +132,8 @@ func (s *pressedSite) SpellPath(path string) (all []presstest.Value, _ error) {
 // of a new field has to decide what it is.
 func (s *pressedSite) SpellField(path string, fields url.Values, name string) ([]presstest.Value, bool, error) {
 	value := fields.Get(name)
-	if strings.HasPrefix(name, "was_") || value == fields.Get("was_"+name) { // A correction saves only what has changed.
+	// A correction saves only what has changed.
+	if strings.HasPrefix(name, "was_") || value == fields.Get("was_"+name) {
 		return nil, true, nil
 	}
 

@@ -115,7 +115,8 @@ func measure(ctx context.Context, admin api.Client, info harness.Info) error {
 	fmt.Printf("%d phones in %.1f s, %s killed: none refused, lost or doubled\n",
 		len(class), took.Seconds(), killed)
 	summarize("from the scan to the page", class, func(p phone) time.Duration { return p.joining })
-	slowest := summarize("from the press to the final receipt", class, func(p phone) time.Duration { return p.deciding })
+	deciding := func(p phone) time.Duration { return p.deciding }
+	slowest := summarize("from the press to the final receipt", class, deciding)
 	if took > classTarget || slowest > receiptTarget {
 		return fmt.Errorf("missed a target: %s for the class, and %s for each receipt", classTarget, receiptTarget)
 	}
