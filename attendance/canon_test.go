@@ -357,6 +357,8 @@ func exampleBodies() []Body {
 		PutRoll{Request: [32]byte{1, 2}, Call: RollCall{GroupID: 4, Day: 20647, Session: 1}, Reason: "roll call"},
 		ReplaceSecrets{GroupID: 4, Kind: GuardianLinks, Users: []uint64{7}, Seed: [32]byte{1}},
 		PutClockRun{ClockRun{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
+		PutPhotoPart{NoteID: 12, Size: PhotoPartBytes + 2, Sum: Hash{1}, Part: 1, Data: []byte{1, 2}},
+		PutPhoto{NoteID: 12, Sum: Hash{1}},
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 // Limits of entries and commands. They keep an entry far below the size at which Raft's appends delay heartbeats.
 // Decoding rejects an entry that exceeds a limit.
 //
-// Only a PutItem, a PutRoll or a fact of level 16 or higher may exceed MaxCommandBytes. Only an entry that consists of
-// a single PutItem or Closing may exceed MaxEntryBytes.
+// Only a PutItem, a PutRoll, a PutPhotoPart or a fact of level 16 or higher may exceed MaxCommandBytes. Only an entry
+// that consists of a single PutItem or Closing may exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
@@ -90,6 +90,8 @@ func levelOf(body Body) uint32 {
 		return ClockLevel
 	case PutClockRun:
 		return ClockRunLevel
+	case PutPhotoPart, PutPhoto:
+		return PhotoLevel
 	case PutRoll:
 		return b.level()
 	case ReplaceSecrets:

@@ -416,7 +416,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpPutClockRun
+const lastOp = OpPutPhoto
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -524,6 +524,11 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpPutClockRun:
 		began := Millis(rapid.Int64Range(1, 1e12).Draw(t, "began"))
 		return PutClockRun{ClockRun{validID(t), began, began + 1, anyBool(t), anyBool(t)}}
+	case OpPutPhotoPart:
+		parts, _ := SplitPhoto(validID(t), make([]byte, rapid.IntRange(1, 2*PhotoPartBytes).Draw(t, "size")))
+		return rapid.SampledFrom(parts).Draw(t, "part")
+	case OpPutPhoto:
+		return rapid.SampledFrom([]PutPhoto{{validID(t), Hash{1}, false}, {validID(t), Hash{}, true}}).Draw(t, "photo")
 	case OpReplaceSecrets:
 		return ReplaceSecrets{validID(t), PrintedSecret(rapid.IntRange(1, 2).Draw(t, "kind")), validIDs(t), [32]byte{1}}
 	case OpPutBatch:

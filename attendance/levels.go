@@ -194,4 +194,6 @@ const (
 	RunsClassLevel = 19
 	// SheetChoiceLevel allows an import with choices for its sheets. An older node would run the job without them.
 	SheetChoiceLevel = 19
+	// PhotoLevel adds the photos of notes; see [PutPhoto].
+	PhotoLevel = 19
 )

@@ -261,7 +261,8 @@ func (l Link) canonLayout3(c codec) Content {
 }
 
 // checkGuardian returns an error unless a guardian's command is about their own child, and is a try, a choice, a
-// request for leave or its withdrawal. Only a try needs no session.
+// request for leave, its withdrawal or its photo. Only a try needs no session. The state machine checks whose note a
+// photo belongs to.
 func (c Command) checkGuardian() error {
 	put, _ := c.Body.(PutFact)
 	link, _ := put.Content.(Link)
@@ -269,14 +270,15 @@ func (c Command) checkGuardian() error {
 	guardian, _ := put.Content.(Guardian)
 	isChoice := guardian.UserID == c.Principal.ID && guardian.hasLayout3() && put.ID != 0
 	isLeave := note.UserID == c.Principal.ID && note.ByGuardian && (note.Code == Sick || note.Code == Excused)
+	isPhoto := c.Body.Op() == OpPutPhotoPart || c.Body.Op() == OpPutPhoto
 	switch {
 	case link.Change.isTry() && link.UserID == c.Principal.ID && c.Sender == Sender{}:
 		return nil
-	case !isChoice && !isLeave:
+	case !isChoice && !isLeave && !isPhoto:
 		return errors.New("a guardian can only request leave for the own child")
 	case c.Sender == Sender{} || c.Sender != Sender{Session: c.Sender.Session, Secret: c.Sender.Secret}:
 		return errors.New("a guardian's request needs a session, without a role or epochs")
-	case isChoice, note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
+	case isChoice, isPhoto, note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
 		return nil
 	}
 	return errors.New("a guardian can only send a request, or withdraw it")

@@ -40,14 +40,16 @@ const (
 	OpPutRoll          Op = 33
 	OpReplaceSecrets   Op = 34
 	OpPutClockRun      Op = 35
+	OpPutPhotoPart     Op = 36
+	OpPutPhoto         Op = 37
 )
 
 // Quiet reports whether the operation produces no decision event. Nodes propose such operations in the background, or
-// as steps in processing a machine's uploads or a time correction.
+// as steps in processing a machine's uploads, a time correction or a photo.
 func (op Op) Quiet() bool {
 	switch op {
 	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift,
-		OpPutClockRun:
+		OpPutClockRun, OpPutPhotoPart:
 		return true
 	}
 	return false
@@ -65,6 +67,8 @@ func (op Op) maxBytes() int {
 		return maxRollCommand
 	case OpPutFact:
 		return maxClosingCommand
+	case OpPutPhotoPart:
+		return PhotoPartBytes + MaxCommandBytes
 	}
 	return MaxCommandBytes
 }
@@ -97,6 +101,7 @@ var opNames = map[Op]string{
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
 	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutClockRun: "put_stretch",
+	OpPutPhotoPart: "put_photo_part", OpPutPhoto: "put_photo",
 }
 
 // Op implements Body.

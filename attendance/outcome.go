@@ -69,6 +69,10 @@ const (
 	SessionEnded    Reason = 39 // the [Sender] is deactivated or signed out
 	RoleChanged     Reason = 40 // the [Sender] has another role
 	LessonExists    Reason = 41 // overlaps a lesson of the same teacher and group; Outcome.ID is that lesson
+	PhotoExists     Reason = 42 // the note already has a photo
+	PhotoTooLate    Reason = 43 // the time for which the note's photo would be kept is over
+	TooManyPhotos   Reason = 44 // MaxFamilyPhotos, MaxStaffPhotos or MaxPhotoUploads
+	PhotosFull      Reason = 45 // MaxSchoolPhotoBytes
 )
 
 // IsRevocation reports whether the command was refused because its sender's permissions ended after a node had
@@ -92,7 +96,8 @@ var reasonNames = map[Reason]string{
 	FactChanged: "fact_changed", UnknownSchedule: "unknown_schedule", ScheduleInUse: "schedule_in_use", OwnCase: "own_case",
 	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
 	RevokedToken: "revoked_token", NeedsSession: "needs_session", SessionEnded: "session_ended",
-	RoleChanged: "role_changed", LessonExists: "lesson_exists",
+	RoleChanged: "role_changed", LessonExists: "lesson_exists", PhotoExists: "photo_exists",
+	PhotoTooLate: "photo_too_late", TooManyPhotos: "too_many_photos", PhotosFull: "photos_full",
 }
 
 // Limits of replicated collections that a single command reads.

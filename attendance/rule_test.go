@@ -204,11 +204,12 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 	}
 }
 
-// Only maintenance operations of the cluster and the steps of a bundle or a time correction lack an event of their own.
+// Only maintenance operations of the cluster and the steps of a bundle, a time correction or a photo lack an event.
 func TestQuietOperations(t *testing.T) {
 	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
 	quiet[OpUpload], quiet[OpDecideLines] = true, true
 	quiet[OpPutShift], quiet[OpPutClockRun] = true, true
+	quiet[OpPutPhotoPart] = true
 	for op := OpCheckIn; op <= lastOp; op++ {
 		if op.Quiet() != quiet[op] {
 			t.Errorf("%s: quiet %v", op, op.Quiet())

@@ -389,6 +389,8 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpPutRoll:        decoder(decodeRoll),
 	OpReplaceSecrets: decoder(decodeReplaceSecrets),
 	OpPutClockRun:    decoder(decodeClockRun),
+	OpPutPhotoPart:   decoder(decodePhotoPart),
+	OpPutPhoto:       decoder(decodePhoto),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),

@@ -265,6 +265,10 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.rotateSecret(body)
 	case attendance.PutItem:
 		return a.putItem(body)
+	case attendance.PutPhotoPart:
+		return a.quiet(a.putPhotoPart(body))
+	case attendance.PutPhoto:
+		return a.putPhoto(body)
 	case attendance.SetParams:
 		return a.setParams(body)
 	case attendance.SetClock:

@@ -74,6 +74,18 @@
 //     rules can change without a new command level. [attendance.MaxClaims] limits the claims without a session.
 //   - The event that closes a replaced claim follows the decision event.
 //
+// # Photos
+//
+// A note may have one photo of a letter. The image arrives in small parts, each in a command of its own, so that it
+// never delays heartbeats or check-ins for long. A last command verifies the parts, and makes the photo visible.
+//
+//   - No event contains the image, its size or its hash. The event of the last command names only the note.
+//   - The first part checks the limits of the note, the sender and the school, and reserves the size of the image.
+//   - Every change of a note updates the day on which its photo is deleted ([attendance.Photo.Expiry]). The daily Prune
+//     deletes it on that day, even while other deletions are suspended. It also deletes unfinished uploads.
+//   - Erasing the note's person deletes the image at once. So do deleting the note and removing the photo, but their
+//     purge waits for the next day.
+//
 // # Badges
 //
 //   - A check-in by badge belongs to the user who holds the badge at the decision. If that user is outside the device's

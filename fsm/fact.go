@@ -93,6 +93,9 @@ func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error
 // saveFact stores a fact with the seq of its event. For FactDeleted it deletes the fact, and the event has its last
 // version.
 func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attendance.Outcome, error) {
+	if err := a.updatePhoto(typ, f); err != nil {
+		return attendance.Outcome{}, err
+	}
 	if typ == attendance.FactDeleted {
 		if err := a.DeleteFact(f); err != nil {
 			return attendance.Outcome{}, err

@@ -30,10 +30,10 @@ func (a *applier) putLink(command attendance.Link) (attendance.Outcome, error) {
 }
 
 // admitGuardian returns the reason to refuse a command of a guardian. Command.Check has limited it to a try, which has
-// the secret in the place of a session, a choice, a request for leave, or a withdrawal.
+// the secret in the place of a session, a choice, a request for leave, a withdrawal, or a photo.
 func (a *applier) admitGuardian() (attendance.Reason, error) {
 	put, _ := a.Body.(attendance.PutFact)
-	if put.Kind() == attendance.LinkFact {
+	if _, isTry := put.Content.(attendance.Link); isTry {
 		return attendance.NoReason, nil
 	}
 	reason, err := CheckGuardian(a.ReadTx, a.Principal.ID, a.Sender)

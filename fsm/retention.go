@@ -38,6 +38,9 @@ func (a *applier) pruneDaily() error {
 	if len(a.Retention().Erasing) > 0 {
 		return a.EraseEvents(erasePerStep)
 	}
+	if a.PhotosDue(a.today()) {
+		return a.ExpirePhotos(a.today(), photosPerStep)
+	}
 	if err := a.releaseOldYears(); err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ func (a *applier) setClock(b attendance.SetClock) (attendance.Outcome, error) {
 		m.SetBack += from - b.Clock
 		m.Clock = b.Clock
 	})
-	if err := a.reviseDeletion(); err != nil {
+	if err := errors.Join(a.reviseDeletion(), a.redatePhotos()); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(attendance.ClockSet, attendance.ClockChange{From: from, To: b.Clock})

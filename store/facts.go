@@ -286,6 +286,9 @@ func (t *Tx) DropFacts(limit int) (n int, err error) {
 	}
 	for _, f := range old {
 		err = errors.Join(err, t.DeleteFact(f))
+		if f.Kind() == attendance.NoteFact {
+			err = errors.Join(err, t.ForgetPhoto(f.ID, t.DayAt(t.meta.Clock)))
+		}
 	}
 	return len(old), err
 }

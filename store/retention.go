@@ -45,7 +45,7 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 		return due, err
 	}
 	switch p := r.retention; {
-	case len(p.Erasing) > 0:
+	case len(p.Erasing) > 0 || r.PhotosDue(today):
 		return true, nil
 	case p.DoneOn == today || r.meta.Level < attendance.RetentionLevel:
 		return false, nil
@@ -76,8 +76,8 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 }
 
 // EraseUser deletes a user's password, login sessions, phones, guardians, notices, guardian link and earlier totals,
-// and the free text in the user's facts. It also hides the user's personal data in all events, until EraseEvents
-// deletes it.
+// the free text in the user's facts, and the photos of the user's notes. It also hides the user's personal data in all
+// events, until EraseEvents deletes it.
 func (t *Tx) EraseUser(id uint64) error {
 	sessions, err := t.SignIns(id)
 	if err != nil {
@@ -93,7 +93,7 @@ func (t *Tx) EraseUser(id uint64) error {
 	return errors.Join(
 		t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.eraseFacts(id),
 		t.PutPhones(id, attendance.Phones{}), t.deleteGuardians(id), t.deleteNotices(id), t.deleteLink(id),
-		t.deleteEarlierTotals(id), t.PutRetention(r),
+		t.deleteEarlierTotals(id), t.erasePhotos(id), t.PutRetention(r),
 	)
 }
 

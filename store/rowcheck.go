@@ -170,6 +170,9 @@ var rowChecks = []struct {
 	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
 	{bucketDatings, decodes(decodeDating)},
 	{bucketSaves, decodes(decodeSaves)},
+	{bucketPhotos, isSoundPhotoPart},
+	{bucketPhotoNotes, isSoundPhoto},
+	{bucketPhotoDays, isSoundPhotoDay},
 	{bucketItems, func(r *ReadTx, k, _ []byte) bool {
 		_, err := r.Item(string(k))
 		return err == nil

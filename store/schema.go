@@ -84,6 +84,10 @@ var (
 	bucketDatings   = []byte("datings")
 	bucketSaves     = []byte("saves")
 
+	bucketPhotos     = []byte("photos")
+	bucketPhotoNotes = []byte("photo_notes")
+	bucketPhotoDays  = []byte("photo_days")
+
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
@@ -98,6 +102,7 @@ var (
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
+		bucketPhotos, bucketPhotoNotes, bucketPhotoDays,
 	}
 )
 

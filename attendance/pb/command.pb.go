@@ -2864,6 +2864,142 @@ func (x *ReplaceSecrets) GetSeed() []byte {
 	return nil
 }
 
+type PutPhotoPart struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        uint64                 `protobuf:"varint,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	Size          uint32                 `protobuf:"varint,2,opt,name=size,proto3" json:"size,omitempty"` // of the whole image
+	Sum           []byte                 `protobuf:"bytes,3,opt,name=sum,proto3" json:"sum,omitempty"`    // SHA-256 of the whole image
+	Part          uint32                 `protobuf:"varint,4,opt,name=part,proto3" json:"part,omitempty"`
+	Data          []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutPhotoPart) Reset() {
+	*x = PutPhotoPart{}
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutPhotoPart) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutPhotoPart) ProtoMessage() {}
+
+func (x *PutPhotoPart) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[37]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutPhotoPart.ProtoReflect.Descriptor instead.
+func (*PutPhotoPart) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{37}
+}
+
+func (x *PutPhotoPart) GetNoteId() uint64 {
+	if x != nil {
+		return x.NoteId
+	}
+	return 0
+}
+
+func (x *PutPhotoPart) GetSize() uint32 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *PutPhotoPart) GetSum() []byte {
+	if x != nil {
+		return x.Sum
+	}
+	return nil
+}
+
+func (x *PutPhotoPart) GetPart() uint32 {
+	if x != nil {
+		return x.Part
+	}
+	return 0
+}
+
+func (x *PutPhotoPart) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+type PutPhoto struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NoteId        uint64                 `protobuf:"varint,1,opt,name=note_id,json=noteId,proto3" json:"note_id,omitempty"`
+	Sum           []byte                 `protobuf:"bytes,2,opt,name=sum,proto3" json:"sum,omitempty"`
+	Remove        bool                   `protobuf:"varint,3,opt,name=remove,proto3" json:"remove,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutPhoto) Reset() {
+	*x = PutPhoto{}
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutPhoto) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutPhoto) ProtoMessage() {}
+
+func (x *PutPhoto) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[38]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutPhoto.ProtoReflect.Descriptor instead.
+func (*PutPhoto) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{38}
+}
+
+func (x *PutPhoto) GetNoteId() uint64 {
+	if x != nil {
+		return x.NoteId
+	}
+	return 0
+}
+
+func (x *PutPhoto) GetSum() []byte {
+	if x != nil {
+		return x.Sum
+	}
+	return nil
+}
+
+func (x *PutPhoto) GetRemove() bool {
+	if x != nil {
+		return x.Remove
+	}
+	return false
+}
+
 var File_attendance_pb_command_proto protoreflect.FileDescriptor
 
 const file_attendance_pb_command_proto_rawDesc = "" +
@@ -3102,7 +3238,17 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\rR\x04kind\x12\x14\n" +
 	"\x05users\x18\x03 \x03(\x04R\x05users\x12\x12\n" +
-	"\x04seed\x18\x04 \x01(\fR\x04seed*\xfd\x04\n" +
+	"\x04seed\x18\x04 \x01(\fR\x04seed\"u\n" +
+	"\fPutPhotoPart\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\x04R\x06noteId\x12\x12\n" +
+	"\x04size\x18\x02 \x01(\rR\x04size\x12\x10\n" +
+	"\x03sum\x18\x03 \x01(\fR\x03sum\x12\x12\n" +
+	"\x04part\x18\x04 \x01(\rR\x04part\x12\x12\n" +
+	"\x04data\x18\x05 \x01(\fR\x04data\"M\n" +
+	"\bPutPhoto\x12\x17\n" +
+	"\anote_id\x18\x01 \x01(\x04R\x06noteId\x12\x10\n" +
+	"\x03sum\x18\x02 \x01(\fR\x03sum\x12\x16\n" +
+	"\x06remove\x18\x03 \x01(\bR\x06remove*\xfd\x04\n" +
 	"\x02Op\x12\x12\n" +
 	"\x0eOP_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_CHECK_IN\x10\x01\x12\x0f\n" +
@@ -3155,7 +3301,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -3195,6 +3341,8 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*PutStretch)(nil),       // 35: hadir.v1.PutStretch
 	(*PutRoll)(nil),          // 36: hadir.v1.PutRoll
 	(*ReplaceSecrets)(nil),   // 37: hadir.v1.ReplaceSecrets
+	(*PutPhotoPart)(nil),     // 38: hadir.v1.PutPhotoPart
+	(*PutPhoto)(nil),         // 39: hadir.v1.PutPhoto
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -3220,7 +3368,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   37,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -419,6 +419,7 @@ func TestOldEventsStayReadable(t *testing.T) {
 
 // uncovered has the values that no golden log can contain, with the reason.
 var uncovered = map[string]string{
+	"reason photos_full":     "it needs 7 MB of entries; TestPhotoLimitsOfTheStaffAndTheSchool covers it",
 	"reason group_not_empty": "it needs a group of over 200 people; TestGroups in package fsm has one",
 }
 

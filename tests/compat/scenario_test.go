@@ -277,6 +277,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.RunsClassLevel {
 		w.actingTeacher()
 	}
+	if level >= attendance.PhotoLevel {
+		w.photos()
+	}
 	return w.log
 }
 
