@@ -1,0 +1,120 @@
+package picture
+
+import (
+	"bytes"
+	"encoding/binary"
+	"iter"
+)
+
+// header contains what Read must know about a file before it decodes the pixels.
+type header struct {
+	bytesPerPixel float64 // that the decoder allocates
+	orientation   uint16  // as in Exif; 0 if the file has none
+	scans         int     // passes of the decoder over the pixels
+}
+
+// readPNGHeader reads the first chunk of a file that png.DecodeConfig has accepted. It assumes four channels, because a
+// later chunk can add transparency to any picture.
+func readPNGHeader(file []byte) header {
+	const depthAt, interlaceAt = 24, 28
+	h := header{bytesPerPixel: 4}
+	if file[depthAt] == 16 {
+		h.bytesPerPixel *= 2
+	}
+	if file[interlaceAt] != 0 { // Each pass gets a picture of its own.
+		h.bytesPerPixel *= 2
+	}
+	return h
+}
+
+// Markers of JPEG segments.
+const (
+	baselineFrame    = 0xc0
+	extendedFrame    = 0xc1
+	progressiveFrame = 0xc2
+	firstRestart     = 0xd0
+	lastRestart      = 0xd7
+	endOfImage       = 0xd9
+	startOfScan      = 0xda
+	jfifSegment      = 0xe0
+	exifSegment      = 0xe1
+	adobeSegment     = 0xee
+)
+
+// readJPEGHeader reads all segments of a file. isConverted is whether jpeg.DecodeConfig reports RGB or CMYK, for which
+// the decoder makes a second copy of the pixels.
+func readJPEGHeader(file []byte, isConverted bool) (h header) {
+	for marker, content := range segments(file) {
+		switch marker {
+		case baselineFrame, extendedFrame:
+			h.bytesPerPixel += samplesPerPixel(content)
+		case progressiveFrame: // The decoder also keeps a coefficient of four bytes for each sample.
+			h.bytesPerPixel += 5 * samplesPerPixel(content)
+		case startOfScan:
+			h.scans++
+		case exifSegment:
+			if tiff, ok := bytes.CutPrefix(content, []byte("Exif\x00\x00")); ok && h.orientation == 0 {
+				h.orientation = readOrientation(tiff)
+			}
+		case jfifSegment, adobeSegment: // After the frame, these can change the colour model that was reported.
+			isConverted = isConverted || h.bytesPerPixel > 0
+		}
+	}
+	if isConverted {
+		h.bytesPerPixel += 4
+	}
+	return h
+}
+
+// segments yields the marker and the content of each segment of a JPEG file. Like package jpeg, it skips all other
+// bytes, and stops at the end of the first image.
+func segments(file []byte) iter.Seq2[byte, []byte] {
+	return func(yield func(byte, []byte) bool) {
+		for at := 2; at+4 <= len(file); {
+			marker := file[at+1]
+			if file[at] != 0xff || marker == 0 || marker == 0xff || marker >= firstRestart && marker <= lastRestart {
+				at++
+				continue
+			}
+			end := at + 2 + int(binary.BigEndian.Uint16(file[at+2:]))
+			if marker == endOfImage || end < at+4 || end > len(file) || !yield(marker, file[at+4:end]) {
+				return
+			}
+			at = end
+		}
+	}
+}
+
+// samplesPerPixel returns the number of samples that a frame stores for each pixel. For example, it is 1.5 if the two
+// colour components have half the width and half the height of the first.
+func samplesPerPixel(frame []byte) (n float64) {
+	const firstFactorsAt, componentLen = 7, 3
+	blocks := func(at int) float64 { return float64(max(1, (frame[at]>>4)*(frame[at]&0x0f))) }
+	for at := firstFactorsAt; at < len(frame); at += componentLen {
+		n += blocks(at) / blocks(firstFactorsAt)
+	}
+	return n
+}
+
+// readOrientation returns the orientation in the first directory of Exif data; 0 if there is none.
+func readOrientation(tiff []byte) uint16 {
+	const headerLen, entryLen, orientationTag = 8, 12, 0x0112
+	if len(tiff) < headerLen {
+		return 0
+	}
+	var order binary.ByteOrder = binary.BigEndian
+	if tiff[0] == 'I' {
+		order = binary.LittleEndian
+	}
+	directory := tiff[min(uint64(order.Uint32(tiff[4:])), uint64(len(tiff))):]
+	if len(directory) < 2 {
+		return 0
+	}
+	entries := directory[2:]
+	for i := range min(int(order.Uint16(directory)), len(entries)/entryLen) {
+		if entry := entries[i*entryLen:]; order.Uint16(entry) == orientationTag {
+			return order.Uint16(entry[8:])
+		}
+	}
+	return 0
+}
