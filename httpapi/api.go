@@ -36,6 +36,7 @@ import (
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/photos"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
@@ -241,11 +242,12 @@ func New(c Config) (*API, error) {
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	rolls, letters := new(register.Rolls), new(past.Index)
+	photoUploads := photos.NewUploads()
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
-		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: letters,
+		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: letters, Photos: photoUploads,
 		LinkAddress: func(r *auth.Request, way home.Settings, link attendance.Link) string {
 			return pages.LinkAddress(r, c.Address.Served(), way, link)
 		},
@@ -255,7 +257,7 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
-		Backups: c.Backups, Jobs: c.Jobs,
+		Backups: c.Backups, Jobs: c.Jobs, Photos: photoUploads,
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,

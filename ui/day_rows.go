@@ -72,6 +72,7 @@ type Note struct {
 	Unconfirmed bool // the message that confirms a guardian's request has failed
 	IsOneSpan   bool // From is on the first day and Until on the last; otherwise both apply on each day
 
+	Letter   Letter
 	Counting Counting // NotYet if the note begins before the person's attendance counts
 
 	End                    *NoteEnd // nil unless the user may move it

@@ -65,6 +65,7 @@ var sections = map[string]string{
 	"DayMessage": "messages#share-the-day",
 	"NewBatch":   "desks#group-leave",
 	"Batch":      "desks#group-leave",
+	"NotePhoto":  "desks#the-photo-of-a-letter",
 	"PermitSlip": "front-desk#leaving-during-the-day",
 
 	"People":      "list",

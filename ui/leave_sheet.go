@@ -27,6 +27,7 @@ type LeaveSheet struct {
 	HasOtherDates    bool   // the user may enter other days than those of the tiles
 	Earliest, Latest string // limits of the first day; "" for none
 	MaxDays          int    // of a guardian's request; 0 for other users
+	TakesPhoto       bool   // the user may add the photo of a letter
 	HasSessions      bool   // the user may choose one of two sessions
 
 	Overruled map[string][]OverruledSession // by kind

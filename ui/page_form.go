@@ -11,6 +11,9 @@ type Form struct {
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
 
+	PhotoPath string // of the page that adds a photo to the note that was just saved; "" for none
+	HasPhoto  bool   // that note was saved with its photo
+
 	NextStep *Step // of the checklist, after an action has succeeded; nil for none
 }
 

@@ -64,6 +64,9 @@ func (c Client) unreachable(err error) error {
 // Spreadsheet is a request body in CSV or XLSX.
 type Spreadsheet []byte
 
+// Image is a request body in JPEG or PNG.
+type Image []byte
+
 // Do sends a request and returns the response, whatever its status. key is the idempotency
 // key, or "". The body is encoded as JSON, except for strings and bytes, which are sent as they
 // are. The error is ErrUnreachable, or the body cannot be encoded.
@@ -77,6 +80,8 @@ func (c Client) Do(ctx context.Context, method, path, key string, body any) (*Re
 		if http.DetectContentType(b) == "application/zip" {
 			mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 		}
+	case Image:
+		in, mediaType = bytes.NewReader(b), http.DetectContentType(b)
 	case []byte:
 		in = bytes.NewReader(b)
 	case string:

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -14,6 +15,13 @@ var unseenFacts = []attendance.FactKind{attendance.GuardianFact, attendance.Noti
 // factChange returns what the topic facts reports of an event. Open pages refresh after its frames.
 func factChange(tx *store.ReadTx, e attendance.Event) (c stream.FactChange, err error) {
 	f, isFact := e.Detail.(attendance.Fact)
+	if audit, _ := e.Detail.(attendance.AuditNote); audit.PhotoNote() != 0 { // The photo follows its note by seconds.
+		f, err = tx.Fact(attendance.NoteFact, audit.PhotoNote())
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return c, err
+		}
+		isFact = err == nil
+	}
 	if !isFact || slices.Contains(unseenFacts, f.Kind()) {
 		return c, nil
 	}

@@ -2151,6 +2151,64 @@ paths:
       responses:
         '204': {description: Deleted.}
         default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/notes/{id}/photo':
+    get:
+      operationId: getNotesIdPhoto
+      tags: [Days]
+      summary: Get the photo of a note's letter
+      description: >-
+        A pupil's photo is for its sender, and for the staff who may read the note. The photo of a member of the staff
+        is for that person, the principal and administrators. A note without a photo returns 404. A note whose photo has
+        expired or was erased returns 410 photo_deleted.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems: [photo_deleted]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The photo, with at most 120 KiB. It must not be cached.
+          content:
+            image/jpeg: {schema: {type: string}, example: JFIF…}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putNotesIdPhoto
+      tags: [Days]
+      summary: Add the photo of a letter to a note
+      description: >-
+        The file may have 8 MiB, and must arrive within two minutes. The server stores it upright, scaled down to 1,600
+        pixels, and without metadata. A note has one photo, so another file returns 409 photo_exists. A caller sends one
+        photo at a time. No failure changes the note.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems:
+        [erased_user, fact_changed, not_an_image, not_now, photo_exists, photo_too_late, photos_full, photos_off,
+         too_many_photos, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          image/jpeg: {schema: {type: string}, example: JFIF…}
+          image/png: {schema: {type: string}, example: PNG…}
+      responses:
+        '204': {description: Stored.}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteNotesIdPhoto
+      tags: [Days]
+      summary: Remove the photo of a note
+      description: The note then has no letter, and can take another photo.
+      x-access: {student: own, teacher: group, admin: all}
+      x-problems: [erased_user, photo_deleted, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Removed.}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/note-batches:
     post:
       operationId: postNoteBatches

@@ -147,6 +147,9 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 			return note, err
 		}
 	}
+	if note.Letter, err = readSentLetter(tx, f); err != nil {
+		return note, err
+	}
 	for _, act := range facts.NoteActs(tx, n, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
@@ -194,6 +197,9 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 		}
 		note, err := listedNote(tx, f, back)
 		if err != nil {
+			return nil, err
+		}
+		if note.Letter, err = readLetter(tx, f); err != nil {
 			return nil, err
 		}
 		notes = append(notes, note)

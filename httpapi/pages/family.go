@@ -137,7 +137,11 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 }
 
 func familyNote(tx *access.Scope, n link.Request) (note ui.Note, err error) {
-	note = plainNote(attendance.Fact{ID: n.ID, Content: n.Note})
+	f := attendance.Fact{ID: n.ID, Seq: n.Seq, Content: n.Note}
+	note = plainNote(f)
+	if note.Letter, err = readLetter(tx, f); err != nil {
+		return note, err
+	}
 	note.Counting, err = noteCounting(tx, n.Note)
 	return note, err
 }

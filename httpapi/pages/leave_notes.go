@@ -201,6 +201,9 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 	}
 	addKinds(sheet, timesheet.OnDuty)
 	offerLeaveDays(tx, days, sheet)
+	if err := offerPhoto(tx, user, sheet); err != nil {
+		return err
+	}
 
 	reason := attendance.Permit
 	if sheet.Code == ui.Sick {

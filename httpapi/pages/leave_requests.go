@@ -104,6 +104,9 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 		if err != nil {
 			return err
 		}
+		if row.Letter, err = readLetter(tx, f); err != nil {
+			return err
+		}
 		if isOpen {
 			decider, err := facts.DeciderOf(tx, n)
 			if err != nil {
@@ -151,7 +154,7 @@ func readOwnSheet(tx *access.Scope, code string, d *ui.History) error {
 	}
 	offerLeaveDays(tx, days, sheet)
 	d.Sheet = sheet
-	return nil
+	return offerPhoto(tx, tx.Viewer.ID, sheet)
 }
 
 // requestLeave creates the caller's own requests.

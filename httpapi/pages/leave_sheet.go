@@ -192,7 +192,11 @@ func createLeave(r *request, in *form, user uint64, state attendance.NoteState) 
 	for i := range notes {
 		notes[i].UserID, notes[i].State = user, state
 	}
-	return noteDetails(notes...), facts.CreateNotes(r.Context(), r.Caller, in.keyFor("note"), notes)
+	if err := facts.CreateNotes(r.Context(), r.Caller, in.keyFor("note"), notes); err != nil {
+		return details{}, err
+	}
+	r.offerPhotoAfter(notes)
+	return noteDetails(notes...), nil
 }
 
 // noteDetails returns the details of one or more notes that differ only in their days.

@@ -23,6 +23,7 @@ import (
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/photos"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
@@ -50,6 +51,7 @@ type Config struct {
 	Importer *roster.Importer
 	Machines *machines.Machines
 	Notices  *notices.Sender
+	Photos   *photos.Uploads
 	Devices  *activity.Devices
 	Rolls    *register.Rolls
 	Past     *past.Index

@@ -39,6 +39,7 @@ func (s *Site) Routes() []auth.Route {
 		s.buttonRoutes(),
 		s.daySlipRoutes(),
 		s.batchRoutes(),
+		s.photoRoutes(),
 		s.recordRoutes(),
 		s.onlineRoutes(),
 		s.reviewRoutes(),

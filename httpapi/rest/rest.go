@@ -23,6 +23,7 @@ import (
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/photos"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/reports/sheet"
@@ -40,6 +41,7 @@ type Config struct {
 	Importer *roster.Importer
 	Machines *machines.Machines
 	Notices  *notices.Sender
+	Photos   *photos.Uploads
 	CheckIns *checkin.Service
 	Day      *register.Day
 	Rolls    *register.Rolls
@@ -254,6 +256,7 @@ func (a *API) Routes() []auth.Route {
 	table = append(table, a.gatewayRoutes()...)
 	table = append(table, a.noticeRoutes()...)
 	table = append(table, factRoutes()...)
+	table = append(table, a.photoRoutes()...)
 	table = append(table, a.lessonRoutes()...)
 	table = append(table, batchRoutes()...)
 	table = append(table, a.linkRoutes()...)

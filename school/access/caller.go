@@ -524,6 +524,10 @@ var refusals = map[attendance.Reason]struct {
 	attendance.OwnCase:         {detail: "Ask another teacher or administrator."},
 	attendance.TooMany:         {detail: "Ask a teacher or an administrator to delete some."},
 	attendance.KeyReused:       {detail: "Use a new key for a new change."},
+	attendance.PhotoExists:     {detail: "The note is stored. Remove its photo before you send another."},
+	attendance.PhotoTooLate:    {detail: "The note is stored. Its photo would already have been deleted."},
+	attendance.TooManyPhotos:   {detail: "The note is stored. Hand in the letter on paper."},
+	attendance.PhotosFull:      {detail: "The note is stored. Hand in the letter on paper."},
 }
 
 // NewKey returns a new idempotency key: a UUID of version 7.

@@ -143,6 +143,18 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	return l
 }
 
+// photo words a change of the photo of a note. The note may have been deleted since.
+func (w *writer) photo(e attendance.Event, deed string, note uint64) Line {
+	f, err := w.tx.Fact(attendance.NoteFact, note)
+	if !w.ok(err) {
+		return Line{Sentence: w.sentence(e, deed, w.user(0))}
+	}
+	n, _ := f.Content.(attendance.Note)
+	l := Line{Day: n.First, Sentence: w.sentence(e, deed, w.pupil(n.UserID, n.First))}
+	l.add(w.days(n.Days()))
+	return l
+}
+
 func (w *writer) correction(e attendance.Event, deed string, x attendance.Correction) Line {
 	l := Line{Sentence: w.sentence(e, deed, w.pupil(x.UserID, x.Day)), Day: x.Day}
 	l.add(w.days(x.Day.Only()))

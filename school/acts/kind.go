@@ -77,7 +77,7 @@ func kindOfFact(k attendance.FactKind) Kind {
 
 func kindOfNote(n attendance.AuditNote) Kind {
 	switch topicOf(n) {
-	case "reviews":
+	case "reviews", "photo":
 		return Attendance
 	case "links", "cards":
 		return People
@@ -90,7 +90,7 @@ func kindOfNote(n attendance.AuditNote) Kind {
 
 func kindOfOp(op attendance.Op) Kind {
 	switch op {
-	case attendance.OpResolve, attendance.OpPutBatch, attendance.OpPutRoll:
+	case attendance.OpResolve, attendance.OpPutBatch, attendance.OpPutRoll, attendance.OpPutPhoto:
 		return Attendance
 	case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpEraseUser, attendance.OpSetPassword,
 		attendance.OpPutGroup, attendance.OpDeleteGroup, attendance.OpJoin, attendance.OpPromote,

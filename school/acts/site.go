@@ -15,6 +15,9 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 	if isOfItem(n) {
 		return w.item(e, n)
 	}
+	if note := n.PhotoNote(); note != 0 {
+		return w.photo(e, n.Action, note)
+	}
 	if w.lang.Text("deed."+n.Action) == "" { // A newer release has written it.
 		return Line{Sentence: w.sentence(e, e.Type.String(), name(n.Action))}
 	}

@@ -48,6 +48,7 @@ const (
 	RuleOwnRequest      Rule = "own_request"
 	RuleNoRequests      Rule = "no_requests"
 	RuleGuardianRequest Rule = "guardian_request"
+	RulePrivatePhoto    Rule = "private_photo"
 	RuleSchedules       Rule = "schedules"
 	RuleNonTeaching     Rule = "non_teaching"
 	RuleEnterLesson     Rule = "enter_lesson"

@@ -76,6 +76,10 @@ const (
 	CodeManyDays        Code = "too_many_days"
 	CodeLessonExists    Code = "lesson_exists"
 	CodeLessonsOff      Code = "lessons_off"
+	CodePhotosOff       Code = "photos_off"
+	CodePhotoExists     Code = "photo_exists"
+	CodePhotoDeleted    Code = "photo_deleted"
+	CodeNotAnImage      Code = "not_an_image"
 )
 
 type meaning struct {
@@ -122,6 +126,9 @@ var meanings = map[Code]meaning{
 	CodeNotNow:          {status: 409, title: "Not possible in the present state"},
 	CodeMonthClosed:     {status: 403, title: "The month is closed"},
 	CodeLessonsOff:      {status: 409, title: "Lessons are off"},
+	CodePhotosOff:       {status: 409, title: "Photos are off"},
+	CodePhotoDeleted:    {status: 410, title: "The note had a photo"},
+	CodeNotAnImage:      {status: 422, title: "The file is not a readable image"},
 	CodeManyDays:        {status: 422, title: "The recap is too large for a request"},
 	CodeWrongPassword:   {status: 403, title: "The current password is wrong"},
 	CodePartlyDone:      {status: 503, title: "Only a part was done", retry: time.Second},
@@ -156,6 +163,10 @@ var meanings = map[Code]meaning{
 	"unknown_schedule":  {status: 422, title: "The schedule does not exist"},
 	"schedule_in_use":   {status: 409, title: "The schedule is assigned"},
 	CodeLessonExists:    {status: 409, title: "The lesson was entered already"},
+	CodePhotoExists:     {status: 409, title: "The note has a photo already"},
+	"photo_too_late":    {status: 409, title: "The note is too old for a photo"},
+	"too_many_photos":   {status: 409, title: "The sender or the note has too many photos"},
+	"photos_full":       {status: 409, title: "The school has no room for more photos"},
 	"own_case":          {status: 403, title: "Another person has to decide about you"},
 	"too_many":          {status: 409, title: "There are too many entries"},
 	"unknown_group":     {status: 422, title: "The group does not exist"},

@@ -25,6 +25,7 @@ var All = []Setting{
 	WiderRights.row(),
 	GuardPasswords.row(),
 	GuardianKeys.row(),
+	Photos.row(),
 	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
 
 	{

@@ -28,6 +28,9 @@ var (
 
 	// GuardianKeys lets guardians request a link by message, so that they need no slip. A new school starts with it.
 	GuardianKeys = Switch{Name: "guardian_keys", item: "guardian-keys"}
+
+	// Photos is on if a note may have the photo of a letter. Turning it off keeps the stored photos until they expire.
+	Photos = Switch{Name: "photos", Default: true, item: "no-photos"}
 )
 
 // Switch is a setting that is on or off. Its item exists while it differs from its default.

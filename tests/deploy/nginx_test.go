@@ -241,6 +241,9 @@ func TestLargeBodiesAreRefused(t *testing.T) {
 		"/admin/calendar/preview": {1 << 20, 200},
 		"/api/v1/restore":         {9 << 20, 200},
 		"/api/v1/export/verify":   {97 << 10, 413},
+		"/api/v1/notes/1/photo":   {2 << 20, 200},
+		"/family/3/notes/1/photo": {9 << 20, 200}, // the node says that the note has arrived
+		"/notes/1/photo/remove":   {97 << 10, 413},
 	} {
 		body := strings.Repeat("x", tc.size)
 		out := lb.send(t, "POST", path, body, "Idempotency-Key", "k")

@@ -52,3 +52,14 @@ func TestTunnelExplainsItsErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestTunnelPassesAPhotoOfAnySize(t *testing.T) {
+	lb := startTunnelNginx(t)
+	body := strings.Repeat("x", 9<<20)
+	for _, path := range []string{"/family/3/notes/1/photo", "/notes/1/photo"} {
+		out := lb.send(t, "POST", path, body)
+		if received := lb.takeRequests(); out.status != 200 || len(received) != 1 || received[0].body != body {
+			t.Errorf("%s: status %d, after %d requests", path, out.status, len(received))
+		}
+	}
+}

@@ -43,7 +43,7 @@ func TestCounsellorSeesPupilsAndNoStaff(t *testing.T) {
 var counsellorReads = []string{
 	"/api/v1/at-risk", "/api/v1/weeks", "/api/v1/days", "/api/v1/recap", "/api/v1/notes", "/api/v1/notes/{id}",
 	"/api/v1/corrections", "/at-risk", "/weeks", "/pupils", "/recap", "/records", "/groups/{id}",
-	"/people/{id}/summons", "/people/{id}/days/{date}",
+	"/people/{id}/summons", "/people/{id}/days/{date}", "/api/v1/notes/{id}/photo",
 }
 
 // TestCounsellorInTheAuthorizationMatrix has the cells that the matrix refuses to a teacher. The counsellor may read

@@ -404,7 +404,8 @@ func TestDayOfAPupilTakesNotesAndCorrections(t *testing.T) {
 	wantAbsent(t, s.page(teacherID, "/people/3/days/2026-11-14"), "/corrections")
 	s.form(teacherID, earlier+"/notes", otherDates+"code=on_duty&first=2026-11-19&last=2026-11-20&text=lomba",
 		http.StatusSeeOther)
-	wantParts(t, wordsOf(s.page(teacherID, today)), "On school duty · approved 19 Nov 2026 – 20 Nov 2026 · lomba Undo")
+	wantParts(t, wordsOf(s.page(teacherID, today)),
+		"On school duty · approved 19 Nov 2026 – 20 Nov 2026 · lomba Add a photo of the letter Undo")
 	s.want(s.get(teacherID, "/people/3/days/0001-01-01"), http.StatusNotFound, "")
 }
 
@@ -434,7 +435,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	wantParts(t, wordsOf(s.page(aniID, "/history")),
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
 		"2 late ½ sick 16 excused ½ absent 26 minutes late this month.",
-		"Excused · awaiting a decision 2 Dec 2026 · nikahan Withdraw")
+		"Excused · awaiting a decision 2 Dec 2026 · nikahan Add a photo of the letter Withdraw")
 
 	october, semester, _ := strings.Cut(wordsOf(s.page(aniID, "/history?date=2026-10-31")), "This semester")
 	wantParts(t, october, "October 2026")

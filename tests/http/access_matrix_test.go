@@ -139,6 +139,16 @@ const cancelledLesson = "state=cancelled&subject=IPA&lesson_from=09:00&lesson_un
 
 const personDay = "/people/{user}/days/" + monday
 
+const (
+	notePhoto   = "/notes/{user}/photo"
+	childsPhoto = "/family/{user}" + notePhoto
+)
+
+var (
+	noPhoto = []int{http.StatusNotFound}
+	noImage = []int{http.StatusUnprocessableEntity, http.StatusConflict}
+)
+
 // button returns the probe of a form that callers cannot send about themselves.
 func button(path, body string) probe {
 	return probe{path: path, body: body, media: formMedia, noOwn: true, want: []int{http.StatusSeeOther}}
@@ -158,6 +168,27 @@ var probes = map[string]probe{
 	"GET /note-batches/{id}":  {path: "/note-batches/{batch}"},
 	"POST /note-batches/{id}": button("/note-batches/{batch}", "state=approved&seq=999"),
 	"GET /notes/{id}/slip":    {path: "/notes/{user}/slip"},
+
+	// Only Citra's note has a photo, and none is from a guardian. day_photo_test.go covers a guardian's note.
+	"GET /api/v1/notes/{id}/photo":    {path: "/api/v1" + notePhoto, want: noPhoto},
+	"PUT /api/v1/notes/{id}/photo":    {path: "/api/v1" + notePhoto, body: "x", media: "image/png", want: noImage},
+	"DELETE /api/v1/notes/{id}/photo": {path: "/api/v1" + notePhoto, want: noPhoto},
+	"GET /notes/{id}/photo":           {path: notePhoto},
+	"GET /notes/{id}/photo.jpg":       {path: notePhoto + ".jpg", want: noPhoto},
+	"POST /notes/{id}/photo/remove": {
+		path: notePhoto + "/remove", body: "x=1", media: formMedia,
+		want: []int{http.StatusNotFound, http.StatusSeeOther},
+	},
+	"POST /notes/{id}/photo": {path: notePhoto, body: photoForm(nil), media: photoMedia, want: noImage},
+
+	"GET /family/{id}/notes/{note}/photo":     {path: childsPhoto, want: noPhoto},
+	"GET /family/{id}/notes/{note}/photo.jpg": {path: childsPhoto + ".jpg", want: noPhoto},
+	"POST /family/{id}/notes/{note}/photo": {
+		path: childsPhoto, body: photoForm(nil), media: photoMedia, want: noPhoto,
+	},
+	"POST /family/{id}/notes/{note}/photo/remove": {
+		path: childsPhoto + "/remove", body: "x=1", media: formMedia, want: noPhoto,
+	},
 
 	"POST /people/{id}/sent-home":              button("/people/{user}/sent-home", "first="+monday),
 	"POST /people/{id}/days/{date}/departures": button(personDay+"/departures", "form=permit"),
@@ -726,7 +757,8 @@ func matrixFacts() (all []attendance.Body) {
 	for _, c := range append(slices.Concat(contents, retractions), anisLink) {
 		all = append(all, attendance.PutFact{Content: c})
 	}
-	return append(all, matrixBatches(dates)...)
+	parts, finish := attendance.SplitPhoto(citraID, []byte("letter"))
+	return slices.Concat(all, []attendance.Body{parts[0], finish}, matrixBatches(dates))
 }
 
 func (m *matrix) fill(s string, subject int) string {

@@ -25,6 +25,8 @@ var (
 		GET /family, POST /family, GET /family/{id}, POST /family/{id}, POST /family/{id}/withdraw,
 		GET /family/ask, POST /family/ask, GET /family/key, POST /family/key,
 		GET /family/{id}/report, POST /family/{id}/report, POST /family/sign-out,
+		GET /family/{id}/notes/{note}/photo, POST /family/{id}/notes/{note}/photo,
+		GET /family/{id}/notes/{note}/photo.jpg, POST /family/{id}/notes/{note}/photo/remove,
 		POST /family/{id}/arrivals, GET /assets/{name}, GET /manifest.webmanifest, GET /pulse, GET /whose-school`)
 
 	openToMembers = routeList(`
@@ -59,6 +61,7 @@ var (
 		GET /desk/report, GET /people/{id}/days/{date}/slip/sheet, POST /people/{id}/days/{date}/arrival,
 		GET /desk/messages, POST /desk/messages/send, POST /desk/messages/discard,
 
+		GET /notes/{id}/photo, POST /notes/{id}/photo, GET /notes/{id}/photo.jpg, POST /notes/{id}/photo/remove,
 		POST /notes/{id}, GET /notes/{id}/slip, POST /people/{id}/notes, POST /people/{id}/sent-home,
 		POST /people/{id}/check-in, POST /people/{id}/messages, GET /people/{id}/summons,
 		GET /people/{id}/guardians, POST /people/{id}/guardians, POST /people/{id}/guardians/delete,

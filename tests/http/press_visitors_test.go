@@ -101,6 +101,6 @@ func (s *livedSchool) answers() map[string]string {
 		"corners": "-6.2009, 106.8451", "on": "2027-07-12", "serial": "CONTOH0002", "address": "10.0.0.3",
 		"dated_from": livedToday + "T06:00", "dated_until": livedToday + "T07:30",
 		"file":     cmp.Or(s.usbFile, "nama,nis,kelas\nZahra Contoh,269999,X-1\n"), // The field has both uses.
-		"calendar": "date,name\n2027-01-01,Tahun Baru\n", "logo": logo.String(),
+		"calendar": "date,name\n2027-01-01,Tahun Baru\n", "logo": logo.String(), "photo": logo.String(),
 	}
 }

@@ -51,6 +51,10 @@ var All = []Suite{
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
+	long("photos", "./tests/browser", "TestLetterOutlivesTheLeaderAndThenLeavesEveryFile",
+		"TestSheetKeepsThePhotoAfterARefusalAndRetriesOnlyThePhoto").
+		checks("school/photos internal/picture fsm/photo.go store/photos.go store/wipe.go cluster/retention.go " +
+			"httpapi/pages/leave_photo.go ui/src/lib/*photo.ts"),
 	long("press", "./tests/http", "TestEveryLinkAndFormOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRollCall").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
 	long("survey", "./tests/largeschool", "TestEveryLinkAndFormWorksInALargeSchool").

@@ -1,6 +1,7 @@
 // The sheet for sickness and leave. Its button spells out the days, and a notice names each H or T that would change.
 import { type Run, runsOf, spell } from "./lib/spelled";
 import { Texts } from "./lib/texts";
+import { sendWithPhoto } from "./lib/withphoto";
 
 /** Overruled is a session whose code the note would replace. */
 interface Overruled {
@@ -82,6 +83,9 @@ form.addEventListener("change", ({ target }) => {
 form.addEventListener("input", describe);
 enableDates();
 describe();
+
+const photo = form.querySelector<HTMLElement>("[data-photo]");
+if (photo) sendWithPhoto(form, photo);
 
 // A departure has its own button, so it replaces the form while it is open.
 const departure = sheet.querySelector<HTMLDetailsElement>("#departure");

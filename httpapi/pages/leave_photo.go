@@ -1,0 +1,254 @@
+package pages
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"regexp"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/photos"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// Each note has a page that shows the photo of its letter, or takes one. A guardian's page is below that of the child.
+// The nginx files in deploy name these paths.
+const (
+	photoPath      = "/notes/{id}/photo"
+	childPhotoPath = childPath + "/notes/{note}/photo"
+)
+
+// maxPhotoForm bounds the request of an upload. A browser shows a response only after it has sent its whole file, so
+// the handler reads and discards a file of up to this size when it refuses it.
+const maxPhotoForm = 5 * photos.MaxUpload
+
+// photoParam is a parameter of the success message of a leave sheet. It contains the path of the note's photo page.
+// leave.js uploads to that path with the value photoFromSheet, and then opens the message with photoAdded.
+const (
+	photoParam     = "photo"
+	photoAdded     = "added"
+	photoFromSheet = "sheet"
+)
+
+var isPhotoPath = regexp.MustCompile(`^(/family/[0-9]+)?/notes/[0-9]+/photo$`).MatchString
+
+func (s *Site) photoRoutes() []auth.Route {
+	user, people := newPage(s, "", readNotePhoto), access.SignedIn.About(access.Person)
+	child := newPage(s, "", func(r *request, d *ui.FamilyPhoto) error { return readNotePhoto(r, &d.NotePhoto) })
+	return []auth.Route{
+		get(photoPath, people, user.show).FromHome(),
+		get(photoPath+".jpg", people, sendPhoto).FromHome(),
+		post(photoPath, people, uploadTo(user, addPhoto)).WithBody(maxPhotoForm).FromHome(),
+		post(photoPath+"/remove", people, user.form(removePhoto)).FromHome(),
+
+		get(childPhotoPath, access.Guardians, child.show).FromAnywhere(),
+		get(childPhotoPath+".jpg", access.Guardians, sendPhoto).FromAnywhere(),
+		post(childPhotoPath, access.Guardians, uploadTo(child, addPhoto)).WithBody(maxPhotoForm).FromAnywhere(),
+		post(childPhotoPath+"/remove", access.Guardians, child.form(removePhoto)).FromAnywhere(),
+	}
+}
+
+// photoPathFor returns the path at which a principal opens the photo page of a note.
+func photoPathFor(p attendance.Principal, note uint64) string {
+	path := fmt.Sprintf("/notes/%d/photo", note)
+	if p.Kind == attendance.GuardianPrincipal {
+		return auth.ChildPath(p.ID) + path
+	}
+	return path
+}
+
+// noteInPath returns the id of the note of a photo page.
+func noteInPath(r *auth.Request) (uint64, error) {
+	if r.Route.IsFamily() {
+		return r.PathNumber("note")
+	}
+	return r.PathID()
+}
+
+// uiLetter returns the letter of a note, as the caller may see it.
+func uiLetter(tx *access.Scope, note uint64, l photos.Letter) ui.Letter {
+	out := ui.Letter{IsStored: l.State == attendance.PhotoStored, MayOpen: l.MayOpen, MayAdd: l.MayAdd}
+	if l.MayOpen || l.MayAdd {
+		out.Path = photoPathFor(tx.Principal(), note)
+	}
+	if l.State == attendance.PhotoDeleted {
+		out.DeletedOn = l.DeleteOn.Time()
+	}
+	return out
+}
+
+// readLetter returns the letter of a note that the caller may see.
+func readLetter(tx *access.Scope, note attendance.Fact) (ui.Letter, error) {
+	l, err := photos.Of(tx, note)
+	if err != nil {
+		return ui.Letter{}, err
+	}
+	return uiLetter(tx, note.ID, l), nil
+}
+
+// readSentLetter is like readLetter, for the rows of live pages, which offer no upload. It skips the permission checks
+// for the many notes without a photo.
+func readSentLetter(tx *access.Scope, note attendance.Fact) (ui.Letter, error) {
+	if p, err := tx.Photo(note.ID); err != nil || p.State == 0 {
+		return ui.Letter{}, err
+	}
+	return readLetter(tx, note)
+}
+
+func readNotePhoto(r *request, d *ui.NotePhoto) error {
+	id, err := noteInPath(r.Request)
+	if err != nil {
+		return err
+	}
+	return r.readState(func(tx *access.Scope) error {
+		l, err := photos.Find(tx, id)
+		if err != nil {
+			return err
+		}
+		person, err := tx.User(l.Note.UserID)
+		if err != nil {
+			return err
+		}
+		d.Name, d.Back = person.Name, photoPageReturn(r, l.Note)
+		d.Note = plainNote(attendance.Fact{ID: id, Content: l.Note})
+		d.Letter, d.MayRemove = uiLetter(tx, id, l), l.MayRemove
+		d.DeleteOn = l.DeleteOn.Time()
+		if l.State != 0 {
+			return nil
+		}
+
+		if err := photos.CheckAdd(tx, id); err != nil {
+			p := problem.Of(err)
+			if !p.IsRefusal() && p.Code != problem.CodeUpgrading {
+				return err
+			}
+			d.Obstacle = problemKey(p)
+		}
+		return nil
+	})
+}
+
+// photoPageReturn returns the page on which the caller finds a note.
+func photoPageReturn(r *request, n attendance.Note) string {
+	switch {
+	case r.Route.IsFamily():
+		return auth.FamilyPath
+	case n.UserID == r.User.ID:
+		return historyPath
+	}
+	return dayOf(n.UserID, n.First)
+}
+
+// sendPhoto sends the image of a note. Like every response, it forbids caching.
+func sendPhoto(r *auth.Request) error {
+	id, err := noteInPath(r)
+	if err != nil {
+		return err
+	}
+	var image []byte
+	if err := r.Find(r.Context(), func(tx *access.Scope) (err error) {
+		image, err = photos.Open(tx, id)
+		return err
+	}); err != nil {
+		return err
+	}
+	r.Header().Set("Cross-Origin-Resource-Policy", "same-origin")
+	return r.Send(http.StatusOK, "image/jpeg", image)
+}
+
+// addPhoto stores the file of a form as the photo of the note in the path.
+func addPhoto[T any](r *request, in *form, _ *T) (next, error) {
+	id, err := noteInPath(r.Request)
+	if err != nil {
+		return nil, err
+	}
+	body := r.SlowBody(photos.UploadTime)
+	err = r.site.Photos.Add(r.Context(), r.Caller, in.key, id, photos.File{
+		Size: r.HTTP.ContentLength, Open: func() (io.Reader, error) { return openPhotoField(r, body) },
+	})
+	_, _ = io.Copy(io.Discard, body) // See maxPhotoForm. After an error, the server closes the connection.
+	if err != nil {
+		return nil, err
+	}
+
+	then := done(photoPathFor(r.Principal(), id), "photo_added")
+	if r.query.Text(photoParam) == photoFromSheet { // New details would replace those of the sheet's success message.
+		return then, nil
+	}
+	return namingNote(then, id), nil
+}
+
+// namingNote adds the person and the days of a note to a success message. The form has succeeded, so an error only
+// shortens the message.
+func namingNote(then next, id uint64) next {
+	return func(r *request) error {
+		var note attendance.Fact
+		if _, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+			note, err = tx.Fact(attendance.NoteFact, id)
+			return err
+		}); err != nil {
+			r.site.Log.Warn("cannot read the names for a success message", "request", r.ID, "error", err)
+			return then(r)
+		}
+		n, _ := note.Content.(attendance.Note)
+		return then.naming(noteDetails(n))(r)
+	}
+}
+
+// openPhotoField returns the content of the only field of an upload.
+func openPhotoField(r *request, body io.Reader) (io.Reader, error) {
+	parts, err := uploadParts(r, body)
+	if err != nil {
+		return nil, err
+	}
+	part, err := parts.NextPart()
+	if err != nil || part.FormName() != "photo" {
+		return nil, problem.InvalidField("photo", invalid.Missing).Because(err)
+	}
+	return part, nil
+}
+
+func removePhoto[T any](r *request, in *form, _ *T) (next, error) {
+	id, err := noteInPath(r.Request)
+	if err != nil {
+		return nil, err
+	}
+	then := done(photoPathFor(r.Principal(), id), "photo_removed")
+	return namingNote(then, id), photos.Remove(r.Context(), r.Caller, in.key, id)
+}
+
+// offerPhoto lets a sheet about a user take the photo of a letter, if the caller may add one.
+func offerPhoto(tx *access.Scope, user uint64, sheet *ui.LeaveSheet) (err error) {
+	sheet.TakesPhoto, err = photos.MayAddFor(tx, user)
+	return err
+}
+
+// offerPhotoAfter makes the success message offer the upload of a photo for the notes of a sheet. The photo belongs to
+// the last note, so that it is kept for all of their days. The notes are stored, so an error only omits the offer.
+func (r *request) offerPhotoAfter(notes []attendance.Note) {
+	var id uint64
+	_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+		id, err = photos.NoteFor(tx, notes[len(notes)-1])
+		return err
+	})
+	if err != nil {
+		r.site.Log.Warn("cannot offer the photo of a note", "request", r.ID, "error", err)
+		return
+	}
+	if id != 0 {
+		r.receipt = append(r.receipt, photoParam, photoPathFor(r.Principal(), id))
+	}
+}
+
+// readPhotoOffer adds the parameter photoParam to a success message.
+func (r *request) readPhotoOffer(f *ui.Form) {
+	value := r.query.Text(photoParam)
+	f.HasPhoto = value == photoAdded
+	if isPhotoPath(value) {
+		f.PhotoPath = value
+	}
+}

@@ -1,0 +1,273 @@
+package photos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+)
+
+var (
+	errPrivate = problem.Forbidden(problem.RulePrivatePhoto,
+		"A pupil's photo is for its sender and the pupil's teachers. "+
+			"That of a member of the staff is for that person, the principal and administrators.")
+	errNoPhoto = problem.NotFound("The note has no photo.").Because(store.ErrNotFound)
+	errOff     = problem.New(problem.CodePhotosOff, "The note is stored. An administrator can turn photos on.")
+	errNoLeave = problem.New(problem.CodeNotNow, "A withdrawn note and a note about lateness take no photo.")
+)
+
+// Letter describes the photo of a note to one caller.
+type Letter struct {
+	Note     attendance.Note
+	State    attendance.PhotoState // PhotoStored, PhotoDeleted, or 0 if the note has no letter
+	DeleteOn attendance.Day        // on which the photo will be deleted, or was deleted
+
+	MayOpen, MayRemove bool
+	MayAdd             bool // a limit may still refuse the photo; see [CheckAdd]
+}
+
+// AreOffered reports whether the school accepts photos now. During an upgrade, they wait for all nodes.
+func AreOffered(tx *store.ReadTx) bool { return checkOffered(tx) == nil }
+
+func checkOffered(tx *store.ReadTx) error {
+	switch {
+	case !settings.Photos.IsOn(tx):
+		return errOff
+	case tx.Meta().Level < attendance.PhotoLevel:
+		return cluster.ErrUpgrading
+	}
+	return nil
+}
+
+// Of returns the letter of a note that the caller may see.
+func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
+	p, errPhoto := s.Photo(note.ID)
+	may, errRights := rightsTo(s, note)
+	if err := errors.Join(errPhoto, errRights); err != nil {
+		return Letter{}, err
+	}
+
+	var l Letter
+	l.Note, _ = note.Content.(attendance.Note)
+	switch p.State {
+	case attendance.PhotoStored:
+		isSender := may.openOwn && s.HasSent(p)
+		l.State, l.DeleteOn = p.State, p.DeleteOn
+		l.MayOpen, l.MayRemove = isSender || may.openAny, isSender || may.openAny && may.add
+	case attendance.PhotoDeleted:
+		l.State, l.DeleteOn = p.State, p.DeleteOn
+	default:
+		isLate, err := fsm.IsLateForPhoto(s.ReadTx, note, s.Today())
+		if err != nil {
+			return Letter{}, err
+		}
+		l.MayAdd = may.add && !isLate && takesPhoto(l.Note) && AreOffered(s.ReadTx)
+	}
+	return l, nil
+}
+
+// MayAddFor reports whether the caller may add a photo to a note that they enter for a user today.
+func MayAddFor(s *access.Scope, user uint64) (bool, error) {
+	n := attendance.Note{
+		UserID: user, Dates: attendance.Dates{First: s.Today(), Last: s.Today()}, ByGuardian: isGuardian(s),
+	}
+	may, err := rightsTo(s, attendance.Fact{Content: n})
+	if err != nil {
+		return false, err
+	}
+	return may.add && AreOffered(s.ReadTx), nil
+}
+
+// NoteFor returns the id of the note that the caller has just entered, so that a photo can follow. That is the newest
+// one with the person, the days and the code of entered. It returns 0 if the caller may not add a photo to it.
+func NoteFor(s *access.Scope, entered attendance.Note) (uint64, error) {
+	all, err := s.FactsAbout(entered.UserID, entered.Days())
+	if err != nil || !AreOffered(s.ReadTx) {
+		return 0, err
+	}
+	var newest attendance.Fact
+	for _, f := range all {
+		n, _ := f.Content.(attendance.Note)
+		isSame := n.Dates == entered.Dates && n.Code == entered.Code && n.ByGuardian == isGuardian(s)
+		if isSame && takesPhoto(n) && f.ID > newest.ID {
+			newest = f
+		}
+	}
+	if newest.ID == 0 {
+		return 0, nil
+	}
+
+	may, err := rightsTo(s, newest)
+	if err != nil || !may.add {
+		return 0, err
+	}
+	return newest.ID, nil
+}
+
+func isGuardian(s *access.Scope) bool { return s.Principal().Kind == attendance.GuardianPrincipal }
+
+// Find returns the letter of the note with an id. It refuses a caller who may neither see the note nor open its photo.
+func Find(s *access.Scope, id uint64) (Letter, error) {
+	note, err := s.Fact(attendance.NoteFact, id)
+	if err != nil {
+		return Letter{}, err
+	}
+	l, err := Of(s, note)
+	if err != nil || l.MayOpen {
+		return l, err
+	}
+	if err := checkView(s, note); err != nil {
+		return Letter{}, err
+	}
+	return l, nil
+}
+
+// checkView returns an error unless the caller may see a note. A guardian sees only the requests of the guardians.
+func checkView(s *access.Scope, note attendance.Fact) error {
+	if !isGuardian(s) {
+		_, err := facts.Find(s, facts.Ref{Kind: attendance.NoteFact, ID: note.ID})
+		return err
+	}
+	if n, _ := note.Content.(attendance.Note); n.UserID != s.Viewer.ID || !n.ByGuardian {
+		return store.ErrNotFound
+	}
+	return nil
+}
+
+// Open returns the photo of a note as a JPEG file.
+func Open(s *access.Scope, id uint64) ([]byte, error) {
+	l, err := Find(s, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := l.checkStored(l.MayOpen); err != nil {
+		return nil, err
+	}
+	return s.PhotoImage(id)
+}
+
+// checkStored returns an error unless the note has a photo, and the caller has the permission for an action on it.
+func (l Letter) checkStored(isPermitted bool) error {
+	switch {
+	case l.State == attendance.PhotoDeleted:
+		return problem.New(problem.CodePhotoDeleted, fmt.Sprintf("It was deleted on %s.", l.DeleteOn))
+	case l.State != attendance.PhotoStored:
+		return errNoPhoto
+	case !isPermitted:
+		return errPrivate
+	}
+	return nil
+}
+
+// Remove deletes the photo of a note, so that another one can be sent. It also works while photos are turned off.
+func Remove(ctx context.Context, c *access.Caller, key string, id uint64) error {
+	remove := attendance.PutPhoto{NoteID: id, Remove: true}
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		l, err := Find(s, id)
+		if err != nil {
+			return err
+		}
+		if isRetry, err := isUsed(s, key); err != nil || isRetry {
+			return err
+		}
+		return l.checkStored(l.MayRemove)
+	}); err != nil {
+		return problem.NotDone(key, err)
+	}
+	_, err := c.Change(ctx, key, remove)
+	return err
+}
+
+// isUsed reports whether an idempotency key has a decision. A command under such a key changes nothing.
+func isUsed(s *access.Scope, key string) (bool, error) {
+	_, isKnown, err := s.Key(s.Principal(), key)
+	return isKnown, err
+}
+
+// CheckAdd returns the reason why the caller cannot add a photo of the largest size to a note, or nil.
+func CheckAdd(s *access.Scope, id uint64) error {
+	note, err := s.Fact(attendance.NoteFact, id)
+	if err != nil {
+		return err
+	}
+	may, err := rightsTo(s, note)
+	if err != nil {
+		return err
+	}
+	if err := checkView(s, note); err != nil {
+		return err
+	}
+
+	n, _ := note.Content.(attendance.Note)
+	switch {
+	case !may.add:
+		return errPrivate
+	case !takesPhoto(n):
+		return errNoLeave
+	}
+	if err := checkOffered(s.ReadTx); err != nil {
+		return err
+	}
+	reason, err := fsm.CheckPhoto(s.ReadTx, note, s.Principal(), attendance.MaxPhotoBytes, s.Today())
+	if err != nil || reason == attendance.NoReason {
+		return err
+	}
+	return refusal(reason)
+}
+
+// refusal returns the problem that a refusal by the state machine would cause.
+func refusal(reason attendance.Reason) error {
+	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
+}
+
+func takesPhoto(n attendance.Note) bool {
+	return n.Code != attendance.Late && n.State != attendance.Withdrawn
+}
+
+// rights are a caller's permissions for the photo of one note.
+type rights struct {
+	openAny bool // from any sender
+	openOwn bool // if the caller has sent it
+	add     bool
+}
+
+// rightsTo returns the caller's permissions for the photo of a note. The package comment lists them.
+func rightsTo(s *access.Scope, note attendance.Fact) (rights, error) {
+	s.MarkChecked()
+	n, _ := note.Content.(attendance.Note)
+	person, err := s.User(n.UserID)
+	if err != nil || person.Erased {
+		return rights{}, err
+	}
+
+	isOwn := person.ID == s.Viewer.ID
+	switch kind := s.Principal().Kind; {
+	case kind == attendance.GuardianPrincipal:
+		return rights{openOwn: isOwn, add: isOwn && n.ByGuardian}, nil
+	case kind != attendance.UserPrincipal:
+		return rights{}, nil
+	case person.Role != attendance.Student:
+		may := isOwn || s.ToOverseeStaff().Everyone()
+		return rights{openAny: may, openOwn: may, add: may}, nil
+	case s.Viewer.Role == attendance.Student:
+		return rights{openOwn: isOwn, add: isOwn && !n.ByGuardian && !s.Params().NoRequests}, nil
+	}
+
+	changer, err := s.ToChangeFor(n.Days(), n.UserID)
+	if err != nil {
+		return rights{}, err
+	}
+	err = changer.NeedAll(n.UserID, n.Days())
+	if err != nil && !problem.IsCode(err, problem.CodeForbidden) {
+		return rights{}, err
+	}
+	return rights{openAny: facts.Sees(s, note), openOwn: true, add: err == nil}, nil
+}

@@ -1,0 +1,65 @@
+// One press of the leave sheet's button sends the note, and then its photo. Without a photo, the browser sends the form.
+import { Picker, type Reply, post } from "./photo";
+
+/** sendWithPhoto adds the photo to the form of a sheet. root is the template photopicker. */
+export function sendWithPhoto(form: HTMLFormElement, root: HTMLElement): void {
+  const button = form.querySelector("button.main") as HTMLButtonElement;
+  const picker = new Picker(root, () => receipt && offerRetry());
+  let receipt: URL | undefined; // the page of the stored note
+
+  function offerRetry(): void {
+    button.textContent = picker.photo ? picker.texts.get("photo.js.again") : picker.texts.get("photo.js.skip");
+  }
+
+  /** sendNote returns the receipt. After a refusal it shows the reasons here, so that the photo stays chosen. */
+  async function sendNote(): Promise<URL | undefined> {
+    const fields = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
+    const reply = await post(form.getAttribute("action") ?? "", fields);
+    if (reply?.isDone) return reply.url;
+    if (reply) showRefusal(reply);
+    else picker.say(picker.texts.get("photo.js.offline"), true);
+    return undefined;
+  }
+
+  function showRefusal({ page }: Reply): void {
+    const key = page.querySelector<HTMLInputElement>('.leavesheet [name="key"]');
+    const reasons = [...page.querySelectorAll(".leavesheet .problem, .leavesheet .wrong")].map((e) => e.textContent?.trim());
+    if (!key || reasons.length === 0) return form.submit(); // The server has another page, such as a question or the sign-in.
+    (form.elements.namedItem("key") as HTMLInputElement).value = key.value;
+    picker.say(reasons.join(" "), true);
+  }
+
+  /** keepOnlyPhoto hides the fields of the stored note, and makes closing the sheet lead to its receipt. */
+  function keepOnlyPhoto(to: URL): void {
+    for (const child of [...form.children]) if (child !== root && child !== button) child.remove();
+    for (const link of document.querySelectorAll<HTMLAnchorElement>(".scrim, .leavesheet > .lead a")) link.href = to.href;
+    document.querySelector("#departure")?.remove();
+  }
+
+  async function send(): Promise<void> {
+    const photo = await picker.photo;
+    if (!receipt && !photo) return; // The picker says that the file is no photo.
+    receipt ??= await sendNote();
+    if (!receipt) return;
+    keepOnlyPhoto(receipt);
+    if (!photo) return location.replace(receipt.href);
+
+    const path = receipt.searchParams.get("photo");
+    if (!path) picker.say(picker.texts.get("photo.refused", picker.texts.get("photo.js.untaken")), true);
+    if (!path || !(await picker.send(photo, `${path}?photo=sheet`))) return offerRetry();
+    receipt.searchParams.set("photo", "added");
+    location.replace(receipt.href);
+  }
+
+  // The listeners of the form describe the note's days on the button, which no longer applies once the note is stored.
+  for (const type of ["input", "change"]) root.addEventListener(type, (event) => receipt && event.stopPropagation());
+
+  // This listener runs before those of the form, which would mark it as sent.
+  form.parentElement?.addEventListener("submit", (event) => {
+    if (event.target !== form || (!picker.photo && !receipt)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    button.disabled = true;
+    void send().finally(() => (button.disabled = false));
+  }, true);
+}
