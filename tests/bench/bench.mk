@@ -33,6 +33,10 @@ bench-grow: build ## Benchmark: measure how soon a server that is added to the d
 bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
 	go run ./tests/bench/faults $(FAULTS)
 
+.PHONY: bench-photos
+bench-photos: build ## Benchmark: measure the cost of the photos of letters (PHOTOS: arguments)
+	go run ./tests/bench/photos $(or $(PHOTOS),size checkins memory)
+
 .PHONY: bench-peers
 bench-peers: build ## Benchmark: compare hadir with etcd and a bare WebSocket server (PEERS: arguments)
 	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream idle)

@@ -34,6 +34,23 @@ type packet struct {
 // NewLink adds roundTrip to the traffic of the given host:port addresses, and drops each packet with probability loss.
 // The process must have called IsolateNetwork, and can have one link at a time.
 func NewLink(addresses []string, roundTrip time.Duration, loss float64) (*Link, error) {
+	return newLink(addresses, shape{delay: roundTrip / 2, loss: loss})
+}
+
+// NewThinLink makes all traffic of the given addresses share one queue, which sends bitsPerSecond. The queue drops
+// nothing, like a router with a large buffer. The requirements are those of NewLink.
+func NewThinLink(addresses []string, bitsPerSecond int) (*Link, error) {
+	return newLink(addresses, shape{perByte: 8 * time.Second / time.Duration(bitsPerSecond)})
+}
+
+// shape describes what a link does to each packet.
+type shape struct {
+	delay   time.Duration
+	perByte time.Duration // for which a packet occupies the link
+	loss    float64
+}
+
+func newLink(addresses []string, s shape) (*Link, error) {
 	if !isIsolated() {
 		return nil, errors.New("cannot create a slow link outside a private network namespace")
 	}
@@ -44,7 +61,7 @@ func NewLink(addresses []string, roundTrip time.Duration, loss float64) (*Link, 
 
 	l := &Link{tun: tun}
 	inFlight := make(chan packet, maxInFlight)
-	l.running.Go(func() { l.errReceive = l.receive(inFlight, roundTrip/2, loss) })
+	l.running.Go(func() { l.errReceive = l.receive(inFlight, s) })
 	l.running.Go(func() { l.errSend = l.send(inFlight) })
 	if err := divert(addresses); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot create a slow link: %w", err), l.Close())
@@ -84,8 +101,9 @@ func divert(addresses []string) error {
 	return ip(append(commands, "route add 127.0.0.1 dev "+device+" src 127.0.0.1 "+routeTable)...)
 }
 
-func (l *Link) receive(inFlight chan<- packet, delay time.Duration, loss float64) error {
+func (l *Link) receive(inFlight chan<- packet, s shape) error {
 	defer close(inFlight)
+	var busyUntil time.Time
 	for {
 		data := make([]byte, mtu)
 		n, err := l.tun.Read(data)
@@ -95,8 +113,9 @@ func (l *Link) receive(inFlight chan<- packet, delay time.Duration, loss float64
 		if err != nil {
 			return err
 		}
-		if rand.Float64() >= loss {
-			inFlight <- packet{data[:n], time.Now().Add(delay)}
+		busyUntil = time.Now().Add(max(0, time.Until(busyUntil)) + time.Duration(n)*s.perByte)
+		if rand.Float64() >= s.loss {
+			inFlight <- packet{data[:n], busyUntil.Add(s.delay)}
 		}
 	}
 }
