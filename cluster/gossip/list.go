@@ -9,7 +9,8 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// list is one run of memberlist. That cannot change its address, so a node that moves starts another one.
+// list is one instance of memberlist. An instance cannot change its address, so a node that moves starts a new
+// instance.
 type list struct {
 	*memberlist.Memberlist
 	members *members
@@ -18,7 +19,7 @@ type list struct {
 	stopped bool   // guarded by Gossip.mu
 }
 
-// startList opens the ports, and announces an address as for Config.Advertise.
+// startList starts a new instance of memberlist, which opens the ports. advertise has the format of Config.Advertise.
 func (g *Gossip) startList(advertise string) error {
 	ctx, cancel := context.WithCancel(g.life)
 	defer cancel()
@@ -73,7 +74,8 @@ func (g *Gossip) Move(advertise, peerAddr, httpURL string) error {
 	}
 
 	old := g.list.Load()
-	// The others accept the new address at once if this reaches them, and else when the old one is dead.
+	// If this announcement arrives, the other nodes accept the new address at once. Otherwise they accept it after they
+	// have declared the old address dead.
 	if err := old.leave(updateWait); err != nil {
 		g.cfg.Logger.Debug("cannot announce that this node leaves its address", "error", err)
 	}

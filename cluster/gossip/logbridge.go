@@ -47,7 +47,7 @@ func parseLine(line string) (slog.Level, string) {
 		}
 	}
 	line = strings.TrimPrefix(line, "memberlist: ")
-	if strings.Contains(line, `unacceptable label ""`) { // no node: a new server checks the port in this way
+	if strings.Contains(line, `unacceptable label ""`) { // Not gossip: the port check of package join causes this.
 		level = slog.LevelDebug
 	} else if strings.Contains(line, "unacceptable label") {
 		return slog.LevelWarn, "refused a node with another cluster key: " + line

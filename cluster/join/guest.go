@@ -34,7 +34,8 @@ type Welcome struct {
 // so a retry must use the same [Guest.Claim].
 func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 	for _, addr := range []string{g.PeerAddr, g.GossipAddr} {
-		// The system completes a connection that is never accepted, and the member needs no more.
+		// The member checks that it can connect to these ports. Listening is enough for that, because the operating
+		// system completes a TCP handshake without Accept.
 		l, err := new(net.ListenConfig).Listen(ctx, "tcp", addr)
 		if err != nil {
 			return Welcome{}, ErrPort.at(addr, err)
@@ -50,7 +51,7 @@ func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 			return w, nil
 		case !err.Is(ErrUnreachable) && !err.Is(ErrOtherCluster) && !err.Is(ErrNotNow):
 			return Welcome{}, err
-		case failed == nil || failed.Is(ErrUnreachable) && !err.Is(ErrUnreachable): // an answer explains more
+		case failed == nil || failed.Is(ErrUnreachable) && !err.Is(ErrUnreachable): // A response is more informative.
 			failed = err
 		}
 	}
@@ -108,12 +109,13 @@ func exchange(conn io.ReadWriter, r Request) (out response, err error) {
 	return out, err
 }
 
-// advertise returns the given address, or else the bound one, with the host of local if it names none.
+// advertise returns the address that the members should dial. That is given, if it is set. Otherwise it is bound, with
+// a wildcard host replaced by the host of local. For example, "0.0.0.0:7000" may become "192.168.1.5:7000".
 func advertise(given, bound string, local net.Addr) string {
 	if given != "" {
 		return given
 	}
-	host, port, _ := net.SplitHostPort(bound) // Redeem listens on it
+	host, port, _ := net.SplitHostPort(bound) // Redeem has already listened on bound, so it is valid.
 	if strings.Trim(host, "0.:") == "" {
 		host, _, _ = net.SplitHostPort(local.String())
 	}

@@ -84,7 +84,8 @@ func Parse(text string) (Token, error) {
 		return -1
 	}, strings.ToUpper(text))
 
-	// The alphabet lacks the digits that look like its letters. The others can only belong to words after the token.
+	// Base32 has no 0, 1 or 8, so read them as the letters that they resemble. A 9 can only be part of the text after
+	// the token, and any valid letter may replace it.
 	digits := strings.NewReplacer("0", "O", "1", "I", "8", "B", "9", "A")
 	for _, part := range strings.Split(text, prefix)[1:] {
 		const block = 8 // characters that decode to whole bytes

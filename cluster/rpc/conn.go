@@ -16,8 +16,9 @@ import (
 )
 
 const (
-	// aliveEvery is how often an end that has nothing else to send sends a frame of kind alive. A connection ends
-	// after maxSilent of these intervals without a byte, which is 7.5 to 10 s after the last byte.
+	// aliveEvery is the interval of the keepalive check. An end that has sent no other frame since the previous check
+	// sends a frame of kind alive. A connection ends after maxSilent intervals without input, which is 7.5 to 10 s
+	// after the last byte.
 	aliveEvery = 2500 * time.Millisecond
 	maxSilent  = 3
 
@@ -56,7 +57,7 @@ type Conn struct {
 	wg     sync.WaitGroup
 	heard  atomic.Bool   // something was received since the last check
 	spoke  atomic.Bool   // a frame other than alive was queued since the last check
-	wake   chan struct{} // unsent has more
+	wake   chan struct{} // signals the writer that unsent has grown
 
 	mu      sync.Mutex
 	unsent  []byte
@@ -84,7 +85,7 @@ func (c *Conn) Run() error {
 		<-c.life.Done()
 		c.conn.Close() //nolint:errcheck // the reader and the writer get the error
 	})
-	r := bufio.NewReaderSize(hearing{c}, readBuffer)
+	r := bufio.NewReaderSize(activityReader{c}, readBuffer)
 	for {
 		f, err := readFrame(r)
 		if err == nil {
@@ -105,13 +106,14 @@ func (c *Conn) Close() { c.end(net.ErrClosed) }
 // Ended reports whether the connection has ended.
 func (c *Conn) Ended() bool { return c.life.Err() != nil }
 
-// hearing notes that the other end is alive, also in the middle of a large frame.
-type hearing struct{ *Conn }
+// activityReader sets Conn.heard whenever bytes arrive. A peer thus counts as alive even in the middle of a large
+// frame.
+type activityReader struct{ *Conn }
 
-func (h hearing) Read(p []byte) (int, error) {
-	n, err := h.conn.Read(p)
+func (r activityReader) Read(p []byte) (int, error) {
+	n, err := r.conn.Read(p)
 	if n > 0 {
-		h.heard.Store(true)
+		r.heard.Store(true)
 	}
 	return n, err
 }
@@ -142,7 +144,7 @@ func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, er
 		return nil, ctx.Err()
 	case <-c.life.Done():
 		select {
-		case f = <-got: // before the end
+		case f = <-got: // The response arrived just before the connection ended.
 		default:
 			return nil, context.Cause(c.life)
 		}
@@ -151,14 +153,15 @@ func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, er
 	case f.kind == response:
 		return f.body, nil
 	case limited && timeLeft(deadline) <= 0:
-		// The handler's time ends with the caller's, and its error may come before ctx knows.
+		// The handler has the same deadline as the caller, so its timeout error may arrive before ctx is done.
 		return nil, context.DeadlineExceeded
 	default:
 		return nil, &RemoteError{string(f.body)}
 	}
 }
 
-// budget is the time that a handler gets. It is rounded up, so that it does not end before the caller's.
+// budget returns the timeout to send with a request. It is rounded up to milliseconds, so that the handler does not
+// time out before the caller.
 func budget(deadline time.Time) time.Duration {
 	left := min(max(timeLeft(deadline), 1), math.MaxUint32*time.Millisecond)
 	return (left + time.Millisecond - 1).Truncate(time.Millisecond)
@@ -261,7 +264,7 @@ func (c *Conn) queue(f frame) error {
 	return nil
 }
 
-// write writes what is queued, as much as there is at a time.
+// write sends the queued frames until the connection ends. It combines all waiting frames into one write.
 func (c *Conn) write() {
 	var spare []byte
 	for {

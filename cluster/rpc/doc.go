@@ -25,8 +25,8 @@
 //   - A request is sent at most once.
 //   - Unless the connection closes, every request gets exactly one response, even if it was cancelled. Until then, it
 //     counts toward the limit on requests in flight (maxRequests).
-//   - Each end sends a frame at least every 2.5 s. A connection is closed after at most 10 s without data from the
-//     peer, and on the first malformed or oversized frame.
+//   - Each end sends a frame at least every 5 s, and every 2.5 s while it is idle. A connection is closed after at most
+//     10 s without data from the peer, and on the first malformed or oversized frame.
 //   - Sending never blocks the caller. If the peer stops reading, frames accumulate in a bounded buffer, and calls fail
 //     once it is full.
 //

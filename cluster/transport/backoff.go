@@ -25,7 +25,7 @@ func (t *RaftTransport) noteHeartbeat(id raft.ServerID, err error) {
 	t.absent.Delete(id)
 }
 
-// awaitReturn waits until a follower responds to heartbeats, or until raft needs the calling goroutine back.
+// awaitReturn waits until a follower responds to heartbeats again, or until mayWaitFor returns false.
 func (t *RaftTransport) awaitReturn(id raft.ServerID, term uint64) {
 	for {
 		if _, isAbsent := t.absent.Load(id); !isAbsent || !t.mayWaitFor(id, term) {
@@ -37,7 +37,8 @@ func (t *RaftTransport) awaitReturn(id raft.ServerID, term uint64) {
 	}
 }
 
-// mayWaitFor reports whether this node is the leader of a term, has not tried to leave it, and has the follower.
+// mayWaitFor reports whether Raft's replication to a follower may stay blocked. That is the case while this node leads
+// term, has neither resigned nor begun a transfer, and has the follower in its configuration.
 func (t *RaftTransport) mayWaitFor(id raft.ServerID, term uint64) bool {
 	r := t.raft.Load()
 	if r == nil || r.State() != raft.Leader || t.leads(term) != nil || t.transferTerm.Load() == term {

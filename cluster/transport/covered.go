@@ -9,23 +9,25 @@ import (
 	"github.com/hadir-school/hadir/cluster/raftlog"
 )
 
-// skipCovered rewrites a request that begins within this node's snapshot, so that raft accepts it.
+// skipCovered rewrites an AppendEntries request that begins within this node's snapshot, so that Raft accepts it. For
+// example, if the snapshot ends at entry 100, a request with the entries 98 to 103 becomes a request with 101 to 103.
 //
-// raft (v1.8.0) looks for the previous entry of a request in the log, unless it is the very last one. After a
-// snapshot was installed or the log purged, that entry is missing or is a leftover of another term. raft then refuses
-// the request, for example one that the leader repeats after a lost response. The leader sends the snapshot and the
-// same request again, for ever (hashicorp/raft#697).
+// Raft (v1.8.0) looks up the request's previous entry in the log, unless it is the very last entry. After a snapshot
+// was installed or the log was purged, that entry is missing or is left over from another term, and Raft refuses the
+// request. The leader then sends the snapshot and the same request again, forever (hashicorp/raft#697).
 //
-// The new request has no previous entry and only the entries after the snapshot. That is safe:
-//   - A snapshot has only committed entries. This node got them from a leader of its present term or an earlier one.
-//   - raft still refuses a request of an earlier term. Every other sender has all those entries (Leader Completeness).
-//   - So both logs are equal up to the index of the snapshot. The check of the previous entry would prove no more,
-//     and the success that the leader counts for the skipped entries is true: the snapshot is on disk.
-//   - The remaining entries follow the snapshot directly. raft compares each with the log and replaces a tail that
-//     conflicts, so Log Matching holds after the snapshot, and dropLeftovers keeps it before.
-//   - The commit index ends at the last entry of the request, because later entries of this log are not compared.
+// The new request names no previous entry, and contains only the entries after the snapshot. That is safe:
 //
-// The snapshot may grow before raft reads the request. raft may then refuse it, and the leader's next one is rewritten.
+//   - A snapshot contains only committed entries, from leaders of this node's current term or earlier terms.
+//   - Raft still refuses a request of an earlier term. Every other leader has all those entries (Leader Completeness).
+//   - Both logs are therefore equal up to the snapshot's index, which is all that the check of the previous entry would
+//     prove. The leader may also count the skipped entries as stored, because the snapshot is on disk.
+//   - The remaining entries follow the snapshot directly. Raft compares each with the log and replaces a conflicting
+//     tail, so Log Matching holds after the snapshot. dropLeftovers ensures it before the snapshot.
+//   - The commit index is limited to the request's last entry, because later entries of this log are not compared.
+//
+// A newer snapshot may be taken before Raft reads the request. If Raft then refuses it, the leader's retry is
+// rewritten.
 func (s *served) skipCovered(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
 	if isHeartbeat(req) {
 		return req
@@ -46,8 +48,8 @@ func (s *served) skipCovered(req *raft.AppendEntriesRequest) *raft.AppendEntries
 	return &next
 }
 
-// dropLeftovers deletes the log up to a snapshot if it contradicts that snapshot. raft keeps those entries, which were
-// never committed, and would send them to other nodes as their leader.
+// dropLeftovers deletes the log up to a snapshot's index if the entry at that index has a different term. Such entries
+// come from a deposed leader. Raft keeps them, and would replicate them if this node became the leader.
 func (s *served) dropLeftovers(index, term uint64) error {
 	var last raft.Log
 	switch err := s.logs.GetLog(index, &last); {

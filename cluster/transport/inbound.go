@@ -9,20 +9,22 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// raft reads the body of each snapshot request in its main loop, even if it rejects the request. A sender that is gone
-// holds the loop for stallTimeout. Requests pile up while the loop is busy, and their timeouts would add up. So raft
-// reads each body through a pipe, and at most one pipe is open.
+// This file keeps abandoned snapshot transfers from blocking a follower. Raft reads the body of each snapshot request
+// in its main loop, even if it rejects the request. If the sender is gone, that read blocks for stallTimeout, so three
+// abandoned requests would block the loop for 30 s. The transport therefore passes each body through a pipe, and closes
+// the previous pipe when a new request arrives.
 
 var errSuperseded = errors.New("transport: snapshot transfer superseded by a newer snapshot request or a newer term")
 
-// inboundSnapshot is the one snapshot transfer that raft may wait for. A transfer ends early only for one of two
-// reasons, and its speed is neither:
-//   - Another snapshot request has arrived. A leader sends a follower one at a time, so it has abandoned one of them.
-//     If a late one has ended the living one, the leader sends it again.
-//   - Its term has ended. A request for a vote is no proof of that: raft ignores it while it has a leader.
+// inboundSnapshot is the only snapshot transfer that Raft may wait for. A slow transfer is never aborted, but these two
+// events abort it:
+//
+//   - Another snapshot request arrives. A leader sends a follower one snapshot at a time, so it has abandoned one of
+//     the two. If a delayed old request aborts the current transfer, the leader retries.
+//   - A later term has begun. A vote request does not prove that, because Raft ignores it while it has a leader.
 type inboundSnapshot struct {
 	mu   sync.Mutex
-	term uint64         // the newest that is known to have begun
+	term uint64         // the latest term that is known to have begun
 	body *io.PipeWriter // nil before the first transfer
 }
 
@@ -36,7 +38,8 @@ func (s *inboundSnapshot) noteTerm(term uint64) {
 	}
 }
 
-// begin replaces the transfer, unless the new one is of an earlier term. It ends the other one.
+// begin makes body the current transfer, and aborts the previous transfer. If term is already over, it aborts body
+// instead.
 func (s *inboundSnapshot) begin(term uint64, body *io.PipeWriter) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,7 +68,7 @@ func (t *RaftTransport) pipeSnapshot(rpc raft.RPC, term uint64) raft.RPC {
 		_, err := io.Copy(body, rpc.Reader)
 		endBody(body, err)
 
-		// After the response, the library would read the rest of the body as the next request.
+		// Drain an aborted body before responding. Otherwise, the library would read its rest as the next request.
 		_, _ = io.Copy(io.Discard, rpc.Reader) // the library gets the same error
 		select {
 		case r := <-response:

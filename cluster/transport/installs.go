@@ -11,9 +11,8 @@ import (
 // Twice is normal after a broken connection or a change of leader.
 const stuckAfter = 3
 
-// installs counts the snapshots that a leader sends. A follower that installs one and still cannot
-// follow gets it again and again, each time with all of its data (hashicorp/raft#697), and raft
-// does not log it.
+// installs detects a follower that is stuck in a loop of snapshots. Such a follower installs a snapshot, still refuses
+// the following entries, and is sent the same snapshot again (hashicorp/raft#697). Raft does not log that.
 type installs struct {
 	logger *slog.Logger
 

@@ -23,8 +23,7 @@ import (
 )
 
 const (
-	// maxConns limits inbound connections, those in handshake included. At the limit, a new
-	// connection replaces one in handshake or is closed.
+	// maxConns limits the inbound connections, including those that are still in their handshake; see Listener.handle.
 	maxConns = 512
 	// handshakeTimeout bounds TLS and preamble of an inbound connection.
 	handshakeTimeout = 5 * time.Second
@@ -240,8 +239,9 @@ func (l *Listener) acceptLoop() {
 	}
 }
 
-// handle tracks an inbound connection and serves it. At the limit it closes the oldest connection
-// in handshake, or else the new one: connections without a key must not block members.
+// handle registers an inbound connection and starts to serve it. At the connection limit, it makes room by closing a
+// connection that is still in its handshake, so that clients without the key cannot lock out members. If there is no
+// such connection, it closes the new connection.
 func (l *Listener) handle(raw net.Conn) {
 	l.mu.Lock()
 	var closed net.Conn
@@ -289,8 +289,8 @@ func (l *Listener) inbound() int {
 	return n
 }
 
-// oldestHandshake returns the oldest connection in handshake of the host that has most of them, or
-// nil.
+// oldestHandshake finds the host with the most unfinished handshakes, and returns its oldest connection among them. It
+// returns nil if no handshake is in progress.
 func (l *Listener) oldestHandshake() (oldest net.Conn) {
 	count, most := make(map[string]int), 0
 	for _, raw := range l.handshakes {
@@ -346,9 +346,9 @@ func (l *Listener) deliver(conn *Conn) error {
 	return q.offer(conn, expired)
 }
 
-// register stores the peer of a connection and returns the queue for an inbound one; nil if the
-// connection was closed or raft has stopped. A newer start of a server closes the connections of
-// its older starts, so that an old process cannot continue with them.
+// register records that a connection has completed its handshake, and returns the queue for its protocol. It returns
+// nil if the connection was closed or is outdated, or if Raft has stopped. It also closes the connections from older
+// generations of the same server, so that an outdated process cannot keep using them.
 func (l *Listener) register(conn *Conn) *queue {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -356,13 +356,13 @@ func (l *Listener) register(conn *Conn) *queue {
 		return nil
 	}
 	for raw, other := range l.open {
-		switch {
-		case other == nil || other.peer.ID != conn.peer.ID || other.peer.Generation == conn.peer.Generation:
-		case other.peer.Generation > conn.peer.Generation:
-			return nil // admitted before the newer one, registered after it
-		default:
-			raw.Close() //nolint:errcheck // its user gets the error and calls forget
+		if other == nil || other.peer.ID != conn.peer.ID || other.peer.Generation == conn.peer.Generation {
+			continue
 		}
+		if other.peer.Generation > conn.peer.Generation {
+			return nil // A newer generation has connected during this handshake.
+		}
+		raw.Close() //nolint:errcheck // its user gets the error and calls forget
 	}
 	l.open[conn.raw] = conn
 	l.endHandshake(conn.raw)

@@ -10,9 +10,10 @@ import (
 	"unicode"
 )
 
-// On paper a key is followed by three bytes of its SHA-256, and written in Crockford's base 32, which has no letters
-// that look like digits. Each group has four of those characters and a check character. That finds the group with a
-// wrong character or two exchanged ones, and the hash finds the rest.
+// This file converts a cluster key to and from the form on the printed recovery sheet, from which an operator may have
+// to type it. The key and three bytes of its SHA-256 hash are written in Crockford's base 32, which has no letters that
+// look like digits. Each group consists of four such characters and a check character. The check character locates a
+// group with one wrong character or two swapped characters, and the hash detects other mistakes.
 const (
 	// PaperGroups is the number of character groups in a key on the printed recovery sheet.
 	PaperGroups = 14

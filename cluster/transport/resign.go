@@ -6,8 +6,9 @@ import (
 	"sync/atomic"
 )
 
-// raft has no call that makes a leader step down or keeps a node from an election, and a transfer of leadership needs
-// a working main loop and a successor with every entry. So the transport drops requests, as a network may at any time.
+// This file lets a leader resign, and lets a node stay out of elections. Raft has no API for either, and a leadership
+// transfer needs a working main loop and an up-to-date successor. The transport therefore drops the node's requests.
+// That is safe, because Raft must tolerate lost messages anyway.
 
 var (
 	errResigned = errors.New("transport: this leader has resigned")
@@ -19,12 +20,13 @@ var (
 // followers stop receiving heartbeats and elect another leader, and this node steps down when its lease expires.
 func (t *RaftTransport) Resign(term uint64) { t.resigned.Store(term) }
 
-// leads returns an error unless this node may send a finished request as the leader of a term.
+// leads returns an error if this node has resigned from term, or knows a later term. Call it after a replication
+// request is built, and before it is sent.
 //
-// raft (v1.8.0) does not wait for its replication when a leader steps down. A goroutine that was slow, in a dial for
-// example, then reads the next leader's entries or snapshot and sends them under the old term. Their receiver would
-// have an entry of a term that it has never stored, and could not start again. The log changes only after the term has
-// risen, so a request is whole if the term is still the same after it was built.
+// Raft (v1.8.0) does not wait for its replication goroutines when a leader steps down. A delayed goroutine may then
+// read the next leader's entries or snapshot, and send them under the old term. The receiver would have an entry of a
+// term that it has never stored, and could not start again. A node stores the new term before it accepts the new
+// leader's entries, so a request is valid if the term is unchanged after the request was built.
 func (t *RaftTransport) leads(term uint64) error {
 	if term != 0 && t.resigned.Load() == term {
 		return errResigned

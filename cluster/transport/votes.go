@@ -26,10 +26,11 @@ import (
 // preVoteEvery is the interval at which a failed pre-vote request is repeated. Config.Multiplier scales it.
 const preVoteEvery = 500 * time.Millisecond
 
-// anyPeer marks a step that concerns all peers.
+// anyPeer is the key in ballots for a step that affects all peers: storing a term or a vote.
 const anyPeer raft.ServerID = ""
 
-// ballots counts the steps of an election that are in progress on this node. It is safe for concurrent use.
+// ballots counts the steps of a real election, as opposed to a pre-vote, that are in progress on this node: vote
+// requests that await a response, and writes of a term or a vote. It is safe for concurrent use.
 type ballots struct {
 	mu     sync.Mutex
 	byPeer map[raft.ServerID]int
@@ -55,7 +56,8 @@ func (b *ballots) concerns(peer raft.ServerID) bool {
 	return b.byPeer[anyPeer] > 0 || b.byPeer[peer] > 0
 }
 
-// crossings detects pre-vote requests that cross. The zero value is ready, and safe for concurrent use.
+// crossings detects pre-vote requests that cross, which means that two candidates ask each other at the same time. The
+// zero value is ready to use, and safe for concurrent use.
 type crossings struct {
 	inFlight sync.Map // raft.ServerID → this node's *raft.RequestPreVoteRequest
 	refused  sync.Map // raft.ServerID → the term of the latest refusal
@@ -149,7 +151,8 @@ func (t *RaftTransport) forgetLeader(round *raft.RequestPreVoteRequest) {
 	})
 }
 
-// isRunning reports whether raft still waits for the responses to a request. It creates one request for each round.
+// isRunning reports whether Raft still waits for the responses to a pre-vote request. Raft creates one request for each
+// round, so the pointer identifies the round.
 func (t *RaftTransport) isRunning(round *raft.RequestPreVoteRequest) bool {
 	r := t.raft.Load()
 	return r != nil && r.State() == raft.Candidate && r.CurrentTerm() < round.Term && t.round.Load() == round
