@@ -13,11 +13,11 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// files of a data directory that belong together.
+// files lists the entries of a data directory that must be copied and replaced together.
 var files = []string{datadir.Node, datadir.State, datadir.Log, datadir.Segments, datadir.Snapshots}
 
-// copyFiles copies the files of a stopped node to a new directory, synced, if there is room
-// for them and for a snapshot of the state.
+// copyFiles copies the files of a stopped node to a new directory, and syncs each file. It returns datadir.ErrNoSpace
+// unless there is room for twice their size, because a recovery also writes a snapshot.
 func copyFiles(ctx context.Context, from, to string) error {
 	size := uint64(0)
 	var names []string

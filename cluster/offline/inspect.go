@@ -113,7 +113,8 @@ func Inspect(dir string, events int) (Inspection, error) {
 	return in, nil
 }
 
-// read reads the files that exist, the oldest configuration first.
+// read reads the files that exist. The state, the snapshots and the log may each contain a Raft configuration. They are
+// read in that order, so that the newest configuration wins.
 func (in *Inspection) read(exists map[string]bool, events int) (err error) {
 	if exists[datadir.Node] {
 		if in.Node, err = store.InspectNode(filepath.Join(in.Dir, datadir.Node)); err != nil {
@@ -242,7 +243,8 @@ func (in *Inspection) readLog(path string) (err error) {
 	return in.readEntries(logs)
 }
 
-// readEntries reads the entries that neither the state nor a snapshot has, and the last one.
+// readEntries counts the unapplied entries, which neither the state nor a snapshot covers, and looks for a newer
+// configuration among them. It also reads the term of the last entry.
 func (in *Inspection) readEntries(logs raft.LogStore) error {
 	l := &in.Log
 	applied := in.State.Applied

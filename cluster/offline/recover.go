@@ -54,8 +54,8 @@ var ErrNotMember = errors.New("not a member of a cluster")
 const (
 	workDir      = "recovering"
 	beforePrefix = "before-recover-"
-	// epochSpread is how far the new epoch may lie above the old one. It is random, so that
-	// two survivors that were both recovered get different ones.
+	// epochSpread is the range of the random amount by which a recovery increases the epoch. If two survivors are both
+	// recovered by mistake, they then get different epochs, and refuse each other.
 	epochSpread = 1 << 20
 )
 
@@ -77,7 +77,7 @@ func Recover(ctx context.Context, cfg Config) (Recovery, error) {
 	if done, begun, err := finish(cfg.DataDir); begun || err != nil {
 		return done, err
 	}
-	release, err := store.LockNode(filepath.Join(cfg.DataDir, datadir.Node)) // against a start meanwhile
+	release, err := store.LockNode(filepath.Join(cfg.DataDir, datadir.Node)) // keeps the node from starting
 	if err != nil {
 		return Recovery{}, err
 	}
@@ -92,6 +92,7 @@ func Recover(ctx context.Context, cfg Config) (Recovery, error) {
 	return done, err
 }
 
+// recoverCopy copies the node's files to workDir, and recovers that copy. The original files stay unchanged.
 func recoverCopy(ctx context.Context, cfg Config) (Recovery, error) {
 	work := filepath.Join(cfg.DataDir, workDir)
 	if err := os.RemoveAll(work); err != nil {
@@ -116,7 +117,7 @@ func recoverCopy(ctx context.Context, cfg Config) (Recovery, error) {
 	return s.done, syncTree(work)
 }
 
-// survivor is the copy while it is worked on.
+// survivor holds the open files of the working copy that a recovery modifies.
 type survivor struct {
 	cfg       Config
 	dir       string
@@ -142,7 +143,7 @@ func (s *survivor) open() (err error) {
 	if s.logs, err = raftlog.OpenLogStore(path(datadir.Log), raftlog.LogStoreOptions{Clock: s.cfg.Clock, Halt: halt}); err != nil {
 		return err
 	}
-	// Only the newest is kept: an older one has the old configuration.
+	// Keep only one snapshot, because the older snapshots contain the old configuration.
 	s.snapshots, err = raft.NewFileSnapshotStoreWithLogger(s.dir, 1, logs.NewHCLog(s.cfg.Log, "snapshots"))
 	if err != nil {
 		return err
@@ -166,13 +167,14 @@ func (s *survivor) close() error {
 	return errors.Join(errs...)
 }
 
+// recover turns the working copy into a single-node cluster. The package documentation describes the steps.
 func (s *survivor) recover() error {
 	if member, err := s.own.Member(); err != nil {
 		return err
 	} else if !member || s.cluster.IsZero() {
 		return s.notMember()
 	}
-	var committed uint64 // The replay also applies entries that a later leader may have replaced.
+	var committed uint64 // the last event known to be committed; the replay may add uncommitted events
 	if err := s.state.View(func(tx *store.ReadTx) error {
 		committed = tx.Meta().Seq
 		return nil
@@ -210,7 +212,8 @@ func (s *survivor) recover() error {
 	if err != nil {
 		return err
 	}
-	// The report is an entry of its own, in a term of its own, that no log holds.
+	// The audit event of the recovery gets a new index and a new term, above all that this node has seen. Its entry is
+	// applied directly, and is never written to a log.
 	index := max(last, m.Applied) + fsm.IndexGap
 	term = max(term, m.Term) + 1
 	configuration := raft.Configuration{Servers: []raft.Server{s.self}}
@@ -287,7 +290,8 @@ func (s *survivor) apply(entry *raft.Log) error {
 	return nil
 }
 
-// findSelf finds this server in the last configuration, by the incarnation of its disk.
+// findSelf finds this server in the encoded Raft configuration, by the incarnation of its data directory. It records
+// the other servers as lost.
 func (s *survivor) findSelf(raw []byte) error {
 	configuration, err := fsm.DecodeConfiguration(raw)
 	if err != nil {
@@ -324,9 +328,9 @@ func (s *survivor) drawEpoch(old uint64) (uint64, error) {
 	return max(old, member) + 1 + uint64(binary.BigEndian.Uint32(b[:]))%epochSpread, nil
 }
 
-// report appends the event about the recovery.
+// report applies the audit event that records the recovery, as the entry with the given index and term.
 func (s *survivor) report(before store.Meta, index, term uint64) error {
-	// At the replicated clock: a wrong wall clock would move that for good.
+	// Use the replicated clock as the entry's time. A wrong system clock would advance it permanently.
 	entry, err := attendance.NewEntry(before.Level, s.cluster, before.Clock, s.cfg.Rand)
 	if err != nil {
 		return err
@@ -386,7 +390,8 @@ func (s *survivor) replaceLog(configuration raft.Configuration, index, term, epo
 	return s.own.SetMember()
 }
 
-// finish puts a complete copy in place, if there is one. Each step may have been done before.
+// finish moves the working copy into place if the recovery marker exists, and reports in begun whether it does. Every
+// step is safe to repeat after an interruption.
 func finish(dir string) (done Recovery, begun bool, err error) {
 	path := filepath.Join(dir, datadir.RecoveryMarker)
 	raw, err := os.ReadFile(path)
@@ -412,7 +417,7 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 			return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 		}
 	}
-	// The person who recovers this server has decided that it takes part again.
+	// A recovery overrides a retirement, because the operator has chosen this server.
 	err = os.Rename(filepath.Join(dir, datadir.RetiredMarker), filepath.Join(before, datadir.RetiredMarker))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)

@@ -21,12 +21,11 @@ var (
 	ErrClosed = errors.New("raftlog: closed")
 )
 
-// disk runs the calls to the backend of a LogStore and refuses all calls after the first failure.
-// A failed fsync must not be repeated: the kernel drops the dirty pages, the next fsync "succeeds",
-// and the failed transaction can be visible or lost. A call that hangs is a failure, too:
-// heartbeats need no disk, so raft would never depose a leader whose disk hangs.
+// disk wraps the backend of a LogStore, and refuses all calls after the first failure. A failed fsync must not be
+// retried: the kernel drops the dirty pages, so the next fsync succeeds although the data may be lost. A call that
+// hangs also counts as a failure. Heartbeats need no disk, so Raft would never depose a leader whose disk hangs.
 //
-// It is the raft.LogStore below the cache, so that cached reads need no timer.
+// LogStore puts its cache in front of disk, so a read from the cache starts no watchdog timer.
 type disk struct {
 	backend LogBackend
 	opts    LogStoreOptions
@@ -99,7 +98,8 @@ func (d *disk) set(op string, key, val []byte) error {
 	})
 }
 
-// Latency returns how long recent writes to the log have taken. A term or a vote counts with half its duration.
+// Latency returns the duration of one sync, estimated from recent writes. Storing a term or a vote takes two syncs, so
+// it counts with half its duration.
 func (d *disk) Latency() latency.Estimate { return d.latency.Estimate(d.opts.Clock.Now()) }
 
 const (
@@ -108,14 +108,15 @@ const (
 	// maxSyncs bounds the syncs of one ordinary call. A write that begins a new segment needs the most.
 	maxSyncs = 10
 
-	// watchSteps is how many timers in a row a call must outlive to count as stalled.
+	// watchSteps is the number of consecutive timers into which the watchdog divides StallAfter.
 	watchSteps = 10
-	// watchLimits is how many limits a call may take on a node that is not replaceable.
+	// watchLimits is the multiple of StallAfter after which a call halts the node, even if the node is not replaceable.
 	watchLimits = 15
 )
 
-// watch halts the node when a call outlives the limit. Time in which this process was frozen or got no CPU time does
-// not count: the limit is divided into steps, and a step that ends late counts as one.
+// watch starts the watchdog for one call, which halts the node if the call stalls. It counts short timers instead of
+// measuring the elapsed time. A process that was frozen for a minute therefore counts only one step, and does not
+// mistake the pause for a hanging disk.
 func (d *disk) watch(op string) (stop func()) {
 	var ended atomic.Bool
 	var next func(step int) func() bool

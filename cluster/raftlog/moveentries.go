@@ -13,12 +13,17 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// The log entries are stored either in raft.db (bolt) or in segment files. This file moves them at startup if they are
+// in the wrong place, for example after an upgrade or for a rollback.
+
 // moveBatch is how many bytes of entries are copied at a time.
 const moveBatch = 1 << 20
 
-// placeEntries returns a backend with the entries where opts wants them: in bolt, or in segments in
-// dir. One write to bolt, of the segment list, moves them. Before it the copy does not count, and
-// after it the original does not; the next start removes what a crash has left of either.
+// placeEntries returns a backend with the entries where opts.Bolt wants them, and moves them if necessary. dir is the
+// directory of the segments.
+//
+// A move copies the entries, updates the segment list in bolt, and deletes the originals. That single update determines
+// which copy is valid, so the move is atomic. After a crash, the next call deletes the invalid copy.
 func placeEntries(bolt LogBackend, dir string, opts LogStoreOptions) (LogBackend, error) {
 	list, err := readSegmentList(bolt)
 	if err == nil && list.Moving {
@@ -77,8 +82,9 @@ func writeSegmentList(bolt raft.StableStore, list segmentList) error {
 	return bolt.Set(keySegments, raw)
 }
 
-// removeCopy removes the segments that an interrupted move has left. If a crash brought them back
-// after the list was written, raft.db would look like an old copy.
+// removeCopy deletes segments that are no longer valid, and then clears segmentList.Moving. It syncs the deletion
+// first. If a crash brought the segments back without that flag, the next start would take raft.db for an outdated
+// copy.
 func removeCopy(bolt raft.StableStore, dir string) error {
 	if err := os.RemoveAll(dir); err != nil {
 		return err
@@ -139,8 +145,8 @@ func moveToBolt(bolt LogBackend, segments *segmentLog, opts LogStoreOptions) (Lo
 	return bolt, nil
 }
 
-// copyLog copies the entries after the last gap, which a snapshot leaves that has everything before
-// it, and returns their number.
+// copyLog copies the log entries, and returns their number. If the log has a gap, it copies only the entries after the
+// last gap, because a snapshot covers everything before a gap.
 func copyLog(to, from raft.LogStore) (copied uint64, err error) {
 	last, err := from.LastIndex()
 	if err != nil || last == 0 {

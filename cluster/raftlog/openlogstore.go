@@ -52,7 +52,7 @@ func OpenLogStore(path string, opts LogStoreOptions) (*LogStore, error) {
 		return nil, errors.Join(err, backend.Close())
 	}
 	if !opts.Bolt {
-		s.step = math.MaxInt64 // deleting segments takes as long as deleting one
+		s.step = math.MaxInt64 // Deleting many entries from segments is as fast as deleting one entry.
 	}
 	return s, nil
 }
@@ -112,8 +112,8 @@ func openBolt(path string, readOnly bool) (store *raftboltdb.BoltStore, err erro
 	if readOnly {
 		return store, nil
 	}
-	// A killed process may have left a vote that is not on disk yet.
-	// bbolt syncs only the file. A voter that loses its whole log in a power cut has lost its votes.
+	// Sync the file, because a killed process may have left a vote that is not on disk yet. Also sync the directory,
+	// which bbolt does not do. Otherwise a power cut could remove a new raft.db, and with it this node's votes.
 	if err := errors.Join(store.Sync(), fsync.Dir(filepath.Dir(path))); err != nil {
 		return nil, errors.Join(err, store.Close())
 	}

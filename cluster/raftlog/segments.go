@@ -25,12 +25,19 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
+// This file stores the log entries with hashicorp/raft-wal, in append-only files called segments. Only the last
+// segment, the tail, is written to. A segment's BaseIndex is the first entry in its file, and its MinIndex is the first
+// entry that has not been deleted.
+//
+// Most of the code detects files that are missing or were replaced by outdated copies. A node must not start with such
+// files, because it would have forgotten entries or votes that other nodes rely on.
+
 // ErrLogIncomplete means that segments of the log are missing, damaged or older than their list in
 // raft.db, or that raft.db is older than they are.
 var ErrLogIncomplete = errors.New("raftlog: the raft log is incomplete")
 
-// segmentSize is the space that each segment reserves on disk. A node has at least one, and changes
-// to a new one takes a few milliseconds.
+// segmentSize is the disk space that each segment reserves. A node has at least one segment, and starting a new segment
+// takes a few milliseconds.
 const segmentSize = 4 << 20
 
 // keySegments is the key of the segment list in raft.db. It decides where the entries are: in
@@ -51,15 +58,15 @@ func (l *segmentList) tail() (tail types.SegmentInfo, ok bool) {
 	return l.Segments[len(l.Segments)-1], true
 }
 
-// segmentLog is a LogBackend with the entries in segments, where a write needs one flush, and all
-// other values in raft.db, where it needs two.
+// segmentLog is a LogBackend that stores the entries in segments, where a write needs one sync. It stores all other
+// values in raft.db, where a write needs two syncs.
 type segmentLog struct {
 	raft.StableStore // raft.db
 	files            *segmentFiles
 	opts             LogStoreOptions
 	closeBolt        func() error
 
-	closing sync.RWMutex // guards wal: a call beside wal.Close panics
+	closing sync.RWMutex // guards wal, which panics if it is used during its Close
 	wal     *wal.WAL
 }
 
@@ -95,7 +102,8 @@ func (s *segmentLog) reopen() error {
 	return s.open()
 }
 
-// isDamage reports whether err, of reading segments, has another cause than a failed disk.
+// isDamage reports whether an error from reading the segments means missing or corrupt data, as opposed to an I/O
+// error.
 func isDamage(err error) bool {
 	return slices.ContainsFunc([]error{fs.ErrNotExist, io.EOF, wal.ErrCorrupt, wal.ErrNotFound, ErrCorrupt},
 		func(cause error) bool { return errors.Is(err, cause) })
@@ -178,8 +186,9 @@ func (s *segmentLog) Close() error {
 	return errors.Join(s.wal.Close(), s.closeBolt())
 }
 
-// segmentFiles are the files of raft-wal and their list. It keeps the list in raft.db instead of a
-// database of its own, so that a start can see that one of both is missing or older.
+// segmentFiles manages the segment files and their list for raft-wal. raft-wal would store the list in a database of
+// its own. Storing it in raft.db lets a start detect that either raft.db or the segment directory is missing or
+// outdated.
 type segmentFiles struct {
 	types.SegmentFiler
 	dir      string
@@ -188,17 +197,17 @@ type segmentFiles struct {
 
 	mu     sync.Mutex
 	list   segmentList
-	hidden bool  // the list is not in raft.db yet
-	failed error // of a write, after which there are no others
+	hidden bool  // during a move: the list is kept in memory until publish
+	failed error // the first failed write, which makes all later writes fail
 }
 
 func newSegmentFiles(dir string, stable raft.StableStore) *segmentFiles {
 	return &segmentFiles{SegmentFiler: segment.NewFiler(dir, walfs.New()), dir: dir, stable: stable}
 }
 
-// reached records that the log has the entry last. Unless always is true, it does so once for each
-// segment: without its first entry, a new segment that is lost looks like one that a crash kept from
-// being created.
+// reached records in raft.db that the log contains the entry last. That costs two syncs, so unless always is true, it
+// happens only at the first write to each segment. This is enough to tell a lost segment from an empty segment that a
+// crash kept from being created.
 func (f *segmentFiles) reached(last uint64, always bool) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -211,7 +220,7 @@ func (f *segmentFiles) reached(last uint64, always bool) error {
 	return f.save(next)
 }
 
-// publish writes the hidden list to raft.db, which makes the segments the log.
+// publish writes the hidden list to raft.db. From then on, the segments are the valid copy of the log.
 func (f *segmentFiles) publish() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -235,15 +244,15 @@ func (f *segmentFiles) failure() error {
 	return f.failed
 }
 
-// Load implements types.MetaStore. It checks that the files and the list belong together. Then it moves
-// the entries of the last segment to a new one, for these reasons:
-//   - A copy of raft.db or of the files from before this start lacks the new segment and is refused.
-//   - The entries that a killed process has left may not be on disk yet.
-//   - A torn write can leave more behind the last entry, which raft-wal may take for entries after the
-//     next crash.
-//   - raft-wal never writes again if the process has ended when the segment was full.
+// Load implements types.MetaStore. It checks that the files match the list. It then copies the tail's entries to a new
+// segment, for four reasons:
 //
-// Afterwards the first segment has no deleted entries.
+//   - An earlier copy of raft.db or of the segment directory lacks the new segment, and can thus be refused.
+//   - The entries that a killed process has written may not be on disk yet.
+//   - A torn write can leave bytes after the last entry, which raft-wal may mistake for entries after the next crash.
+//   - raft-wal never writes again if the process ended just when the tail was full.
+//
+// Load also rewrites the first segment if it contains deleted entries, so that their data leaves the disk.
 func (f *segmentFiles) Load(string) (types.PersistentState, error) {
 	tail, exists := f.list.tail()
 	if !exists {
@@ -276,8 +285,8 @@ func (f *segmentFiles) trimFirst() error {
 	return f.renew(0, entries)
 }
 
-// check returns the entries of the last segment, or an error if the files or the list are damaged,
-// missing or older. It changes nothing, so that the right ones can be put back.
+// check returns the entries of the tail. It returns an error if the files or the list are damaged, missing or outdated.
+// It changes nothing, so an operator can still put the correct files back.
 func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 	files, err := f.List()
 	if err != nil {
@@ -300,12 +309,12 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 	}
 	var entries []types.LogEntry
 	reached := max(f.list.Last, tail.MinIndex-1)
-	tail.MinIndex = tail.BaseIndex // the positions of all entries count from there
+	tail.MinIndex = tail.BaseIndex // Read the deleted entries, too, so that entries starts at BaseIndex.
 	r, err := f.RecoverTail(tail)
 	if err == nil {
 		entries, err = readEntries(r, tail.BaseIndex, r.LastIndex())
 	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a crash may keep an empty one from being created
+	if err != nil && !errors.Is(err, fs.ErrNotExist) { // A crash may have kept an empty tail from being created.
 		return nil, err
 	}
 	if end := tail.BaseIndex + uint64(len(entries)) - 1; end < reached {
@@ -317,8 +326,8 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 	return entries, f.checkTerm(last[len(last)-1])
 }
 
-// checkTerm returns ErrLogIncomplete if raft.db is older than an entry: raft writes a term before the
-// first entry of it.
+// checkTerm returns ErrLogIncomplete if the term in raft.db is lower than the term of the last entry. Raft stores a
+// term before any entry of that term, so raft.db must then be an outdated copy.
 func (f *segmentFiles) checkTerm(last types.LogEntry) error {
 	var entry raft.Log
 	if err := (entryCodec{}).Decode(last.Data, &entry); err != nil {
@@ -328,7 +337,7 @@ func (f *segmentFiles) checkTerm(last types.LogEntry) error {
 	if err != nil && !IsNotFound(err) {
 		return fmt.Errorf("read raft.db: %w", err)
 	}
-	if term, _ := decodeUint64(raw); entry.Term > term { // raft reads it again
+	if term, _ := decodeUint64(raw); entry.Term > term { // Raft reports a malformed term later.
 		return incomplete(f.dir, "raft.db is an old copy without the latest votes")
 	}
 	return nil
@@ -350,7 +359,7 @@ func readEntries(r types.SegmentReader, from, to uint64) (entries []types.LogEnt
 	return entries, nil
 }
 
-// renew replaces the i-th segment by a new one with its entries from MinIndex on.
+// renew replaces segment i with a new file that contains the given entries, which must begin at the segment's MinIndex.
 func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
 	next, info := f.list, f.list.Segments[i]
 	info.ID, info.BaseIndex = next.NextSegmentID, info.MinIndex
@@ -358,11 +367,11 @@ func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
 	if err := f.save(next); err != nil {
 		return err
 	}
-	file, size := info, 64 // of the header and the frames around all entries
+	file, size := info, 64 // 64 bytes cover the file's header and closing frames
 	for _, e := range entries {
 		size += len(e.Data) + 20 // with its frame, padding and position
 	}
-	file.SizeLimit = max(file.SizeLimit, uint32(size)) // else it would be full
+	file.SizeLimit = max(file.SizeLimit, uint32(size)) // The entries must not fill the segment.
 	w, err := f.Create(file)
 	if err != nil {
 		return err
@@ -386,7 +395,7 @@ func (f *segmentFiles) CommitState(state types.PersistentState) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for i := range state.Segments {
-		state.Segments[i].Codec = entryCodecID // raft-wal names its own one
+		state.Segments[i].Codec = entryCodecID // raft-wal always records its default codec.
 	}
 	next := segmentList{PersistentState: state}
 	before, exists := f.list.tail()
@@ -428,7 +437,8 @@ func (f *segmentFiles) Create(info types.SegmentInfo) (types.SegmentWriter, erro
 	return w, nil
 }
 
-// createUnlinked returns an empty segment outside of the directory.
+// createUnlinked creates an empty segment in a temporary directory, and deletes that directory at once. raft-wal needs
+// a tail even if the log is only inspected, and an inspection must not change the data directory.
 func createUnlinked(info types.SegmentInfo) (w types.SegmentWriter, err error) {
 	dir, err := os.MkdirTemp("", "hadir-")
 	if err != nil {

@@ -29,21 +29,22 @@ type Clock struct {
 type state struct {
 	anchor
 	View
-	history uint64  // the epoch of the stored data
-	ahead   bool    // the last stored time is later than the time of the site
-	steps   []Step  // that the leader has yet to store, the oldest first
+	history uint64  // Evidence.History at the last adjustment
+	ahead   bool    // the replicated clock is ahead of the cluster time
+	steps   []Step  // steps that the leader has yet to store, oldest first
 	person  *anchor // the time that a person has set
 
-	machines map[string]anchor // each voter's machine clock, by ID, when it last took part in a vote without a doubt
+	machines map[string]anchor // each voter's system clock, by ID; see recordMachines
 	disputed bool              // see Status
 	latest   attendance.Millis // the latest time of the current run at any adjustment; see suggestedShift
 }
 
-// anchor records the offset between the time of the site and the machine's clock, at one reading of that clock.
+// anchor records the offset between the cluster time and the system clock, at one reading of that clock. If the system
+// clock is set later, the monotonic reading and the uptime reveal by how much; see jumpSince.
 type anchor struct {
 	at     time.Time
 	uptime time.Duration
-	offset time.Duration // the time of the site minus the reading
+	offset time.Duration // the cluster time minus the reading
 }
 
 // New returns a Clock that follows the system clock, machine, until its first adjustment. synchronized reports whether
@@ -85,13 +86,17 @@ func (c *Clock) anchorFor(reading time.Time, t attendance.Millis) anchor {
 	return c.anchorAt(reading, (t - attendance.MillisOf(reading)).Duration())
 }
 
-// timeBy converts a reading of the machine's clock to the time of the site, ignoring any jump since the anchor.
+// timeBy converts a reading of the system clock to the cluster time. It ignores any jump of that clock since the
+// anchor.
 func (c *Clock) timeBy(a anchor, reading time.Time) time.Time {
 	return clock.Step(reading, a.offset-c.jumpSince(a, reading))
 }
 
-// jumpSince returns by how much the machine's clock was set forward since an anchor, or backward if negative. Sleep is
-// no jump, although the monotonic clock stands still in it.
+// jumpSince returns how far the system clock was set forward since an anchor. The result is negative if it was set
+// back.
+//
+// A jump shows as a difference between the wall clock and the monotonic clock. Sleep causes the same difference,
+// because it stops the monotonic clock. The uptime includes sleep, so it is used instead where it is available.
 func (c *Clock) jumpSince(a anchor, reading time.Time) time.Duration {
 	const noise = 100 * time.Millisecond // The two clocks are read one after the other.
 	passed := reading.Round(0).Sub(a.at.Round(0))
@@ -107,8 +112,8 @@ func (c *Clock) jumpSince(a anchor, reading time.Time) time.Duration {
 	return set
 }
 
-// unlessJumped returns the anchor of the time that a person has set. It returns nil if the machine's clock has jumped
-// since, because that is the newer setting.
+// unlessJumped returns person, the time that an operator has entered. It returns nil if the system clock has been set
+// since, because the more recent setting wins.
 func (c *Clock) unlessJumped(person *anchor, reading time.Time) *anchor {
 	if person == nil || c.jumpSince(*person, reading).Abs() > time.Second {
 		return nil
@@ -116,8 +121,8 @@ func (c *Clock) unlessJumped(person *anchor, reading time.Time) *anchor {
 	return person
 }
 
-// change copies the state, lets f modify the copy, and stores it. f gets a reading of the machine's clock, and the time
-// of the site before the change.
+// change copies the state, lets f modify the copy, and stores it. f gets a reading of the system clock, and the cluster
+// time before the change.
 func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -26,7 +26,7 @@ const (
 	maxStepBack = 2 * hour                   // the most by which a clock can plausibly have been ahead
 	youngFor    = 12 * hour                  // a run is young up to this age; see suggestedShift
 	longGap     = 14 * attendance.DayMillis
-	slack       = attendance.Millis(500) // a smaller offset is dropped, so a healthy node shows its own clock
+	slack       = attendance.Millis(500) // smaller differences are ignored; see moveTo
 )
 
 // Trust ranks clock readings by how they were confirmed. Readings with the highest Trust take precedence. The numeric
@@ -134,7 +134,8 @@ func (c *Clock) Judge(e Evidence) {
 			s.Agreed = s.Agreed && e.History <= 1 // After a restore, the time is determined as at startup.
 			s.CurrentRun = CurrentRun{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
 
-			// The leader is the only voter during a restore, so a plausible agreed time replaces its own clock.
+			// The leader is the only voter during a restore, so its system clock alone would determine the time. If the
+			// previously agreed time is still plausible, use that as its reading instead.
 			earliest, latest := s.plausibleRange(now, e, readings)
 			if wasKnown && !s.Agreed && earliest <= now && now <= latest {
 				readings[len(e.Others)].Reading = Reading{now, s.Trust}
@@ -147,7 +148,8 @@ func (c *Clock) Judge(e Evidence) {
 
 		to, doubt := c.vote(s, now, readings, e)
 		if doubt != "" {
-			// A time that was not agreed on, or that a restore has overtaken, continues from the stored one.
+			// Continue from the replicated clock if no time was agreed yet, or if a restore has moved the replicated
+			// clock past the current time.
 			if !s.Agreed && s.Doubt == "" || now < e.Stored-Tolerance {
 				s.anchor, s.Agreed = c.anchorFor(reading, e.Stored), false
 			}
@@ -163,14 +165,15 @@ func (c *Clock) Judge(e Evidence) {
 	})
 }
 
-// vote returns the next time of the site, or the reason why it is unknown.
+// vote returns the next cluster time, or the reason why it is unknown. now is the current cluster time. The result is
+// normally the median of the clocks. Two rules apply if a time is already agreed, no clock is confirmed, and the median
+// is far from that time:
 //
-// An unconfirmed time yields to the agreeing clocks of a majority of all voters, and of at least two. For example, if
-// the time is 14:00 and two of three voters show 07:00, it becomes 07:00.
-//
-// In all other cases, unconfirmed clocks overrule an agreed time only if one of them was set. Otherwise their median
-// has changed because a voter, a time source or an entered time came or went, which is no evidence against the time.
-// Neither is a clock that has jumped away from that median, as a virtual machine's clock does after a pause.
+//   - If the time was never confirmed, it yields to a majority of all voters, and at least two, whose clocks agree. For
+//     example, if the time is 14:00 and two of three voters show 07:00, it becomes 07:00.
+//   - Otherwise the time continues, unless a system clock was set. The median also changes when a voter or a time
+//     source disappears, and that is no evidence against the time. A clock that has jumped away from the median, as a
+//     virtual machine's clock does after a pause, does not count as set.
 func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	to, doubt := s.median(now, all, e)
 	if !s.Agreed || greatestTrust(all) != ByMachine || doubt == "" && (to.Time-now).Abs() <= Tolerance {
@@ -181,7 +184,7 @@ func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (
 	}
 
 	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool {
-		return !c.wasSet(s, v, now) || doubt == "" && c.hasLeft(s, v, to.Time)
+		return !c.wasSet(s, v, now) || doubt == "" && c.hasMovedAway(s, v, to.Time)
 	})
 	mayContinue := now >= e.Stored-Tolerance && (s.Doubt == "" || countNear(all, now, Tolerance) > 0)
 	switch {
@@ -193,7 +196,8 @@ func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (
 	return to, doubt
 }
 
-// median returns the median of the clocks that count, or the reason why they do not determine the time.
+// median returns the median of the most trusted clocks, ignoring unconfirmed clocks that are implausible. It returns a
+// Doubt if no clock remains, or if most of them disagree at a start or a step.
 func (s *state) median(now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	earliest, latest := s.plausibleRange(now, e, all)
 	trust := greatestTrust(all)
@@ -223,7 +227,8 @@ func greatestTrust(all []Voter) Trust {
 	return slices.MaxFunc(all, func(a, b Voter) int { return cmp.Compare(a.Trust, b.Trust) }).Trust
 }
 
-// recordMachines remembers the machine clocks of a quorum. It keeps the records of absent voters.
+// recordMachines records the system clocks of the reachable voters, so that wasSet can detect later jumps. It does
+// nothing without a quorum, and keeps the records of absent voters.
 func (c *Clock) recordMachines(s *state, reading time.Time, all []Voter, e Evidence) {
 	if !e.Quorum {
 		return
@@ -236,8 +241,8 @@ func (c *Clock) recordMachines(s *state, reading time.Time, all []Voter, e Evide
 	s.machines = machines
 }
 
-// wasSet reports whether a voter's machine clock has jumped since it was recorded, to another time than now. A clock
-// without a record counts as set, unless a source or a person has confirmed the time.
+// wasSet reports whether a voter's system clock has jumped since it was recorded, and now differs from the cluster
+// time, now. A differing clock without a record counts as set, unless the cluster time is confirmed.
 func (c *Clock) wasSet(s *state, v Voter, now attendance.Millis) bool {
 	if (v.Time - now).Abs() <= Tolerance {
 		return false
@@ -249,8 +254,8 @@ func (c *Clock) wasSet(s *state, v Voter, now attendance.Millis) bool {
 	return (v.Machine - attendance.MillisOf(c.timeBy(recorded, c.machine.Now()))).Abs() > Tolerance
 }
 
-// hasLeft reports whether a voter's machine clock is further from a time than its record is.
-func (c *Clock) hasLeft(s *state, v Voter, t attendance.Millis) bool {
+// hasMovedAway reports whether a voter's system clock has moved away from t since it was recorded.
+func (c *Clock) hasMovedAway(s *state, v Voter, t attendance.Millis) bool {
 	recorded, ok := s.machines[v.ID]
 	return ok && (v.Machine-t).Abs() > (attendance.MillisOf(c.timeBy(recorded, c.machine.Now()))-t).Abs()
 }
@@ -276,7 +281,7 @@ func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Voter) (
 	if e.Trusted {
 		gap = 2 * year
 	}
-	if s.Doubt != "" { // Nothing is stored in a doubt, and a clock that is behind must not end it by catching up.
+	if s.Doubt != "" { // The replicated clock stops while the time is unknown. A slow clock must not catch up with it.
 		last = max(e.Stored, now)
 	}
 	fits := func(r Voter) bool { return last-Tolerance <= r.Time && r.Time <= e.Stored+gap }
@@ -285,7 +290,7 @@ func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Voter) (
 		return 0, attendance.MaxMillis
 	case s.Agreed:
 		return min(last-maxStepBack, s.earliestTime(now)) - Tolerance, max(e.Stored, now) + gap
-	case slices.ContainsFunc(all, fits): // At a start, a clock that needs no step back is the better one.
+	case slices.ContainsFunc(all, fits): // At startup, prefer a clock that is not behind the replicated clock.
 		return last - Tolerance, e.Stored + gap
 	}
 	return last - maxStepBack - Tolerance, e.Stored + gap
@@ -300,7 +305,8 @@ func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 	return s.Floor + now - s.Began
 }
 
-// moveTo changes the time of the site from now to another one. It ignores a difference of up to slack.
+// moveTo changes the cluster time from now to the time to. It ignores a change of up to slack. If to is within slack of
+// the system clock, the node uses its system clock unchanged.
 func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	s.latest = max(s.latest, now)
 	if beginsRun := !s.Agreed || (to-now).Abs() > Tolerance; beginsRun {
@@ -315,8 +321,9 @@ func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	}
 }
 
-// recordMove updates the current run for a change of the time from now to another one. It queues a Step for the leader
-// at a start, a step or a first confirmation, and sets until when no data may expire. The node has run for uptime.
+// recordMove updates the current run for a change of the cluster time from now to the time to. At a start, a step or
+// the first confirmation, it queues a Step for the leader to store. It also updates Settles, the time before which no
+// data may expire. uptime is how long this node has been running.
 func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evidence) {
 	last, isChecked := now, trust != ByMachine
 	step := Step{Next: attendance.ClockRun{Checked: isChecked && !s.Checked}}
@@ -331,7 +338,7 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 		}
 	case by.Abs() <= Tolerance:
 		s.Began += min(by, 0)
-	default: // The lower bound carries over, because a clock is often set in two steps: first its date, then its time.
+	default: // A step. Floor carries over, because a clock is often set twice: first its date, then its time.
 		step = Step{s.suggestedShift(now, by, trust, e), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
@@ -351,11 +358,17 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	}
 }
 
-// suggestedShift returns the correction of the current run's stored times that a step suggests. Usually it is a
-// proposal, which a person must accept. It runs at once if a time source corrects a young run that was never confirmed.
+// suggestedShift returns the time correction for the current run after a step of the amount by. Usually an
+// administrator must accept the correction. There are these special cases, in order:
 //
-// The correction ends at the latest time of the run, which is later than now after a drift backward. For example, a
-// clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.
+//   - A forward step on a machine that may sleep corrects nothing, unless an operator has entered the time.
+//   - If a time source corrects a run that is younger than youngFor and was never confirmed, the correction starts at
+//     once.
+//   - A forward step of unconfirmed clocks corrects nothing, unless the clock may have been behind (MayLag).
+//   - If a time source was synchronizing the old time, only the last hour is corrected.
+//
+// The correction ends at the latest time of the run, which is later than now after a small backward change. For
+// example, a clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.
 func (s *state) suggestedShift(now, by attendance.Millis, trust Trust, e Evidence) attendance.Shift {
 	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
 	shift.From, shift.Until = s.Began, max(now, s.latest)+1
