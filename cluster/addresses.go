@@ -27,10 +27,10 @@ func (n *Node) Move(to Addresses) error {
 	return nil
 }
 
-// addressBook has the peer address at which each server was last seen. Raft's configuration has only the one at which
-// it was admitted.
+// addressBook stores the peer address at which each server was last seen. Raft's configuration contains only the
+// address at which a server was admitted, and the router may have assigned another address since.
 type addressBook struct {
-	changed chan struct{} // has a value while a change is not stored
+	changed chan struct{} // signals storeAddresses that there is a change to write
 
 	mu   sync.Mutex
 	byID map[string]string
@@ -43,7 +43,7 @@ func (b *addressBook) get(id string) (addr string, known bool) {
 	return addr, known
 }
 
-// put notes an address at which a server has answered, or that it has announced itself.
+// put records an address at which a server has responded, or which the server has announced.
 func (b *addressBook) put(at transport.Target) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -60,7 +60,7 @@ func (b *addressBook) markChanged() {
 	}
 }
 
-// keep forgets all but the other servers of a configuration, and returns a copy of the rest.
+// keep deletes the addresses of this node and of servers that are not in servers. It returns a copy of the rest.
 func (b *addressBook) keep(servers []server) map[string]string {
 	b.mu.Lock()
 	defer b.mu.Unlock()

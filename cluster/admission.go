@@ -15,30 +15,34 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// verdict is the leader's answer to a node that applies for admission, or to a member that
-// asks whether it still is one. Numbers are append only.
+// This file implements admission: how a new node becomes a member of an existing cluster. The new node, the applicant,
+// sends an application to any member, and is redirected to the leader. The leader checks that it can reach the
+// applicant, and adds it as a non-voter. A member without a leader sends the same request to find out whether it was
+// removed (removal.go).
+
+// verdict is the leader's response to an application. The values are sent over the network, and must never change.
 type verdict uint8
 
 const (
 	admitted  verdict = 0
-	elsewhere verdict = 1 // ask the leader that is named
-	later     verdict = 2 // ask again
-	refused   verdict = 3 // asking again cannot help until a person acts
+	elsewhere verdict = 1 // retry at admission.leader
+	later     verdict = 2 // retry later
+	refused   verdict = 3 // a retry cannot help until an operator acts
 	removed   verdict = 4 // the sender was a member and is not one any more
 )
 
-// application is the request. The sender's certificate and preamble identify it.
+// application is a request for admission. The sender's server id comes from its connection, not from the request.
 type application struct {
 	addr     string
 	nonVoter bool
 	level    uint32
 }
 
-// admission is the response.
+// admission is the response to an application.
 type admission struct {
 	verdict verdict
-	reason  string           // for people, unless admitted
-	leader  transport.Target // for elsewhere
+	reason  string           // why the node was not admitted, for its log
+	leader  transport.Target // where to retry, if the verdict is elsewhere
 	cluster attendance.ClusterID
 	epoch   uint64
 }
@@ -102,13 +106,13 @@ const (
 	applyEvery   = 500 * time.Millisecond
 	applyTimeout = 5 * time.Second
 	reachTimeout = time.Second
-	// goneAfter is how long a server must not have answered before another one of its name, at
-	// another address, takes its place.
+	// goneAfter is how long a server must have been silent before a new server with the same name, but at another
+	// address, may replace it.
 	goneAfter = 10 * time.Second
 )
 
-// serveAdmit answers an application. The transport has only proven that the sender holds the
-// cluster key and belongs to this cluster or to none.
+// serveAdmit responds to an application. The transport has verified only that the sender holds the cluster key, and
+// that it belongs either to this cluster or to no cluster.
 func (n *Node) serveAdmit(ctx context.Context, peer transport.Peer, body []byte) ([]byte, error) {
 	own := n.clusterID()
 	if own.IsZero() || !n.member() || (peer.ClusterID != "" && peer.ClusterID != own.String()) {
@@ -147,8 +151,8 @@ type refusal struct{ reason string }
 
 func (r *refusal) Error() string { return r.reason }
 
-// confirmMember answers a member that asks whether it still is one. Only a leader that has
-// just proven its leadership may deny it, and only after the removal is committed.
+// confirmMember tells the server with the given id whether it is still a member. The verdict "removed" stops that
+// server permanently, so it requires a fresh proof of leadership and a committed removal.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, err := n.leaderIndex(ctx, false, witness{}); err != nil {
 		return admission{verdict: later, reason: err.Error()}
@@ -183,8 +187,8 @@ func (r *replica) appliedConfiguration() (c configuration, err error) {
 	return c, err
 }
 
-// admitServer makes a fresh node a non-voter, if necessary in place of the server that it was
-// with its old disk.
+// admitServer adds a new node as a non-voter. If the cluster has a server with the same name, the node has presumably
+// lost its disk, and admitServer removes that old server first.
 func (n *Node) admitServer(ctx context.Context, c configuration, id string, a application) error {
 	addr, err := c.distinctAddress(id, a.addr)
 	if err != nil {
@@ -194,7 +198,7 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 		return &refusal{"this server is a voter that has lost its log and with it its votes: move its data directory away and " +
 			"start this node as a new one"}
 	} else if known && s.Address == addr {
-		return nil // it asks again: the response was lost, or its power
+		return nil // The applicant is retrying, after a lost response or a power cut.
 	}
 	if level := n.level(); a.level < level {
 		return &refusal{fmt.Sprintf("the cluster uses command level %d, but this binary supports only %d: "+
@@ -220,14 +224,15 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 	return nil
 }
 
-// reaches reports whether a server answers now.
+// reaches probes a server, and reports whether it responded within reachTimeout.
 func (n *Node) reaches(ctx context.Context, to transport.Target) bool {
 	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
 	defer cancel()
 	return n.probe(ctx, server{target: to})
 }
 
-// removePredecessor removes the old server of a name and returns the index of that change.
+// removePredecessor removes old, a server with the same name as the applicant, unless it may still be running. It
+// returns the Raft index of the removal.
 func (n *Node) removePredecessor(ctx context.Context, c configuration, old raft.Server, a application) (index uint64, err error) {
 	id := string(old.ID)
 	if id == n.self {
@@ -238,8 +243,8 @@ func (n *Node) removePredecessor(ctx context.Context, c configuration, old raft.
 		return 0, &refusal{fmt.Sprintf("its name is taken by server %s, which answers at %s: give this node another name, "+
 			"or stop that one", id, target.Addr)}
 	}
-	// At the same address there can be only one. Elsewhere, one lost answer does not mean that
-	// the old server is gone.
+	// If the applicant uses the old server's address, the old server is certainly gone. At another address, one failed
+	// probe does not prove that.
 	if target.Addr != a.addr && n.silence(id) < goneAfter {
 		return 0, fmt.Errorf("server %s at %s had its name until recently: it is replaced after %s without an answer",
 			id, target.Addr, goneAfter)
@@ -255,7 +260,7 @@ func (n *Node) removePredecessor(ctx context.Context, c configuration, old raft.
 	return future.Index(), nil
 }
 
-// silence returns how long a server has not answered, as far as this node can tell.
+// silence returns the time since a server last responded to a probe, or since this node started if it never has.
 func (n *Node) silence(id string) time.Duration {
 	last := n.started
 	if p := n.peers.get(id); p.answer && p.at.After(last) {
@@ -264,8 +269,8 @@ func (n *Node) silence(id string) time.Duration {
 	return n.clock.Now().Sub(last)
 }
 
-// apply applies for admission, or asks whether this node is still a member, at one node and
-// then at the leader that it names.
+// apply sends this node's application to a member, and follows one redirect to the leader. The leader field of the
+// result is the last node that was asked.
 func (n *Node) apply(ctx context.Context, to transport.Target) (admission, error) {
 	ctx, cancel := context.WithTimeout(ctx, applyTimeout)
 	defer cancel()
@@ -284,14 +289,15 @@ func (n *Node) apply(ctx context.Context, to transport.Target) (admission, error
 	}
 }
 
-// applicant applies for admission to a cluster in sight, at one member after another.
+// applicant is the state of a new node that applies for admission. It tries the members that gossip lists in turn.
 type applicant struct {
 	next   int    // member to ask next
-	reason string // the last one that was logged
+	reason string // the last reason for a rejection that was logged
 	at     time.Time
 }
 
-// apply asks one of the members and returns the admission if there is one.
+// apply sends an application to the next member, at most once per applyEvery. It reports whether this node was
+// admitted.
 func (p *applicant) apply(ctx context.Context, n *Node, seen []gossip.Member) (admission, bool) {
 	now := n.clock.Now()
 	if !p.at.IsZero() && now.Sub(p.at) < applyEvery {

@@ -118,7 +118,7 @@ func TestReplicaDoesNotFoundACluster(t *testing.T) {
 func TestFoundersWithTheSameNameDoNotAgree(t *testing.T) {
 	t.Parallel()
 	members := []gossip.Member{{Meta: gossip.Meta{ID: "n1-1"}, Self: true}, {Meta: gossip.Meta{ID: "n1-2"}}}
-	if p := planFoundation(members, 2, raft.Configuration{}); p.agreed || p.twins != "n1" {
+	if p := planFoundation(members, 2, raft.Configuration{}); p.agreed || p.duplicate != "n1" {
 		t.Errorf("%+v", p)
 	}
 }

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
+// This file connects the leader to hashicorp/raft-autopilot. That library evaluates the health of each server, and
+// promotes a non-voter once it has been healthy for a while. It may make no other change to the membership.
+
 // Health is the health of the cluster, as evaluated by raft-autopilot on the leader.
 type Health struct {
 	Known     bool // whether a leader has reported the other fields
@@ -21,14 +24,14 @@ type Health struct {
 
 const (
 	pilotEvery = 500 * time.Millisecond
-	// contactWithin is how long ago a server may have heard from the leader.
+	// contactWithin is the longest time without contact with the leader for which a server still counts as healthy.
 	contactWithin = 2 * time.Second
-	// trailingEntries is how far behind the leader's log a server may be. What the leader knows
-	// of it is up to a second old, in which a busy leader writes hundreds.
+	// trailingEntries is the number of entries by which a healthy server may trail the leader's log. The server's last
+	// probe may be a second old, and a busy leader writes hundreds of entries in that time.
 	trailingEntries = 1000
 )
 
-// runAutopilot starts autopilot. stop ends it and waits.
+// runAutopilot starts autopilot, and returns a function that stops it and waits until it has exited.
 func (l *leaderLoop) runAutopilot(ctx context.Context) (stop func()) {
 	pilot := autopilot.New(pilotRaft{l.raft, l}, pilotView{l},
 		autopilot.WithLogger(logs.NewHCLog(l.log, "raft")),
@@ -66,7 +69,7 @@ func (l *leaderLoop) health() (h Health, unhealthy map[string]bool) {
 	return Health{Known: true, Healthy: state.Healthy, Tolerance: max(0, healthy-voters/2-1)}, unhealthy
 }
 
-// pilotView is what autopilot knows of the servers: raft's configuration and the probes, never
+// pilotView supplies autopilot with information about the servers. It uses Raft's configuration and the probes, never
 // gossip.
 type pilotView struct{ *leaderLoop }
 
@@ -80,7 +83,7 @@ func (v pilotView) AutopilotConfig() *autopilot.Config {
 	}
 }
 
-// NotifyState implements autopilot.ApplicationIntegration; health reads the state.
+// NotifyState implements autopilot.ApplicationIntegration. It does nothing, because health reads the state on demand.
 func (pilotView) NotifyState(*autopilot.State) {}
 
 // KnownServers implements autopilot.ApplicationIntegration.
@@ -116,7 +119,7 @@ func (v pilotView) FetchServerStats(_ context.Context, servers map[raft.ServerID
 			contact = now.Sub(got.at)
 		}
 		if p.leader != v.self {
-			contact = -1 // raft itself deposes a leader that it does not hear from
+			contact = -1 // The server follows another leader, or none. -1 makes autopilot count it as unhealthy.
 		}
 		out[id] = &autopilot.ServerStats{LastContact: contact, LastTerm: p.lastTerm, LastIndex: p.lastIndex}
 	}
@@ -129,7 +132,7 @@ func (v pilotView) RemoveFailedServer(s *autopilot.Server) {
 	v.log.Error("autopilot tried to remove a server, which only people may do", "server", s.ID)
 }
 
-// promoter names the non-voters that are due (promotion.go).
+// promoter tells autopilot which non-voters to promote now; see dueVoters.
 type promoter struct {
 	autopilot.StablePromoter
 	leader *leaderLoop
@@ -148,8 +151,8 @@ func (p *promoter) CalculatePromotionsAndDemotions(_ *autopilot.Config, s *autop
 	return changes
 }
 
-// pilotRaft is raft as autopilot may use it. Its changes take the same path as all others, and
-// are complete when a method returns.
+// pilotRaft is the restricted Raft interface that autopilot gets. It allows only promotions, makes them under the lock
+// for membership changes, and returns when they are complete.
 type pilotRaft struct {
 	*raft.Raft
 	leader *leaderLoop
@@ -168,7 +171,7 @@ func (p pilotRaft) AddVoter(id raft.ServerID, _ raft.ServerAddress, _ uint64, _ 
 	return done{l.change(ctx, func(c configuration) error {
 		s, known := c.find(string(id))
 		if known && s.Suffrage == raft.Voter {
-			return nil // autopilot acts more often than it looks
+			return nil // Autopilot may repeat a promotion before it has refreshed its state.
 		}
 		if !known || s.Suffrage != raft.Nonvoter || !l.promotable(string(id)) {
 			return fmt.Errorf("server %s may not be promoted any more", id)

@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file detects replicas that have diverged. It uses two hashes. The chain hash covers all events up to a sequence
+// number, and is stored with them, so the leader can check it regularly. The state hash covers the whole state, and
+// must be computed by reading all of it.
+
 // Comparison is one node's result in [Node.Compare].
 type Comparison struct {
 	Node  string
@@ -31,8 +35,8 @@ type Comparison struct {
 // Compare commits a no-op entry to choose the index, and returns an error only if that fails. The failure of an
 // individual node is reported in [Comparison.Err].
 func (n *Node) Compare(ctx context.Context) ([]Comparison, error) {
-	// An entry without effect moves every node to the same index. A node that has applied more
-	// by the time it looks reports that.
+	// The no-op entry gives all nodes a common index. A node that has already applied a later entry when it reads its
+	// state returns errAppliedMore.
 	result, err := n.Propose(ctx, Request{ReceivedAt: n.clock.Now(), Command: n.system(attendance.SetLevel{Level: n.level()})})
 	if err != nil {
 		return nil, err
@@ -66,6 +70,7 @@ func (n *Node) comparePeer(ctx context.Context, s server, index uint64) Comparis
 
 var errAppliedMore = errors.New("more entries were applied meanwhile: try again when the cluster is less busy")
 
+// compareSelf waits until this node has applied index, and returns its hashes at exactly that index.
 func (n *Node) compareSelf(ctx context.Context, index uint64) Comparison {
 	c := Comparison{Node: n.cfg.Name}
 	err := n.waitApplied(ctx, index)
@@ -124,12 +129,15 @@ func decodeComparison(b []byte) (Comparison, error) {
 	return c, nil
 }
 
-// chainTimeout bounds the question to all voters for their chain hash.
+// chainTimeout bounds the wait for the voters' chain hashes.
 const chainTimeout = 5 * time.Second
 
-// proposeVerify proposes this leader's chain hash, so that a node with another history finds
-// out and stops. A majority of the voters must have the same one: where a majority has another,
-// this node stops, and where too few answer, none does.
+// proposeVerify proposes a Verify command with this leader's chain hash. A node with a different hash halts when it
+// applies that command.
+//
+// The leader's own history may be the wrong one, so it first asks the voters. It proposes the command only if a
+// majority has the same hash. If a majority has a different hash, the leader halts instead. If too few voters respond,
+// nothing happens.
 func (l *leaderLoop) proposeVerify(ctx context.Context) {
 	m, err := l.meta()
 	if err != nil || m.Seq == 0 {
@@ -152,14 +160,15 @@ func (l *leaderLoop) proposeVerify(ctx context.Context) {
 	}
 }
 
-// questionChain asks a node for its chain hash after an event, once it has applied an entry.
+// questionChain is the RPC that returns a node's chain hash.
 const questionChain = "chain"
 
-// chainQuestion is the body of questionChain.
+// chainQuestion requests the chain hash after the event Seq. The receiver first waits until it has applied the Raft
+// entry Index.
 type chainQuestion struct{ Index, Seq uint64 }
 
-// askChains returns how many voters have the same history up to an event, this node included,
-// how many have another one, and how many are a majority.
+// askChains asks all voters for their chain hash after the event v.Seq. It returns how many voters, including this
+// node, have v.Hash, how many have a different hash, and how many form a majority.
 func (l *leaderLoop) askChains(ctx context.Context, index uint64, v attendance.Verify) (same, others, majority int) {
 	question, err := json.Marshal(chainQuestion{index, v.Seq})
 	if err != nil {
@@ -190,7 +199,7 @@ func (l *leaderLoop) askChains(ctx context.Context, index uint64, v attendance.V
 	return same, others, voters/2 + 1
 }
 
-// answerChain answers questionChain; with nothing when the hash is not kept any more.
+// answerChain handles questionChain. The response is empty if the hash is no longer stored.
 func (n *Node) answerChain(ctx context.Context, question []byte) (answer []byte, err error) {
 	var q chainQuestion
 	if err := json.Unmarshal(question, &q); err != nil {
@@ -199,10 +208,11 @@ func (n *Node) answerChain(ctx context.Context, question []byte) (answer []byte,
 	if err := n.waitApplied(ctx, q.Index); err != nil {
 		return nil, err
 	}
-	return answer, n.state.View(func(tx *store.ReadTx) error {
+	err = n.state.View(func(tx *store.ReadTx) error {
 		if hash, kept := tx.ChainAt(q.Seq); kept {
 			answer = hash[:]
 		}
 		return nil
 	})
+	return answer, err
 }

@@ -6,9 +6,10 @@ import (
 	"sync/atomic"
 )
 
-// disk is whether there is room for this node's files. A bbolt file that cannot grow stops the
-// process; before that the node transfers leadership, refuses commands and reports it. It still
-// follows: it must store what the others decide.
+// disk records the free space for this node's files.
+//
+// A bbolt file that cannot grow would stop the process. So when the free space falls below Config.MinFree, the node
+// transfers leadership, refuses commands and reports the problem. It still stores the entries that the leader sends.
 type disk struct {
 	low  atomic.Bool
 	free atomic.Uint64
@@ -16,8 +17,8 @@ type disk struct {
 
 const (
 	diskEvery = leaderEvery
-	// The disk has room again at an eighth more than the minimum, so that a disk at the minimum
-	// does not change the state again and again.
+	// A low disk recovers only at an eighth above the minimum, so that the state does not flap. With a minimum of 256
+	// MiB, the node accepts commands again at 288 MiB.
 	recoveryShare = 8
 )
 
@@ -33,7 +34,7 @@ func (n *Node) watchDisk(ctx context.Context) {
 func (n *Node) measureDisk() {
 	free, err := n.cfg.Free()
 	if err != nil {
-		// No reason to stop: files that cannot be written stop the process.
+		// The node keeps running. If the disk is really full, the next failed write stops it.
 		n.log.Warn("cannot read free disk space", "error", err)
 		return
 	}

@@ -9,23 +9,27 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file keeps the list of recent elections for Node.Status. Each node records the changes of leader that it
+// observes. The winner also publishes its own, more accurate timings, and the other nodes adopt them.
+
 const (
 	maxElections = 50
-	// electionTopic has the last election that a node has won.
+	// electionTopic is the topic on which a node publishes the last election that it has won; see Node.Publish.
 	electionTopic = "election"
 )
 
-// elections has the changes of leader that this node has seen.
+// elections records the changes of leader that this node has observed.
 type elections struct {
 	mu        sync.Mutex
 	seen      []Election // newest last
-	candidate time.Time  // since when this node stands; zero while it knows a leader
+	candidate time.Time  // when this node became a candidate; zero while it knows a leader
 
 	first sync.Once
 	ready chan struct{} // closed when a leader was known for the first time
 }
 
-// stand notes that this node has become a candidate. Further rounds without a winner keep the time of the first.
+// stand records that this node has become a candidate. If the election takes several rounds, the time of the first
+// round is kept.
 func (e *elections) stand(at time.Time) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -40,7 +44,8 @@ func (e *elections) candidateSince() time.Time {
 	return e.candidate
 }
 
-// withdraw ends a candidacy that began before a time at which a leader was known.
+// withdraw ends this node's candidacy because a leader was known at the time before. A candidacy that began later is
+// kept.
 func (e *elections) withdraw(before time.Time) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -49,7 +54,8 @@ func (e *elections) withdraw(before time.Time) {
 	}
 }
 
-// add stores an election. A node that finds its leader again in the same term has seen none.
+// add records an election, unless the same leader and term are already recorded. That happens when a node loses contact
+// with its leader and then regains it.
 func (e *elections) add(next Election) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -101,7 +107,7 @@ func (n *Node) recordElection(e Election, hasWon bool) {
 	}
 }
 
-// correctElections reads the elections that other nodes have won.
+// correctElections adopts the timings that the winners of elections have published.
 func (n *Node) correctElections() {
 	for _, peer := range n.PeerStates(electionTopic) {
 		won, err := decodeElection(peer.Body)

@@ -17,7 +17,8 @@ import (
 // refusalTimeout bounds the check whether the leader's process has exited.
 const refusalTimeout = 500 * time.Millisecond
 
-// noteLost notes that a connection from another server has ended. It does not block.
+// noteLost is called when an inbound Raft connection closes. If it came from the leader, noteLost notifies
+// watchLeaderExit. It does not block.
 func (n *Node) noteLost(p transport.Peer) {
 	to, ok := n.leaderTarget()
 	if !ok || to.ID != p.ID {
@@ -27,13 +28,13 @@ func (n *Node) noteLost(p transport.Peer) {
 		select {
 		case n.lost <- to:
 			return
-		case <-n.lost: // of an earlier leader, or of another connection to this one
+		case <-n.lost: // Drop an older notification to make room.
 		}
 	}
 }
 
-// succeed starts an election whenever the process of the leader has ended.
-func (n *Node) succeed(ctx context.Context) {
+// watchLeaderExit tries to start an election each time the leader's process has exited. It runs until ctx ends.
+func (n *Node) watchLeaderExit(ctx context.Context) {
 	for {
 		select {
 		case leader := <-n.lost:
@@ -76,7 +77,7 @@ func (n *Node) elect(ctx context.Context, ended string) {
 		return role == Follower && leader == ended && n.placeAfter(ended) >= 0
 	}
 	for follows() {
-		writes := n.logs.Writes() // A comparison counts only if this node's log was at rest throughout.
+		writes := n.logs.Writes() // The counter is odd during a write, which would invalidate the comparison.
 		isBest := writes%2 == 0 && n.isSuccessor(ctx, ended) && n.logs.Writes() == writes
 		if isBest && follows() && n.transport.Elect() {
 			n.log.Info("process of the leader has ended: starting an election", "leader", transport.NodeName(ended))
@@ -88,7 +89,8 @@ func (n *Node) elect(ctx context.Context, ended string) {
 	}
 }
 
-// isSuccessor probes the other reachable voters, and reports whether this node must yield to none of them.
+// isSuccessor probes the other reachable voters, and reports whether this node is the best candidate among them. ended
+// is the server id of the leader that has exited.
 func (n *Node) isSuccessor(ctx context.Context, ended string) bool {
 	own := n.ownProbe()
 	isLater := false
@@ -105,9 +107,12 @@ func (n *Node) isSuccessor(ctx context.Context, ended string) bool {
 	return ctx.Err() == nil
 }
 
-// yieldsTo reports whether another voter has begun an election, or is the better candidate. The more recent log wins,
-// because the other node would refuse its vote. Between equal logs, a healthy node wins, and then the node that is
-// later in the configuration. Raft asks the earlier nodes before it stores its own vote, so the writes overlap.
+// yieldsTo reports whether the voter that sent p should leave the election to other, because other has already begun an
+// election or is the better candidate. isLater reports whether other comes later in the Raft configuration.
+//
+// The more recent log wins, because its owner would refuse to vote for the other node. Between equal logs, a healthy
+// node wins, and then the later node. A Raft candidate goes through the configuration in order, so a later node sends
+// its vote requests before it stores its own vote, and the disk writes overlap.
 func (p probe) yieldsTo(other probe, isLater bool) bool {
 	if other.role == Stopping {
 		return false

@@ -20,8 +20,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// hashOf returns the hash of the server ids that found a cluster together. The id of the
-// cluster is its beginning.
+// This file bootstraps, or founds, a new cluster. The founders are the new nodes that form its first Raft
+// configuration. They must all write the same configuration, although they have no leader yet.
+//
+// For example, n1, n2 and n3 start with bootstrap-expect 3. Once a node sees all three in gossip, it announces the hash
+// of their server ids. When it sees the same hash from the other two, it writes the configuration and starts Raft. A
+// new node that finds an existing cluster applies for admission instead (admission.go).
+
+// hashOf returns the hash of the founders' server ids. The cluster id is a prefix of that hash.
 func hashOf(c raft.Configuration) [32]byte {
 	var ids []string
 	for _, s := range c.Servers {
@@ -40,32 +46,32 @@ func clusterIDOf(hash [32]byte) attendance.ClusterID {
 	return attendance.ClusterID(hash[:attendance.ClusterIDBytes])
 }
 
-// plan is what a fresh node concludes from the members that it sees.
+// plan is what a new node should do next, given the nodes that gossip lists.
 type plan struct {
-	set     raft.Configuration // the founders; empty when there is no set to agree on
-	hash    [32]byte           // of the founders; zero when there are none
-	agreed  bool               // all founders announce this set: the cluster may be founded
-	foreign string             // a member of a cluster that this node does not belong to
-	alone   bool               // configured to join others, and sees none but new replicas
-	twins   string             // a name that two founders have
+	set       raft.Configuration // the founders; empty when there is no set to agree on
+	hash      [32]byte           // of the founders; zero when there are none
+	agreed    bool               // all founders announce this set: the cluster may be founded
+	foreign   string             // server id of a member of an existing cluster, if one is visible
+	alone     bool               // this node should join other nodes, but sees at most new non-voters
+	duplicate string             // a node name that two founders share by mistake
 
-	admission *admission // to the cluster that this node has applied to
+	admission *admission // set when an existing cluster has admitted this node
 }
 
 func (p plan) equal(o plan) bool {
 	return p.hash == o.hash && p.agreed == o.agreed && p.foreign == o.foreign && p.alone == o.alone &&
-		p.twins == o.twins && slices.Equal(p.set.Servers, o.set.Servers)
+		p.duplicate == o.duplicate && slices.Equal(p.set.Servers, o.set.Servers)
 }
 
-// planFoundation decides, from what gossip shows, whether a fresh node may found a cluster. It
-// may if it sees exactly the expected number of members, and each of them announces this set of
-// founders or has founded the cluster already. The cluster's id is the hash of the set, so a
-// cluster with that id is the one that this node belongs to. Any other cluster in sight forbids
-// it: a wiped disk comes back under a new server id, so its set is another one.
+// planFoundation returns the plan of a new node that may become a voter.
 //
-// announced is the set that this node announced last. Once one of its members has founded the
-// cluster, the others follow, however many nodes are in sight by then: a fourth may have come,
-// or a founder may have died.
+// The node may found a cluster if it sees exactly expect founders, and each of them either announces the same set or
+// has already founded the cluster. The cluster id is the hash of the set, so the node can recognize its own cluster. If
+// it sees any other cluster, it must apply for admission. That also holds for a founder whose disk was wiped: it has a
+// new server id, so its set has a different hash.
+//
+// announced is the set that this node announced last. Once any member of that set has founded the cluster, this node
+// does so too, even if a further node has appeared or a founder has died meanwhile.
 func planFoundation(members []gossip.Member, expect int, announced raft.Configuration) plan {
 	set := founders(members)
 	hash, announcedHash := hashOf(set), hashOf(announced)
@@ -82,8 +88,8 @@ func planFoundation(members []gossip.Member, expect int, announced raft.Configur
 	if founded {
 		return plan{set: announced, hash: announcedHash, agreed: true}
 	}
-	if twins := commonName(set); twins != "" {
-		return plan{twins: twins}
+	if duplicate := duplicateName(set); duplicate != "" {
+		return plan{duplicate: duplicate}
 	}
 	if len(set.Servers) != expect {
 		return plan{}
@@ -97,7 +103,7 @@ func planFoundation(members []gossip.Member, expect int, announced raft.Configur
 	return p
 }
 
-// planReplica is the plan of a permanent non-voter, which founds nothing.
+// planReplica returns the plan of a permanent non-voter, which never founds a cluster.
 func planReplica(members []gossip.Member) plan {
 	for _, m := range members {
 		if m.ClusterID != "" && !m.Self {
@@ -107,8 +113,8 @@ func planReplica(members []gossip.Member) plan {
 	return plan{}
 }
 
-// commonName returns a name that two servers have; "" when all differ.
-func commonName(c raft.Configuration) string {
+// duplicateName returns a node name that two servers share, or "" if all names differ.
+func duplicateName(c raft.Configuration) string {
 	seen := make(map[string]bool)
 	for _, s := range c.Servers {
 		name := transport.NodeName(string(s.ID))
@@ -120,7 +126,7 @@ func commonName(c raft.Configuration) string {
 	return ""
 }
 
-// founders returns the first configuration: the same bytes on every founder.
+// founders returns the first Raft configuration. It is sorted, so that every founder encodes it identically.
 func founders(members []gossip.Member) raft.Configuration {
 	var c raft.Configuration
 	for _, m := range members {
@@ -136,10 +142,10 @@ func founders(members []gossip.Member) raft.Configuration {
 
 const (
 	foundEvery = 200 * time.Millisecond
-	aloneAfter = 3 * time.Second // until then the others may just be starting
+	aloneAfter = 3 * time.Second // delay of the warning that no other node is visible; they may still be starting
 )
 
-// founder takes a fresh node into its first cluster.
+// founder makes a new node a member, either by founding a cluster or by applying for admission.
 type founder struct {
 	*Node
 	announced raft.Configuration
@@ -161,8 +167,8 @@ func (f *founder) run(ctx context.Context) {
 	}
 }
 
-// agree waits for a plan that all founders agree on, or for the admission to an existing
-// cluster. The plan has neither when ctx ends first.
+// agree waits until all founders agree, or until an existing cluster admits this node. If ctx ends first, it returns
+// the zero plan.
 func (f *founder) agree(ctx context.Context) (plan, error) {
 	begun, err := f.load()
 	if err != nil || begun {
@@ -187,7 +193,7 @@ func (f *founder) agree(ctx context.Context) (plan, error) {
 				return plan{admission: &a}, nil
 			}
 		}
-		// Also without a change: gossip may merge or lose updates.
+		// Poll as well, because gossip may merge or lose notifications.
 		if f.pause(ctx, foundEvery, f.gossip.Changes()) != nil {
 			return plan{}, nil //nolint:nilerr // the node stops, which is not a failure
 		}
@@ -195,13 +201,13 @@ func (f *founder) agree(ctx context.Context) (plan, error) {
 }
 
 func (f *founder) plan(members []gossip.Member) plan {
-	// A new replica is no founder and has no cluster, so it tells nothing about the other nodes.
+	// A non-voter without a cluster does not count: it can neither found a cluster nor admit this node.
 	isAlone := !slices.ContainsFunc(members, func(m gossip.Member) bool {
 		return !m.Self && (!m.NonVoter || m.ClusterID != "")
 	})
 	switch {
 	case f.cfg.BootstrapExpect <= 1 && len(f.cfg.Join) > 0 && isAlone && !f.gossip.OnlyOwnSeeds():
-		// Configured to join others: a cluster of its own would be a second one.
+		// The operator expects this node to join other nodes. Founding a cluster would create a second cluster.
 		return plan{alone: f.clock.Now().Sub(f.started) >= aloneAfter}
 	case f.cfg.NonVoter:
 		return planReplica(members)
@@ -209,8 +215,8 @@ func (f *founder) plan(members []gossip.Member) plan {
 	return planFoundation(members, f.cfg.BootstrapExpect, f.announced)
 }
 
-// load reads the founders that this node last agreed to, and reports whether it has begun to
-// found the cluster with them: power was lost on the way.
+// load reads the set of founders that this node last announced. It reports whether the node had already begun to
+// bootstrap with that set, and was interrupted, for example by a power cut.
 func (f *founder) load() (begun bool, err error) {
 	raw, err := f.own.Founding()
 	if err != nil || raw == nil {
@@ -226,9 +232,8 @@ func (f *founder) load() (begun bool, err error) {
 	return !id.IsZero() && id == clusterIDOf(hashOf(f.announced)), nil
 }
 
-// announce publishes which founders this node wants. The set is on disk first: a node
-// that has received it may found the cluster without asking again. Gossip blocks while it spreads a hash, so it gets
-// only a new one.
+// announce publishes the founders that this node proposes. It stores the set first, because a node that receives the
+// announcement may found the cluster at once. UpdateMeta blocks, so it is called only if the hash is new.
 func (f *founder) announce(p plan, newHash bool) error {
 	if len(p.set.Servers) > 0 {
 		if err := saveFounders(f.own, p.set); err != nil {
@@ -245,7 +250,7 @@ func (f *founder) announce(p plan, newHash bool) error {
 	return nil
 }
 
-// saveFounders makes a node found the cluster with these servers, even after a power cut.
+// saveFounders stores the set of founders in node.db, so that the bootstrap can resume after a power cut.
 func saveFounders(own *store.Node, c raft.Configuration) error {
 	raw, err := json.Marshal(c)
 	if err != nil {
@@ -258,8 +263,8 @@ func (f *founder) explain(p plan, seen int) {
 	switch {
 	case p.foreign != "":
 		f.log.Info("found an existing cluster, applying for admission", "member", p.foreign)
-	case p.twins != "":
-		f.log.Warn("two nodes have the same name: set a different --node-id on each", "name", p.twins)
+	case p.duplicate != "":
+		f.log.Warn("two nodes have the same name: set a different --node-id on each", "name", p.duplicate)
 	case p.agreed:
 		f.log.Info("all founders agree", "cluster", clusterIDOf(p.hash))
 	case p.alone:
@@ -279,15 +284,15 @@ func (f *founder) bootstrap(p plan) error {
 		return err
 	}
 
-	// In this order: the founders, the cluster's id, the log, the membership. A node that stops
-	// before the log has an entry founds again with the same set; one that was a member never
-	// does.
+	// The order of the writes matters: the founders (in announce), the cluster id, the log, and last the mark that this
+	// node is a member. A node that stops before its log has an entry repeats the bootstrap with the same set. A node
+	// with the mark never bootstraps again.
 	id := clusterIDOf(p.hash)
 	if err := f.own.SetCluster(id); err != nil {
 		return err
 	}
-	// An earlier attempt may have left the term without the entry. Raft has never run on it, so
-	// nothing was voted.
+	// An interrupted attempt may have stored the term without the first entry. Resetting the term is safe, because Raft
+	// has not run yet, so this node has never voted.
 	if err := f.logs.SetUint64(raftlog.KeyTerm, 0); err != nil {
 		return err
 	}
@@ -323,8 +328,8 @@ func (f *founder) electFirstLeader(ctx context.Context) {
 	}
 }
 
-// enter joins the cluster that has admitted this node, as a non-voter without a log. From here
-// on its raft port is open.
+// enter joins the cluster that has admitted this node, as a non-voter with an empty log. From then on, the node accepts
+// Raft connections.
 func (f *founder) enter(a admission) error {
 	if err := f.own.SetEpoch(a.epoch); err != nil {
 		return err
@@ -334,7 +339,7 @@ func (f *founder) enter(a admission) error {
 	}
 	f.epoch.Store(a.epoch)
 	f.cluster.Store(&a.cluster)
-	// On its open connections the others know this node as one without a cluster.
+	// The open connections were made without a cluster id, so the peers would refuse most RPCs on them.
 	f.listener.Drop(func(p transport.Peer) bool { return p.Outbound })
 	if err := f.join(false); err != nil {
 		return err
@@ -344,8 +349,8 @@ func (f *founder) enter(a admission) error {
 	return f.gossip.UpdateMeta(f.gossipMeta([32]byte{}))
 }
 
-// settleLog records that this node may not lose its log, once it has one. Until then it is not
-// promoted, so it has not voted.
+// settleLog waits for the first log entry, and then marks this node as settled (see identity.settle). The leader does
+// not promote the node before that, so it cannot have voted.
 func (f *founder) settleLog(ctx context.Context) {
 	for f.raft.LastIndex() == 0 {
 		if f.pause(ctx, leaderPoll, nil) != nil {

@@ -10,8 +10,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The commands of Config.Genesis may have past times. The replicated clock never goes back, so the leader proposes
-// nothing else with the present time until they are applied.
+// This file initializes a new cluster with the commands of Config.Genesis, which create its first administrator, for
+// example. Here, a cluster counts as founded once they are applied.
+//
+// These commands may have past times, as the sample data of a demo does. The replicated clock does not go back, so the
+// leader proposes nothing with the current time until the cluster is founded.
 
 // Dated is a command with an explicit time of receipt. [Config.Genesis] uses it to create past data. An empty Node
 // stands for the leader.
@@ -21,7 +24,8 @@ type Dated struct {
 }
 
 const (
-	// beforeGenesis is the time of the entries that raise the command level of a new cluster.
+	// beforeGenesis is the timestamp of entries that raise the command level before the cluster is founded. It is
+	// earlier than any command of Config.Genesis.
 	beforeGenesis attendance.Millis = 1
 	// maxEntrySpan limits the time span of an entry, because all its commands are decided at the last command's time.
 	maxEntrySpan = time.Hour
@@ -41,8 +45,8 @@ func (l *leaderLoop) isFounded() bool {
 	return err == nil && l.founded.Load()
 }
 
-// found applies the commands that make a new cluster usable. What cannot be decided now is
-// tried again in the next round, maybe by another leader.
+// found proposes the commands of Config.Genesis, unless they are already applied. After a temporary failure, the next
+// round of the leader loop tries again, possibly on another leader.
 func (l *leaderLoop) found() {
 	before, err := l.meta() // read first, so that a restore after the check cannot supply the epoch
 	if err != nil || l.isFounded() {
@@ -55,11 +59,12 @@ func (l *leaderLoop) found() {
 		}
 		l.genesis = markFounding(l.genesis, before.Level)
 	}
-	// Those before the replicated clock are applied, and their keys may have expired. Keys protect the others.
+	// Commands dated before the replicated clock are already applied, and their idempotency keys may have expired. The
+	// remaining commands are safe to repeat, because their keys are still stored.
 	l.genesis = slices.DeleteFunc(l.genesis, func(c Dated) bool { return c.At != 0 && c.At < before.Clock })
 	err = l.proposeInOrder(before.Epoch, l.genesis...)
 	if errors.Is(err, ErrInvalid) {
-		l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err)) // no other leader can do better
+		l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err)) // Every leader would fail in the same way.
 		return
 	}
 	if err != nil {
@@ -72,8 +77,9 @@ func (l *leaderLoop) found() {
 	}
 }
 
-// markFounding returns a new cluster's commands for a level. Below RetentionLevel, it prepends an event that marks the
-// cluster as new, so that retention is not suspended as it is for data from an older version.
+// markFounding returns the initial commands for a cluster at the given command level. Below RetentionLevel, it prepends
+// an event that marks the cluster as new. Without that event, the data would look as if an older version had written
+// it, and its automatic deletion would wait for an administrator's consent.
 func markFounding(commands []Dated, level uint32) []Dated {
 	if level >= attendance.RetentionLevel || len(commands) == 0 {
 		return commands

@@ -13,20 +13,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// identity is what makes this node one certain server of one certain cluster. It is kept in
-// node.db.
+// identity records which server this node is, and which cluster it belongs to. It is stored in node.db.
 type identity struct {
 	own  *store.Node
 	halt func(error)
 
-	cluster    atomic.Pointer[attendance.ClusterID] // nil before this node belongs to one
-	epoch      atomic.Uint64                        // of the membership; servers of other epochs are refused
-	settled    atomic.Bool                          // node.db records that this server may not lose its log
-	leftBehind atomic.Bool                          // the cluster was recovered from another node's disk
+	cluster    atomic.Pointer[attendance.ClusterID] // nil until this node has founded or joined a cluster
+	epoch      atomic.Uint64                        // membership epoch; servers of other epochs are refused
+	settled    atomic.Bool                          // see settle
+	leftBehind atomic.Bool                          // the cluster was recovered without this node
 	seen       generations
 }
 
-// load reads what node.db knows.
+// load reads the identity from node.db. member reports whether this node has a Raft log.
 func (i *identity) load(member bool) error {
 	id, err := i.own.Cluster()
 	if err != nil {
@@ -71,7 +70,8 @@ func (i *identity) incarnation() (uint64, error) {
 	return strconv.ParseUint(i.own.Incarnation(), 16, 64)
 }
 
-// settle records that this server may not lose its log. From then on it may vote.
+// settle records in node.db that this server has a Raft log. A settled server refuses to start if its log is missing,
+// because it would have forgotten its votes. Only a settled server may become a voter.
 func (i *identity) settle() error {
 	if err := i.own.SetMember(); err != nil {
 		return err
@@ -80,13 +80,13 @@ func (i *identity) settle() error {
 	return nil
 }
 
-// admit implements transport.Config.Admit.
+// admit implements transport.Config.Admit. It refuses a peer that runs on an outdated copy of its data directory.
 func (i *identity) admit(p transport.Peer) error {
 	if newer, err := i.seen.check(p); err != nil || !newer {
 		return err
 	}
-	// Once for each start of a peer, and without the lock: other peers must get their answers
-	// while the disk writes.
+	// This write happens once per start of a peer. It runs without the lock, so that the handshakes of other peers do
+	// not wait for the disk.
 	if err := i.own.SetSeen(p.ID, p.Generation); err != nil {
 		i.halt(fmt.Errorf("write node.db: %w: check the disk, then restart this node", err))
 		return err
@@ -94,18 +94,21 @@ func (i *identity) admit(p transport.Peer) error {
 	return i.seen.record(p)
 }
 
-// generations has the highest generation seen of each server. A lower one comes from an old
-// copy of a data directory, the same one under another run from a second process on it. Both
-// have forgotten votes and may not take part. The listener cuts the open connections of the
-// older process.
+// generations detects peers that run on a copy of a data directory. Such a peer may have forgotten votes, and must be
+// refused.
+//
+// A generation counts the starts from a data directory, and a run is a random number that identifies a process. For
+// example, after n2 has connected with generation 7, generation 6 comes from an outdated copy. Generation 7 with
+// another run comes from a second process on a copy. Generation 8 is accepted, and the listener then closes the
+// connections of generation 7.
 type generations struct {
 	mu      sync.Mutex
 	highest map[string]uint64
 	run     map[string]uint64
 }
 
-// check refuses an old process, and reports whether p is of a newer generation than any
-// recorded.
+// check reports whether p has a newer generation than any recorded for its server. Otherwise, it returns the result of
+// take.
 func (g *generations) check(p transport.Peer) (newer bool, err error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -124,10 +127,11 @@ func (g *generations) record(p transport.Peer) error {
 		g.highest[p.ID] = p.Generation
 		delete(g.run, p.ID)
 	}
-	return g.take(p) // a newer one, or another run of it, may have come meanwhile
+	return g.take(p) // Another process of this server may have connected during the write.
 }
 
-// take accepts p if it is of the highest generation and of the first run seen of that.
+// take returns ErrStaleGeneration unless p has the highest generation, and is the first process seen with that
+// generation. The caller holds g.mu.
 func (g *generations) take(p transport.Peer) error {
 	if run, running := g.run[p.ID]; p.Generation < g.highest[p.ID] || running && run != p.Run {
 		return transport.ErrStaleGeneration

@@ -20,18 +20,18 @@ type leaderLoop struct {
 	*Node
 	pilot atomic.Pointer[autopilot.Autopilot] // while this node leads
 
-	clockTerm atomic.Uint64 // term in which the clocks were compared: proposals may begin
+	clockTerm atomic.Uint64 // last term in which this leader compared the voters' clocks; see checkPropose
 	genesis   []Dated       // not applied yet
 	founded   atomic.Bool   // see isFounded
 
 	slowRounds    int       // consecutive rounds in which a voter was much faster
-	slowDiskRetry time.Time // the earliest time of the next attempt to leave a slow disk
+	slowDiskRetry time.Time // earliest time at which leaveSlowDisk may transfer leadership again
 }
 
 const (
 	leaderEvery = time.Second
-	// maxLevelRounds is how many rounds the setup of a new cluster waits for the newest command level: events of an
-	// earlier one would keep the names of its people for ever.
+	// maxLevelRounds is how many rounds of the leader loop the setup of a new cluster waits for the newest command
+	// level. Events written at an older level would contain people's names that can never be erased.
 	maxLevelRounds = 5
 	verifyEvery    = time.Minute
 	verifyEvents   = 1_000
@@ -68,14 +68,14 @@ func (l *leaderLoop) run(ctx context.Context, notify <-chan bool) {
 	}
 }
 
-// lead runs for one term.
+// lead does the leader's periodic work for one term, in rounds that are leaderEvery apart. It returns when ctx ends.
 func (l *leaderLoop) lead(ctx context.Context) {
 	term := l.raft.CurrentTerm()
-	l.refusedSince.Store(0) // of an earlier term
+	l.refusedSince.Store(0) // Forget the refusals of an earlier term.
 	l.genesis = nil
 	l.slowRounds = 0
 	l.founded.Store(false)
-	// The clocks come first, because every entry moves the replicated one.
+	// Compare the clocks first, because every entry advances the replicated clock.
 	if !l.askClocks(ctx) {
 		return
 	}
@@ -98,7 +98,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()
 		}
-		if l.isFounded() { // both move the replicated clock
+		if l.isFounded() { // These commands would advance the replicated clock; see genesis.go.
 			l.beginDay(ctx)
 			if seq, now := l.seq.Load(), l.clock.Now(); seq > verified && (seq >= verified+verifyEvents || now.Sub(at) >= verifyEvery) {
 				l.proposeVerify(ctx)
@@ -132,14 +132,13 @@ func (l *leaderLoop) applyEarlierTerms(ctx context.Context, term uint64) bool {
 	return false
 }
 
-// checkTransfer stops the process when hashicorp/raft#696 has struck: a leadership transfer
-// that was interrupted leaves a flag behind, and the node, elected later, refuses every entry.
-// Only a restart clears the flag.
+// checkTransfer halts the process if it is affected by hashicorp/raft#696: an interrupted leadership transfer leaves a
+// flag set, and the node refuses every entry when it next becomes the leader. Only a restart clears the flag.
 func (l *leaderLoop) checkTransfer() {
 	if l.refusedSince.Load() == 0 {
 		return
 	}
-	// Nothing may have been proposed since the entry that was refused.
+	// Test with a barrier whether Raft still refuses entries, because the last refusal may be old.
 	l.noteApply(l.wait(l.raft.Barrier(barrierTimeout)))
 	since := l.refusedSince.Load()
 	limit := 2 * l.cfg.baseTimeout()
@@ -148,14 +147,14 @@ func (l *leaderLoop) checkTransfer() {
 	}
 }
 
-// system returns a command of the cluster itself.
+// system returns a command whose author is the cluster itself, not a user.
 func (n *Node) system(body attendance.Body) attendance.Command {
 	return attendance.SystemCommand(n.cfg.Name, "", body)
 }
 
-// proposeInOrder proposes commands that build on each other, as long as the state is of an
-// epoch. It packs as many into an entry as fit, waits for the decisions before it proposes the
-// next entry, and returns the first error.
+// proposeInOrder proposes commands that depend on each other, and returns the first error. It packs as many commands
+// into an entry as fit, and waits for their decisions before it proposes the next entry. It fails if the history epoch
+// differs from epoch, unless epoch is anyEpoch.
 func (l *leaderLoop) proposeInOrder(epoch uint64, commands ...Dated) error {
 	var batch []*pending
 	size := entryOverhead
@@ -201,8 +200,8 @@ func (l *leaderLoop) proposeSystem(ctx context.Context, body attendance.Body) er
 	return err
 }
 
-// beginDay proposes BeginDay if the memberships in effect belong to another local day. That happens after midnight, and
-// after a period without a leader.
+// beginDay proposes BeginDay if the state's group memberships were computed for another day than today. That happens
+// after midnight, and after a period without a leader.
 func (l *leaderLoop) beginDay(ctx context.Context) {
 	due := false
 	err := l.state.View(func(tx *store.ReadTx) error {
@@ -263,14 +262,14 @@ func nextLevel(present, own uint32, others []uint32) uint32 {
 	return level
 }
 
-// leaveFullDisk transfers leadership from a node without disk space to a voter that has some.
-// Without such a voter this node stays the leader, and refuses commands.
+// leaveFullDisk transfers leadership if this node's disk is nearly full and another voter has free space. Without such
+// a voter, this node stays the leader and refuses commands.
 func (l *leaderLoop) leaveFullDisk(ctx context.Context) {
 	if !l.disk.low.Load() {
 		return
 	}
-	// To this server: raft would choose by the log, and two nodes without disk space would
-	// transfer leadership to each other.
+	// Choose the target here. Raft would choose by the log alone, so two nodes with full disks could pass leadership
+	// back and forth.
 	if s, ok := l.transferTarget(func(p peerProbe) bool { return !p.diskLow && p.stall == "" }); ok {
 		if err := l.transferTo(ctx, s.target); err != nil {
 			l.log.Warn("cannot transfer leadership", "to", s.name(), "error", err)

@@ -11,16 +11,21 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// A leader may have been replaced without knowing it, for example during a network partition. If it then returned a
+// read index, the reader could miss the new leader's writes. This file lets a leader prove that it still leads: a
+// majority of the voters must confirm its term after the read began (Raft thesis, §6.4).
+
 // proofTimeout bounds one proof of leadership.
 const proofTimeout = time.Second
 
-// prover runs a proof, of leadership or of the leader's progress, once for all callers that wait. A round serves
-// only callers that came before it began: an older proof proves nothing to them.
+// prover lets concurrent callers share calls to prove. Each call is a round. A caller gets the result of a round that
+// began after its own call, because an earlier result may already be outdated. For example, 100 reads that arrive
+// during one round all share the next round.
 type prover struct {
 	prove func() error
 
 	mu   sync.Mutex
-	next *round // gathers callers; nil when none waits
+	next *round // the round that new callers wait for; nil if no caller waits
 	busy bool
 }
 
@@ -70,8 +75,8 @@ func (p *prover) run() {
 // errNotProven means that no majority of the voters has confirmed the term.
 var errNotProven = errors.New("cannot prove leadership")
 
-// witness is a follower that requests a read index, with the term that it had after its read began. That term is as
-// good as a response to askTerm. The zero value confirms nothing.
+// witness is a follower that requests a read index, and the term that it reports in its request. The follower read that
+// term after its read began, so it counts like a response to askTerm. The zero value confirms nothing.
 type witness struct {
 	id   string
 	term uint64
@@ -91,12 +96,12 @@ func (n *Node) proveLeadership(ctx context.Context, term uint64, reader witness)
 	return n.proof.await(ctx)
 }
 
-// proveByTerms proves leadership by the terms of the voters. A voter that answers with this
-// term has not voted in a later one before the question. If a majority does, no other leader
-// can have been elected in a later term.
+// proveByTerms proves leadership by asking the voters for their terms. A voter that responds with the leader's term had
+// not voted in a later term when the request was sent. If that holds for a majority, no later leader existed at that
+// time.
 //
-// raft's VerifyLeader (v1.8.0) does not prove that: it also counts non-voters, and responses to requests
-// that were sent before the call.
+// Raft's VerifyLeader (v1.8.0) does not prove that: it also counts non-voters, and responses to requests that were sent
+// before the call.
 func (n *Node) proveByTerms() error {
 	c, err := n.configuration()
 	if err != nil {

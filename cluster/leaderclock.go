@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// askClocks probes the voters until a majority, this node included, has reported its time. A
-// leader that cannot reach a majority has nothing to propose to.
+// askClocks probes the voters until a majority, including this node, has reported its time. It returns false if ctx
+// ends first. The wait costs nothing, because a leader cannot commit entries without a majority anyway.
 func (l *leaderLoop) askClocks(ctx context.Context) bool {
 	for ctx.Err() == nil {
 		servers := l.servers()
@@ -27,7 +27,7 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 		}
 		known := 0
 		for asked := voters; asked > 0 && known < voters/2+1; asked-- {
-			if <-answers { // within the timeout of a probe
+			if <-answers { // Every probe ends within its timeout.
 				known++
 			}
 		}
@@ -51,8 +51,9 @@ func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
 	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)
 }
 
-// correctClock records steps of the cluster time. It sets the replicated clock back, and proposes or starts a time
-// correction for the wrong timestamps.
+// correctClock writes the pending steps (starts and jumps) of the cluster time to the log, together with the time
+// corrections that they suggest (offers.go). If the replicated clock is ahead of the cluster time, correctClock also
+// sets it back. The leader refuses ordinary commands until this is done.
 func (l *leaderLoop) correctClock(ctx context.Context) {
 	for l.site.Status().Paused && l.site.Status().Doubt == "" {
 		step, stepped := l.site.NextStep()
@@ -94,7 +95,7 @@ func (l *leaderLoop) correctClock(ctx context.Context) {
 	}
 }
 
-// viewAll runs f on a state that has all entries of this leader, also those that were in flight or not written yet.
+// viewAll waits until all entries that this leader has proposed are visible in state.db, and then runs f on the state.
 func (l *leaderLoop) viewAll(ctx context.Context, f func(*store.ReadTx) error) error {
 	if err := l.wait(l.raft.Barrier(barrierTimeout)); err != nil {
 		return err

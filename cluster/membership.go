@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// membership is this node's part in the Raft group: raft itself, the servers of the group,
-// which of them leads, and the changes that a leader makes to the group.
+// membership is this node's view of the Raft group. It holds the Raft instance, tracks the servers and their leader,
+// and serializes the leader's changes to the configuration.
 type membership struct {
 	self   string // raft server id
 	clock  clock.Clock
@@ -30,12 +30,12 @@ type membership struct {
 	stopping  atomic.Bool
 
 	leaders      *signal                          // wakes at each change of leader
-	readyTerm    atomic.Uint64                    // term whose barrier is applied: this leader may act
+	readyTerm    atomic.Uint64                    // last term in which this leader applied all earlier entries
 	refusedSince atomic.Int64                     // see noteApply; 0 = nothing is refused
 	transfers    atomic.Int32                     // leadership transfers in progress
 	following    atomic.Pointer[leader]           // another node that leads; nil when none is known
-	successor    atomic.Pointer[transport.Target] // leader of the cluster that this server was removed from
-	changing     chan struct{}                    // holds one token: one change of the group at a time
+	successor    atomic.Pointer[transport.Target] // the leader that told this server of its removal
+	changing     chan struct{}                    // lock for configuration changes; contains a value while free
 }
 
 func newMembership(c clock.Clock) *membership {
@@ -47,11 +47,11 @@ func newMembership(c clock.Clock) *membership {
 	return m
 }
 
-// changeTimeout bounds how long raft may take to begin with a change. It waits for the change
-// before to be committed.
+// changeTimeout bounds the wait for Raft to begin a configuration change. Raft begins a change only after the previous
+// change is committed.
 const changeTimeout = 2 * time.Second
 
-// member reports whether raft runs on this node. Before that the field raft is nil.
+// member reports whether Raft has started on this node. Until then, m.raft must not be used.
 func (m *membership) member() bool {
 	select {
 	case <-m.joined:
@@ -197,15 +197,16 @@ func (m *membership) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 	return "", errNoAddress
 }
 
-// leader is another node that leads.
+// leader describes the leader that this node follows. It is never this node itself.
 type leader struct {
 	to    transport.Target
-	life  context.Context // ends when another node leads, or none
+	life  context.Context // ends when this node stops following that leader
 	end   context.CancelFunc
 	since time.Time // when this node learned that it leads
 }
 
-// follow notes which other node leads now, and ends the calls to the one before.
+// follow updates m.following from Raft's current leader. If the leader has changed, it cancels the calls to the
+// previous leader.
 func (m *membership) follow(ctx context.Context) {
 	var now transport.Target
 	if to := m.successor.Load(); to != nil {
@@ -229,7 +230,7 @@ func (m *membership) follow(ctx context.Context) {
 	}
 }
 
-// leaderTarget returns where another node that leads can be reached, if one is known.
+// leaderTarget returns the id and address of the leader. It returns false if no leader is known, or if this node leads.
 func (m *membership) leaderTarget() (transport.Target, bool) {
 	l := m.following.Load()
 	if l == nil {
@@ -238,13 +239,13 @@ func (m *membership) leaderTarget() (transport.Target, bool) {
 	return l.to, true
 }
 
-// answers reports whether a server answered a probe lately; this one always does.
+// answers reports whether a server has responded to a probe within reachableFor. It is always true for this node.
 func (m *membership) answers(id string) bool {
 	return id == m.self || m.peers.get(id).reachable(m.clock.Now())
 }
 
-// replaceable reports whether the others can continue at once when this process ends: it
-// leads, and a majority answers without it.
+// replaceable reports whether this node is the leader, and the other reachable voters are a majority. They could then
+// elect a new leader at once if this process ended.
 func (m *membership) replaceable() bool {
 	if !m.isLeader() {
 		return false
@@ -253,8 +254,8 @@ func (m *membership) replaceable() bool {
 	return others > voters/2
 }
 
-// lock keeps everything else on this node, autopilot included, from changing the
-// configuration until unlock is called. The error is ErrNoLeader when ctx ends first.
+// lock acquires the lock for configuration changes, which autopilot also uses. It returns ErrNoLeader if ctx ends
+// first.
 func (m *membership) lock(ctx context.Context) (unlock func(), err error) {
 	select {
 	case <-m.changing:
@@ -264,8 +265,8 @@ func (m *membership) lock(ctx context.Context) (unlock func(), err error) {
 	}
 }
 
-// change runs f with the configuration while this node may act as the leader and makes no
-// other change. Errors: ErrNoLeader, or f's.
+// change calls f with the current configuration, while it holds the lock for configuration changes. It returns
+// ErrNoLeader if this node cannot act as the leader, and otherwise the error from f.
 func (m *membership) change(ctx context.Context, f func(configuration) error) error {
 	unlock, err := m.lock(ctx)
 	if err != nil {
@@ -282,15 +283,15 @@ func (m *membership) change(ctx context.Context, f func(configuration) error) er
 	return f(c)
 }
 
-// awaitChange waits for a change that raft was asked for. Errors: ErrNoLeader when it was not
-// made, ErrUnknown when it may have been.
+// awaitChange waits for a configuration change. It returns ErrNoLeader if the change was not made, and ErrUnknown if it
+// may have been made.
 func (m *membership) awaitChange(f raft.IndexFuture) error { return applyError(m.wait(f)) }
 
-// wait waits for a future of raft, or for the end of raft, which forgets futures when it shuts
-// down, even those of committed entries. All futures must be waited for here.
+// wait waits until a future completes or Raft has shut down. Use it instead of f.Error, which can block forever: at
+// shutdown, Raft abandons some futures, even those of committed entries.
 func (m *membership) wait(f raft.Future) error {
 	done := make(chan error, 1)
-	go func() { done <- f.Error() }() // stays behind when raft has forgotten the future
+	go func() { done <- f.Error() }() // This goroutine leaks if Raft abandons the future.
 	select {
 	case err := <-done:
 		return err
@@ -312,7 +313,8 @@ func applyError(err error) error {
 	return fmt.Errorf("%w: %w", ErrUnknown, err)
 }
 
-// noteApply records since when Raft refuses every entry because of a leadership transfer that should have ended.
+// noteApply takes the result of an Apply or a Barrier. It sets refusedSince if Raft reports a leadership transfer
+// although no transfer is running, and clears it otherwise; see checkTransfer.
 func (m *membership) noteApply(err error) {
 	// After a transfer has timed out, Raft still waits for its request to the target.
 	isRunning := m.transfers.Load() > 0 || m.transport.Transferring()
@@ -323,9 +325,10 @@ func (m *membership) noteApply(err error) {
 	m.refusedSince.CompareAndSwap(0, m.clock.Now().UnixNano())
 }
 
-// transfer transfers leadership to another voter, transferTo to one server.
+// transfer transfers leadership to another voter.
 func (m *membership) transfer(ctx context.Context) error {
-	// raft chooses by the log, and may choose a silent, cut off, stalled or damaged voter again and again.
+	// Raft chooses the target by its log alone, and may keep choosing an unreachable, stalled or damaged voter. If
+	// there is such a voter, choose the target here.
 	voters, answering := countVoters(m.servers(), func(s server) bool { return m.answers(s.target.ID) })
 	_, unfit := m.fitVoter(func(p peerProbe) bool { return !p.fit() || p.reach.has(reportCutOff) })
 	if unfit || answering < voters {
@@ -336,6 +339,7 @@ func (m *membership) transfer(ctx context.Context) error {
 	return m.awaitTransfer(ctx, m.raft.LeadershipTransfer)
 }
 
+// transferTo transfers leadership to the given server.
 func (m *membership) transferTo(ctx context.Context, to transport.Target) error {
 	return m.awaitTransfer(ctx, func() raft.Future {
 		return m.raft.LeadershipTransferToServer(raft.ServerID(to.ID), raft.ServerAddress(to.Addr))

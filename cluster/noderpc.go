@@ -25,7 +25,7 @@ const (
 	methodAdmit       = "admit"
 	methodRemove      = "remove"
 	methodMeet        = "meet"
-	methodAsk         = "ask/" // and a question
+	methodAsk         = "ask/" // prefix, followed by the name that was passed to Node.Answer
 )
 
 var (
@@ -127,7 +127,8 @@ func (n *Node) noteRefusal(err error) {
 	}
 }
 
-// changeAtLeader asks the leader to change something. It returns any error from askLeader or the leader.
+// changeAtLeader sends the leader a request with side effects, such as a removal. It returns the error from askLeader,
+// or the error that the leader reports.
 func (n *Node) changeAtLeader(ctx context.Context, method string, body []byte) error {
 	raw, err := n.askLeader(ctx, method, body)
 	if err != nil {
@@ -140,8 +141,9 @@ func (n *Node) changeAtLeader(ctx context.Context, method string, body []byte) e
 	return response.code.err()
 }
 
-// TransferLeadership makes the leader, which may be another node, transfer leadership to
-// another voter. It returns when a successor leads, or ErrNoLeader.
+// TransferLeadership makes the leader, which may be another node, transfer leadership to another voter. It waits for
+// the transfer, and returns [ErrNoLeader] if no leader is known or reachable. After other errors, such as [ErrUnknown],
+// the transfer may still take place.
 func (n *Node) TransferLeadership(ctx context.Context) error {
 	if n.isLeader() {
 		return n.transfer(ctx)
@@ -154,7 +156,7 @@ func (n *Node) TransferLeadership(ctx context.Context) error {
 	if !errors.Is(err, ErrUnknown) {
 		return err
 	}
-	// The call gives up when the leader changes, which is the goal.
+	// A change of leader cancels the call, so ErrUnknown may mean success. Check who leads next.
 	for {
 		changed := n.leaders.changed()
 		if _, now := n.raft.LeaderWithID(); now != "" && string(now) != to.ID {

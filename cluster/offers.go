@@ -8,14 +8,25 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file computes the time corrections to propose after a step of the cluster time. Each clock run gets its own
-// proposal, so that an administrator can accept or reject it separately.
+// This file computes the time corrections to propose after the cluster time has jumped. For example, a server starts at
+// 06:40 with a clock that shows 13:40, and the clock is fixed five minutes later. The check-ins dated 13:40 to 13:45
+// should then move back by seven hours.
+//
+// It uses these terms:
+//
+//   - A step is a jump of the time by more than attendance.MaxDrift.
+//   - A run (attendance.ClockRun) is a period without a step or a restart. All its timestamps have the same error.
+//   - A shift (attendance.Shift) is a time correction. It moves the times between From and Until by the amount By.
+//   - An offer is a shift that an administrator must accept or decline. If By is 0, it suggests no amount.
+//
+// The error may be older than the current run. Each run gets its own offer, so that it can be declined separately.
 
 const halfDay = attendance.DayMillis / 2
 
 // maxShifted limits how far back a proposed correction reaches, because a running clock accumulates its error slowly.
 const maxShifted = 7 * attendance.DayMillis
 
+// isDrift reports whether a difference between two times is too small to count as a step.
 func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
 
 // Shifts returns the time corrections that were proposed or in progress when the clock was last adjusted. It returns a
@@ -27,7 +38,8 @@ func (n *Node) Shifts() []attendance.Shift {
 	return nil
 }
 
-// appendStep appends the commands that store a clock step and its time corrections. The leader must be paused.
+// appendStep appends the commands that store a clock step and its time corrections. The leader must refuse other
+// commands meanwhile (siteclock.Status.Paused), so that the state in tx stays current.
 func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Step) ([]attendance.Body, error) {
 	all, err := tx.ClockRuns()
 	if err != nil {
@@ -39,7 +51,7 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	}
 	apart := max((next.Began - current.Began).Abs(), (next.After - current.After).Abs())
 	if next.Step() != 0 && apart < attendance.MinuteMillis {
-		return commands, nil // The last leader has stored it.
+		return commands, nil // The previous leader has already stored this step.
 	}
 
 	if next.IsStart && tx.Meta().Seq >= tx.Meta().FirstSeq { // The state may have lacked entries at the start.
@@ -73,9 +85,13 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	return commands, nil
 }
 
-// shiftBeforeStart returns the proposed correction for the previous run, when a node starts with a time before the
-// stored time. The difference between the two times omits the downtime. So if it roughly reverses the previous run's
-// step, the size of that step is proposed instead.
+// shiftBeforeStart returns the offer for the previous run, last, when the servers start with a time before the last
+// stored time.
+//
+// The difference between these two times understates the error by the downtime. So if the difference roughly reverses
+// the step that began the previous run, the offer reverses that step exactly. For example, a clock is set ahead by
+// seven hours, and is correct again after a restart that takes one hour. The difference is six hours, but the offer is
+// minus seven hours.
 func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	s := attendance.Shift{First: last.First, By: next.Began - next.After, State: attendance.ShiftOffered}
 	s.From, s.Until = last.Began, next.After+1
@@ -101,7 +117,7 @@ func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shif
 		return nil, err
 	}
 
-	for _, s := range withKeptCards(append(slices.Clip(earlier), shift)) {
+	for _, s := range withOfflineScans(append(slices.Clip(earlier), shift)) {
 		s, ok, err := narrow(tx, s, origin)
 		if err != nil {
 			return nil, err
@@ -149,9 +165,13 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 	return []attendance.Shift{s}, nil
 }
 
-// withKeptCards adds a proposed correction for each restart between two runs. While the servers are off, a kiosk dates
-// its scans with the first run's time, and it sends them in the second run. Either run alone may be wrong.
-func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
+// withOfflineScans returns the shifts of consecutive runs, with an additional offer for each restart between two of
+// them.
+//
+// That offer covers the cards that a kiosk scanned while the servers were off. The kiosk dates these scans with the
+// time of the earlier run, but their events belong to the later run. They need a separate offer, because only one of
+// the two runs may be wrong.
+func withOfflineScans(chain []attendance.Shift) (all []attendance.Shift) {
 	for i, s := range chain {
 		if i > 0 {
 			kept := attendance.Shift{First: s.First, Last: s.Last, By: chain[i-1].By, State: attendance.ShiftOffered}
@@ -163,9 +183,11 @@ func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 	return all
 }
 
-// narrow returns the part of a time correction that is worth proposing. ok is false if that part would move nothing.
+// narrow returns the part of a time correction that is worth proposing: at most the last maxShifted of its span, and
+// only the last hour if the machine seems to have been paused. origin is the run in which the error began. ok is false
+// if that part would move nothing.
 func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_ attendance.Shift, ok bool, err error) {
-	if s.From < s.Until { // A device with whole seconds dates a card of the first second before the beginning.
+	if s.From < s.Until { // Round down, because some devices truncate the time of a scan to whole seconds.
 		s.From -= s.From % 1000
 	}
 	if s.Until-s.From > maxShifted {
@@ -186,8 +208,10 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 	return s, ok, err
 }
 
-// wasPaused reports whether a forward step suggests a virtual machine that was paused overnight. Correcting the whole
-// run would move its scans from 06:40 to 15:20 into the night. Only the last scans can have followed the pause.
+// wasPaused reports whether a forward step suggests a virtual machine that was paused overnight, and whose clock was
+// correct until then. For example, a machine runs from 06:40 to 15:20, and its clock jumps ahead by 15 hours when it
+// resumes the next morning. Correcting the whole run would move the first day's scans into the night. first is the time
+// of the earliest event that s would move.
 func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
 	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
 }
@@ -214,7 +238,7 @@ func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zon
 func shiftsBefore(
 	all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone,
 ) (offers []attendance.Shift, origin attendance.ClockRun) {
-	if !isDrift(all.Current().Began - shift.From) { // The run is not stored, or a source has vouched for a part.
+	if !isDrift(all.Current().Began - shift.From) { // The run is not stored, or shift covers only its end.
 		return nil, attendance.ClockRun{Began: shift.From, After: shift.From}
 	}
 	first := len(all) - 1
@@ -232,9 +256,14 @@ func shiftsBefore(
 	return offersOverRestarts(all[first:], shift, z), all.Current()
 }
 
-// offersOverRestarts returns proposed corrections for the runs that only restarts separate from the current run.
+// offersOverRestarts returns offers for the earlier runs that only restarts separate from the current run, oldest
+// first. The current run is the last of all, and shift is its correction. An offer suggests the same amount only if its
+// run probably had the same error.
+//
+// There are two kinds of error. A clock that keeps running with a wrong time has the same error in every run. A clock
+// with a flat battery stands still while the machine is off, so its error grows with each restart.
 func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
-	// A clock that stands still gets neither ahead, nor behind by whole days.
+	// A clock that stood still cannot be ahead, and is unlikely to be behind by a whole number of days.
 	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
 	hasStoodOvernight := !isOfRunningClock && shift.By > halfDay
 
@@ -253,7 +282,7 @@ func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z atte
 			break
 		}
 
-		// The error may have begun at a start, or with a power cut. Only a person knows that.
+		// If the error of this run is uncertain, the administrator must supply the amount.
 		hasSameError := isOfRunningClock || mayHaveStood && !wouldBeNight
 		if !isSameDay || !hasSameError {
 			offer.By = 0
@@ -263,11 +292,12 @@ func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z atte
 	return offers
 }
 
-// amendOffers returns the open proposals that would move data into a run, adjusted by that run's own correction.
+// amendOffers returns the open offers that would move timestamps into the run into. It adds shift.By to their amounts,
+// because that run has turned out to be wrong, too.
 //
-// For example, a clock is set from Monday 15:30 to Tuesday 15:30, and then to 06:50. Monday's check-ins are now wrong
-// by 15 h 20 min instead of a day. A proposal is declined if the steps cancel out, or if it came from a start whose own
-// clock turns out to have been slow.
+// For example, a clock is set from Monday 15:30 to Tuesday 15:30, and then back to Tuesday 06:50. Monday's check-ins
+// are then wrong by 15 h 20 min instead of a day. An offer is declined if the steps cancel out, or if it came from a
+// start whose own clock turns out to have been behind.
 func amendOffers(tx *store.ReadTx, into attendance.ClockRun, shift attendance.Shift) ([]attendance.Shift, error) {
 	all, err := tx.Shifts()
 	if err != nil {

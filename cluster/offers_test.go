@@ -186,7 +186,7 @@ func TestCardsFromARestartGetTheirOwnCorrection(t *testing.T) {
 	before, after := offer(10, 400, 410, 0), offer(20, 440, 450, -12)
 	after.State = attendance.ShiftRunning
 	kept := offer(20, 410, 440, 0)
-	got, want := withKeptCards([]attendance.Shift{before, after}), []attendance.Shift{before, kept, after}
+	got, want := withOfflineScans([]attendance.Shift{before, after}), []attendance.Shift{before, kept, after}
 	if !slices.Equal(got, want) {
 		t.Errorf("offers %+v, want %+v", got, want)
 	}

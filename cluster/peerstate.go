@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
+// This file lets a node publish small values to the other members without writing to the Raft log, so it also works
+// without a leader. Each value, called a state, is stored under a topic. For example, the winner of an election
+// publishes its timings under the topic "election".
+
 // Limits of published states.
 const (
 	MaxPeerState     = 32 << 10 // bytes of one state
@@ -26,7 +30,7 @@ const (
 // ErrPeerState means that a state cannot be published; it is wrapped with the reason.
 var ErrPeerState = errors.New("state cannot be published")
 
-// PeerState is what another member has published last on a topic.
+// PeerState is the value that another member last published on a topic.
 type PeerState struct {
 	Node string // name of the member
 	ID   string // its raft server id
@@ -36,14 +40,14 @@ type PeerState struct {
 	At time.Time
 }
 
-// Publish replaces this node's state on a topic. All members that can be reached have it
-// within about half a second; an empty body withdraws it. States are forgotten when the node
-// stops, those of two topics may arrive in any order, and one that is replaced soon may never
-// arrive: do not use them as messages. Publish copies the body and does not block on another
-// node.
+// Publish replaces this node's state on a topic, or withdraws it if body is empty. Reachable members receive the state
+// within about half a second. Publish copies body, and never waits for another node.
 //
-// Errors: ErrPeerState when the body has more than MaxPeerState bytes, when the topic does not
-// have 1 … 64 bytes, or when there are more than MaxTopics.
+// Do not use states as messages. They are lost when the node stops, different topics may arrive in any order, and a
+// state that is replaced quickly may never arrive.
+//
+// Publish returns ErrPeerState if body exceeds MaxPeerState bytes, if topic is empty or exceeds 64 bytes, or if the
+// node would have more than MaxTopics topics.
 func (n *Node) Publish(topic string, body []byte) error {
 	switch {
 	case topic == "" || len(topic) > maxTopicName:
@@ -71,16 +75,17 @@ func (n *Node) PeerStates(topic string) []PeerState {
 	return out
 }
 
-// peerStates is what this node has published and what it has received. States travel with the
-// probe: the request names the newest version that the sender has, and the response carries
-// the delta. So nothing is sent twice, a member that was away gets the newest at once, and the
-// publisher tracks no per-peer state.
+// peerStates holds the states that this node has published and received.
+//
+// States travel with the probes. Each change increases the publisher's version. A probe request contains the last
+// version that its sender has received, and the response contains the states that have changed since. The publisher
+// therefore needs no record of what each peer has received.
 type peerStates struct {
 	mu       sync.Mutex
-	version  uint64               // counts own changes
+	version  uint64               // increases with each change of own
 	own      map[string]published // an empty body means withdrawn
 	received map[string]received  // by server id
-	changes  uint64               // counts what was received
+	changes  uint64               // increases with each change of received
 }
 
 type published struct {
@@ -88,8 +93,8 @@ type published struct {
 	version uint64
 }
 
-// received is the states of one peer. A new generation is a new start of the peer, which has
-// forgotten what it published before.
+// received holds the states of one peer. They are discarded when the peer's generation increases, because a peer
+// forgets its states when it restarts.
 type received struct {
 	generation uint64
 	version    uint64
@@ -123,8 +128,7 @@ func (s *peerStates) of(id, topic string) (PeerState, bool) {
 	return PeerState{Node: transport.NodeName(id), ID: id, Body: p.body, At: r.at}, len(p.body) > 0
 }
 
-// known returns the body of a probe of one peer. It names the states of that peer that this node has:
-// "generation.version".
+// known returns the body of a probe request to a peer: "generation.version" of the last states received from that peer.
 func (s *peerStates) known(id string) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -132,7 +136,8 @@ func (s *peerStates) known(id string) []byte {
 	return fmt.Appendf(nil, "%d.%d", r.generation, r.version)
 }
 
-// delta encodes what the sender of a probe does not have yet.
+// delta encodes the states that the sender of a probe lacks. known is the body of its request, and generation is this
+// node's generation.
 func (s *peerStates) delta(generation uint64, known string) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()

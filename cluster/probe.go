@@ -13,17 +13,19 @@ import (
 	"github.com/hadir-school/hadir/internal/latency"
 )
 
-// Each member probes the others. The answers are for people, for the watchdog, for autopilot and for the
-// time; they change no membership.
+// A probe is an RPC that returns a node's status: its role, log position, disk and clock. Each member probes all others
+// every probeEvery. The responses supply Node.Status, the stall watchdog, autopilot and the cluster time. A failed
+// probe never removes a server.
 const (
 	probeEvery = 500 * time.Millisecond
 	// probeTimeout is scaled by Config.RaftMultiplier: a new leader proposes only after a majority has answered.
 	probeTimeout = time.Second
-	// reachableFor is not scaled. Probes overlap, so the responses of a slow peer still arrive once per probeEvery.
+	// reachableFor is how long a peer counts as reachable after a response. It is not scaled: probes overlap, so even a
+	// slow peer's responses arrive once per probeEvery.
 	reachableFor = 2 * time.Second
 )
 
-// peers is what the other members answered last.
+// peers stores the last probe response of each other member.
 type peers struct {
 	mu     sync.Mutex
 	byID   map[string]peerProbe
@@ -32,16 +34,17 @@ type peers struct {
 	contacts contacts
 }
 
+// peerProbe is a peer's last response to a probe, with this node's measurements of that call.
 type peerProbe struct {
 	probe
-	at     time.Time         // when the answer came
-	asked  time.Time         // middle of the call, when the peer read its clock
-	doubt  attendance.Millis // half of the round trip
-	answer bool
-	behind bool // it lacked entries that were committed before the question
+	at          time.Time         // when the answer came
+	asked       time.Time         // middle of the call, which estimates when the peer read its clock
+	uncertainty attendance.Millis // maximum error of that estimate: half of the round trip
+	answer      bool              // whether the peer has ever responded
+	behind      bool              // whether the peer lacked entries that were committed before the request
 
 	trips     *latency.Window  // shared by the successive probes of one peer
-	roundTrip latency.Estimate // of trips, when the response arrived
+	roundTrip latency.Estimate // the estimate from trips when the response arrived
 }
 
 func (p *peers) put(id string, got peerProbe) {
@@ -74,8 +77,8 @@ func (p *peers) keep(member func(id string) bool) {
 // reachable reports whether the peer answered lately.
 func (p peerProbe) reachable(now time.Time) bool { return p.answer && now.Sub(p.at) <= reachableFor }
 
-// promotable reports whether a server wants a vote and may have one: node.db of it records
-// that it may not lose its log.
+// promotable reports whether a server may become a voter: it is reachable, is settled (see identity.settle), and is not
+// a permanent non-voter.
 func (m *membership) promotable(id string) bool {
 	p := m.peers.get(id)
 	return p.reachable(m.clock.Now()) && p.settled && !p.nonVoter
@@ -111,7 +114,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	start := n.clock.Now()
 	raw, err := n.call(ctx, s.target, methodProbe, n.peers.states.known(s.target.ID))
 	if err != nil {
-		return false // the last answer gets older
+		return false // The previous response stays, and expires after reachableFor.
 	}
 	p, states, err := decodeProbeResponse(raw)
 	if err == nil {
@@ -128,7 +131,8 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	trips := cmp.Or(n.peers.get(s.target.ID).trips, new(latency.Window))
 	trips.Add(now, trip)
 	n.peers.put(s.target.ID, peerProbe{
-		probe: p, at: now, asked: start.Add(trip / 2), doubt: attendance.Millis(trip.Milliseconds()/2 + 1), answer: true,
+		probe: p, at: now, answer: true,
+		asked: start.Add(trip / 2), uncertainty: attendance.Millis(trip.Milliseconds()/2 + 1),
 		behind: max(p.lastIndex, p.commit) < committed, // after a snapshot the log may end before the commit index
 		trips:  trips, roundTrip: trips.Estimate(now),
 	})
@@ -176,7 +180,8 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	return p, sections[sectionStates], nil
 }
 
-// flagSection returns a section that is empty for false, as is one that an older version did not send.
+// flagSection encodes a boolean as a section of a probe response. False is an empty section, so it is also the value
+// for an older version that omits the section.
 func flagSection(set bool) []byte {
 	if set {
 		return []byte{1}
@@ -213,27 +218,28 @@ type probe struct {
 	commit    uint64
 	applied   uint64
 	seq       uint64
-	wall      attendance.Millis // the clock of its machine
+	wall      attendance.Millis // its system clock; see reportedWall
 	version   string
 	level     uint32
 	startedAt attendance.Millis
 	http      string
-	lastIndex uint64 // of the log
-	lastTerm  uint64 // of the log
-	settled   bool   // may not lose its log
-	nonVoter  bool   // wants no vote
-	diskLow   bool   // refuses commands
-	free      uint64 // bytes left on its disk
-	health    Health // of the leader
-	unhealthy []string
-	stall     Stall       // in a section of its own
-	damaged   bool        // in a section of its own
-	paired    bool        // in a section of its own
-	reach     reachReport // in a section of its own
-	clockTerm uint64      // the last term in which it compared the clocks as leader; in a section of its own
+	lastIndex uint64   // of the log
+	lastTerm  uint64   // of the log
+	settled   bool     // see identity.settle
+	nonVoter  bool     // see Config.NonVoter
+	diskLow   bool     // refuses commands
+	free      uint64   // bytes left on its disk
+	health    Health   // of the cluster; only a leader reports it
+	unhealthy []string // ids of the servers that the leader's autopilot finds unhealthy
 
-	site     *siteProbe       // in a section of its own; nil for a node of 0.3.0
-	logWrite latency.Estimate // in a section of its own
+	// Each of the remaining fields is sent in a separate section of the response, which older versions omit.
+	stall     Stall
+	damaged   bool
+	paired    bool
+	reach     reachReport
+	clockTerm uint64     // the last term in which it compared the clocks as leader
+	site      *siteProbe // nil for version 0.3.0
+	logWrite  latency.Estimate
 }
 
 func (p probe) encode() []byte {

@@ -15,15 +15,18 @@ import (
 // promoted together. Without this limit, two new voters with wrong clocks could outvote a correct clock.
 const MaxPairClockOff = time.Minute
 
-// candidate is a non-voter that has caught up and may have a vote.
+// candidate is a non-voter that has caught up and may be promoted. It is unrelated to a candidate in an election.
 type candidate struct {
 	raft.Server
 	paired   bool // see Config.Paired
 	clockOff time.Duration
 }
 
-// nextVoters returns the candidates to promote now, in order. Paired ones leave an odd number of voters: one completes
-// an even number, and two extend an odd one.
+// nextVoters returns the candidates to promote now, in order. voters is the current number of voters.
+//
+// Unpaired candidates are promoted first, without conditions. Paired candidates (Config.Paired) are promoted only if
+// the number of voters ends up odd: one candidate if there are two voters, and two candidates if there is one voter or
+// three. Candidates with more accurate clocks are preferred.
 func nextVoters(voters int, ready []candidate) []candidate {
 	alone := slices.DeleteFunc(slices.Clone(ready), func(c candidate) bool { return c.paired })
 	if len(alone) > 0 || len(ready) == 0 {
@@ -42,8 +45,8 @@ func nextVoters(voters int, ready []candidate) []candidate {
 	return nil
 }
 
-// dueVoters returns the servers of a configuration to promote now. The library's promoter skips the stabilisation
-// time on a new leader; this one always waits for it.
+// dueVoters returns the servers to promote now. It always waits for Config.Stabilization, unlike autopilot's own
+// promoter, which skips that wait on a new leader.
 func (l *leaderLoop) dueVoters(c configuration, state *autopilot.State) []candidate {
 	now := l.clock.Now()
 	var ready []candidate
@@ -57,7 +60,7 @@ func (l *leaderLoop) dueVoters(c configuration, state *autopilot.State) []candid
 	return nextVoters(c.voters(), ready)
 }
 
-// promote makes a server a voter. The caller holds the lock of changes.
+// promote makes a server a voter. The caller holds the lock for configuration changes.
 func (l *leaderLoop) promote(s raft.Server) error {
 	if err := l.awaitChange(l.raft.AddVoter(s.ID, s.Address, unconditional, changeTimeout)); err != nil {
 		return err
@@ -67,8 +70,9 @@ func (l *leaderLoop) promote(s raft.Server) error {
 	return nil
 }
 
-// promotePaired promotes the servers that are due, one directly after the other. The first promotion of a pair
-// commits only with that server, so all of them must answer once more before it.
+// promotePaired promotes the servers that are due, in immediate succession. It probes them all first, because the
+// cluster has an even number of voters between two promotions. With two voters, for example, nothing commits unless the
+// new voter responds.
 func (l *leaderLoop) promotePaired(ctx context.Context, c configuration, state *autopilot.State) error {
 	due := l.dueVoters(c, state)
 	for _, s := range due {

@@ -5,14 +5,15 @@ import (
 	"time"
 )
 
-// Raft needs only the connections that the leader opens, but followers forward commands over their own. So raft keeps
-// a leader behind a firewall, although no other node can use it. This file decides when such a node gives way.
+// This file detects a node that can open connections but not accept them, as behind a firewall. Raft would keep such a
+// node as its leader, because replication uses only the connections that the leader opens. However, the followers could
+// not forward commands to it. The node therefore resigns if another voter can lead instead.
 
 // reachReport is the section of a probe's response in which a node reports on its connections.
 type reachReport uint8
 
 const (
-	reportSent    reachReport = 1 << iota // unset for a node of 0.5.0 or older
+	reportSent    reachReport = 1 << iota // always set, except by 0.5.0 and older, which send no report
 	reportBlocked                         // it cannot connect to the sender of the probe
 	reportCutOff                          // it could not lead: it lacks two-way contact with a working majority
 )
@@ -67,7 +68,8 @@ func (m *membership) blockedFrom(id string) bool {
 	return p.role != Joining && p.role != Stopping
 }
 
-// isUnreachable reports whether running voters cannot connect to this node, and the remaining ones are no majority.
+// isUnreachable reports whether some running voters cannot connect to this node, and the voters that can are not a
+// majority.
 func (m *membership) isUnreachable(servers []server) bool {
 	_, blocked := countVoters(servers, func(s server) bool { return m.blockedFrom(s.target.ID) })
 	return blocked > 0 && !isMajority(servers, func(s server) bool {
@@ -76,8 +78,8 @@ func (m *membership) isUnreachable(servers []server) bool {
 	})
 }
 
-// yieldsAsUnreachable reports whether a majority cannot reach this node, and could use another voter as its leader.
-// Without such a voter an unreachable leader is better than none: it still decides the commands of its own clients.
+// yieldsAsUnreachable reports whether a majority cannot reach this node, and another voter could lead instead. Without
+// such a voter, an unreachable leader should stay, because it still decides the commands of its own clients.
 func (m *membership) yieldsAsUnreachable() bool {
 	servers := m.servers()
 	if !m.isUnreachable(servers) {
@@ -99,8 +101,9 @@ type reachWatch struct {
 	backoff             time.Duration
 }
 
-// judgeReach returns whether this node must resign or stay out of elections because it is unreachable. If the others
-// fail to elect a leader, the node stands again, and each further resignation waits twice as long.
+// judgeReach reports whether this node must resign, or abstain from elections, because it is unreachable. If the other
+// nodes fail to elect a leader, this node becomes a candidate again. It then waits firstBackoff before it resigns
+// again, and twice as long each further time.
 func (w *watchdog) judgeReach(s progressSample) (resign, abstain bool) {
 	r := &w.reach
 	if !s.yieldsAsUnreachable {

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
+// This file records why this node cannot communicate with a peer that is running, for example because their cluster
+// keys differ. Without that record, the status would show the peer as down, and the operator would look for the wrong
+// problem.
+
 // Cause is the reason why two running nodes cannot communicate. Every cause requires action by an operator.
 type Cause string
 
@@ -94,8 +98,8 @@ func (n *Node) noteDial(to transport.Target, protocol transport.Protocol, err er
 	}
 }
 
-// causeOf returns the cause of a failed connection attempt, or "" if it may end by itself: the peer is down, starts,
-// or has a new disk.
+// causeOf returns the cause of a failed connection attempt. It returns "" for failures that need no operator, such as a
+// peer that is down, is starting, or has a new disk.
 func causeOf(err error, own transport.Cluster) Cause {
 	refused, hasPeer := errors.AsType[*transport.RefusedError](err)
 	switch {
@@ -185,8 +189,8 @@ func (r recentRefusals) list() []Refusal {
 	return slices.Compact(out)
 }
 
-// excludes reports whether the refusals keep this node from decisions that other nodes can make. leader is the server
-// id of the leader that it knows. A leader never dials itself, so it is never excluded.
+// excludes reports whether the other nodes can decide commands while they refuse this node; see Status.Excluded. leader
+// is the server id of the known leader, or "". A leader never dials itself, so it is never excluded.
 func (r recentRefusals) excludes(servers []server, leader string, quorum int) bool {
 	if leader != "" {
 		// Raft's connection from the leader works, but commands travel over node RPC.

@@ -50,8 +50,8 @@ func (n *Node) attemptRemove(ctx context.Context, who string) error {
 	return n.changeAtLeader(ctx, methodRemove, []byte(who))
 }
 
-// removeServer removes a server as the leader. If that is this node it transfers leadership
-// and returns ErrNoLeader, so that the caller asks the next one.
+// removeServer removes a server, and must run on the leader. If the server is this node, it transfers leadership
+// instead and returns ErrNoLeader, so that the caller retries at the new leader.
 func (n *Node) removeServer(ctx context.Context, who string) error {
 	return n.change(ctx, func(c configuration) error {
 		s, err := c.named(who)
@@ -80,9 +80,9 @@ func (n *Node) removeServer(ctx context.Context, who string) error {
 // ErrRemoved is wrapped in the error that is passed to [Config.Halt] when this server stops after its removal.
 var ErrRemoved = errors.New("this server was removed from its cluster")
 
-// watchRemoval stops this server after it was removed. The leader does not talk to removed
-// servers, so a member without a leader asks the others that it knows, from its own
-// configuration and from gossip.
+// watchRemoval stops this server once it has been removed. The leader stops contacting a removed server, which
+// therefore only notices that it has no leader. After staleAfter without a leader, watchRemoval asks the other servers
+// in turn whether this server is still a member.
 func (n *Node) watchRemoval(ctx context.Context) {
 	since := n.clock.Now() // the last time that there was a leader
 	for next := 0; ; next++ {
@@ -103,7 +103,8 @@ func (n *Node) watchRemoval(ctx context.Context) {
 	}
 }
 
-// leave retires this server, which was removed, unless check-ins wait that only it has.
+// leave retires this server after its removal, and reports whether it did. While check-ins wait in its outbox, the
+// server keeps running instead, and forwards them to leader.
 func (n *Node) leave(leader transport.Target) (left bool) {
 	first := n.successor.Swap(&leader) == nil
 	var outbox store.OutboxDepth

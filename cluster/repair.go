@@ -14,11 +14,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A node with a damaged state.db replaces that one file by a checked copy from another member. Its identity, votes,
-// log and outbox stay, so raft's promises hold throughout. Until then it keeps its snapshots and its log as they are:
-// they are what a person can rebuild the state from.
+// A node with a damaged state.db replaces that file with a verified copy from another member (statecopy.go). It keeps
+// its identity, votes, log and outbox, so the repair does not affect Raft's guarantees. Until the repair succeeds, the
+// node takes no snapshots and does not compact its log, because an operator may need both to rebuild the state.
 
-// catchUpTimeout bounds the wait for this node's log to have the last entry of a copy.
+// catchUpTimeout bounds the wait for this node's log to reach the last entry that a copy contains.
 const catchUpTimeout = 30 * time.Second
 
 var errNoSource = errors.New("no other node with healthy data answers")
@@ -26,10 +26,10 @@ var errNoSource = errors.New("no other node with healthy data answers")
 // damaged reports whether damage was found in this node's state.db.
 func (r *replica) damaged() bool { return r.state.Damage() != nil }
 
-// fit reports whether a peer could lead, or send a copy of its state.
+// fit reports whether a server is neither stalled nor damaged, so that it could lead or send a copy of its state.
 func (p probe) fit() bool { return p.stall == "" && !p.damaged }
 
-// canLead reports whether the server's state and disk give it no reason to transfer leadership again.
+// canLead reports whether a server is fit and has disk space. Any other server would give up leadership again at once.
 func (p probe) canLead() bool { return p.fit() && !p.diskLow }
 
 // repairer repairs the state of a node. It runs in takeSnapshots, so no snapshot or purge shortens the log meanwhile.
@@ -69,7 +69,7 @@ func (r *repairer) repair(ctx context.Context) (healthy bool) {
 	return true
 }
 
-// repairFromAny tries the other members, and returns the name of the one that has helped.
+// repairFromAny tries to get a copy from each fit member in turn, and returns the name of the member that supplied it.
 func (n *Node) repairFromAny(ctx context.Context) (from string, failed error) {
 	for _, s := range n.servers() {
 		if p := n.peers.get(s.target.ID); s.self || !p.reachable(n.clock.Now()) || !p.fit() {
@@ -93,7 +93,7 @@ func (n *Node) repairFrom(ctx context.Context, s server) error {
 		return err
 	}
 	copied := bufio.NewReader(n.readCopy(ctx, s, delivered))
-	if _, err := copied.Peek(1); err != nil { // Receive would call a refusal a damaged backup
+	if _, err := copied.Peek(1); err != nil { // Receive would report a failed request as a damaged backup.
 		return err
 	}
 	path, header, err := store.Receive(ctx, copied, n.cfg.DataDir, n.state.Options())
@@ -106,8 +106,9 @@ func (n *Node) repairFrom(ctx context.Context, s server) error {
 	return nil
 }
 
+// installCopy replaces state.db with the copy at path. If the copy is ahead of this node's log, it waits for the log.
 func (n *Node) installCopy(ctx context.Context, path string, header store.Header) error {
-	// The free pages of the copy may have data that this node has purged already.
+	// The copy's free pages may contain deleted data that this node has already purged, so the purge must run again.
 	if err := n.own.SetPurged(0); err != nil {
 		return err
 	}
@@ -138,8 +139,9 @@ func (n *Node) successorOfDamaged() (server, bool) {
 	return n.transferTarget(peerProbe.canLead)
 }
 
-// openState opens state.db. A member of a group sets a file aside that is too damaged to open: raft then rebuilds the
-// state from the newest snapshot and the log. A single node leaves that decision to a person.
+// openState opens state.db. If the file is too damaged to open, and this node has ever had a peer, openState renames
+// the file and starts with an empty state. Raft then rebuilds the state from the newest snapshot and the log. A node
+// without peers returns the error instead, and leaves the decision to an operator.
 func (n *Node) openState() (err error) {
 	path := n.path(datadir.State)
 	opts := store.Options{
@@ -157,8 +159,8 @@ func (n *Node) openState() (err error) {
 	return err
 }
 
-// dropDamagedFile deletes what openState has set aside, once the rebuilt state is up to date. The file has personal
-// data that no purge reaches.
+// dropDamagedFile deletes the file that openState has renamed, once the rebuilt state is up to date. The file contains
+// personal data, and no purge would erase it.
 func (n *Node) dropDamagedFile() {
 	if n.Freshness().Stale {
 		return
@@ -168,8 +170,8 @@ func (n *Node) dropDamagedFile() {
 	}
 }
 
-// dropRefusedSnapshot deletes a damaged snapshot from the leader. raft stores one before it restores it, and would
-// begin the next start with it.
+// dropRefusedSnapshot deletes a snapshot from the leader that has turned out to be damaged. Raft stores a snapshot
+// before it loads it, and would try to load it again at the next start.
 func (n *Node) dropRefusedSnapshot(reason error) {
 	if !n.member() {
 		return // raft is starting with a snapshot of its own

@@ -19,21 +19,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A restore replaces the state of a cluster that was just founded by a backup. All checks come
-// before the first change:
+// A restore replaces the state of a newly bootstrapped cluster with a backup. All checks come before the first change:
 //
-//  1. The leader receives the backup into a file of its own and proves it.
-//  2. In that file it makes the state one of this cluster: with its id, a new epoch, a raft index
-//     above all that this cluster and the old one have used, new session keys, a [store.Loss], and
-//     the event that reports the restore.
-//  3. It stops accepting commands and checks again that the cluster is empty.
-//  4. It makes the others non-voters. hashicorp/raft applies a user's snapshot to the leader
-//     before any other server has it: a leader that died then would come back with another history
-//     than the rest, on a longer log. As the only voter it cannot differ from a majority.
-//  5. It passes the state to raft. When the snapshot has its final name on this disk, the cluster
-//     is the restored one; a process that ends before that leaves the empty one.
-//  6. The others get the snapshot and become voters again: by this process, or, if it has ended, by
-//     autopilot.
+//  1. The leader receives the backup into a separate file, and verifies it.
+//  2. It rewrites that file for this cluster. The state gets the cluster's id, a new history epoch, a Raft index above
+//     all that either cluster has used, new session keys, a [store.Loss], and an event that records the restore.
+//  3. It stops accepting commands, and checks again that the cluster is empty.
+//  4. It demotes the other voters. hashicorp/raft installs a restored snapshot on the leader before any follower has
+//     it. If the leader crashed at that moment, the others could continue with a different history. That is impossible
+//     while the leader is the only voter.
+//  5. It passes the state to Raft. The restore takes effect when the snapshot gets its final name on the leader's disk.
+//     If the process ends before that, the cluster stays empty.
+//  6. The other members receive the snapshot, and the leader promotes them again. If its process ends first, autopilot
+//     promotes them later.
 
 // Errors returned by [Node.Restore]. After any of them, the cluster is unchanged.
 var (
@@ -57,16 +55,16 @@ type Restored struct {
 type restorer struct {
 	*Node
 	offered
-	one     sync.Mutex   // one restore at a time
+	one     sync.Mutex   // held during a restore
 	gate    sync.RWMutex // see appendEntry
 	running bool         // nothing may be proposed; guarded by gate
 }
 
 const (
-	// restoreCopies is how many files of the state's size exist at a time: what was received and
-	// its snapshot, raft's copy of that, and the state that it becomes.
+	// restoreCopies is the number of files of the state's size that a restore needs at once: the prepared snapshot,
+	// Raft's copy of that snapshot, and the new state.db.
 	restoreCopies = 3
-	// settleTimeout bounds the wait for the others to have the state.
+	// settleTimeout bounds the wait for the other members to receive the restored state.
 	settleTimeout = 30 * time.Second
 )
 
@@ -100,7 +98,7 @@ func (r *restorer) restore(ctx context.Context, backup io.Reader, by string) (Re
 	}
 	defer r.one.Unlock()
 	if err := r.check(ctx); err != nil {
-		return Restored{}, err // before a long transfer
+		return Restored{}, err // Fail early, before the long transfer. install checks again.
 	}
 	keys, err := r.cfg.Keys.BackupKeys()
 	if err != nil {
@@ -161,7 +159,7 @@ func (r *restorer) check(ctx context.Context) error {
 	return err
 }
 
-// prepared is a backup that was made a state of this cluster, as a snapshot in a file.
+// prepared describes a snapshot file that contains a backup, rewritten for this cluster.
 type prepared struct {
 	path   string
 	size   int64
@@ -172,8 +170,10 @@ type prepared struct {
 	seq    uint64
 }
 
+// prepare receives and verifies a backup, and converts it to a snapshot file for this cluster. The caller must delete
+// that file.
 func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (prepared, error) {
-	// The header is not proven yet. It is good enough to refuse a backup before a long transfer.
+	// The header is verified only with the whole backup, but it suffices to refuse a backup before a long transfer.
 	var start bytes.Buffer
 	h, err := store.ReadHeader(io.TeeReader(backup, &start))
 	if err != nil {
@@ -204,8 +204,8 @@ func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (pr
 	return p, nil
 }
 
-// adopt makes the received state at path one of this cluster and writes it as a snapshot into
-// another file.
+// adopt rewrites the received state at path for this cluster, and writes the result as a snapshot to a new file,
+// p.path.
 func (r *restorer) adopt(ctx context.Context, path string, p *prepared, by string) error {
 	state, err := store.OpenState(path, r.state.Options())
 	if err != nil {
@@ -218,6 +218,8 @@ func (r *restorer) adopt(ctx context.Context, path string, p *prepared, by strin
 	return errors.Join(err, state.Close())
 }
 
+// renew gives a received state this cluster's id and members, a new history epoch, and a Raft index above all that were
+// used so far. It then applies the commands of Config.Renew and the audit event for the restore, and fills in p.
 func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	own, err := r.meta()
 	if err != nil {
@@ -269,10 +271,10 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	return err
 }
 
-// applyCommands applies commands to a state that no node uses, as an entry that no log has: a
-// snapshot covers it. It returns the last event.
+// applyCommands applies commands to a state that is not in use yet, as the entry at index. That entry is in no log,
+// because the snapshot covers it. applyCommands returns the sequence number of the last event.
 func (r *restorer) applyCommands(state *store.State, before store.Meta, index uint64, commands []attendance.Command) (seq uint64, err error) {
-	// At the replicated clock: a wrong wall clock would move that for good.
+	// Use the backup's replicated clock as the entry's time. A wrong system clock would advance it permanently.
 	entry, err := attendance.NewEntry(before.Level, before.Cluster, before.Clock, r.cfg.Rand)
 	if err != nil {
 		return 0, err
@@ -319,10 +321,10 @@ func (r *restorer) encode(ctx context.Context, state *store.State, p *prepared) 
 func (r *restorer) install(ctx context.Context, p prepared) (others []raft.Server, err error) {
 	r.refuseCommands(true)
 	defer r.refuseCommands(false)
-	defer r.keepTime() // The backup may put the time in doubt.
-	// No other change of the members until raft has the state.
+	defer r.keepTime() // The backup's replicated clock may contradict the cluster time.
+	// Block other configuration changes until Raft has installed the state.
 	err = r.change(ctx, func(c configuration) error {
-		// What was proposed before is applied, or never will be.
+		// After the barrier, no earlier proposal can still change the state.
 		if err := r.wait(r.raft.Barrier(barrierTimeout)); err != nil {
 			return fmt.Errorf("%w: %w", ErrNoLeader, err)
 		}
@@ -347,7 +349,7 @@ func (r *restorer) refuseCommands(refuse bool) {
 	r.running = refuse
 }
 
-// passToRaft makes raft take the prepared state.
+// passToRaft installs the prepared snapshot through raft.Raft.Restore.
 func (r *restorer) passToRaft(ctx context.Context, p prepared) error {
 	f, err := os.Open(p.path)
 	if err != nil {
@@ -362,20 +364,20 @@ func (r *restorer) passToRaft(ctx context.Context, p prepared) error {
 	case errors.Is(err, raft.ErrNotLeader):
 		err = fmt.Errorf("%w: %w", ErrNoLeader, err)
 	case err != nil:
-		// The disk has failed or the process ends: what is on this disk decides.
+		// The disk has failed or the node is stopping. The restore has succeeded if the snapshot reached the disk.
 		err = fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 	return errors.Join(err, f.Close())
 }
 
-// futureOf is a call of raft as a raft.Future.
+// futureOf adapts a blocking function to raft.Future, so that membership.wait can wait for it.
 type futureOf func() error
 
 // Error implements raft.Future.
 func (f futureOf) Error() error { return f() }
 
-// demoteOthers makes this leader the only voter. It returns the others that were voters, as far
-// as it got.
+// demoteOthers makes this leader the only voter. It returns the voters that it has tried to demote, even after an
+// error.
 func (r *restorer) demoteOthers(c configuration) (others []raft.Server, err error) {
 	previous := uint64(unconditional)
 	for _, s := range c.servers {
@@ -416,8 +418,8 @@ func (r *restorer) awaitVoters(ctx context.Context, others []raft.Server, index 
 	}
 }
 
-// promote makes servers voters again when they have applied an index, as long as this node leads.
-// It does not block. Autopilot would do the same, later, and does if this process ends.
+// promote starts a goroutine that makes each server a voter again once it has applied index. The goroutine ends if this
+// node loses leadership. Autopilot then promotes the remaining servers, only more slowly.
 func (r *restorer) promote(servers []raft.Server, index uint64) {
 	r.wg.Go(func() {
 		servers = slices.Clone(servers)

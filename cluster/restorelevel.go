@@ -10,19 +10,22 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// checkLevels returns ErrIncomplete if a member's binary is too old for a backup. Otherwise it returns a reader for the
-// whole backup. Such a member could not read the state, or would delete old data that ChoiceLevel protects.
+// checkLevels returns ErrIncomplete if a reachable member's binary is too old for a backup. It reads the backup's
+// header, and returns a reader that yields the whole backup again.
+//
+// A member must support the backup's command level. A backup from below RetentionLevel needs even ChoiceLevel, because
+// older binaries would delete its old data without waiting for an administrator's consent.
 func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
 	var start bytes.Buffer
 	h, err := store.ReadHeader(io.TeeReader(backup, &start))
 	whole := io.MultiReader(&start, backup)
 	if errors.Is(err, store.ErrBackup) {
-		return whole, nil // the leader reports the damage after its other checks, whichever node was asked
+		return whole, nil // The leader reports the damaged backup later, after its other checks.
 	}
 	if err != nil {
 		return nil, err
 	}
-	needed := min(h.Level, attendance.Level) // the leader refuses a higher one
+	needed := min(h.Level, attendance.Level) // The leader refuses a backup above its own level.
 	if needed < attendance.RetentionLevel {
 		needed = attendance.ChoiceLevel
 	}

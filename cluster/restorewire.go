@@ -15,8 +15,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// restoreErrors numbers the errors of Restore, append only. Others are unknown. A number with two
-// errors is decoded as the first.
+// This file forwards a restore from a follower to the leader. A backup is too large for one request, so the follower
+// offers it under an id and sends only that id (methodRestore). While that call is open, the leader fetches the backup
+// from the follower in parts (methodBackup).
+
+// restoreErrors assigns numbers to the errors of Restore, for the node RPC. The numbers must never change. Any other
+// error is sent as unknownRestore, and decoded as ErrUnknown. If two errors share a number, it is decoded as the first.
 var restoreErrors = []struct {
 	number uint64
 	err    error
@@ -27,7 +31,7 @@ var restoreErrors = []struct {
 
 const unknownRestore = 100
 
-// remoteError is an error of another node: its text, and the error that it matches.
+// remoteError is an error from another node. It keeps the original text, and matches a sentinel error under errors.Is.
 type remoteError struct {
 	text string
 	is   error
@@ -36,7 +40,7 @@ type remoteError struct {
 func (e *remoteError) Error() string { return e.text }
 func (e *remoteError) Unwrap() error { return e.is }
 
-// restoreAtLeader asks the leader for a restore, one hop. The leader reads the backup from this node.
+// restoreAtLeader asks the leader to restore a backup, and offers the backup for the duration of the call.
 func (r *restorer) restoreAtLeader(ctx context.Context, backup io.Reader, by string) (Restored, error) {
 	to, ok := r.leaderTarget()
 	if !ok {
@@ -56,6 +60,7 @@ func (r *restorer) restoreAtLeader(ctx context.Context, backup io.Reader, by str
 	return done, failed
 }
 
+// serve is the leader's side of restoreAtLeader.
 func (r *restorer) serve(ctx context.Context, peer transport.Peer, body []byte) ([]byte, error) {
 	sections, err := decodeSections(body, 2)
 	if err != nil {
@@ -90,7 +95,7 @@ func (o *offered) offer(id []byte, backup io.Reader) {
 
 const backupPart = 256 << 10 // bytes
 
-// serveBackup responds with the next part of an offered backup, and with nothing at its end.
+// serveBackup returns the next part of the offered backup. An empty part marks the end.
 func (o *offered) serveBackup(id []byte) ([]byte, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

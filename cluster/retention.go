@@ -14,10 +14,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// prunePause separates two steps of a deletion, so that check-ins get most of the time.
+// This file deletes expired or erased personal data, in two stages. To prune is to delete rows from the replicated
+// state: the leader proposes Prune commands, each of which deletes a small batch. To purge is to remove the remaining
+// traces from one node's files: the free pages of its databases, its old snapshots and its log.
+
+// prunePause is the delay between two steps of a deletion or a time correction. It leaves most of the time to
+// check-ins.
 const prunePause = 20 * time.Millisecond
 
-// prune proposes the due steps of time corrections and of the daily Prune, until ctx ends.
+// prune proposes the commands that dueStep returns, one at a time, until ctx ends.
 func (l *leaderLoop) prune(ctx context.Context) {
 	reportHold := sync.OnceFunc(func() {
 		l.log.Warn("old coordinates and school years are kept until an administrator chooses for how long",
@@ -44,8 +49,9 @@ func (l *leaderLoop) prune(ctx context.Context) {
 	}
 }
 
-// dueStep returns the next step of a time correction or a deletion, or nil. Until the time is settled, only erasures
-// continue.
+// dueStep returns the command that continues a running time correction or a due deletion, or nil if there is no work.
+// While the cluster time is too uncertain to tell what has expired (View.IsSettled), it returns Prune only if a user is
+// being erased.
 func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	shifts, err := tx.Shifts()
 	if err != nil {
@@ -65,11 +71,11 @@ func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	return nil, nil
 }
 
-// purge removes the data of finished deletions from this node's files, unless it has done so: from the databases,
-// the snapshots and the log. It may be interrupted anywhere, and then begins again.
+// purge removes the data of finished deletions from this node's databases, snapshots and log. It does nothing if the
+// last deletion is already purged. It is safe to interrupt, because the next call starts over.
 func (n *Node) purge(ctx context.Context) error {
 	var index uint64
-	var unfinished bool // Each step of the erasure of coordinates moves the index. They need a settled time.
+	var unfinished bool // Expired coordinates are still being deleted, and each step would need another purge.
 	if err := n.state.View(func(tx *store.ReadTx) (err error) {
 		index = tx.Retention().PurgeIndex
 		unfinished, err = tx.LocationsDue(tx.DayAt(tx.Meta().Clock))
@@ -102,7 +108,8 @@ func (n *Node) purge(ctx context.Context) error {
 	return nil
 }
 
-// wipe calls the Wipe method of a file until the readers of older states have ended.
+// wipe calls try, the Wipe method of a database, and retries while open read transactions still use the free pages. Any
+// other failure halts the node, except for a cancellation or for damage that will be repaired.
 func (n *Node) wipe(ctx context.Context, try func(context.Context) error) error {
 	err := try(ctx)
 	for errors.Is(err, store.ErrPagesInUse) && n.pause(ctx, pollEvery, nil) == nil {

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A disk can corrupt data that is rarely read, and the damage would then spread to snapshots and backups unnoticed.
+// Each node therefore scrubs its state.db: it slowly reads and checks the whole file. repair.go handles the damage
+// found.
+
 // ScrubPolicy controls the background scan that checks all of state.db for corruption.
 type ScrubPolicy struct {
 	// Pause is the delay after each step. A step checks 1,000 events or 512 KiB of pages. Optional: 100 ms.
@@ -30,13 +34,13 @@ func (p ScrubPolicy) orDefault() ScrubPolicy {
 }
 
 const (
-	firstScrub     = time.Minute // servers of schools may never run for a whole day
+	firstScrub     = time.Minute // short, because a school's server may be switched off every night
 	scrubPoll      = time.Second
 	compareTimeout = 10 * time.Minute
 )
 
-// scrub looks for damage until ctx ends: by the policy, and when a read has failed. Each pass is followed by a
-// comparison with the other nodes, as soon as the cluster is idle.
+// scrub scans state.db until ctx ends: as often as the ScrubPolicy says, and after a read has failed. After each pass,
+// it compares the state with the other nodes as soon as the cluster is idle.
 func (n *Node) scrub(ctx context.Context) {
 	policy := n.cfg.Scrub
 	quiet := min(policy.Every, firstScrub)
@@ -59,7 +63,7 @@ func (n *Node) scrub(ctx context.Context) {
 	}
 }
 
-// scrubOnce is one pass. The state keeps the damage that it finds, and repair reports it.
+// scrubOnce scans state.db once. Any damage is recorded in n.state, where the repairer finds and logs it.
 func (n *Node) scrubOnce(ctx context.Context) {
 	start := n.clock.Now()
 	err := n.state.Scrub(func() error { return n.pause(ctx, n.cfg.Scrub.Pause, nil) })
@@ -70,9 +74,11 @@ func (n *Node) scrubOnce(ctx context.Context) {
 	}
 }
 
-// compareIdle compares the state hashes at an index, for the rows that have no checksum. This node is damaged if a
-// majority of the voters agrees on another hash. It reports whether a majority has answered at that index. Hashing
-// holds a transaction for seconds, which costs nothing while no node writes.
+// compareIdle compares this node's state hash at index with those of the other voters, to detect damage in rows that
+// have no checksum. It marks the state as damaged if a majority of the voters agrees on a different hash. It returns
+// false if too few voters responded at that index, and the comparison should be repeated.
+//
+// Hashing keeps a read transaction open for seconds, so call compareIdle only while the cluster is idle.
 func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
 	var voters int
 	var asked []server
@@ -84,7 +90,7 @@ func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
 			asked = append(asked, s)
 		}
 	}
-	majority := max(2, voters/2+1) // one against one proves nothing
+	majority := max(2, voters/2+1) // If only two nodes differ, either may be the damaged one.
 	if len(asked) < majority {
 		return false
 	}
@@ -102,7 +108,7 @@ func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
 		case c.Err != "":
 			continue
 		case c.State == own.State:
-			return true // damage does not strike twice in the same way
+			return true // Two nodes would not be damaged in the same way.
 		}
 		answers++
 		if votes[c.State]++; votes[c.State] == majority {

@@ -15,8 +15,13 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// This file lets members find each other after their addresses have changed, for example because the router has
+// assigned new addresses overnight. To meet a member is to connect to its peer port, exchange the current addresses,
+// and merge the gossip lists. The other members then learn the new addresses by gossip.
+
 const (
-	// searchEvery is below the time of an election, so a first leader seldom waits for a former address.
+	// searchEvery is the interval between two searches for missing members. It is shorter than an election, so the
+	// first leader after a start rarely waits for a member at an outdated address.
 	searchEvery = 400 * time.Millisecond
 	meetTimeout = 3 * time.Second
 )
@@ -24,8 +29,8 @@ const (
 // ErrOwnAddress means that the host passed to [Node.Find] leads to this node itself.
 var ErrOwnAddress = errors.New("the address is that of this node")
 
-// search meets the members that gossip does not list. At first it meets all of them: they may still list this node at
-// a former address.
+// search meets the members that gossip does not list, until ctx ends. Its first round meets all members, because they
+// may still know this node by an old address.
 func (n *Node) search(ctx context.Context) {
 	for all := true; ; all = false {
 		addrs := n.searchAddrs(all)
@@ -43,7 +48,8 @@ func (n *Node) search(ctx context.Context) {
 	}
 }
 
-// searchAddrs returns where the missing members, or all others, were last seen and where they were admitted.
+// searchAddrs returns the addresses at which the missing members were admitted and last seen. If all is true, it
+// includes the members that gossip lists.
 func (n *Node) searchAddrs(all bool) (addrs []string) {
 	c, err := n.configuration()
 	if err != nil {
@@ -115,8 +121,9 @@ func (n *Node) meetAll(ctx context.Context, addrs []string) (met []transport.Tar
 	return met, failed
 }
 
-// meet exchanges addresses with the member at a peer address, and joins its gossip. It accepts any member, because a
-// router may have given one the address of another. The handshake proves the key, the cluster and the server id.
+// meet exchanges addresses with the member at a peer address, joins its gossip, and returns its server id. It accepts
+// any member there, because the router may have swapped the addresses of two members. The handshake verifies the
+// cluster key, the cluster id and the server id.
 func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, meetTimeout)
 	defer cancel()
@@ -125,7 +132,8 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 	if hasPeer && refusal.Remote {
 		peer = refusal.Peer
 	}
-	// This includes a server that is older or refuses this node. The probes must go there, and they act on a refusal.
+	// Record the address even if the member has refused this node or is too old for this RPC. The probes then go to
+	// that address, and report the refusal.
 	if peer.ID != n.self && peer.ClusterID == n.clusterID().String() {
 		n.book.put(transport.Target{ID: peer.ID, Addr: addr})
 	}
@@ -146,7 +154,7 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 		return "", err
 	}
 
-	// The two reach each other without gossip, and the search repeats this.
+	// A failure is harmless: the two nodes can communicate without gossip, and the next search tries again.
 	if err := n.gossip.Join(string(sections[0])); err != nil {
 		n.log.Debug("cannot join the gossip of a member", "peer", peer.ID, "error", err)
 	}

@@ -10,8 +10,9 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// unconditional is the previous index of a change that raft makes whatever its configuration is. raft (v1.8.0) does
-// not reveal the index of that configuration.
+// unconditional is the prevIndex argument that makes Raft apply a configuration change to whatever configuration is
+// current. Raft (v1.8.0) does not reveal the index of its current configuration, so a real index is known only after a
+// change.
 const unconditional = 0
 
 // configuration is the servers of the Raft group at one moment.
@@ -79,8 +80,8 @@ func (c configuration) voters() int {
 	return voters
 }
 
-// checkRemoval returns ErrQuorumAtRisk unless a majority of the voters that would remain
-// answers: without one nothing could be decided, not even that the server comes back.
+// checkRemoval returns ErrQuorumAtRisk unless a majority of the remaining voters is reachable. Without that majority,
+// the cluster could commit nothing after the removal, not even a change that adds the server again.
 func (c configuration) checkRemoval(id string, answers func(id string) bool) error {
 	leaving, known := c.find(id)
 	if !known {

@@ -2,8 +2,7 @@ package cluster
 
 import "sync"
 
-// signal is an event that repeats: changed returns a channel that is closed at the next one.
-// Use newSignal.
+// signal broadcasts a recurring event to any number of waiting goroutines. Create it with newSignal.
 type signal struct {
 	mu sync.Mutex
 	ch chan struct{}
@@ -11,15 +10,15 @@ type signal struct {
 
 func newSignal() *signal { return &signal{ch: make(chan struct{})} }
 
-// changed returns the channel of the next event. Call it before reading the state that the
-// event is about, or a change in between is missed.
+// changed returns a channel that is closed at the next call to wake. To avoid missing a change, call changed before
+// reading the state that the event is about.
 func (s *signal) changed() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.ch
 }
 
-// wake wakes all that wait.
+// wake wakes all waiting goroutines.
 func (s *signal) wake() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

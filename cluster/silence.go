@@ -7,13 +7,16 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// A follower gives up a leader that has been silent for the heartbeat timeout. Raft checks that timeout only at random
-// moments, up to two timeouts apart, and the first candidate is refused until a second follower has checked, too. The
-// followers therefore trigger the check as soon as the timeout has passed, one after the other. The pre-vote still
-// applies, so a follower with a bad link cannot depose a leader that the others can reach.
+// This file shortens the failover after a leader has fallen silent. Raft checks the heartbeat timeout only at random
+// moments, up to two timeouts apart. The first candidate is also refused until a second follower has noticed the
+// timeout. Each follower therefore triggers the check itself when the timeout has passed. They take turns, so that they
+// do not split the vote: with a timeout of 500 ms, the first checks after 500 ms, and the second about 40 ms later.
+//
+// The pre-vote still applies, so a follower with a bad link cannot depose a leader that the others can reach.
 
-// checkSilence makes raft check its contact with the leader if it is this node's turn. It returns the time until the
-// next call. While the leader responds, that is the next tick, which needs no wake-up of its own.
+// checkSilence makes Raft check the heartbeat timeout if the leader is silent and this node's turn has come. It returns
+// the time until it should be called again. While the leader responds, that is the next regular tick, so an idle node
+// needs no extra wake-up.
 func (n *Node) checkSilence(t timeouts) time.Duration {
 	untilTick := clock.UntilTick(n.clock, watchEvery)
 	role, _, leader := n.role()
@@ -36,7 +39,8 @@ func (n *Node) checkSilence(t timeouts) time.Duration {
 	return untilTick
 }
 
-// placeAfter returns the position of this node among the voters other than a leader, or -1.
+// placeAfter returns this node's position among the voters, not counting leader. It returns -1 if this node is not
+// among them.
 func (n *Node) placeAfter(leader string) int {
 	others := slices.DeleteFunc(n.servers(), func(s server) bool { return !s.voter || s.target.ID == leader })
 	return slices.IndexFunc(others, func(s server) bool { return s.self })

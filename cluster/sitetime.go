@@ -15,20 +15,24 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file connects the node to package siteclock, which determines the cluster time. It collects the inputs from
+// state.db and from the probes, adjusts the clock twice a second, and encodes the probe sections about the time.
+
 // timekeeper adjusts the clock of this node.
 type timekeeper struct {
 	site      *siteclock.Clock
-	adjusting sync.Mutex // held from the read of the state to the adjustment, so that no older reading comes later
+	adjusting sync.Mutex // held during keepTime, so that older inputs never overwrite newer inputs
 
 	shifts atomic.Pointer[[]attendance.Shift] // see Node.Shifts
 
-	adjusted time.Time     // when that was last done
-	uptime   time.Duration // of the machine at that time
-	woke     time.Time     // when it was last found to have slept, or its clock to have jumped
+	adjusted time.Time     // time of the last adjustment
+	uptime   time.Duration // the machine's uptime at the last adjustment
+	woke     time.Time     // when noteSleep last detected a sleep or a forward jump
 }
 
-// noteSleep finds out whether the machine has slept since the last adjustment. The monotonic clock stands still then,
-// so earlier probes seem recent. A paused virtual machine shows only a jump of its clock.
+// noteSleep detects whether the machine has slept since the last adjustment. The monotonic clock stops during sleep, so
+// probes from before the sleep would still seem recent. For a paused virtual machine, the only sign is a forward jump
+// of the wall clock.
 func (t *timekeeper) noteSleep(now time.Time) {
 	_, uptime := t.site.Boot()
 	awake := now.Sub(t.adjusted)
@@ -42,8 +46,8 @@ func (t *timekeeper) noteSleep(now time.Time) {
 // Clock returns the clock that provides the cluster time. All components must use it instead of [Config.Clock].
 func (n *Node) Clock() *siteclock.Clock { return n.site }
 
-// keepTime adjusts the clock: by the leader, or else by the clocks of the voters. A node without an agreed time first
-// takes the time of a voter that has one.
+// keepTime adjusts this node's cluster time. A follower copies the leader's time. Any other node computes the time from
+// the voters' clocks. A node that has no agreed time yet first copies it from a voter, if a voter has one.
 func (n *Node) keepTime() {
 	n.adjusting.Lock()
 	defer n.adjusting.Unlock()
@@ -73,13 +77,14 @@ func (n *Node) keepTime() {
 	n.logTime(before, n.site.Status(), e.Stored)
 }
 
-// storedEvidence reads what the state knows about the time. It omits the last gap if the voters have agreed. If only
-// the time corrections or the gap cannot be read, it returns the rest with the error.
+// storedEvidence reads the inputs for a clock adjustment from state.db, and updates n.shifts. It reads Evidence.Gap
+// only if agreed is false, because the gap matters only at startup. If the time corrections or the gap are unreadable,
+// it returns the other fields together with the error.
 func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 	err = n.state.View(func(tx *store.ReadTx) error {
 		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
 		if e.Stored == beforeGenesis || n.cfg.Genesis != nil && !n.cfg.Founded(tx) {
-			e.Stored = 0 // The times of an unfinished founding come from no clock.
+			e.Stored = 0 // The timestamps of an unfinished setup were not read from a clock; see genesis.go.
 		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
 		e.Sleeps = n.cfg.MaySleep
@@ -99,7 +104,7 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 	return e, err
 }
 
-// isRecent reports whether a peer has answered lately, and since this machine last slept.
+// isRecent reports whether a peer is reachable, and its last response is newer than this machine's last sleep.
 func (n *Node) isRecent(p peerProbe, now time.Time) bool {
 	return p.reachable(now) && !p.asked.Before(n.woke)
 }
@@ -120,7 +125,8 @@ func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, boo
 	return view, view.Agreed || view.Doubt != "" && !isVoter
 }
 
-// votersTime returns an agreed time that fits the last stored time. A voter may have missed a step or a restore.
+// votersTime returns the agreed time of another voter, if that time is plausible given the replicated clock, stored.
+// The check is needed because the voter may have missed a step or a restore.
 func votersTime(voters []peerProbe, stored attendance.Millis, now time.Time) (siteclock.View, bool) {
 	for _, p := range voters {
 		if v := p.view(now); v.Agreed && stored-siteclock.Tolerance <= v.Time && v.Time <= stored+siteclock.MaxGap {
@@ -200,8 +206,9 @@ func (n *Node) encodeSiteProbe() (section, details []byte) {
 	return attendance.EncodeRow(p.fields()...), attendance.EncodeRow(&site.Checked, &site.Machine)
 }
 
-// decodeSite reads the sections of encodeSiteProbe. A node of 0.3.0 sends neither. One of 0.4.0 sends the first, and
-// reports --trust-clock as a time source, so only the word of a person counts there.
+// decodeSite decodes the sections from encodeSiteProbe. Version 0.3.0 sends neither section, and 0.4.0 sends only the
+// first. 0.4.0 also reports --trust-clock as if it were a time source, so its time counts as confirmed only if an
+// operator has entered it.
 func (p *probe) decodeSite(section, details []byte) error {
 	if len(section) == 0 {
 		return nil
@@ -235,14 +242,15 @@ func (p *probe) decodeClockTerm(section []byte) error {
 	return nil
 }
 
-// timeAt returns what a clock that showed t in the probe shows now. As far as the round trip explains a difference from
-// now, there is none.
+// timeAt returns the current time of a peer's clock that showed t in the probe. That time is known only to within
+// p.uncertainty, and timeAt returns the possible value that is closest to now. For example, with a round trip of 100
+// ms, a clock that seems 30 ms ahead counts as equal.
 func (p peerProbe) timeAt(t attendance.Millis, now time.Time) attendance.Millis {
 	t += attendance.Millis(now.Sub(p.asked).Milliseconds())
-	return min(max(attendance.MillisOf(now), t-p.doubt), t+p.doubt)
+	return min(max(attendance.MillisOf(now), t-p.uncertainty), t+p.uncertainty)
 }
 
-// view returns the time of the site on the peer. It is zero for a node of 0.3.0.
+// view returns the peer's cluster time. It returns the zero View for version 0.3.0.
 func (p peerProbe) view(now time.Time) siteclock.View {
 	if p.site == nil {
 		return siteclock.View{}
@@ -252,7 +260,8 @@ func (p peerProbe) view(now time.Time) siteclock.View {
 	return view
 }
 
-// voter returns the peer's own clocks. Its name identifies the machine, even after it has joined again.
+// voter returns the peer's own clock readings. It identifies the peer by its name, which stays the same if the machine
+// rejoins with an empty disk.
 func (p peerProbe) voter(now time.Time) siteclock.Voter {
 	r := siteclock.Reading{Time: p.wall}
 	if p.site != nil {
@@ -262,7 +271,8 @@ func (p peerProbe) voter(now time.Time) siteclock.Voter {
 	return siteclock.Voter{Reading: r, ID: p.name, Machine: p.timeAt(p.wall, now)}
 }
 
-// clockAhead returns by how much the clock of the peer's machine is ahead of another one, at least.
+// clockAhead returns how far the peer's system clock is ahead of now, after allowing for the round trip. It is negative
+// if that clock is behind.
 func (p peerProbe) clockAhead(now time.Time) time.Duration {
 	return (p.timeAt(p.wall, now) - attendance.MillisOf(now)).Duration()
 }

@@ -16,8 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A snapshot is a copy of state.db, so a damaged one can be written again. raft only reports that it cannot read it:
-// a leader then fails to bring a follower up to date, and a node fails to start.
+// This file replaces damaged snapshots. Raft only reports that it cannot read a snapshot: a leader then fails to bring
+// a follower up to date, and a node fails to start. A snapshot is a copy of state.db, so the node can usually write a
+// new snapshot instead.
 
 var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: " +
 	"put back state.db if it was moved, else " + advice.NewNode)
@@ -38,9 +39,10 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	return s.FileSnapshotStore.List()
 }
 
-// mendSnapshot replaces the snapshots of a running node after the newest one was missed or found damaged. After an
-// error the next call tries again, because a single node never reads its snapshot again.
-func (n *Node) mendSnapshot() error {
+// replaceDamagedSnapshot writes a new snapshot if the newest snapshot has turned out to be missing or damaged, and
+// deletes the older snapshots. After an error, the next call tries again. Waiting for another failed read would not do,
+// because a single node reads its snapshot only at startup.
+func (n *Node) replaceDamagedSnapshot() error {
 	if !n.snapshots.unreadable.Swap(false) && (!n.snapshots.listed.Swap(false) || n.listsLastSnapshot()) {
 		return nil
 	}
@@ -55,23 +57,26 @@ func (n *Node) mendSnapshot() error {
 	return err
 }
 
+// listsLastSnapshot reports whether the snapshot directory still contains the last snapshot that Raft knows, or a newer
+// one.
 func (n *Node) listsLastSnapshot() bool {
-	last, _ := transport.LastSnapshot(n.raft) // first, because snapshots only get newer
+	last, _ := transport.LastSnapshot(n.raft) // Read this first, so that a new snapshot cannot cause a false alarm.
 	return n.snapshotIndex() >= last
 }
 
-// verifySnapshot reads the newest snapshot, so that mendSnapshot learns of its damage.
+// verifySnapshot reads the newest snapshot, so that replaceDamagedSnapshot learns of its damage.
 func (n *Node) verifySnapshot() {
 	list, err := n.snapshots.List()
 	if err != nil || len(list) == 0 {
-		return // mendSnapshot detects the missing snapshot
+		return // replaceDamagedSnapshot detects the missing snapshot
 	}
 	if _, in, err := n.snapshots.Open(list[0].ID); err == nil {
 		_ = in.Close() // it was only read
 	}
 }
 
-// unverified is a snapshot store whose Open skips the checksum, which takes as long as the history is.
+// unverified is a snapshot store whose Open skips the checksum. Verifying the checksum reads the whole snapshot, which
+// would delay the start.
 type unverified struct{ *snapshotStore }
 
 // Open implements raft.SnapshotStore for fsm.CheckStart. It returns nil metadata, which CheckStart does not use.
@@ -80,9 +85,11 @@ func (s unverified) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return nil, in, err
 }
 
-// checkFiles checks with fsm.CheckStart that the files of the node fit together, and reports whether the state must be
-// restored from the snapshot. It leaves the checksum of a snapshot to verifySnapshot if the state has all of its
-// entries, and the start finds nothing wrong.
+// checkFiles runs fsm.CheckStart, which checks that the state, the log and the snapshots are consistent. It reports
+// whether the state must be restored from the snapshot.
+//
+// Usually the state already contains everything in the newest snapshot. If the check then passes, the snapshot's
+// checksum is left to verifySnapshot, which runs after the start.
 func (n *Node) checkFiles(logExisted bool, newest snapshotName) (restore bool, err error) {
 	m, err := n.meta()
 	if err != nil {
@@ -97,8 +104,7 @@ func (n *Node) checkFiles(logExisted bool, newest snapshotName) (restore bool, e
 	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
 }
 
-// checkStart checks the files of the node before a start. It first replaces a damaged snapshot, if state.db and the log
-// allow it.
+// checkStart is like checkFiles, but also replaces a damaged snapshot if state.db and the log allow that.
 func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	newest, err := n.snapshots.newest()
 	if err != nil {
@@ -113,7 +119,7 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 		return false, err
 	}
 	listed := n.snapshotIndex()
-	needed := n.snapshots.unreadable.Swap(false) || first > listed+1 // raft cannot start
+	needed := n.snapshots.unreadable.Swap(false) || first > listed+1 // Raft cannot start without a new snapshot.
 	if !needed && listed >= newest.index {
 		return restore, refusal
 	}
@@ -130,8 +136,9 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
 }
 
-// rewriteSnapshot replaces a damaged snapshot before raft starts. It returns errSnapshotLost unless the state matches
-// the snapshot or the log continues it: otherwise a new snapshot would hide that entries are missing.
+// rewriteSnapshot replaces a damaged snapshot with a snapshot of state.db, before Raft starts. It returns
+// errSnapshotLost unless the state equals the damaged snapshot or the log continues the state. In any other case, a new
+// snapshot would hide that entries are missing.
 func (n *Node) rewriteSnapshot(damaged snapshotName) error {
 	m, err := n.meta()
 	if err != nil {
@@ -162,7 +169,8 @@ func (n *Node) rewriteSnapshot(damaged snapshotName) error {
 	return nil
 }
 
-// hasState reports whether the name or the header of a damaged snapshot shows that it was taken of a state.
+// hasState reports whether a snapshot contains exactly the state with the metadata m. It relies on the snapshot's name
+// or header, because the rest may be damaged.
 func (s *snapshotStore) hasState(name snapshotName, m store.Meta) bool {
 	if name.index == m.Applied && name.term == m.Term {
 		return true

@@ -10,11 +10,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A snapshot from the leader is stored, and then unpacked beside the old state.db. If that fills the disk, the next
-// write stops the node or breaks its outbox, and a start must unpack the snapshot again. So the node refuses a
-// snapshot that leaves no room for its state, and the leader tries again later.
+// A follower stores a snapshot from the leader, and then unpacks it next to the old state.db. If that filled the disk,
+// the next write would stop the node or break its outbox, and a restart would unpack the snapshot again. The node
+// therefore refuses a snapshot if there is no room to unpack it, and the leader tries again later.
 
-// raftSnapshots is the snapshot store that raft uses.
+// raftSnapshots is the snapshot store that Raft uses. It adds the check for disk space to snapshots from the leader.
 type raftSnapshots struct {
 	*snapshotStore
 	node *Node
@@ -28,7 +28,7 @@ func (s raftSnapshots) Create(version raft.SnapshotVersion, index, term uint64, 
 		return nil, err
 	}
 	sink, err := s.snapshotStore.Create(version, index, term, c, configurationIndex, trans)
-	if err != nil || index <= s.node.raftApplied() { // one of this node's own state is not unpacked
+	if err != nil || index <= s.node.raftApplied() { // A snapshot of this node's own state is never unpacked.
 		return sink, err
 	}
 	return &incomingSink{SnapshotSink: sink, node: s.node}, nil
@@ -42,13 +42,14 @@ func (m *membership) raftApplied() uint64 {
 	return m.raft.AppliedIndex()
 }
 
-// incomingSink checks the room for the state after the header and after each snapshotStep.
+// incomingSink writes a snapshot from the leader, and fails if there is no room to unpack it. It checks as soon as it
+// has the header, and again after every snapshotStep bytes.
 type incomingSink struct {
 	raft.SnapshotSink
 	node *Node
 
-	start            []byte // until it has the header
-	state            uint64 // bytes, by the header
+	start            []byte // the first bytes, kept until the header is complete
+	state            uint64 // size of the unpacked state in bytes; 0 until the header is read
 	written, checkAt int
 }
 

@@ -50,23 +50,29 @@ func (p SnapshotPolicy) orDefault() SnapshotPolicy {
 	return p
 }
 
-// due reports whether the log has grown enough for a state of that size.
+// due reports whether a log that has grown by the given number of bytes needs a snapshot. state is the size of
+// state.db.
 func (p SnapshotPolicy) due(grown, state int64) bool {
 	return grown >= max(p.MinGrowth, int64(p.Share*float64(state)))
 }
 
-// isLong reports whether a log of so many entries and bytes costs a start too much, beside a state of a size.
+// isLong reports whether reading the log would delay the next start too much. entries and grown are the number and the
+// bytes of the entries after the newest snapshot, and state is the size of state.db. lull reports whether the node is
+// idle, which lowers the limit; see SnapshotPolicy.Entries.
 func (p SnapshotPolicy) isLong(entries uint64, grown, state int64, lull bool) bool {
 	length := (entries + uint64(grown)/bytesPerEntry) / uint64(1+state/largeState)
 	return length >= p.Entries || lull && length > p.Entries/lullShare
 }
 
 const (
-	// bytesPerEntry is how many bytes of commands cost a start as much as one more entry.
+	// bytesPerEntry is the number of command bytes that delay a start as much as one additional entry.
 	bytesPerEntry = 4 << 10
-	// largeState keeps a large site from writing one snapshot after the other.
+	// largeState is the size of state.db for which the limit on entries grows by SnapshotPolicy.Entries. Without that,
+	// a large site would write snapshots continuously.
 	largeState = 2 << 30
-	// A lull is lullAfter without an entry, or a start after restAfter. A shorter outage may end within a rush.
+	// A lull is an idle period, in which a snapshot disturbs no check-ins. It begins after lullAfter without an entry,
+	// or when the node starts restAfter or more after its last entry. A shorter outage may end during the morning rush.
+	// In a lull, the limit on entries is divided by lullShare.
 	lullAfter = time.Minute
 	restAfter = time.Hour
 	lullShare = 5
@@ -79,20 +85,20 @@ const (
 	snapshotRate = 64 << 20
 	snapshotStep = 1 << 20
 
-	// snapshotGrace is how long a node that stops lets a snapshot go on.
+	// snapshotGrace is how long a stopping node waits for a snapshot in progress before it aborts the snapshot.
 	snapshotGrace = time.Second
 
 	never = math.MaxUint64 // disables Raft's threshold, which ignores disk space and rollbacks
 )
 
-// growth follows the log after the newest snapshot.
+// growth tracks how much the log has grown since the newest snapshot, and how long it has been idle.
 type growth struct {
 	bytes   int64
 	idle    time.Duration // counted in rounds, so that a step of the clock changes nothing
 	written uint64
 }
 
-// note ends a round. written is LogStore.Written.
+// note updates g once per round of takeSnapshots. written is the result of LogStore.Written.
 func (g *growth) note(written uint64) {
 	g.idle += snapshotEvery
 	if written > g.written {
@@ -101,8 +107,9 @@ func (g *growth) note(written uint64) {
 	}
 }
 
-// takeSnapshots takes snapshots by the policy, after deletions and after damage, until ctx ends. A damaged state
-// is repaired first. What can wait, waits until the node has started.
+// takeSnapshots does all maintenance of the snapshots, until ctx ends. In each round, it repairs a damaged state.db,
+// replaces a damaged snapshot, purges deleted data, and takes a snapshot if the SnapshotPolicy calls for it. Work that
+// is not urgent waits until the node has caught up after its start.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	limit := logs.NewLimit(n.clock.Now)
 	repairs := repairer{Node: n, limit: limit}
@@ -125,7 +132,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			}
 		}
 		wait := clock.UntilTick(n.clock, snapshotEvery)
-		if err := n.mendSnapshot(); err != nil && ctx.Err() == nil {
+		if err := n.replaceDamagedSnapshot(); err != nil && ctx.Err() == nil {
 			n.log.Warn("cannot replace a damaged snapshot yet", "error", err)
 			wait = snapshotAgain
 		}
@@ -146,8 +153,8 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 	}
 }
 
-// shortensStart reports whether the next start needs a snapshot, and whether taking it leaves enough disk space and
-// keeps a rollback possible.
+// shortensStart reports whether to take a snapshot to speed up the next start. It returns false if that would prevent a
+// rollback or leave too little disk space.
 func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
 	lull := grown.idle >= lullAfter
 	if n.migration != nil || !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {

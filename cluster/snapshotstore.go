@@ -20,12 +20,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// snapshotStore is the directory of raft's snapshots.
+// snapshotStore extends Raft's file snapshot store with the detection of damage; see snapshotdamage.go.
 type snapshotStore struct {
 	*raft.FileSnapshotStore
 	dir string
 
-	unreadable, listed atomic.Bool // since the last check for damage
+	unreadable, listed atomic.Bool // whether Open has failed, or List was called, since the last check for damage
 }
 
 func (n *Node) openSnapshots() error {
@@ -61,7 +61,8 @@ func (s *snapshotStore) names() ([]snapshotName, error) {
 	return names, err
 }
 
-// newest returns the last of names by index, and the zero value if there is none.
+// newest returns the snapshot with the highest index, even if it is unreadable. It returns the zero value if there is
+// none.
 func (s *snapshotStore) newest() (snapshotName, error) {
 	names, err := s.names()
 	if err != nil {
@@ -77,7 +78,7 @@ func (s *snapshotStore) header(name snapshotName) (store.Header, error) {
 	return store.ReadFileHeader(filepath.Join(s.dir, name.id, datadir.SnapshotState))
 }
 
-// replace calls write, which must add a snapshot. Then it deletes those from before that the new one covers.
+// replace calls write, which must add a snapshot. It then deletes the older snapshots that the new snapshot covers.
 func (s *snapshotStore) replace(write func() error) error {
 	before, err := s.names()
 	if err != nil {
@@ -121,8 +122,11 @@ func (n *Node) renewSnapshots() error {
 	})
 }
 
-// writeSnapshot writes a snapshot of the state without raft. The state must have all commands of last, an earlier
-// snapshot. If it has no others, the new snapshot gets the same index, which counts barriers, too.
+// writeSnapshot writes a snapshot of the state without involving Raft. last is an earlier snapshot whose commands the
+// state must contain, or the zero value.
+//
+// The index of last may exceed the state's applied index, because Raft also counts entries that never reach the state
+// machine, such as barriers. The new snapshot then gets the index of last.
 func (n *Node) writeSnapshot(ctx context.Context, last snapshotName) error {
 	meta, applied, err := n.describeState(last)
 	if err != nil {
@@ -149,7 +153,7 @@ func (n *Node) writeSnapshot(ctx context.Context, last snapshotName) error {
 	return sink.Close()
 }
 
-// describeState returns how raft would describe a snapshot of the state, and the state's applied index.
+// describeState returns the metadata for writeSnapshot, and the state's applied index.
 func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied uint64, err error) {
 	err = n.state.View(func(tx *store.ReadTx) (err error) {
 		applied = tx.Meta().Applied
@@ -167,7 +171,7 @@ func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied
 		return raft.SnapshotMeta{}, 0, err
 	}
 	for _, known := range list {
-		if known.Index == last.index { // after a restore, only raft knows that the others have no vote yet
+		if known.Index == last.index { // After a restore, the state lists voters that Raft has demoted.
 			meta.Configuration, meta.ConfigurationIndex = known.Configuration, known.ConfigurationIndex
 		}
 	}

@@ -31,8 +31,8 @@ const (
 	// watchEvery is the interval of the samples. A late sample still counts as one interval, so the time in which the
 	// process was frozen does not count as a stall.
 	watchEvery = 250 * time.Millisecond
-	// abstainElections is for how many base timeouts without a leader an unfit node stays out of elections. Then it
-	// is a candidate again, because it may be the only node with the newest entries.
+	// abstainElections is how long an unfit node stays out of elections while there is no leader, as a multiple of the
+	// base timeout. After that it becomes a candidate again, because it may be the only node with the newest entries.
 	abstainElections = 10
 )
 
@@ -41,7 +41,7 @@ type progressSample struct {
 	term            uint64
 	leads           bool
 	leaderKnown     bool
-	hasWork         bool // a leader has something to decide, or a follower lacks what the leader has applied
+	hasWork         bool // the leader has undecided work, or this follower is behind the leader
 	otherIsFit      bool // another voter answers, and its disk does not hang
 	replaceable     bool // a majority answers without this leader
 	yieldsAsDamaged bool // this node is damaged, and another voter is not
@@ -53,7 +53,7 @@ type progressSample struct {
 	othersHaveLeader    bool // another voter reports a leader
 
 	stateWrites, logWrites uint64 // odd during a write
-	commits                uint64 // of state.db, also of a restored one
+	commits                uint64 // changes with each commit to state.db, and with each restore
 	replicated             uint64 // entries that followers have accepted
 	installing             bool   // a follower receives or installs a snapshot
 }
@@ -70,7 +70,7 @@ type watchdog struct {
 	patience, abstainFor time.Duration
 
 	last             progressSample
-	resignedTerm     uint64        // the term in which this node has resigned; 0 once a later one has a leader
+	resignedTerm     uint64        // term in which this node resigned; 0 once a later term has a leader
 	starved          time.Duration // for how long a voter has been stalled under this leader
 	resignedForVoter bool          // this node has resigned for that voter
 	reach            reachWatch
@@ -127,8 +127,9 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 }
 
 // starvesVoter reports whether this leader should resign because a voter does not catch up. Only the leader sends
-// entries and snapshots, so its own link may be the cause. The voter may also be the cause, so a node resigns only once
-// for this, until all voters are up to date again. It waits longer than raft does between two attempts to send.
+// entries and snapshots, so the leader's own link may be the cause. The voter may also be the cause, so a node resigns
+// only once for this reason, until all voters are up to date again. It first waits twice the patience, which covers
+// Raft's longest pause between two attempts to send.
 func (w *watchdog) starvesVoter(s progressSample) bool {
 	// A new term clears the voter's stall for a while, so its lag must have ended, too.
 	if w.allFollow.update(!s.voterStalled && !s.voterLags) >= w.patience {
@@ -201,8 +202,8 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	return server{}, false
 }
 
-// transferTarget returns a fit voter that is up to date and in contact with a majority. With any other, raft would
-// refuse all entries while the transfer of leadership waits for it, and then fail after an election timeout.
+// transferTarget is like fitVoter, but the voter must also be up to date and in contact with a majority. A transfer to
+// any other voter would block all writes for an election timeout, and then fail.
 func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
 	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) && !p.reach.has(reportCutOff) })
 }
@@ -251,7 +252,7 @@ func (o *ownStall) swap(s Stall) Stall {
 	return before
 }
 
-// decodeStall decodes a section of a probe. A stall of a later version counts as none.
+// decodeStall decodes a section of a probe. An unknown value, from a later version, counts as no stall.
 func decodeStall(b []byte) Stall {
 	if s := Stall(b); slices.Contains([]Stall{StallDisk, StallUndecided, StallBehind}, s) {
 		return s

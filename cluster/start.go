@@ -13,13 +13,14 @@ import (
 )
 
 const (
-	// A node counts as starting for at most startAlone without a working leader, times Config.RaftMultiplier. Then
-	// another node or the network is the likely cause. With one it may have a long log to replay or to fetch.
+	// These constants limit how long a node reports that it is still starting. Without a working leader, the limit is
+	// startAlone times Config.RaftMultiplier, because a longer wait suggests a failure of another node or of the
+	// network. With a working leader, it is startBehind, because the node may have a long log to replay or to fetch.
 	startAlone  = 10 * time.Second
 	startBehind = 10 * time.Minute
 )
 
-// isStarting reports whether this node has just started, has not been up to date yet, and knows of no other cause.
+// isStarting reports whether this node is still catching up after its start, with no sign of a failure.
 func (n *Node) isStarting() bool {
 	if !n.fresh.get().IsZero() || n.stall.get() != "" {
 		return false
@@ -41,7 +42,7 @@ func (n *Node) hasWorkingLeader() bool {
 	return leader == n.self || p.reachable(n.clock.Now()) && p.stall == ""
 }
 
-// noteRest notes whether this node starts long after its last entry.
+// noteRest records whether this node starts long after stored, the time of its last entry; see restAfter.
 func (n *Node) noteRest(stored attendance.Millis) {
 	n.rested = n.cfg.Clock.Now().Sub(stored.Time()) >= restAfter
 }
@@ -67,7 +68,8 @@ func (n *Node) coverOldLog() {
 	}
 }
 
-// snapshotAtRest takes a snapshot before raft starts. It deletes no entry: raft does that after its next snapshot.
+// snapshotAtRest takes a snapshot before Raft starts. It does not compact the log, which Raft does after its own next
+// snapshot.
 func (n *Node) snapshotAtRest() error {
 	if err := n.checkSnapshotRoom(); err != nil {
 		return err
@@ -85,8 +87,9 @@ func (n *Node) snapshotAtRest() error {
 	return n.writeSnapshot(n.life, snapshotName{})
 }
 
-// confirmMembers returns an error unless the newest snapshot, or an entry after it, has the members that the state has.
-// raft believes the members of a snapshot. Those in the state have no checksum, and differ from raft's after a restore.
+// confirmMembers returns an error unless the Raft configuration in state.db also appears in the newest snapshot or in a
+// later log entry. Raft trusts the configuration in a new snapshot, but the copy in state.db has no checksum, and
+// differs from Raft's after a restore.
 func (n *Node) confirmMembers() error {
 	next, _, err := n.describeState(snapshotName{})
 	if err != nil {

@@ -11,8 +11,12 @@ import (
 	"time"
 )
 
-// questionCopy asks a node for the next part of a copy of its state, in the format of a backup. The answer is empty
-// after the last part. Nodes of 0.2.0 refuse the question.
+// This file transfers a copy of state.db from a healthy member to a node whose own file is damaged (repair.go). The
+// damaged node requests the copy in parts, one RPC for each. The source writes it in the format of a backup, in a
+// goroutine that blocks until the next part is requested.
+
+// questionCopy is the RPC that returns the next part of a copy. An empty response marks the end. Version 0.2.0 does not
+// support it.
 const questionCopy = "copy"
 
 // copyQuestion is the body of questionCopy.
@@ -25,7 +29,8 @@ type copyQuestion struct {
 const (
 	// copyPatience is how long each side waits for the other between two parts.
 	copyPatience = 30 * time.Second
-	// minCheckRate in bytes a second extends the wait for the first part: the source checks its whole state before.
+	// minCheckRate is the lowest speed, in bytes per second, at which the source is expected to verify its state. The
+	// source does that before it sends the first part, so the wait for that part is longer.
 	minCheckRate = 1 << 20
 )
 
@@ -61,7 +66,8 @@ type stateCopy struct {
 	cancel context.CancelFunc
 }
 
-// answerCopy answers questionCopy. A part that is lost or out of order fails the reader's check of the digest.
+// answerCopy handles questionCopy. It does not check the order of the parts: if a part is lost or out of order, the
+// receiver detects that by the backup's digest.
 func (n *Node) answerCopy(ctx context.Context, question []byte) ([]byte, error) {
 	var q copyQuestion
 	if err := json.Unmarshal(question, &q); err != nil {
@@ -83,7 +89,8 @@ func (n *Node) answerCopy(ctx context.Context, question []byte) ([]byte, error) 
 	}
 }
 
-// copyFor returns the copy that a question is about, or nil.
+// copyFor returns the copy that q continues, or starts a new copy if q.Part is 0. It returns nil if there is no such
+// copy, or if the node is stopping.
 func (n *Node) copyFor(q copyQuestion) *stateCopy {
 	n.copies.mu.Lock()
 	defer n.copies.mu.Unlock()

@@ -20,13 +20,13 @@ func (n *Node) Ready() <-chan struct{} { return n.elections.ready }
 // node stops. To avoid missing a change, call Changed before reading the status.
 func (n *Node) Changed() <-chan struct{} { return n.changes.changed() }
 
-// view is what Changed watches.
+// view is the part of the status whose changes Changed signals.
 type view struct {
 	leader    string
 	term      uint64
 	role      Role
 	leads     bool   // this node may act as the leader
-	members   string // with their addresses and votes
+	members   string // the Raft configuration, as text
 	voters    int
 	reachable string
 	states    uint64
@@ -56,11 +56,12 @@ func (n *Node) reachable(c configuration) string {
 	return strings.Join(ids, " ")
 }
 
-// leaderPoll is how often the leader is read, in addition to raft's observations, which are
-// dropped when they are not taken in time.
+// leaderPoll is how often the node polls Raft for its leader. Raft's observations alone are not enough, because Raft
+// drops them when their channel is full.
 const leaderPoll = 250 * time.Millisecond
 
-// observe returns a channel that has a value after changes that raft observes.
+// observe returns a channel that receives a value after Raft's leader, state or peers have changed. It also records
+// when this node becomes a candidate.
 func (n *Node) observe() <-chan struct{} {
 	observations, changed := make(chan raft.Observation, 64), make(chan struct{}, 1)
 	n.raft.RegisterObserver(raft.NewObserver(observations, false, func(o *raft.Observation) bool {
@@ -100,14 +101,14 @@ func leaderOfTerm(reported string, term uint64, state raft.RaftState, latest Ele
 	return reported
 }
 
-// watchLeader records each change of leader, and how long there was none, and wakes those
-// that wait for one.
+// watchLeader records each change of leader, and the time without a leader before it. It also wakes the goroutines that
+// wait on n.leaders and on Changed. It runs until ctx ends.
 func (n *Node) watchLeader(ctx context.Context) {
-	defer n.changes.wake() // those that wait see that this node stops
+	defer n.changes.wake() // Changed also signals that the node stops.
 	changed := n.observe()
 	last, lastTerm := "", uint64(0)
-	var latest Election      // the last one that this node has recorded
-	contact := n.clock.Now() // last one between the leader and a follower
+	var latest Election      // the last election that this node has recorded
+	contact := n.clock.Now() // time of the last contact between the leader and a follower
 	var seen view
 	for {
 		began := n.clock.Now()
@@ -118,7 +119,7 @@ func (n *Node) watchLeader(ctx context.Context) {
 		if at := n.transport.LastContact(lastTerm); last != "" && !at.IsZero() {
 			contact = at
 		}
-		n.follow(ctx) // before those that wait for a leader are woken
+		n.follow(ctx) // This must precede n.leaders.wake, so that the woken callers see the new leader.
 		switch {
 		case leader == last && (leader == "" || term == lastTerm):
 		case leader == "":

@@ -62,7 +62,7 @@ func (n *Node) hasRoomToPostpone() bool {
 }
 
 // newestSnapshotSchema returns the schema of the newest snapshot; 0 if there is none or it cannot be read.
-// mendSnapshot reports and replaces a damaged one.
+// replaceDamagedSnapshot reports and replaces a damaged one.
 func (n *Node) newestSnapshotSchema() uint64 {
 	newest, err := n.snapshots.newest()
 	if err != nil {

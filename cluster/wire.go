@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// code is an error on the node RPC. Numbers, not texts, say what was decided. They are append only.
+// code is the wire encoding of an error on the node RPC. The receiver needs to know whether a command may have been
+// decided, and must not depend on an error text for that. The values must never change.
 type code uint8
 
 const (
@@ -33,7 +34,7 @@ var codes = []struct {
 	{codeNoLeader, ErrNoLeader}, {codeNoLeader, ErrNotLeader},
 }
 
-// codeOf returns the number of an error. Errors that are not in the table are unknown.
+// codeOf returns the code of an error, or codeUnknown if the error is not in codes.
 func codeOf(err error) code {
 	if err == nil {
 		return codeOK
@@ -46,8 +47,8 @@ func codeOf(err error) code {
 	return codeUnknown
 }
 
-// err returns the error of a number. ErrClosing of another node means that there is no leader
-// at the moment, not that this node stops.
+// err returns the error for a code from another node. If that node is stopping or low on disk space, the error is
+// ErrNoLeader, because the caller should retry at the next leader.
 func (c code) err() error {
 	switch c {
 	case codeOK:
@@ -67,8 +68,8 @@ func (c code) err() error {
 
 var errWire = errors.New("malformed message on the node RPC")
 
-// decodePending decodes a command of a follower. now is when it arrived; a check-in was received its age before
-// that.
+// decodePending decodes a command that a follower has forwarded, and that arrived at the time now. For a check-in, it
+// subtracts the age from now, to get the time at which the follower received the check-in.
 func decodePending(b []byte, now time.Time) (*pending, error) {
 	c, err := attendance.DecodeCommand(b)
 	if err != nil {
@@ -164,8 +165,8 @@ const (
 // maxServers bounds what a message may claim about the size of a cluster.
 const maxServers = 1024
 
-// indexResponse is the leader's response to the question for a read index, and, without an
-// index, to other requests that succeed or fail.
+// indexResponse is the leader's response to a request for a read index. Requests that return only an error use it too,
+// with an index of 0.
 type indexResponse struct {
 	code  code
 	index uint64
