@@ -25,14 +25,22 @@ func (d sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 	if err := os.MkdirAll(filepath.Dir(t.path), 0o700); err != nil {
 		return nil, err
 	}
-	f, err := os.OpenFile(t.path, os.O_RDONLY|os.O_CREATE, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	if err := f.Close(); err != nil {
+	if err := ensureFile(t.path); err != nil {
 		return nil, err
 	}
 	return d.guard.openDB(sqliteConnector{sqliteDSN(t)}), nil
+}
+
+// ensureFile creates a file if it is missing, and returns an error if it cannot be read.
+func ensureFile(path string) error {
+	if closeMayUnlock(path) {
+		return nil
+	}
+	f, err := os.OpenFile(path, os.O_RDONLY|os.O_CREATE, 0o600)
+	if err != nil {
+		return err
+	}
+	return f.Close()
 }
 
 // sqliteConnector connects to one file. The driver provides no connector of its own.
