@@ -12,7 +12,8 @@ import (
 	"strings"
 )
 
-// answer is the response to a message, as a flat list of values.
+// answer is a gateway's response to a message. Every gateway has its own format, so the body is flattened into a list
+// of fields, which regular expressions can search. For example, {"data": {"status": true}} becomes data.status=true.
 type answer struct {
 	status  int
 	header  http.Header
@@ -21,26 +22,31 @@ type answer struct {
 	message Message
 }
 
-// field is a value of an answer. Its path has the keys that lead to it, in lower case and without the indexes of
-// lists: {"Data": [{"status": true}]} has the path data.status. Fonnte reports a wrong token as "Status".
+// field is one value of an answer. Its path joins the keys that lead to it, without list indexes: {"Data": [{"status":
+// true}]} has the path data.status. Paths are in lower case, because the gateway Fonnte writes both "status" and
+// "Status".
 type field struct{ path, value string }
 
 var (
-	// wholePage matches what counts as a page with the status 2xx. A script may print other markup after its work.
+	// wholePage matches a complete HTML document. With a 2xx status, only such a body counts as a web page, because a
+	// gateway's script may print fragments of HTML after it has sent the message.
 	wholePage = words(`(?s)\A(<!--.*?-->\s*|<\?xml.*?>\s*)*<(!doctype )?html`)
-	// markup also matches the short form of Cloudflare's pages. XML may have a body within it, and PHP may put
-	// warnings with <br> and <b> before a success.
+	// markup matches any HTML, and Cloudflare's short error text, such as "error code: 1020". It accepts <body> only at
+	// the start, because XML may contain that element. It ignores <br> and <b>, because PHP may print warnings with
+	// them before a successful response.
 	markup = words(`(?s)^(<.*)?<(!doctype html|html|head|title|script|meta|form|h1|div|center|iframe)\b|^<body\b|` +
 		`^error code: 1\d{3}$`)
 
-	// statusPath and causePath match the fields in which gateways report an outcome, and explain it.
+	// statusPath matches the paths of the fields in which gateways report an outcome, such as "status" or "code".
 	statusPath = words(`(^|\.)(success|ok|sent|result|state|ack|rc|process|error|exists|` +
 		`(message_?)?status|((status|error|response|result)_?)?code)$`)
-	// A description in any other place belongs to the preview of a link.
+	// causePath matches the paths of the fields that explain an outcome, such as "reason". It matches "description"
+	// only in a few places, because elsewhere that field is the preview of a link in the message.
 	causePath = words(`(^|\.)(reason|(error_?|status_?)?(messages?|msg)|errors?|details?|info|response|pesan|` +
 		`keterangan)$|^errors\.|(^|^data\.|(error|status|result|response)\.)description$`)
 )
 
+// words compiles a pattern that ignores case, and in which ^ and $ match at each line.
 func words(pattern string) *regexp.Regexp { return regexp.MustCompile("(?im)" + pattern) }
 
 func readAnswer(resp *http.Response, body []byte, m Message) answer {
@@ -83,6 +89,7 @@ func (a *answer) add(path string, value any) {
 	}
 }
 
+// isPage reports whether the response is a web page rather than a response of an API.
 func (a answer) isPage() bool {
 	if a.status/100 == 2 {
 		return wholePage.MatchString(a.text)
@@ -98,7 +105,8 @@ func (a answer) has(pattern *regexp.Regexp) bool {
 // String returns path=value on one line.
 func (f field) String() string { return f.path + "=" + oneLine(f.value) }
 
-// own returns the fields with some paths, without what they repeat of the message.
+// own returns the gateway's own statements: the fields whose paths match, without any text that they repeat from the
+// message. Otherwise, a word such as "sent" in the message could pass for the gateway's status.
 func (a answer) own(paths *regexp.Regexp) (all []field) {
 	for _, f := range a.fields {
 		if !paths.MatchString(f.path) {
@@ -120,7 +128,8 @@ func (a answer) cause() string {
 	return strings.Join(lines, "\n")
 }
 
-// detail returns the cause for a person. It may have echoes, which [Endpoint.redacted] removes with the secrets.
+// detail returns the gateway's explanation, for display. It may repeat parts of the request, so it must pass through
+// [Endpoint.redacted].
 func (a answer) detail() string {
 	if markup.MatchString(a.text) {
 		return "the response is a web page"

@@ -25,14 +25,16 @@ type Endpoint struct {
 	Token string `json:"token"`
 	// Private allows an address of this machine or of a private network.
 	Private bool `json:"private"`
-	// IsHosted means that the machine is not the school's. Without Private, its public addresses are refused, too. An
-	// error reveals nothing about its network.
+	// IsHosted means that a hosting provider runs this node, rather than the school. Unless Private is set, the
+	// machine's own public addresses are then refused too. Errors omit details of the provider's network.
 	IsHosted bool `json:"-"`
 
-	// NeedsSign is true if the request was entered on the page, where a person can confirm a trial. It is false for one
-	// from the API or from 0.4.0.
+	// NeedsSign means that a response counts as a success only if it contains a sign of success; see sign.go. It is set
+	// for an endpoint that was entered on the settings page, where a person can confirm that a test message has
+	// arrived. It is false for an endpoint from the API or from 0.4.0.
 	NeedsSign bool `json:"needs_sign,omitempty"`
-	// Shape is the digest of the response to a confirmed trial message. It becomes invalid if the request changes.
+	// Shape is the digest of the response to a test message whose arrival a person has confirmed. It becomes invalid if
+	// the URL, the headers or the body change.
 	Shape string `json:"shape,omitempty"`
 
 	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template of 0.3.0 keeps sending.
@@ -52,7 +54,7 @@ const (
 var (
 	// placeholder also matches {{phone}} and {Phone}, so that Check can refuse them.
 	placeholder = regexp.MustCompile(`\{+[A-Za-z_]+\}`)
-	// content matches the placeholders of which a request needs one to differ from message to message.
+	// content matches the placeholders that carry the content of a message. A request needs at least one.
 	content    = regexp.MustCompile(`\{(text|line|name|parameters)}`)
 	headerName = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
 )

@@ -29,18 +29,19 @@ const (
 	WrongURL      Fault = "url"
 	WrongToken    Fault = "token"
 	NoQuota       Fault = "quota"
-	Disconnected  Fault = "disconnected" // from the school's WhatsApp account
+	Disconnected  Fault = "disconnected" // the gateway has lost its link to the school's WhatsApp account
 	RateLimited   Fault = "limit"
 	WrongNumber   Fault = "number"
 	Restricted    Fault = "restricted"  // WhatsApp bars the school's account from new chats
 	WrongTemplate Fault = "template"    // WhatsApp lacks the template, or has it with other parameters
-	Unconfirmed   Fault = "unconfirmed" // an answer with neither a refusal nor the sign of a success
-	PlainText     Fault = "plain_text"  // the Cloud API has taken a text that it usually drops
+	Unconfirmed   Fault = "unconfirmed" // the response indicates neither a refusal nor a success
+	PlainText     Fault = "plain_text"  // the Cloud API has accepted plain text, which it usually drops
 	Unclear       Fault = "unclear"     // an error that may have followed the delivery
 	Other         Fault = "other"       // a refusal for an unknown reason
 )
 
-// IsAccepted reports whether the gateway has answered with 2xx and no refusal. It works, and a retry may add a copy.
+// IsAccepted reports whether the gateway has responded with a 2xx status and without a refusal. The gateway then works,
+// and a retry may deliver the message twice.
 func (f Fault) IsAccepted() bool { return f == Unconfirmed || f == PlainText }
 
 // Error describes a failed attempt to send a message.
@@ -71,14 +72,16 @@ const maxDetail = 160 // bytes
 
 var (
 	phoneLike = regexp.MustCompile(`\d{7,}`)
-	linkLike  = regexp.MustCompile(`https?(://|%3A)\S+`) // A link may have a guardian's key, or a part of it.
+	linkLike  = regexp.MustCompile(`https?(://|%3A)\S+`) // A link may contain a guardian's secret key.
 	tokenWord = regexp.MustCompile(`[A-Za-z0-9]{4,}`)
 )
 
-// redacted removes from the detail of an error what a gateway may repeat of the request.
+// redacted removes secrets and personal data from failure.Detail, because a gateway's error may repeat the request. It
+// also shortens the detail to maxDetail, and returns failure.
 func (e Endpoint) redacted(m Message, failure *Error) error {
 	const gap = "…"
-	// Wablas has two secrets, which a dot joins. The words of a token look alike in every encoding.
+	// The gateway Wablas joins two secrets with a dot, and may repeat either. Each run of letters and digits in the
+	// token is removed too, because such runs stay the same however the gateway escapes the token.
 	secrets := []string{m.Text, oneLine(m.Text), e.Token, escapeURL(e.Token)}
 	secrets = slices.Concat(secrets, strings.Split(e.Token, "."), tokenWord.FindAllString(e.Token, -1))
 	secrets = append(secrets, linkLike.FindAllString(failure.Detail, -1)...)
@@ -88,7 +91,7 @@ func (e Endpoint) redacted(m Message, failure *Error) error {
 		}
 	}
 
-	// One pass takes the longest first, because a short secret within a long one would leave the rest of that.
+	// Longer secrets come first. Replacing a short secret at the start of a long one would leave the rest visible.
 	slices.SortStableFunc(secrets, func(a, b string) int { return len(b) - len(a) })
 	var pairs []string
 	for _, secret := range secrets {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Message is a text for one phone. A service that takes only approved templates gets Kind, Language and Params instead
-// of the text.
+// Message is a text for one phone. A service that accepts only approved templates, such as WhatsApp's Cloud API, gets
+// Kind, Language and Params instead of the text.
 type Message struct {
 	ID    string // the same in each attempt, so that a gateway can drop a repetition
 	Phone string // digits, with the country code
@@ -24,7 +24,7 @@ type Kind string
 // The kinds.
 const (
 	Absence         Kind = "absence"
-	AbsenceWithLink Kind = "absence_link" // A template has no optional part.
+	AbsenceWithLink Kind = "absence_link" // A separate kind, because a template cannot have an optional part.
 	Lateness        Kind = "lateness"
 	Retraction      Kind = "retraction"
 	Confirmation    Kind = "confirmation" // of a request for leave
@@ -32,7 +32,7 @@ const (
 	Departure       Kind = "departure"
 	SentHome        Kind = "sent_home"
 	GuardianKey     Kind = "key"
-	Trial           Kind = "trial"
+	Trial           Kind = "trial" // a test message
 )
 
 // Kinds returns all kinds.
@@ -57,13 +57,13 @@ func (m Message) param(name string) string {
 // echoLength is the number of bytes by which the start of a text is recognised.
 const echoLength = 20
 
-// withoutEcho removes from a value of an answer what it repeats of the message. A gateway may have shortened the text,
-// or have changed its line breaks, so all that follows the start of such a text is removed.
+// withoutEcho returns a value from a gateway's response without any part that repeats the message. The gateway may have
+// shortened the text or changed its line breaks, so everything from the start of the text onwards is removed.
 func (m Message) withoutEcho(value string) string {
 	if m.Text == "" {
 		return value
 	}
-	// A class may be named 1 or 5, like a status.
+	// A value that equals a parameter is an echo. The class is an exception: a class named "1" would hide "status": 1.
 	if slices.ContainsFunc(m.Params, func(p Param) bool { return p.Value == value && p.Name != "class" }) {
 		return ""
 	}

@@ -13,7 +13,7 @@ type Preset struct {
 
 	// request matches the URL or the body of an endpoint that a school has made from the preset.
 	request *regexp.Regexp
-	// sign matches a field of each success, as path=value.
+	// sign matches a field, as path=value, that every successful response of this gateway contains.
 	sign *regexp.Regexp
 }
 
@@ -31,7 +31,7 @@ var presets = []Preset{
 	}, words(`^https://([\w-]+\.)?wablas\.com/|/api/send-message\nphone=\{phone}&message=\{text}$`),
 		words(`^status=true$`)},
 
-	// Each engine returns the message in its own form. One release answered 201 without a body.
+	// The response of WAHA depends on its WhatsApp engine. One release responded with 201 and no body.
 	{"waha", Endpoint{
 		URL: "http://localhost:3000/api/sendText", Headers: "X-Api-Key: {token}",
 		Body: `{"session": "default", "chatId": "{phone}@c.us", "text": "{text}"}`, Private: true,
@@ -60,8 +60,8 @@ func PresetOf(key string) (e Endpoint, ok bool) {
 	return Endpoint{}, false
 }
 
-// presetSign returns the sign of the preset that the endpoint was made from; nil for none. Another gateway may
-// have the same request, so an endpoint that needs no sign also has to have the preset's host.
+// presetSign returns the success pattern of the preset that the endpoint was made from, or nil. An unrelated gateway
+// may use the same request format. If NeedsSign is false, the endpoint must therefore also be at the preset's host.
 func (e Endpoint) presetSign() *regexp.Regexp {
 	for _, p := range presets {
 		if p.request.MatchString(e.URL+"\n"+e.Body) && (e.NeedsSign || p.hosts(e)) {

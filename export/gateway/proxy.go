@@ -5,12 +5,16 @@ import (
 	"net/http"
 )
 
+// Many gateways run behind a proxy or a tunnel, such as nginx, Cloudflare or ngrok. If the proxy responds with an
+// error, the question is whether the request has reached the gateway. If it has not, a retry is safe (ErrUnavailable).
+// If it may have, a retry could deliver the message twice (ErrUnknown).
+
 // The statuses that only proxies use. All but the first are Cloudflare's.
 const (
 	statusClientClosed    = 499
 	statusOriginError     = 520
 	statusOriginDown      = 521
-	statusConnectTimeout  = 522 // Its other meaning takes 90 seconds, which is more than Timeout.
+	statusConnectTimeout  = 522 // Once connected, Cloudflare sends it only after 90 s, which exceeds Timeout.
 	statusNoRoute         = 523
 	statusResponseTimeout = 524
 	statusNoHandshake     = 525
@@ -19,10 +23,11 @@ const (
 )
 
 var (
-	// notPassedOn matches ngrok without an agent, without an upstream and with its warning for visitors, and the
-	// sign-in of Cloudflare Access.
+	// notPassedOn matches responses which prove that the request has not reached the gateway: ngrok's errors for an
+	// offline agent and an unreachable upstream, ngrok's warning page, and the sign-in page of Cloudflare Access.
 	notPassedOn = words(`ERR_NGROK_(3200|8012|6024)\b|\.cloudflareaccess\.com/`)
-	// cutOff matches ngrok and Envoy after a broken response. Both use the status 503 for it.
+	// cutOff matches the errors of ngrok and Envoy for a gateway whose response broke off. Both use status 503, which
+	// otherwise means that the message was not sent.
 	cutOff            = words(`ERR_NGROK_3004\b|reset reason: (connection termination|remote reset)`)
 	connectionRefused = words(`connection refused|ECONNREFUSED`)
 )
@@ -39,10 +44,10 @@ func (a answer) proxyFault() (_ Fault, class error) {
 	}
 
 	switch a.status {
-	// The proxy may have passed the request on. nginx has one page for a refused connection and for a broken one.
+	// The request may have reached the gateway. nginx sends the same 502 for a refused connection and a broken one.
 	case http.StatusBadGateway, http.StatusGatewayTimeout, statusClientClosed, statusOriginError, statusResponseTimeout:
 		return NoAnswer, ErrUnknown
-	case http.StatusFound, http.StatusSeeOther: // A script may redirect after its work.
+	case http.StatusFound, http.StatusSeeOther: // A script may redirect after it has sent the message.
 		return WrongURL, ErrUnknown
 	case http.StatusProxyAuthRequired, http.StatusRequestTimeout, http.StatusMisdirectedRequest, http.StatusTooEarly,
 		http.StatusServiceUnavailable, http.StatusNetworkAuthenticationRequired, statusOriginDown,
@@ -55,7 +60,7 @@ func (a answer) proxyFault() (_ Fault, class error) {
 		// Usually this is the page of a hotspot, or the gateway's site instead of its API. But it may also be the
 		// response of a script that has sent the message.
 		return WrongURL, ErrUnknown
-	case a.isPage() && a.status == http.StatusForbidden: // A firewall has not looked at the token.
+	case a.isPage() && a.status == http.StatusForbidden: // This is a firewall's page, not a wrong token.
 		return Unreachable, ErrUnavailable
 	case a.isPage() && a.status/100 == 4:
 		return cmp.Or(faultOfStatus(a.status), Unreachable), ErrUnavailable

@@ -9,6 +9,10 @@ import (
 	"time"
 )
 
+// This file decides whether a gateway has refused a message, and why. Gateways share no error codes, and many refuse
+// with status 200, as in {"status": false, "reason": "insufficient quota"}. The patterns below therefore search the
+// response for known English and Indonesian phrases.
+
 const maxRetryAfter = time.Hour
 
 var (
@@ -19,14 +23,14 @@ var (
 	later = words(`queue|pending|schedul|retry|antr[ie]|will be (sent|delivered)|akan (di|ter)kirim`)
 	// maybeGood matches the codes that are a success at some gateways.
 	maybeGood = words(`=(10*|2\d\d)$`)
-	// noSuchNumber matches Evolution API's result of looking a number up.
+	// noSuchNumber matches how the gateway Evolution API reports a number without a WhatsApp account.
 	noSuchNumber = words(`(^|\.)exists=false$`)
 )
 
-// isRefusal reports whether an answer with the status 2xx states that the message was not sent.
+// isRefusal reports whether a response with a 2xx status states that the message was not sent.
 //
-// A known cause is enough if nothing contradicts it. With "status": 1 beside it, the gateway may still send the
-// message, and each retry would add a copy.
+// A known reason, such as "insufficient quota", is enough unless a status field contradicts it. For example, with
+// "status": 1 beside that reason, the gateway may still send the message, and each retry would send it again.
 func (a answer) isRefusal() bool {
 	if a.has(failedFlag) || (a.has(errorText) && !a.has(noError) && !a.has(anyFlag)) {
 		return true
@@ -41,7 +45,7 @@ func (a answer) namesFault() bool {
 	return fault != "" && fault != Unclear && !later.MatchString(a.cause())
 }
 
-// knownReasons are the words with which gateways say what has become of a message. They prove more than a status.
+// knownReasons are phrases that identify the cause of a failure. They take precedence over the HTTP status.
 var knownReasons = []reason{
 	// WhatsApp answers 463 while it bars an account from new chats, and 475 when the account has begun too many.
 	{words(`error 4(63|75)\b|reach.?out.?time.?lock|account (is |was |has been )?(banned|restricted)`), Restricted},
@@ -52,12 +56,13 @@ var knownReasons = []reason{
 	{words(`token invalid|invalid token`), WrongToken},
 	{words(`(insufficient|not enough) quota|quota (is )?not enough|kuota habis`), NoQuota},
 	{words(`(device|session) (is )?(disconnected|not connected|expired)|disconnected device`), Disconnected},
-	// Evolution API passes on the error of its library. A longer sentence may be about a browser that has crashed.
+	// Evolution API forwards these errors of its WhatsApp library. "Connection closed" must be the whole text, because
+	// a longer sentence may describe a browser that crashed after sending.
 	{words(`^(error: )?connection closed$|instance (is )?not (started|connected)`), Disconnected},
 }
 
-// hints suggest the cause of a refusal. They do not apply to a server error, whose text may mention any part of the
-// gateway's code.
+// hints are single words that suggest the cause of a refusal. They are the last resort, and do not apply to a 5xx
+// status, whose text may mention any part of the gateway's code.
 var hints = []reason{
 	{words(`token|api.?key|secret|authori`), WrongToken},
 	{words(`quota|kuota|credit|saldo|balance|expired`), NoQuota},
@@ -67,8 +72,8 @@ var hints = []reason{
 }
 
 var (
-	// unlinkedCause matches the words for a phone that is not linked. Several gateways delete a session when its phone
-	// logs out, so a missing session counts too.
+	// unlinkedCause matches phrases which mean that the school's phone is no longer linked to the gateway. Several
+	// gateways delete a session when its phone logs out, so a missing session counts too.
 	unlinkedCause = words(`(phone|device|session|instance|client|whatsapp)[ _](is )?` +
 		`(not|isn't)[ _](connected|linked|paired|logged in)|(phone|whatsapp) (is )?(disconnected|logged out)|` +
 		`(device|session|instance)[ _](not[ _]found|does not exist)|didn't find a session|^session closed$|` +
@@ -135,7 +140,8 @@ func (e Endpoint) classify(a answer) (_ Fault, class error) {
 	switch fault = cmp.Or(fault, faultIn(a.cause(), hints), Other); fault {
 	case Unclear:
 		return fault, ErrUnknown
-	// A restricted account can still write in the chats that it has, and each kind of message has its own template.
+	// These affect only some messages. A restricted account can still write in existing chats, and each kind of message
+	// has its own template.
 	case WrongNumber, Restricted, WrongTemplate, Other:
 		return fault, ErrRefused
 	}

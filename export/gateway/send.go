@@ -21,8 +21,9 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 	return err
 }
 
-// Try sends a trial message. It also returns the shape of the response if a person should confirm that the message has
-// arrived. That applies after the error Unconfirmed, and after a success from a gateway without a preset.
+// Try is like Send, but is meant for a test message. If a person should confirm that the message has arrived, Try also
+// returns the shape of the response, to be stored in [Endpoint.Shape]. That applies after the error Unconfirmed, and
+// after a success from a gateway without a preset.
 func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
 	a, failure := e.post(ctx, m)
 	if failure == nil {
@@ -54,7 +55,7 @@ func (e Endpoint) post(ctx context.Context, m Message) (none answer, failure *Er
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, outbound.MaxAnswer))
-	if err != nil && resp.StatusCode/100 == 2 { // the body may have had a refusal
+	if err != nil && resp.StatusCode/100 == 2 { // The lost body may have contained a refusal.
 		return none, e.transportError(err, true)
 	}
 	return readAnswer(resp, body, m), nil

@@ -8,6 +8,12 @@ import (
 	"strings"
 )
 
+// Status 200 does not prove that a gateway has accepted a message, so hadir looks for a sign of success in the
+// response. For a known gateway, the preset defines the sign. For any other gateway, hadir learns it: the school sends
+// a test message (a trial), and a person confirms that it has arrived. The shape of that response, a digest of the
+// parts that are the same for every success, is then the sign. Until the confirmation, common words such as "sent"
+// count.
+
 const (
 	goodWords = `\b(ok|true|success\w*|sent|submitted|accepted|delivered|queued?|pending|processing|scheduled|` +
 		`sukses|berhasil|terkirim|dikirim|diproses|antr[ie]an)\b`
@@ -18,31 +24,36 @@ const (
 var (
 	good = words(goodWords)
 	bad  = words(badWords)
-	// noError matches the fields with which gateways deny an error.
+	// noError matches a field which says that there is no error, such as error=false.
 	noError = words(`(^|\.)error(_?code)?=(false|0|none|null|ok|no error)$`)
-	// goodCode matches a number or a flag that has only one meaning. A status of 0 or 1 has both.
+	// goodCode matches a number or a flag that always means success. It omits status=0 and status=1, because each means
+	// success at some gateways and failure at others.
 	goodCode = words(`=20[012]$|(^|\.)(success|ok|sent)=1$`)
 	// failedSign matches a status that names a failure, or has one of the usual codes for that.
 	failedSign = words(`(status|state|result|ack)=(fail\w*|\w*error|rejected)$|success=false$|` +
 		`^(status|code)=([45]\d\d|100[1-9])$`)
 
-	// outcomePath also matches names such as isSuccess. Only a trial shows which of their values is the good one.
+	// outcomePath is like statusPath, but also matches names such as isSuccess or failed. It is used only for shapes,
+	// because only a trial shows which value of such a field means success.
 	outcomePath = words(statusPath.String() + `|(status|success|sent|error|failed)$`)
-	// outerFlag matches a boolean about the request. Deeper ones may be about a link in the text.
+	// outerFlag matches a boolean at the top level, or directly in "data", "result" or "response". A deeper boolean may
+	// describe a link in the message, and so differ between successes.
 	outerFlag = words(`^((data|result|response)\.)?[^.=]+=(true|false)$`)
-	// counter matches a number or a time that may grow with each message, unless it is a usualCode.
+	// counter matches a number or a time that may differ for each message. A value that also matches usualCode is
+	// treated as a status code instead.
 	counter   = words(`(result|success)=\d+$|sent=.*\d`)
 	usualCode = words(`=(-?\d|10+|[245]0\d|100\d)$`)
 
 	idPath = words(`(^|\.)(s?id|(message|msg)_?id)$`)
-	// steady matches a word without digits, and a code of up to four characters. Other words are ids or times.
+	// steady matches the words that a shape keeps: those without digits, and codes of up to four characters. Other
+	// words are probably ids or times.
 	steady = words(`^(\pL+|-?\w{1,4})$`)
 	word   = words(`-?[\pL\d]+`)
 	// codeInText matches the code of a text such as "1701|62812" or "<status>5</status>".
 	codeInText = words(`(^|(status|code|result|error)\W{1,4})-?\d{1,4}($|[^\w:./-])`)
 )
 
-// hasSign reports whether an answer with the status 2xx counts as a success.
+// hasSign reports whether a response with a 2xx status contains a sign of success.
 func (e Endpoint) hasSign(a answer) bool {
 	sign := e.presetSign()
 	switch {
@@ -62,7 +73,7 @@ func (e Endpoint) NeedsTrial() bool { return e.URL != "" && e.presetSign() == ni
 
 func (e Endpoint) isConfirmed() bool { return e.Fits(e.Shape) }
 
-// Fits reports whether a shape comes from a trial with the endpoint's present request.
+// Fits reports whether a shape comes from a trial with the endpoint's current URL, headers and body.
 func (e Endpoint) Fits(shape string) bool {
 	return len(shape) == 2*digestLength && strings.HasPrefix(shape, e.requestDigest())
 }
@@ -70,7 +81,8 @@ func (e Endpoint) Fits(shape string) bool {
 // SameRequest reports whether two endpoints have the same URL, headers and body.
 func (e Endpoint) SameRequest(other Endpoint) bool { return e.requestDigest() == other.requestDigest() }
 
-// requestDigest ignores the line ends, which a browser changes.
+// requestDigest returns a digest of the URL, the headers and the body. It treats CRLF as LF, because a browser changes
+// the line ends in a form.
 func (e Endpoint) requestDigest() string {
 	lines := func(s string) string { return strings.TrimSpace(strings.ReplaceAll(s, "\r\n", "\n")) }
 	return digest(e.URL, lines(e.Headers), lines(e.Body))
@@ -99,12 +111,13 @@ func (a answer) claimsSuccess() bool {
 		!slices.ContainsFunc(statuses, isDoubtful) && !slices.ContainsFunc(causes, field.isBad)
 }
 
-// shapeOf returns a digest of the request, and one of the parts of an answer that are the same for each success: its
-// statuses, the gist of its words, and the places of its ids. An answer without any of these has the names of its
-// fields instead. Booleans keep their values.
+// shapeOf returns the shape of a response: the endpoint's requestDigest, followed by a digest of the parts that are the
+// same for every success. These are the HTTP status, the status fields, the gist of the explanations, the presence of
+// ids, and the outer booleans. If the response has no status field, explanation or id, its top-level keys are used
+// instead.
 //
-// So {"code": 200, "id": "A1", "info": "Sent to Ani"} has the shape of {"code": 200, "id": "B2", "info": "Sent to
-// Budi"}. The shape differs with the code 1005, with an empty id, or with "Not sent".
+// For example, {"code": 200, "id": "A1", "info": "Sent to Ani"} has the same shape as {"code": 200, "id": "B2", "info":
+// "Sent to Budi"}. The shape differs with the code 1005, with an empty id, or with "Not sent".
 func (e Endpoint) shapeOf(a answer) string {
 	var marks []string
 	mark := func(f field, gist string) { marks = append(marks, steadyWords(f.path)+"="+gist) }
@@ -133,7 +146,8 @@ func (e Endpoint) shapeOf(a answer) string {
 	return e.requestDigest() + digest(append(slices.Compact(marks), strconv.Itoa(a.status))...)
 }
 
-// outcome returns what is the same in a status for each success. A gateway may answer "sent" now and "queued" later.
+// outcome returns the value of a status field as a shape records it. All words for success become "+", because a
+// gateway may respond "sent" to one message and "queued" to the next. A counter becomes "".
 func (f field) outcome() string {
 	switch {
 	case f.namesSuccess():
@@ -144,8 +158,8 @@ func (f field) outcome() string {
 	return steadyWords(f.value)
 }
 
-// gist returns the words of a sentence without its numbers. All sentences that name a success have one gist, because
-// they may name the recipient, too.
+// gist returns an explanation as a shape records it: its status code, if any, and its words without digits. Every
+// sentence that names a success becomes "+", because it may also name the recipient.
 func (f field) gist() string {
 	if f.namesSuccess() {
 		return "+"

@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// This file replaces the placeholders in an endpoint's templates. Each value is escaped for its context. For example,
+// the text A & "B" becomes A%20%26%20%22B%22 in a form, and has its quotes escaped in a JSON string.
+
 var (
 	// innerJSON matches the start of a value that is JSON itself. It matches neither {text} nor [School] {text}.
 	innerJSON = regexp.MustCompile(`^\s*[\[{][\[{\s]*["']`)
@@ -27,7 +30,8 @@ var (
 	urlPlaceholders = slices.Concat(oldPlaceholders, []string{"{line}", "{kind}", "{language}"}, paramNames)
 )
 
-// HasNewPlaceholder reports whether a server of 0.4.0 would send a placeholder of the request as it is.
+// HasNewPlaceholder reports whether the request contains a placeholder that hadir 0.4.0 does not know. A node of that
+// release would send the placeholder without replacing it.
 func (e Endpoint) HasNewPlaceholder() bool {
 	isNew := func(found string) bool { return !slices.Contains(oldPlaceholders, found) }
 	return slices.ContainsFunc(placeholder.FindAllString(e.URL+e.Body, -1), isNew)
@@ -49,9 +53,9 @@ func (e Endpoint) fill(template string, m Message, escape func(string) string) s
 	return strings.NewReplacer(pairs...).Replace(template)
 }
 
-// fillValue replaces the placeholders in one value of a form or of JSON, which the gateway decodes to plain. If that is
-// JSON itself, as in data=[{"message":"{text}"}], the placeholders are escaped for both, and ok is false if Check
-// refuses it.
+// fillValue replaces the placeholders in one form field or JSON string. template is its encoded text, and plain is the
+// decoded value. If that value is JSON itself, as in data=[{"message":"{text}"}], each replacement is escaped twice:
+// for the inner JSON, and then with escape. ok is false if the inner JSON is malformed and e.isStrict is set.
 func (e Endpoint) fillValue(template, plain string, m Message, escape func(string) string) (filled string, ok bool) {
 	if !innerJSON.MatchString(plain) || !placeholder.MatchString(plain) {
 		return e.fill(template, m, escape), true

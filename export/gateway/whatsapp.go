@@ -5,20 +5,23 @@ import (
 	"strings"
 )
 
-// cloudTemplate matches the body with which WhatsApp's Cloud API sends a template. It answers a plain text with
-// 200, too, but drops that unless the guardian has written in the last 24 hours.
+// cloudTemplate matches a request body for WhatsApp's Cloud API that sends a template, a text that WhatsApp has
+// approved. The API also responds to plain text with 200, but drops it unless the recipient has written to the school
+// in the last 24 hours.
 var cloudTemplate = words(`(?s)"messaging_product".*"template"\s*:|"template"\s*:.*"messaging_product"`)
 
-// IsCloudAPI reports whether the endpoint is WhatsApp's Cloud API. That reports many failures only to a webhook, so
-// its success means only that it has accepted the message.
+// IsCloudAPI reports whether the endpoint is WhatsApp's Cloud API. That API reports many failures only to a webhook, so
+// a success means only that it has accepted the message.
 func (e Endpoint) IsCloudAPI() bool { return strings.Contains(e.Body, `"messaging_product"`) }
 
-// SendsPlainText reports whether the Cloud API gets no template. Then no answer and no trial proves a delivery.
+// SendsPlainText reports whether the endpoint sends plain text to the Cloud API instead of a template. The API may drop
+// such a message silently, so neither a response nor a test message proves that messages arrive.
 func (e Endpoint) SendsPlainText() bool {
 	return strings.Contains(e.Body, "messaging_product") && !strings.Contains(e.Body, "template")
 }
 
-// SendsTemplate reports whether WhatsApp has the wording of the messages, so that the school's own texts are unused.
+// SendsTemplate reports whether the endpoint sends only the parameters of a template that WhatsApp stores. The school's
+// own message texts are then unused.
 func (e Endpoint) SendsTemplate() bool { return strings.Contains(e.Body, parametersPlaceholder) }
 
 // cloudParameters returns the parameters of a message as the Cloud API takes them: a JSON list.

@@ -16,13 +16,13 @@ type Answer int
 
 // The answers.
 const (
-	Take    Answer = iota
-	Down           // status 503
-	Limit          // status 429, with a pause of one second
-	NoQuota        // status 200 with a refusal, as Fonnte
-	Refuse         // the same for a wrong number
-	Lose           // takes the message, and closes the connection without a response
-	Mumble         // takes the message, and answers with a code of its own
+	Take    Answer = iota // accepts the message
+	Down                  // status 503
+	Limit                 // status 429, with a pause of one second
+	NoQuota               // status 200 with "insufficient quota", like the gateway Fonnte
+	Refuse                // status 200 with "target invalid", for a wrong phone number
+	Lose                  // takes the message, and closes the connection without a response
+	Mumble                // takes the message, and responds with an unknown code
 )
 
 // Server is a fake gateway that records the messages that it accepts.
