@@ -11,17 +11,22 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// head describes the history in this node's state.
+// Before a runner writes to a target, it attaches: it reads the target's watermark, the seq of the last exported event,
+// and checks that this cluster can continue from there. For example, a database that contains events up to 900 cannot
+// follow a cluster that was restored from a backup with 800 events. The export then stops until an administrator resets
+// the target.
+
+// head is the part of this node's state that a target's watermark is compared with.
 type head struct {
 	history
-	first, seq uint64
-	hash       string // of the requested event; "" when it is not kept
-	mark       uint64 // of the target
+	first, seq uint64 // oldest kept event and newest event
+	hash       string // hash of the requested event; "" if it cannot be compared
+	mark       uint64 // the copy of the target's watermark in the replicated state
 	hasMark    bool
 	former     []attendance.ClusterID // the clusters from whose backups this one was restored
 }
 
-// descendsFrom reports whether a cluster is this one, or the same school before a restore.
+// descendsFrom reports whether a cluster id belongs to this cluster, or to one from whose backup it was restored.
 func (h head) descendsFrom(cluster string) bool {
 	return cluster == h.cluster ||
 		slices.ContainsFunc(h.former, func(id attendance.ClusterID) bool { return id.String() == cluster })
@@ -66,13 +71,14 @@ func compareWatermark(w watermark, h head, top uint64) *stopError {
 	return nil
 }
 
-// refuseCopy returns a stopError on a restored copy: the school's own server may still write to the target.
+// refuseCopy returns a stopError if this cluster is a restored copy: it was restored from a backup, and is not yet
+// confirmed as the replacement of the original. The original cluster may still write to the target.
 func (r *runner) refuseCopy(ctx context.Context) error {
 	if r.cfg.IsCopy == nil {
 		return nil
 	}
 	_, err := r.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		if tx.Meta().Cluster.IsZero() { // it may be about to join a copy
+		if tx.Meta().Cluster.IsZero() { // This node may be about to join a restored copy.
 			return errNotJoined
 		}
 		isCopy, err := r.cfg.IsCopy(tx)
@@ -114,8 +120,8 @@ func (r *runner) attach(ctx context.Context, term uint64) (err error) {
 	return r.updateParked(ctx)
 }
 
-// findWatermark returns the watermark to continue from. It creates a missing one, and applies a
-// pending decision first.
+// findWatermark returns the watermark to continue from. It creates the watermark if the target has none. If an
+// administrator has requested a reset, it performs the reset first.
 func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, error) {
 	for range 3 {
 		w, known, top, err := r.readProgress(ctx)
@@ -132,7 +138,7 @@ func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, err
 			}
 			w = watermark{history: h.history, fence: term}
 			if h.first > 1 {
-				w.decision = decisionEmpty // continues after the pruned events
+				w.decision = decisionEmpty // Emptying records the pruned events as a gap.
 			}
 			// This fails if another node has created the row meanwhile; the next attempt reads it.
 			if err := insertWatermark(ctx, r.db, w); err != nil {

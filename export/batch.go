@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file writes one batch: the rows of some events and the new watermark, in one SQL transaction. An event that the
+// database refuses, for example because of a constraint, must not block the export. It is parked instead: recorded in
+// export_failures, until an administrator requests a retry.
+
 const (
 	// maxBatch is the maximum number of events in one transaction.
 	maxBatch = 500
@@ -44,15 +48,16 @@ type chunk struct {
 	history
 	level    uint32 // command level of the cluster
 	events   []attendance.Event
-	lastHash string // of the last event's bytes; "" without events
+	lastHash string // hash of the last event; "" without events
 	retries  []retryItem
-	expired  uint64 // the retention has deleted the events up to it
+	expired  uint64 // the retention policy has deleted all events up to this seq
 }
 
+// to returns the watermark after the chunk, given the watermark before it.
 func (c *chunk) to(from uint64) uint64 { return from + uint64(len(c.events)) }
 
-// hashOf returns the hash of a stored event, which stays the same when its personal data is deleted, unless
-// it is attendance.Unchained then.
+// hashOf returns the hash of a stored event without its personal data, so that erasing a user does not change the hash.
+// That does not hold for an erased event for which attendance.Unchained reports true.
 func hashOf(event []byte) string {
 	sum := sha256.Sum256(attendance.Erase(event))
 	return hex.EncodeToString(sum[:])
@@ -72,9 +77,8 @@ func readEvents(tx *store.ReadTx, after uint64, limit int) (events []attendance.
 	return events, err
 }
 
-// readChunk reads up to limit events after a seq. If the chunk ends with the newest event, it also
-// reads the parked events to retry, because the target then has the same state as this node after
-// the batch. With limit 0 it always reads them.
+// readChunk reads up to limit events after a seq. retry lists the parked events to retry. Their rows are built from
+// this node's current state, so readChunk includes them only if the chunk ends with the newest event, or if limit is 0.
 func readChunk(ctx context.Context, from Cluster, after uint64, limit int, retry []uint64) (*chunk, error) {
 	c := &chunk{}
 	_, err := from.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
@@ -82,7 +86,7 @@ func readChunk(ctx context.Context, from Cluster, after uint64, limit int, retry
 		c.history, c.expired = historyOf(m), tx.Retention().Dropped
 		c.level = m.Level
 		if after+1 < m.FirstSeq {
-			return errMoved // pruned meanwhile: attach reports it
+			return errMoved // The next events were pruned meanwhile. attach reports the gap.
 		}
 		if c.events, err = readEvents(tx, after, limit); err != nil {
 			return err
@@ -165,8 +169,9 @@ func (w *writer) tryBatch(ctx context.Context, from, to position, term uint64, c
 	return res, err
 }
 
-// advance is the fence: it moves the watermark, provided that it is still at from and no later
-// leader has written.
+// advance moves the watermark, and is the first statement of a transaction. It returns errMoved if the watermark is no
+// longer at from, if a leader of a later term has written, or if a reset is pending. With an empty chunk, it makes the
+// same checks and only records the term.
 func advance(ctx context.Context, tx *sql.Tx, from, to position, term uint64, c *chunk) error {
 	const move = `UPDATE hadir_watermark SET seq = ?, fence = ?, last_hash = ?, as_of = ? ` +
 		`WHERE cluster = ? AND epoch = ? AND seq = ? AND fence <= ? AND decision = ''`

@@ -11,6 +11,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file maintains the table attendance_days, which contains the attendance code of each user, day and session. A
+// day is exported once it is finished, but its codes can still change: a sick note on Friday may excuse an absence on
+// Monday. Each step therefore examines new events for changes to the past, and then continues the sweep, which computes
+// the finished days in order. A change for one user recomputes only that user's rows. A change that may affect others
+// moves the sweep back.
+
 // Bounds of one step of attendance_days.
 const (
 	maxDayEvents = 5_000 // events that are examined
@@ -18,13 +24,14 @@ const (
 	maxDayRows   = 8_000 // users times days of the sweep
 )
 
-// rules counts the releases that have changed the attendance codes of past days. It is stored in the top byte of
-// hadir_days.dropped, because a new column would stop the export of 0.2.0. Each release recomputes all days if that
+// rulesVersion increases with each release that changes the attendance codes of past days. It is stored in the top byte
+// of hadir_days.dropped, because a new column would stop the export of 0.2.0. Each release recomputes all days if that
 // column differs from its own value, so the rows follow the leader's rules during an upgrade and after a rollback.
-const rules = 4
+const rulesVersion = 4
 
-// basisOf returns what all rows depend on, apart from events.
-func basisOf(tx *store.ReadTx) uint64 { return rules<<56 | tx.Retention().Dropped }
+// basisOf combines rulesVersion with the last seq that the retention policy has deleted. If either changes, all days
+// are recomputed.
+func basisOf(tx *store.ReadTx) uint64 { return rulesVersion<<56 | tx.Retention().Dropped }
 
 // daysCursor is the row of hadir_days: the days up to through reflect all events up to seq.
 type daysCursor struct {
@@ -33,7 +40,7 @@ type daysCursor struct {
 	basis   uint64 // see basisOf
 	through attendance.Day
 
-	oldest attendance.Day // bounds the rows of the table; not stored
+	oldest attendance.Day // the table contains no earlier day; not stored
 }
 
 // dayKey is the primary key of attendance_days.
@@ -43,18 +50,18 @@ type dayKey struct {
 	session int
 }
 
-// letter is an attendance code with its details: the non-key columns of attendance_days.
-type letter struct {
+// dayCode is an attendance code with its details: the non-key columns of attendance_days.
+type dayCode struct {
 	code     string
 	late     attendance.Minute
 	notTaken bool
 }
 
-// dayRange has the rows that a part of attendance_days should have.
+// dayRange contains the correct rows for a part of attendance_days.
 type dayRange struct {
-	user uint64 // 0 for all
+	user uint64 // 0 for all users
 	days attendance.DayRange
-	rows map[dayKey]letter
+	rows map[dayKey]dayCode
 }
 
 // daysStep is the content of one transaction.
@@ -62,7 +69,8 @@ type daysStep struct {
 	next   daysCursor
 	asOf   uint64 // newest event that the rows reflect
 	ranges []dayRange
-	// unfinished has rows after the clock was set back, or if a session ends later now.
+	// unfinished contains the days that are not finished, whose rows are deleted. Such rows exist after the clock was
+	// set back, or after the end of a session was moved to a later time.
 	unfinished attendance.DayRange
 }
 
@@ -150,15 +158,16 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 	step.next, step.asOf, step.unfinished = c, m.Seq, (last + 1).Onwards()
 	finished := attendance.DayRange{Since: cal.first, Until: last + 1}
 	for i, part := range step.ranges {
-		if step.ranges[i].rows, err = judgeDays(tx, part.user, part.days.Within(finished)); err != nil {
+		if step.ranges[i].rows, err = computeDays(tx, part.user, part.days.Within(finished)); err != nil {
 			return step, err
 		}
 	}
 	return step, nil
 }
 
-// examine moves the cursor over new events. It lowers through to before the days that they may have changed for anyone,
-// and returns the ranges of the users whose own facts have changed. Those have no end yet.
+// examine moves the cursor over new events. If an event may have changed a day for any user, examine lowers c.through
+// to the day before, so that the sweep repeats it. If an event changes earlier days of a single user, examine returns a
+// range for that user. The caller sets the end of each range.
 func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange, err error) {
 	events, err := readEvents(tx, c.seq, maxDayEvents)
 	if err != nil {
@@ -180,8 +189,8 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange,
 // calendar bounds the days that have attendance codes.
 type calendar struct {
 	zone   attendance.Zone
-	first  attendance.Day    // Forever if there is no session
-	latest attendance.Minute // end of any session
+	first  attendance.Day    // first day with a session; Forever if there is none
+	latest attendance.Minute // latest end of any session
 }
 
 func readCalendar(tx *store.ReadTx) (calendar, error) {
@@ -207,13 +216,15 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 			}
 		}
 	}
-	// A school year is deleted a week after it is due. The bound keeps a schedule since 1970 from taking hours.
+	// The retention policy deletes a school year a week after its deletion is due, so the state may contain one more
+	// year than FirstKeptDay says. Without this bound, a schedule that begins in 1970 would make the sweep take hours.
 	today, _ := cal.zone.Day(tx.Meta().Clock)
 	cal.first = max(cal.first, tx.Params().FirstKeptDay(today)-attendance.MaxDates)
 	return cal, nil
 }
 
-// lastFinished returns the last day for which no arrival after a time counts.
+// lastFinished returns the last day that is finished at the given time, so that a later arrival cannot count for it.
+// That is yesterday, unless one of yesterday's sessions may still run past midnight.
 func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 	day, minute := cal.zone.Day(at)
 	if attendance.DayMinutes+attendance.Minute(minute) <= cal.latest {
@@ -222,10 +233,10 @@ func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 	return max(0, day-1)
 }
 
-// firstChange returns the first day whose rows an event may change for the one user whom it is about, and that for
-// everyone. Each is Forever for none.
+// firstChange returns the first day whose rows an event may change. own applies to the user whom the event is about,
+// and all applies to every user. Forever means that no day changes.
 //
-// A sweep over all days may take minutes, so the export narrows the effect of frequent events by what it knows.
+// A sweep over all days may take minutes, so frequent kinds of events get a later day than Event.Effect reports.
 func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 	const none = attendance.Forever
 	effect := e.Effect(cal.zone)
@@ -234,16 +245,18 @@ func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 	}
 
 	switch d := e.Detail.(type) {
-	case attendance.Tap: // An arrival of this morning leaves yesterday as it is.
-		cal.latest = attendance.LastDeparture(cal.latest) // A check-out may prove a stay until then.
+	case attendance.Tap: // A check-in changes only the days that were unfinished at its time.
+		cal.latest = attendance.LastDeparture(cal.latest) // A check-out counts for a session until then.
 		return none, cal.lastFinished(d.Span().From) + 1
-	case attendance.UserChange: // A new role holds for the past, and a deactivation changes the lists from its day on.
+	case attendance.UserChange:
+		// A new role also applies to the user's past. A deactivation changes the class lists from its day on.
 		return effect.Days.Since, cal.lastFinished(e.At)
-	case attendance.GroupChange: // Lists change from their day on.
+	case attendance.GroupChange: // A class list changes from the day of the event on.
 		if e.Type != attendance.GroupDeleted {
 			return none, cal.lastFinished(e.At)
 		}
-	case attendance.Fact: // No turnout reads these kinds.
+	case attendance.Fact:
+		// Observations, notes and corrections never change a classmate's code; see attendance.Turnout.
 		if d.Kind() == attendance.ObservationFact {
 			return d.Days().Since, none
 		}
@@ -254,9 +267,9 @@ func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 	return none, effect.Days.Since
 }
 
-// judgeDays computes the rows of attendance_days for a user, or for all users if user is 0.
-func judgeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[dayKey]letter, error) {
-	rows, m := make(map[dayKey]letter), tx.Meta()
+// computeDays computes the rows of attendance_days for a user, or for all users if user is 0.
+func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[dayKey]dayCode, error) {
+	rows, m := make(map[dayKey]dayCode), tx.Meta()
 	if days.IsEmpty() {
 		return rows, nil
 	}
@@ -283,7 +296,7 @@ func judgeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[day
 			for i, mark := range verdict.Marks {
 				if mark.Code != attendance.NoSchool {
 					notTaken := mark.Flags&attendance.NotTaken != 0
-					rows[dayKey{day, id, i + 1}] = letter{mark.Code.String(), mark.Late, notTaken}
+					rows[dayKey{day, id, i + 1}] = dayCode{mark.Code.String(), mark.Late, notTaken}
 				}
 			}
 		}
@@ -316,7 +329,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	}
 	type stored struct {
 		dayKey
-		letter
+		dayCode
 	}
 	const query = `SELECT date, user_id, session, code, late_minutes, not_taken FROM attendance_days`
 	columns := func(s *stored) []any {
@@ -330,7 +343,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 			return err
 		case !ok:
 			gone = append(gone, s.dayKey)
-		case want == s.letter:
+		case want == s.dayCode:
 			delete(changed, s.dayKey)
 		}
 	}

@@ -11,7 +11,11 @@ import (
 	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
-// payloadOf returns the payload of an event in a cluster with a command level.
+// Exports of older releases contain whole card numbers and PINs (badges). Once the cluster's command level has reached
+// attendance.MaskLevel, no node can roll back to such a release. From then on, new rows are masked, and the runner also
+// masks the existing rows.
+
+// payloadOf returns the JSON for the column attendance_logs.payload. level is the cluster's command level.
 func payloadOf(e attendance.Event, level uint32) string {
 	if level < attendance.MaskLevel {
 		return string(eventjson.AppendUnmasked(nil, e))
@@ -28,12 +32,12 @@ type payloadEdit struct {
 // maskBadges masks the cards and PINs that were exported below [attendance.MaskLevel]. It reads only the events about
 // users.
 func maskBadges(ctx context.Context, db *sql.DB) error {
-	edits, err := wholeBadges(ctx, db)
+	edits, err := unmaskedBadges(ctx, db)
 	if err != nil {
 		return err
 	}
 
-	// JSON_REPLACE adds nothing to a row that an erasure has changed meanwhile.
+	// JSON_REPLACE changes only existing values, so it cannot restore a badge that was erased meanwhile.
 	const update = `UPDATE attendance_logs SET payload = JSON_REPLACE(payload, ?, ?) WHERE id = ?`
 	for batch := range slices.Chunk(edits, maxBatch) {
 		err := inTransaction(ctx, db, func(tx *sql.Tx) error {
@@ -51,8 +55,8 @@ func maskBadges(ctx context.Context, db *sql.DB) error {
 	return nil
 }
 
-// wholeBadges returns an edit for each card and PIN in a target that is not masked.
-func wholeBadges(ctx context.Context, db *sql.DB) (edits []payloadEdit, _ error) {
+// unmaskedBadges returns an edit for each card and PIN in a target that is not masked.
+func unmaskedBadges(ctx context.Context, db *sql.DB) (edits []payloadEdit, _ error) {
 	type event struct {
 		seq     int64
 		payload []byte

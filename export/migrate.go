@@ -54,7 +54,7 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 
 // addNotTaken adds the column attendance_days.not_taken if it is missing. This step has no schema version, because
 // 0.3.0 stops at an unknown version. That release names the columns that it uses, so it tolerates the extra column. The
-// rows that it writes get the default value until a newer leader recomputes all days; see rules.
+// rows that it writes get the default value until a newer leader recomputes all days; see rulesVersion.
 func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
 	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
 		return err
@@ -82,8 +82,8 @@ func schemaError(have int) error {
 		have, newestSchema)
 }
 
-// runMigrations applies the missing migrations. MySQL commits after each statement, so an interrupted
-// migration may lack its version: it is repeated.
+// runMigrations applies the missing migrations. MySQL commits after each schema change, so a crash may leave a
+// migration applied without its version recorded. That migration then runs again.
 func runMigrations(ctx context.Context, d dialect, kind report.Kind, db *sql.DB) error {
 	have, err := schemaVersion(ctx, d, db) // another node may have migrated meanwhile
 	if err != nil {

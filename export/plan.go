@@ -12,20 +12,22 @@ import (
 	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
-// plan holds the rows that result from events in order. Planning many events at once has the same
-// result as planning them one by one.
+// plan collects the changes to the SQL tables that a sequence of events causes, so that a batch needs few statements.
+// Planning many events at once has the same result as planning them one by one.
+//
+// A record is an accepted check-in, and is a row of attendances. Its id is the seq of the event that created it.
 type plan struct {
-	logs     [][]any
-	records  [][]any
-	recordAt map[uint64]int // in records, by id
-	lowered  map[uint64]firstSeen
+	logs     [][]any              // rows of attendance_logs
+	records  [][]any              // rows of attendances
+	recordAt map[uint64]int       // index into records, by record id
+	lowered  map[uint64]firstSeen // changes to records of earlier batches, by record id
 	users    map[uint64][]any
 	touched  map[uint64]attendance.Millis // users with a new updated_at only
 	groups   map[uint64][]any             // nil row: deleted
 	members  map[member]bool              // false: removed
 	erased   []erasure
 
-	withdrawn map[uint64]bool // records
+	withdrawn map[uint64]bool // ids of the records to delete
 }
 
 type member struct {
@@ -39,7 +41,8 @@ func (m member) compare(o member) int {
 
 func (m member) row() []any { return []any{int64(m.group), int64(m.user), m.role} }
 
-// firstSeen is a lowered first_seen_at of a record.
+// firstSeen is a new, earlier value for the first_seen_at of a record. For example, a check-in at 07:02 becomes the
+// record. A check-in of 06:58 that was queued arrives later, and is a duplicate, but it lowers first_seen_at to 06:58.
 type firstSeen struct {
 	at, updated attendance.Millis
 	minutes     int64 // from the record's minute to the minute of at
@@ -250,7 +253,7 @@ func sortedRows(rows map[uint64][]any) (out [][]any) {
 	return out
 }
 
-// logRow returns the row of an event in a cluster with a command level.
+// logRow returns the row of attendance_logs for an event. level is the cluster's command level.
 func logRow(e attendance.Event, level uint32) []any {
 	var kind, reason, date, proposed any
 	switch d := e.Detail.(type) {

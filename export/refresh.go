@@ -9,13 +9,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// retryItem is a parked event with the rows to write for it. They show the current state of its
-// user, group or record, because later events may have changed them. The batch that writes them ends
-// with the newest event of that state.
+// This file retries parked events, which the database has refused earlier. A retry cannot simply write the event's
+// original rows. For example, if a parked event renames a user, and a later event has renamed that user again, the old
+// name would come back. A retry therefore writes the current state of the event's user, group or record.
+
+// retryItem is a parked event with the rows to write for it.
 type retryItem struct {
 	seq   uint64
 	rows  *plan  // nil: the event was pruned
-	group uint64 // whose members are replaced; 0 for none
+	group uint64 // id of the group whose members are replaced; 0 for none
 }
 
 func readRetries(tx *store.ReadTx, seqs []uint64) (items []retryItem, err error) {
@@ -44,7 +46,7 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 	case attendance.Tap:
 		err = item.rows.readRecord(tx, e, d)
 	case attendance.UserChange:
-		item.rows.apply(e) // for an erasure
+		item.rows.apply(e) // The event may erase the user's personal data.
 		err = item.rows.readUser(tx, d.User.ID)
 	case attendance.EventRange:
 		item.rows.apply(e)
@@ -103,7 +105,7 @@ func (p *plan) readRecord(tx *store.ReadTx, e attendance.Event, checkIn attendan
 		if tx.IsWithdrawn(id) {
 			p.withdrawn[id] = true
 		}
-		return nil // none, pruned or withdrawn
+		return nil // The event has no record, or the record was pruned or withdrawn.
 	case err != nil:
 		return err
 	case id != e.Seq:

@@ -11,6 +11,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file resets a target that cannot continue, for example after the cluster was restored from a backup. A reset has
+// two halves, because any node may receive the request, but only one node writes to the target. The receiving node
+// chooses what to do, and stores that decision in the target's watermark row (reset, decide). The exporting node finds
+// the decision there, and carries it out (applyDecision).
+
 // reset writes a decision into the target and returns a description of it.
 func (r *runner) reset(ctx context.Context, how report.Reset) (string, error) {
 	if err := r.refuseCopy(ctx); err != nil {
@@ -37,7 +42,8 @@ func (r *runner) reset(ctx context.Context, how report.Reset) (string, error) {
 	return summary, err
 }
 
-// decide determines and writes the decision.
+// decide chooses whether the target keeps its rows, writes the new watermark, and returns a summary for the
+// administrator. known reports whether the target has a watermark.
 func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, how report.Reset) (string, error) {
 	top, err := highestSeq(ctx, tx)
 	if err != nil {
@@ -71,7 +77,7 @@ func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, ho
 	return summary, replaceWatermark(ctx, tx, w, next)
 }
 
-// skipPruned records pruned events as a gap and returns the watermark behind it.
+// skipPruned records the pruned events after w in export_gaps, and returns the watermark at the end of that gap.
 func skipPruned(ctx context.Context, q querier, w watermark, h head) (watermark, string, error) {
 	from, to := w.seq+1, h.first-1
 	_, err := q.ExecContext(ctx, gapsTable.insertSQL(1), int64(from), int64(to))
@@ -79,8 +85,8 @@ func skipPruned(ctx context.Context, q querier, w watermark, h head) (watermark,
 	return next, fmt.Sprintf("kept: goes on after events %d … %d, which were pruned", from, to), err
 }
 
-// checkDecision returns errMoved if an administrator has decided about the target on any node. The
-// next batch would notice it, too, but without new events there is none.
+// checkDecision returns errMoved if a reset is pending, which another node may have requested. The next batch would
+// notice the reset too, but no batch is written while there are no new events.
 func (r *runner) checkDecision(ctx context.Context) error {
 	w, _, err := readWatermark(ctx, r.db)
 	if err == nil && w.decision != "" {
@@ -117,9 +123,8 @@ func inTransaction(ctx context.Context, db *sql.DB, f func(*sql.Tx) error) error
 	return tx.Commit()
 }
 
-// empty deletes all rows in the order of foreign keys, and resets the watermark. Each transaction
-// checks the watermark: a former leader that continues after a pause finds another one and deletes
-// nothing.
+// empty deletes all rows in the order of foreign keys, and resets the watermark. Each transaction first checks that the
+// watermark is still w, so a former leader that resumes after a pause deletes nothing.
 func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) error {
 	for _, t := range []*table{attendancesTable, logsTable} {
 		for {
@@ -206,7 +211,7 @@ func (r *runner) seed(ctx context.Context, w watermark, term uint64) error {
 	})
 }
 
-// retire removes the mark of a target that no node exports to.
+// retire removes the mark of a target that is no longer configured, so that the cluster stops keeping events for it.
 func (e *Exporter) retire(ctx context.Context, name string) (string, error) {
 	h, err := readHead(ctx, e.cfg.Cluster, cluster.Read{}, name, 0)
 	if err != nil {

@@ -5,6 +5,9 @@ import (
 	"database/sql"
 )
 
+// Data that the cluster deletes must also disappear from the targets: the personal data of an erased user, expired
+// coordinates, and events that are older than the retention policy allows.
+
 const (
 	clearColumns = `UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL `
 	clearFields  = `JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, '$.accuracy_m', NULL`
@@ -25,7 +28,8 @@ var eraseLocationsSQL = []string{
 	`UPDATE attendance_logs SET payload = ` + clearFields + `) WHERE id BETWEEN ? AND ? AND type IS NOT NULL`,
 }
 
-// erasure is a list of statements with their two parameters.
+// erasure is one use of eraseUserSQL or eraseLocationsSQL. Its parameters are a user id and a seq for the former, and
+// the first and last seq for the latter.
 type erasure struct {
 	updates       []string
 	first, second uint64
@@ -42,7 +46,8 @@ func erase(ctx context.Context, tx *sql.Tx, all []erasure) error {
 	return nil
 }
 
-// expire deletes the next rows of the events up to a seq, and extends the gap that begins with event 1 over them.
+// expire deletes the rows of up to deleteStep events that the retention policy has deleted in the cluster. through is
+// the last such event. The row of export_gaps that begins with event 1 records how far the deletion has come.
 func (r *runner) expire(ctx context.Context, through, term uint64) error {
 	var to uint64
 	err := inTransaction(ctx, r.db, func(tx *sql.Tx) error {

@@ -32,7 +32,13 @@ const (
 	maxConflicts    = 20                     // conflicts in a row after which a target counts as down
 )
 
-// runner exports to one target. Fields without a mutex belong to the goroutine of run.
+// runner exports to one target. Every node has a runner for each target, but only the leader's runner writes to MySQL.
+// The others are on standby, and only read the target's status.
+//
+// The watermark is the seq of the last exported event, and is stored in the target. The mark is its copy in the
+// replicated state, which keeps later events from being pruned. A parked event is one that the database has refused.
+//
+// Only the goroutine of run uses the fields above mu.
 type runner struct {
 	writer
 	cfg     Config
@@ -40,21 +46,21 @@ type runner struct {
 	cluster Cluster
 	log     *slog.Logger
 	wakeup  chan struct{}
-	// term returns the fence of this node's writes, and whether it may write.
+	// term returns the Raft term for this node's writes, and whether it may write. For SQLite, it returns 0 and true.
 	term func() (term uint64, ok bool)
 
-	opened        os.FileInfo // of a SQLite file
+	opened        os.FileInfo // the SQLite file that db has open
 	pos           *position   // nil: not attached
 	days          *daysCursor // nil: not read yet
-	conflicts     int         // in a row
+	conflicts     int         // consecutive batches that met a lock or a moved watermark
 	pause         time.Duration
 	retry         []uint64 // parked events to retry
-	marked        uint64
-	expired       uint64 // the target has no rows up to this event
+	marked        uint64   // last mark that the cluster has accepted
+	expired       uint64   // the target has no rows up to this event
 	tooManyParked bool
 	isMasked      bool         // maskBadges has run since the runner attached
 	registered    bool         // the cluster keeps events for this target
-	unsent        *targetEvent // not decided yet
+	unsent        *targetEvent // failure event that the cluster has yet to accept
 	outage        logs.Outage
 
 	markedAt, checkedAt, watchedAt time.Time
@@ -413,9 +419,9 @@ func (r *runner) handleSuccess(ctx context.Context) {
 	}
 }
 
-// prepareEvent sets the event to propose about a failed target. As long as the mark stays, its key
-// and content are the same on every node: one outage makes one event, even if the leader changes.
-// The key for a SQLite file includes the node, because each node has its own.
+// prepareEvent sets r.unsent to the audit event about a failed target. While the mark is unchanged, every node computes
+// the same idempotency key and content, so one outage creates one event even if the leader changes. The key for a
+// SQLite target includes the node, because each node has its own file.
 func (r *runner) prepareEvent(ctx context.Context, state report.State, reason report.Reason) {
 	node, mark := "", r.published.Watermark
 	if r.target.Kind == report.SQLite {
@@ -423,7 +429,7 @@ func (r *runner) prepareEvent(ctx context.Context, state report.State, reason re
 	} else if h, err := readHead(ctx, r.cluster, cluster.Read{}, r.target.Name, 0); err == nil {
 		mark = h.mark
 	}
-	note := string(reason) + ": " + advice[reason] // The key covers it, because releases may word it differently.
+	note := string(reason) + ": " + advice[reason] // Part of the key, because its wording may differ by release.
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", state, note, r.target.Name, node, mark))
 	r.unsent = &targetEvent{
 		key:  fmt.Sprintf("export-%x", sum[:16]),

@@ -25,8 +25,8 @@ func (r *runner) status() report.Status {
 	return r.published
 }
 
-// publish changes the published status. Only the goroutine of run calls it, so that may read the
-// status without the mutex.
+// publish changes the published status. Only the goroutine of run calls it, so that goroutine may read r.published
+// without the mutex.
 func (r *runner) publish(change func(s *report.Status)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -90,8 +90,8 @@ func (r *runner) requestRetry(ctx context.Context, seqs []uint64) (n int, err er
 	return n, err
 }
 
-// wrapError wraps errors of the target in ErrTarget, with advice. It returns those that explain
-// themselves as they are.
+// wrapError wraps an error of the target in report.ErrTarget, and adds advice. Errors that already contain advice are
+// returned unchanged.
 func (r *runner) wrapError(err error) error {
 	if errors.Is(err, report.ErrNothingToDo) || errors.Is(err, report.ErrNeedsEmpty) || errors.Is(err, errNotMigrated) {
 		return err

@@ -21,6 +21,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Verification detects rows that were changed, added or deleted outside of hadir. It computes the expected rows from
+// this node's events, with the same code as the export, and compares them with the target's rows column by column.
+
 // maxDifferences is the maximum number of differences in a report.
 const maxDifferences = 100
 
@@ -80,12 +83,13 @@ type verification struct {
 	cluster Cluster
 	tx      *sql.Tx
 	first   uint64 // oldest event that is kept
-	level   uint32 // of the cluster, as of the current page
+	level   uint32 // the cluster's command level when the current page was read
 	parked  map[uint64]bool
 	days    map[string]*dayCount
-	plan    *plan // of users, groups and lowered first_seen_at
+	plan    *plan // expected users and groups, and later changes to records
 }
 
+// dayCount accumulates the counts and checksums of one day's expected (want) and actual (got) rows.
 type dayCount struct {
 	report.Day
 	want, got hash.Hash

@@ -7,16 +7,16 @@ import (
 	"iter"
 )
 
-// watermark is the row in which a target records how far it has been exported.
+// watermark is the single row of hadir_watermark, in which a target records how far it has been exported.
 type watermark struct {
 	history
-	seq      uint64
+	seq      uint64 // last exported event
 	fence    uint64 // highest term of a leader that has written
-	lastHash string // of the event at seq; "" if it was not exported
-	decision string // of an administrator, not applied yet
+	lastHash string // hash of the event at seq; "" if it was not exported
+	decision string // pending step of a reset; "" for none
 }
 
-// Decisions of an administrator.
+// These are the values of watermark.decision; see reset.go.
 const (
 	decisionEmpty = "empty" // delete all rows and export all events again
 	decisionSeed  = "seed"  // write the current users and groups, then continue
@@ -45,7 +45,7 @@ func insertWatermark(ctx context.Context, q querier, w watermark) error {
 	return err
 }
 
-// replaceWatermark replaces the row, or returns errMoved if it is no longer old.
+// replaceWatermark replaces the row with w. It returns errMoved if the row no longer equals old.
 func replaceWatermark(ctx context.Context, q querier, old, w watermark) error {
 	const query = `UPDATE hadir_watermark SET cluster = ?, epoch = ?, seq = ?, fence = ?, last_hash = ?, decision = ? ` +
 		`WHERE id = 1 AND cluster = ? AND epoch = ? AND seq = ? AND fence = ? AND decision = ?`
@@ -92,7 +92,7 @@ func queryRows[T any](
 	}
 }
 
-// scanSeq is for queries of a single column.
+// scanSeq is the columns argument of queryRows for a query that selects only a seq.
 func scanSeq(seq *uint64) []any { return []any{seq} }
 
 // tableRows returns the rows of a table. clause is the end of the query.

@@ -37,7 +37,7 @@ type School struct {
 	users, groups int
 }
 
-// Monday is the first time of a school: 06:00 in Jakarta.
+// Monday is the time at which the clock of a new school starts: a Monday at 06:00 in Jakarta.
 const Monday attendance.Millis = 1_795_388_400_000
 
 // Cluster is the cluster id of every school.

@@ -33,12 +33,12 @@ func Public(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(reserved, contains)
 }
 
-// Elsewhere reports whether an address belongs to the internet, and to another machine. A connection to the machine's
-// own public address would pass no firewall.
+// Elsewhere reports whether an address is public and belongs to another machine. A connection to this machine's own
+// public address would bypass an external firewall.
 func Elsewhere(ip netip.Addr) bool { return Public(ip) && !isOwn(ip) }
 
-// isOwn reports whether this machine has an address. Only then can a socket be bound to it. Listing the interfaces
-// would need a kind of socket that a confined service lacks.
+// isOwn reports whether an address belongs to this machine, by trying to bind a socket to it. Listing the interfaces
+// would need a netlink socket, which a sandboxed service may not open.
 func isOwn(ip netip.Addr) bool {
 	conn, err := net.ListenUDP("udp", net.UDPAddrFromAddrPort(netip.AddrPortFrom(ip, 0)))
 	if err != nil {

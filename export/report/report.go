@@ -13,9 +13,10 @@ type Kind string
 // The kinds.
 const (
 	MySQL  Kind = "mysql"  // and MariaDB; written by the leader
-	SQLite Kind = "sqlite" // a file of each node
+	SQLite Kind = "sqlite" // each node writes its own file
 
-	// Webhook is the kind of a removed webhook, whose mark is left. Its state is always Unknown.
+	// Webhook is the kind of a webhook that is no longer configured, but for which the cluster still keeps events. Its
+	// state is always Unknown.
 	Webhook Kind = "webhook"
 )
 
@@ -45,10 +46,10 @@ type Status struct {
 
 	Parked       uint64 // events that the database refused
 	ParkedEvents []ParkedEvent
-	Mark         uint64 // watermark in the replicated state
+	Mark         uint64 // lagging copy of Watermark in the replicated state; later events are kept
 
 	Exported uint64 // events that this node has written since it started
-	Batches  uint64 // transactions that it took
+	Batches  uint64 // transactions in which it has written them
 }
 
 // Failure describes why the export to a target is down or stopped.
@@ -78,7 +79,7 @@ const (
 	Drift       Reason = "drift"       // a table or a column was changed
 	Privileges  Reason = "privileges"  // the account lacks a privilege, or the database does not exist
 	ReadOnly    Reason = "read_only"   // the database takes no writes
-	DiskFull    Reason = "disk_full"   //
+	DiskFull    Reason = "disk_full"   // the disk of the database is full
 	Packet      Reason = "packet"      // max_allowed_packet is less than one event
 	Damaged     Reason = "damaged"     // the file is damaged, or is not a database
 	Gap         Reason = "gap"         // the next events were pruned
@@ -122,7 +123,7 @@ var (
 // Verification is the result of comparing a target with the events of the cluster.
 type Verification struct {
 	Target    string
-	Watermark uint64 // up to which both were compared
+	Watermark uint64 // last event that was compared
 	Days      []Day
 	Tables    []Table // users and groups, which belong to no day
 	// Differences lists the first hundred; Different counts all.
@@ -139,9 +140,9 @@ func (v Verification) Equal() bool { return v.Different == 0 }
 // Day is the verification result for the events that were decided on one UTC day.
 type Day struct {
 	Date           string
-	Events, Rows   int    // of attendance_logs
-	Records, Found int    // of attendances
-	Want, Got      string // checksums over all rows of the day
+	Events, Rows   int    // expected and actual number of rows in attendance_logs
+	Records, Found int    // expected and actual number of rows in attendances
+	Want, Got      string // checksums of the day's expected and actual rows
 }
 
 // Equal reports whether the day has the rows that it should have.
@@ -157,7 +158,7 @@ type Table struct {
 // Difference describes a row or a column that differs from its expected value.
 type Difference struct {
 	Table  string
-	Key    string // of the row
+	Key    string // primary key of the row
 	Column string // "" when the row is missing or should not exist
 	Want   string
 	Got    string

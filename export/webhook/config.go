@@ -25,7 +25,8 @@ type Hook struct {
 const (
 	maxHooks  = 8
 	minSecret = 16
-	// MarkPrefix begins the names of hooks among the replicated marks, which exports use, too.
+	// MarkPrefix and a hook's name form the name of its mark, the delivery position in the replicated state. The prefix
+	// separates these marks from those of SQL exports.
 	MarkPrefix = "webhook:"
 	// JobKind is the kind of the jobs that deliver a refused event again.
 	JobKind = "webhook"
@@ -61,8 +62,8 @@ func Parse(text string) (hooks []Hook, err error) {
 	return hooks, nil
 }
 
-// withoutComment returns the words before a comment. That begins after the kinds at the earliest, because a secret may
-// begin with # too.
+// withoutComment returns the words before a trailing comment. A comment cannot begin within the four required words,
+// because a secret may also begin with #.
 func withoutComment(words []string) []string {
 	const required = 4
 	for i := required; i < len(words); i++ {

@@ -15,17 +15,23 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// runner delivers to one hook. Only its goroutine uses the fields before mu.
+// runner delivers events to one hook while this node is the leader. It keeps its position in memory, and regularly
+// stores it in the replicated state as the hook's mark, from which the next leader resumes.
+//
+// A position is valid only within one history. A restore from a backup begins a new history, in which the same seq may
+// belong to another event.
+//
+// Only the goroutine of run uses the fields above mu.
 type runner struct {
 	cfg    *Config
 	sender *sender
 	target string // name of the mark
 
-	leads    bool
-	term     uint64 // in which it leads
-	epoch    string // of the history of pos
-	pos      uint64 // everything up to this event is settled
-	marked   uint64
+	leads    bool   // begin has run, and neither the term nor the history has changed since
+	term     uint64 // term in which begin ran
+	epoch    string // identifies the history that pos belongs to
+	pos      uint64 // every event up to this seq was delivered, handed to a job, or not wanted
+	marked   uint64 // value of the mark
 	markedAt time.Time
 	refused  int // how often the next event was refused
 	pause    time.Duration
@@ -41,7 +47,7 @@ func (r *runner) status() Status {
 	return r.view
 }
 
-func (r *runner) show(f func(*Status)) {
+func (r *runner) updateStatus(f func(*Status)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	f(&r.view)
@@ -75,7 +81,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		if !ok {
 			r.pause = 0
 			r.outage.End()
-			r.show(func(s *Status) { *s = Status{State: Standby} })
+			r.updateStatus(func(s *Status) { *s = Status{State: Standby} })
 			return idle
 		}
 		if err := r.begin(ctx, term); err != nil {
@@ -85,7 +91,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	events, last, err := r.next(ctx)
 	if errors.Is(err, errCopy) {
 		r.failed(err)
-		return minPause // no endpoint needs a growing pause
+		return minPause // The endpoint was not contacted, so no backoff is needed.
 	}
 	if err != nil {
 		return r.failed(err)
@@ -145,7 +151,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 	r.pos = at
 	r.marked, r.markedAt = at, r.cfg.Clock.Now()
 	r.refused, r.pause = 0, 0
-	r.show(func(s *Status) { *s = Status{State: Delivering, Seq: at} })
+	r.updateStatus(func(s *Status) { *s = Status{State: Delivering, Seq: at} })
 	return nil
 }
 
@@ -153,7 +159,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 // changed there are none, and the hook begins again.
 func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint64, err error) {
 	_, err = r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		if !r.same(tx) {
+		if !r.isSameHistory(tx) {
 			return nil
 		}
 		if err := r.refuseCopy(tx); err != nil {
@@ -178,7 +184,8 @@ func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint
 
 var errCopy = errors.New("this is a restored copy: confirm it on the page /admin/restored")
 
-// refuseCopy returns errCopy for the state of a restored copy.
+// refuseCopy returns errCopy if this cluster was restored from a backup, and is not yet confirmed as the replacement of
+// the original cluster.
 func (r *runner) refuseCopy(tx *store.ReadTx) error {
 	if r.cfg.IsCopy == nil {
 		return nil
@@ -193,8 +200,9 @@ func (r *runner) refuseCopy(tx *store.ReadTx) error {
 	return nil
 }
 
-// same reports whether pos still belongs to the current history. A restore replaces both the history and the mark.
-func (r *runner) same(tx *store.ReadTx) bool {
+// isSameHistory reports whether pos still belongs to the current history. If it does not, the runner must begin again,
+// because a restore replaces both the history and the mark.
+func (r *runner) isSameHistory(tx *store.ReadTx) bool {
 	r.leads = r.leads && tx.Meta().History() == r.epoch
 	return r.leads
 }
@@ -206,7 +214,7 @@ func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 		if r.outage.End() {
 			r.cfg.Log.Info("webhook accepts events again", "hook", r.sender.hook.Name, "seq", e.Seq)
 		}
-		r.show(func(s *Status) { s.Reason, s.FailedAt = "", time.Time{} })
+		r.updateStatus(func(s *Status) { s.Reason, s.FailedAt = "", time.Time{} })
 	}
 	if !errors.Is(err, errRefused) {
 		return err
@@ -215,8 +223,8 @@ func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 		return err
 	}
 	name := r.sender.hook.Name
-	// The key makes it one record, however often the event becomes a job. The text does not depend on the answer, or the key
-	// would be refused.
+	// The idempotency key creates one audit record, even if several leaders hand the event to a job. The text omits the
+	// response, because a key cannot be reused with different content.
 	note := attendance.Audit{Action: auditPrefix + "refused", Subject: fmt.Sprintf("%s %d", name, e.Seq), Note: "the endpoint refuses it"}
 	if err := r.propose(ctx, fmt.Sprintf("webhook-%s-%d", name, e.Seq), note); errors.Is(err, errKeyReused) {
 		r.cfg.Log.Debug("audit trail has another record of this event", "hook", name, "seq", e.Seq)
@@ -227,14 +235,15 @@ func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 		return fmt.Errorf("create a job for the event: %w", err)
 	}
 	r.cfg.Log.Debug("webhook refuses an event, retrying later", "hook", name, "seq", e.Seq, "error", err)
-	r.show(func(s *Status) { s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now() })
+	r.updateStatus(func(s *Status) { s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now() })
 	return nil
 }
 
 // settled records that everything up to an event was delivered or is not wanted.
 func (r *runner) settled(seq uint64) {
-	r.pos, r.refused, r.pause = seq, 0, 0
-	r.show(func(s *Status) { s.State, s.Seq = Delivering, seq })
+	r.pos = seq
+	r.refused, r.pause = 0, 0
+	r.updateStatus(func(s *Status) { s.State, s.Seq = Delivering, seq })
 }
 
 // failed returns the pause after a failure. It logs each cause once, until the endpoint accepts an event.
@@ -243,12 +252,15 @@ func (r *runner) failed(err error) time.Duration {
 		r.cfg.Log.Warn("cannot deliver events to a webhook", "hook", r.sender.hook.Name, "error", err)
 	}
 	r.pause = min(max(minPause, 2*r.pause), maxPause)
-	r.show(func(s *Status) { s.State, s.Reason, s.FailedAt = Pausing, err.Error(), r.cfg.Clock.Now() })
+	r.updateStatus(func(s *Status) {
+		s.State = Pausing
+		s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now()
+	})
 	return r.pause
 }
 
-// mark updates the replicated mark every few seconds. A position in another history is never used: new events would be
-// skipped.
+// mark stores pos as the hook's mark, at most once per markEvery. It never stores a position from an earlier history,
+// because the hook would then skip new events.
 func (r *runner) mark(ctx context.Context) {
 	now := r.cfg.Clock.Now()
 	if r.pos == r.marked || now.Sub(r.markedAt) < markEvery/time.Duration(r.cfg.Pace) {
@@ -256,7 +268,7 @@ func (r *runner) mark(ctx context.Context) {
 	}
 	r.markedAt = now // also after a failure
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		r.same(tx)
+		r.isSameHistory(tx)
 		return nil
 	})
 	if err == nil {
@@ -275,7 +287,7 @@ func (r *runner) mark(ctx context.Context) {
 var errKeyReused = errors.New("another command has this key")
 
 func (r *runner) propose(ctx context.Context, key string, body attendance.Body) error {
-	ctx, cancel := context.WithTimeout(ctx, budget)
+	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	result, err := r.cfg.Cluster.Propose(ctx, cluster.Request{
 		Command:    attendance.SystemCommand(r.cfg.Cluster.Name(), key, body),

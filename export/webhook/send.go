@@ -26,7 +26,7 @@ const sendTimeout = 10 * time.Second
 // errRefused means that the endpoint has answered and refuses this event.
 var errRefused = errors.New("event was refused")
 
-// unavailable are the answers that are not about the event.
+// unavailable lists the statuses which mean that the endpoint is unavailable, rather than that it refuses the event.
 var unavailable = []int{
 	http.StatusRequestTimeout, http.StatusTooEarly, http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable,
 	http.StatusGatewayTimeout,

@@ -49,15 +49,15 @@ type Config struct {
 }
 
 const (
-	idle        = 250 * time.Millisecond // between two reads without events
-	minPause    = time.Second            // after the first failure
-	maxPause    = time.Minute
-	refusals    = 3 // of an event before it becomes a job
-	pageEvents  = 256
-	markEvery   = 5 * time.Second
-	budget      = 2 * time.Second // of a proposal
-	askTimeout  = 500 * time.Millisecond
-	auditPrefix = "webhook."
+	idle           = 250 * time.Millisecond // between two reads without events
+	minPause       = time.Second            // after the first failure
+	maxPause       = time.Minute
+	refusals       = 3 // number of refusals after which an event is handed to a job
+	pageEvents     = 256
+	markEvery      = 5 * time.Second
+	proposeTimeout = 2 * time.Second
+	askTimeout     = 500 * time.Millisecond
+	auditPrefix    = "webhook."
 
 	questionStatus = "webhook.status"
 )
@@ -77,11 +77,11 @@ type Status struct {
 	Name     string
 	Place    string // scheme and host
 	Kinds    []string
-	Node     string // that reports it
+	Node     string // the node that reports this status
 	State    State
 	Seq      uint64 // everything up to this event was delivered or has become a job
 	Lag      uint64 // number of later events
-	Reason   string // of the last failure; "" when the last delivery succeeded
+	Reason   string // cause of the last failure; "" when the last delivery succeeded
 	FailedAt time.Time
 }
 
