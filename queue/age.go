@@ -10,15 +10,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// behindMark ends the boot id of a receipt whose wall clock was behind the stored time, or may be behind that of
-// another node. An older binary treats it as a different boot.
+// A queued check-in must count at the time when it was received, even if it is decided much later and the wall clock
+// was set in between. Each entry therefore stores a receipt: the time of the request on both the wall clock and the
+// boot clock, which measures the time since the machine started. For example, a check-in is queued, and 25 minutes
+// later the wall clock is corrected and the entry is proposed. The boot clock still reports an age of 25 minutes.
+
+// behindMark is appended to the boot id of a receipt if the wall clock was behind the time in the replicated state, or
+// may have been behind another node's clock. After a reboot, the time of such a check-in needs a review. An older
+// binary treats the longer id as that of a different boot.
 const behindMark = " behind"
 
-// sameClock is the difference up to which two times are from clocks that agree.
+// sameClock is the largest difference at which two clocks count as showing the same time.
 const sameClock attendance.Millis = 60_000
 
-// receipt returns the time of a request on every clock that may be needed later. While the time of the site is in
-// doubt, the wall clock is that of the machine: it may be right after all.
+// receipt returns the receipt for a request. While the cluster's time is in doubt, it stores the reading of the
+// machine's own wall clock, because that clock may turn out to be right.
 func (q *Queue) receipt(received time.Time) store.Receipt {
 	age := max(0, q.cfg.Clock.Now().Sub(received))
 	id, since := q.cfg.Clock.Boot()
@@ -41,11 +47,11 @@ func (q *Queue) bootAge(r store.Receipt) (age time.Duration, known bool) {
 	return max(0, since-r.Boot.Duration()), id != "" && id == strings.TrimSuffix(r.BootID, behindMark)
 }
 
-// request returns the proposal of an entry with its present age. While the machine runs, the age comes from its boot
-// clock, whatever the wall clock does; after a restart only the wall clock of the receipt is left.
+// request returns the proposal for an entry. Until the machine restarts, the entry's age comes from the boot clock.
+// After a restart, the proposal contains the receipt's wall-clock time instead.
 func (q *Queue) request(e store.OutboxEntry) cluster.Request {
 	received := q.cfg.Clock.Now()
-	body, _ := e.Command.Body.(attendance.CheckIn) // the outbox has nothing else
+	body, _ := e.Command.Body.(attendance.CheckIn) // The outbox contains only check-ins.
 	body.Age, body.Recorded = 0, true
 	switch age, known := q.bootAge(e.Receipt); {
 	case known:
@@ -62,8 +68,10 @@ func (q *Queue) request(e store.OutboxEntry) cluster.Request {
 	return cluster.Request{Command: command, ReceivedAt: received}
 }
 
-// followsWrongClock reports whether a device has taken its time from a clock of this node that was corrected since. Its
-// check-in then counts at its receipt.
+// followsWrongClock reports whether the time that a device claims for a check-in was copied from this node's wall clock
+// while that clock was wrong. wall is the time of receipt as the clock showed it then, and received is the same moment
+// by the corrected clock. For example, the device claims 13:45, wall is 13:45, and received is 06:45. The claim must
+// then not be trusted.
 func followsWrongClock(b attendance.CheckIn, wall, received attendance.Millis) bool {
 	agree := func(a, b attendance.Millis) bool { return max(a-b, b-a) <= sameClock }
 	return b.ClaimTrusted && !b.Offline && agree(b.ClientTime, wall) && !agree(wall, received)

@@ -20,15 +20,16 @@ const (
 	proposeTimeout = 5 * time.Second
 )
 
-// drain is the state of Run. Only its goroutine uses it.
+// drain is the state of Run, which empties the outbox by proposing its entries in order. Only the goroutine of Run uses
+// it. The subject of an entry is the user or the card that checks in.
 type drain struct {
 	*Queue
-	ready    []store.OutboxEntry // read, in order, and not in flight
+	ready    []store.OutboxEntry // entries that were read but not yet proposed, in order
 	loaded   uint64              // number of the last entry that was read
 	inFlight map[uint64]bool     // by number of the entry
 	busy     map[uint64]bool     // subjects with an entry in flight
 	results  chan result
-	pausing  time.Time // until then nothing starts
+	pausing  time.Time // no proposal starts before this time
 }
 
 // result is the end of a proposal.
@@ -77,7 +78,7 @@ func (d *drain) mayStart() bool {
 	return fresh && !d.cfg.Clock.Now().Before(d.pausing) && !errors.Is(d.cfg.Outbox.Usable(), store.ErrOutboxBroken)
 }
 
-// fill reads more entries, from the start if earlier ones wait again.
+// fill reads more entries into d.ready. If an earlier entry must be proposed again, it restarts at the first entry.
 func (d *drain) fill() {
 	if d.rewind.Swap(false) {
 		d.ready, d.loaded = nil, 0
@@ -162,8 +163,8 @@ func (q *Queue) settle(ctx context.Context, e store.OutboxEntry) bool {
 	return true
 }
 
-// fail marks an entry that can never be decided as failed. It first records that in the audit trail, under a key, so
-// that it is there exactly once.
+// fail marks an entry that can never be decided as failed, and reports whether it has done so. It first records the
+// failure in the audit trail, with an idempotency key, so that a repeated call adds no second record.
 func (q *Queue) fail(ctx context.Context, e store.OutboxEntry, reason string) bool {
 	key := fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N)
 	note := attendance.SystemCommand(q.cfg.Node.Name(), key, attendance.Audit{

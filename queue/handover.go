@@ -7,6 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file covers the check-ins of a node that leaves or is lost. A removed node drains its own outbox (Leave). If a
+// node is lost, another node takes its check-ins over, from their copies in Redis (Adopt) or from its disk (Import).
+
 // Leave prepares the queue of a node that was removed from its cluster, and returns what remains to be drained. From
 // then on, the queue refuses new entries, and drains even though the node's state is stale.
 func (q *Queue) Leave() store.OutboxDepth {
@@ -46,8 +49,8 @@ func (q *Queue) Adopt(ctx context.Context, e store.OutboxEntry) (settled bool, e
 	return current.State != store.OutboxWaiting, nil
 }
 
-// Import takes over an entry from the disk of a node that will not run again, and reports whether it was known
-// before. It is decided with the time of its own receipt.
+// Import queues an entry from the disk of a node that will not run again, and reports whether this outbox already
+// contained it. The check-in keeps the time at which the original node received it.
 func (q *Queue) Import(e store.OutboxEntry) (known bool, err error) {
 	before := q.cfg.Outbox.Depth().Newest
 	taken, err := q.put(e)

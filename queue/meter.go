@@ -12,18 +12,19 @@ const (
 	waitsSpan = time.Hour
 )
 
-// meter counts decisions, and has how long the newest decided entries waited.
+// meter measures how fast the outbox drains. It counts the decided entries of each recent second, and samples how long
+// they waited.
 type meter struct {
 	mu      sync.Mutex
 	total   uint64
-	seconds [rateSpan + 1]int64 // time of each count
+	seconds [rateSpan + 1]int64 // the Unix time to which each element of counts belongs
 	counts  [rateSpan + 1]int
-	waits   []wait // a ring
+	waits   []wait // ring buffer of the newest samples
 	next    int    // index of the oldest, once the ring is full
 }
 
 type wait struct {
-	at   time.Time // of the decision
+	at   time.Time // when the entry was decided
 	took time.Duration
 }
 
@@ -46,7 +47,7 @@ func (m *meter) decided(now time.Time, took time.Duration) {
 	m.next = (m.next + 1) % maxWaits
 }
 
-// rate returns the number of decisions in the last full seconds, and in total.
+// rate returns the number of decisions in the last rateSpan whole seconds, and the total number.
 func (m *meter) rate(now time.Time) (lately int, total uint64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -59,7 +60,8 @@ func (m *meter) rate(now time.Time) (lately int, total uint64) {
 	return lately, m.total
 }
 
-// waited returns the number of entries, and the median and 99th percentile of their waits; zero without entries.
+// waited returns the number of samples within waitsSpan, and the median and 99th percentile of their waiting times. All
+// are zero if there are no such samples.
 func (m *meter) waited(now time.Time) (count int, median, p99 time.Duration) {
 	m.mu.Lock()
 	var took []time.Duration

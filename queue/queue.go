@@ -71,7 +71,7 @@ type Config struct {
 	Log    *slog.Logger
 	// Time returns whether Clock can be trusted. Optional: it is always trusted.
 	Time func() siteclock.Status
-	// Origin is the incarnation of this node's disk.
+	// Origin is the random id of this node's data directory.
 	Origin string
 	// Budget bounds the wait for a decision. Optional: 2.5 s.
 	Budget time.Duration

@@ -109,7 +109,7 @@ func (q *Queue) View() (View, error) {
 	return v, nil
 }
 
-// age returns how long ago an entry was received, by the best clock that is left.
+// age returns how long ago an entry was received. It uses the boot clock or, after a reboot, the wall clock.
 func (q *Queue) age(r store.Receipt) time.Duration {
 	if age, known := q.bootAge(r); known {
 		return age

@@ -8,6 +8,9 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
+// A Redis user may be allowed to run only some commands. Each node therefore tries all commands that it needs, and
+// treats Redis as down if one is refused.
+
 const (
 	probeKey = "hadir-probe"
 	// The scratch keys are named like the keys of a queue, so the same key pattern permits both.
@@ -19,8 +22,8 @@ const (
 	scratchSorted = scratch + "sorted"
 )
 
-// requiredCommands has a harmless call of each command that hadir and asynq need, including the commands in asynq's
-// scripts. A user who may add a job but not take it would leave that job waiting forever.
+// requiredCommands contains a harmless call of each command that hadir and asynq need, including the commands in
+// asynq's scripts. A Redis user that may enqueue a job but not dequeue it would leave that job waiting forever.
 var requiredCommands = [][]any{
 	{"eval", "return 1", 0},
 	{"evalsha", "e0e1f9fabfc9d4800c877a703b823ac0578ff8db", 0}, // the SHA-1 of the script above
@@ -54,7 +57,8 @@ var requiredCommands = [][]any{
 	{"del", scratchString, scratchHash, scratchList, scratchSet, scratchSorted},
 }
 
-// optionalCommands only inform about Redis. Hosting services often disable them.
+// optionalCommands only read information about Redis. Hosting services often disable them. The field without describes
+// the effect of that, for the log.
 var optionalCommands = []struct {
 	args    []any
 	without string
@@ -76,7 +80,7 @@ func (c *Client) checkPermissions(ctx context.Context) error {
 	for _, optional := range optionalCommands {
 		pipe.Do(ctx, optional.args...)
 	}
-	// Valid with an error: each command has its own reply.
+	// Valid with an error: each command in cmds has its own reply.
 	cmds, err := pipe.Exec(ctx)
 	if err != nil && !isReply(err) {
 		return err

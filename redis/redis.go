@@ -52,10 +52,10 @@ type Config struct {
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Pace    int            // divides the interval of probes, for tests; optional: 1
-	Faults  *faults.Faults // of a demo; optional
+	Faults  *faults.Faults // lets the demo simulate an outage; optional
 }
 
-// Client is the connection. All methods may be called concurrently.
+// Client is a Redis client with a circuit breaker. All methods may be called concurrently.
 type Client struct {
 	*redis.Client
 	Tasks     *asynq.Client
@@ -67,7 +67,7 @@ type Client struct {
 
 	mu      sync.Mutex
 	cause   error  // why the breaker is open; nil when it is closed
-	session uint64 // counts how often it was closed
+	session uint64 // number of times that the breaker has closed
 }
 
 // New returns a client whose breaker is open until Run has reached Redis. Close it after all that
@@ -114,7 +114,7 @@ func (c *Client) Run(ctx context.Context) {
 
 type probing struct{} // marks the context of a probe, which passes the open breaker
 
-// probe opens or closes the breaker. It writes a key: a Redis that is read-only or full answers reads.
+// probe opens or closes the breaker. It writes a key, because a read would also succeed if Redis is read-only or full.
 func (c *Client) probe(ctx context.Context, withPermissions bool) {
 	ctx = context.WithValue(ctx, probing{}, true)
 	short, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -153,7 +153,8 @@ func (c *Client) Err() error {
 	return err
 }
 
-// Session returns a number that changes when the connection was lost and found again, and Err.
+// Session returns the number of the current session, which is the period since the breaker last closed. A new number
+// means that Redis was unavailable, and may have lost data. The error is that of Err.
 func (c *Client) Session() (uint64, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -163,14 +164,14 @@ func (c *Client) Session() (uint64, error) {
 	return c.session, nil
 }
 
-// note opens the breaker if a call of a session failed because Redis is unreachable.
+// note opens the breaker if a call has failed without a reply. It ignores a call from an earlier session.
 func (c *Client) note(session uint64, cmd redis.Cmder, err error) {
 	switch {
 	case err == nil, errors.Is(err, context.Canceled):
 		return
-	case isReply(err): // it may concern one key or command; the probe notices the others
+	case isReply(err): // The error may concern only this command. The probe detects general failures.
 		return
-	case slices.Contains([]string{"get", "set"}, cmd.Name()): // megabytes may only be slow
+	case slices.Contains([]string{"get", "set"}, cmd.Name()): // A large value may time out although Redis works.
 		return
 	}
 	c.mu.Lock()
@@ -232,7 +233,7 @@ func fail(cmds []redis.Cmder, err error) error {
 	return err
 }
 
-// hook is a Hook that runs each call: of one command, or of a pipeline.
+// hook adapts a function to redis.Hook. The function wraps each call, which is one command or a pipeline.
 type hook func(ctx context.Context, cmds []redis.Cmder, call func() error) error
 
 // DialHook implements Hook.
@@ -265,11 +266,12 @@ func (c *Client) AwaitCluster(ctx context.Context) (attendance.ClusterID, error)
 	}
 }
 
-// QueueOf returns the name of a cluster's queue, with which all its keys begin.
+// QueueOf returns the name of the asynq queue for a cluster's check-ins. The cluster's other queues and keys use this
+// name as their prefix.
 func QueueOf(c attendance.ClusterID) string { return "hadir-" + c.String()[:16] }
 
-// AnnounceQueue makes a queue visible to the inspector. asynq's client does so once, before a Redis
-// may have been flushed.
+// AnnounceQueue adds a queue to asynq's list of queues, so that the inspector finds it. asynq's client does that only
+// once, and a flush of Redis deletes the list.
 func (c *Client) AnnounceQueue(ctx context.Context, name string) error {
 	return c.SAdd(ctx, allQueues, name).Err()
 }

@@ -17,7 +17,7 @@ import (
 const (
 	// stopTimeout is how long stopping waits for running tasks, and then for asynq.
 	stopTimeout = 500 * time.Millisecond
-	// restAfter is the pause after an error: asynq asks for the next task again at once.
+	// restAfter is the pause after a Redis error. Without it, asynq would retry in a busy loop.
 	restAfter = time.Second
 )
 

@@ -81,7 +81,7 @@ type Failed struct {
 func (b *Backlog) View(ctx context.Context) (View, error) {
 	listed := make(chan []jobs.Job, 1)
 	go func() {
-		all, _ := b.Jobs.List(ctx) // Nodes lists those that do not answer
+		all, _ := b.Jobs.List(ctx) // View.Nodes already reports the nodes that do not respond.
 		listed <- all
 	}()
 	nodes, err := b.Queue.Views(ctx)
@@ -93,7 +93,7 @@ func (b *Backlog) View(ctx context.Context) (View, error) {
 		v.addOutbox(n)
 	}
 	if b.Mirror != nil {
-		if tasks, unusable, err := b.Mirror.Tasks(); err == nil { // else Nodes has the reason
+		if tasks, unusable, err := b.Mirror.Tasks(); err == nil { // View.Nodes reports a Redis failure.
 			v.Redis = &tasks
 			v.FailedTotal += uint64(tasks.Archived)
 			for _, c := range unusable {
@@ -173,7 +173,7 @@ func Locate(job string) (place, id string) {
 	return place, strconv.FormatUint(n, 10)
 }
 
-// reasonOf returns why a job failed, as Failed and Action have it.
+// reasonOf returns why a job failed, in the form of Failed.Reason and Action.Reason.
 func reasonOf(j jobs.Job) string { return j.Kind + ": " + j.Reason }
 
 // Action retries or dismisses failures at one place: those in IDs, those with the given
@@ -208,7 +208,7 @@ func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	return done + n, errors.Join(err, listErr)
 }
 
-// count acts on failures until an error, and returns the number of those that it found.
+// count calls act for each id until it fails, and returns how many failures act has found.
 func count(ids []string, act func(id string) (found bool, err error)) (done int, err error) {
 	for _, id := range ids {
 		found, err := act(id)

@@ -55,7 +55,7 @@ type Config struct {
 }
 
 const (
-	onlyTimeout  = time.Second // for a copy without an original
+	onlyTimeout  = time.Second // for a copy that the outbox could not store
 	callTimeout  = 500 * time.Millisecond
 	checkEvery   = time.Second
 	policyEvery  = 10 * time.Second // between two checks of how safely Redis stores copies
@@ -74,9 +74,9 @@ type Mirror struct {
 	deletions chan store.OutboxEntry
 
 	cluster    atomic.Pointer[attendance.ClusterID] // nil before Run knows it
-	safe       atomic.Uint64                        // session of Redis in which copies survive a power cut; 0 = none
+	safe       atomic.Uint64                        // Redis session in which copies survive a power cut, or 0
 	incomplete atomic.Bool                          // a waiting check-in may have no copy
-	occupied   atomic.Bool                          // Redis had copies at the last look
+	occupied   atomic.Bool                          // Redis had copies at the last check
 
 	mu        sync.Mutex
 	reachable map[string]time.Time // when other nodes were last reachable, by incarnation
@@ -87,7 +87,7 @@ type Mirror struct {
 func New(c Config) *Mirror {
 	c.Pace, c.CopyTimeout = max(1, c.Pace), cmp.Or(c.CopyTimeout, 100*time.Millisecond)
 	m := &Mirror{cfg: c, deletions: make(chan store.OutboxEntry, maxDeletions), reachable: make(map[string]time.Time), started: c.Clock.Now()}
-	m.incomplete.Store(true) // after an earlier process
+	m.incomplete.Store(true) // An earlier process may have left check-ins without a copy.
 	return m
 }
 
@@ -98,7 +98,8 @@ func (m *Mirror) pause(ctx context.Context, d time.Duration) {
 	_ = clock.Sleep(ctx, m.cfg.Clock, m.paced(d), nil) // callers check ctx
 }
 
-// session returns the cluster and the session of Redis, or why there can be no copies now.
+// session returns the cluster id and the number of the Redis session, which changes after each outage. It returns an
+// error if no copies can be made at the moment.
 func (m *Mirror) session() (attendance.ClusterID, uint64, error) {
 	id := m.cluster.Load()
 	if id == nil {
@@ -124,7 +125,7 @@ func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (qu
 		m.incomplete.Store(true)
 		return queue.Copy{}, err
 	}
-	safe := m.safe.Load() == session // a check after the write does not cover it
+	safe := m.safe.Load() == session // Read first: a later check proves nothing about this write.
 
 	timeout := m.cfg.CopyTimeout
 	if orphan {
@@ -152,7 +153,7 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	if !errors.Is(err, asynq.ErrTaskIDConflict) {
 		return err
 	}
-	// The copy exists, or another task has its name.
+	// A task with this id exists. It is either the copy, or an unusable task that must make way for the next attempt.
 	info, err := inspector.GetTaskInfo(queue, name)
 	switch {
 	case errors.Is(err, asynq.ErrTaskNotFound):
@@ -168,8 +169,8 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	return nil
 }
 
-// sameEntry reports whether a payload is of the same check-in, perhaps as another node received it, or
-// signed with another key of this cluster.
+// sameEntry reports whether a payload contains the same check-in as e. The bytes may differ if another node has
+// received the check-in too, or has signed it with another key of this cluster.
 func (m *Mirror) sameEntry(id attendance.ClusterID, payload []byte, e store.OutboxEntry) bool {
 	other, _, err := Open(m.cfg.Keys, []attendance.ClusterID{id}, payload)
 	return err == nil && other.Command.BodyHash() == e.Command.BodyHash()
@@ -197,7 +198,7 @@ func (m *Mirror) View() queue.MirrorView {
 // returns false while Redis is unavailable.
 func (m *Mirror) HasCopies() bool { return m.occupied.Load() }
 
-// noteCopies looks for copies that wait.
+// noteCopies checks whether Redis contains waiting copies, and stores the result for HasCopies.
 func (m *Mirror) noteCopies(ctx context.Context, clusters []attendance.ClusterID) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -327,7 +328,7 @@ func (m *Mirror) deleteCopies(ctx context.Context, id attendance.ClusterID) {
 	}
 }
 
-// noteReachable notes which nodes can be reached.
+// noteReachable records when each node was last reachable.
 func (m *Mirror) noteReachable() {
 	now := m.cfg.Clock.Now()
 	status := m.cfg.Node.Status()
@@ -342,13 +343,14 @@ func (m *Mirror) noteReachable() {
 	}
 }
 
-// incarnationOf returns the last part of a server id, name-incarnation.
+// incarnationOf returns a node's incarnation, the random id of its data directory. A server id has the form
+// name-incarnation.
 func incarnationOf(id string) string { return id[strings.LastIndexByte(id, '-')+1:] }
 
 // gone reports whether a node was unreachable for so long that its copies are taken over. The start of
 // this process counts as contact.
 func (m *Mirror) gone(incarnation string) bool {
-	m.noteReachable() // Run may wait for Redis, and the last note be old
+	m.noteReachable() // The times may be stale while Run waits for Redis.
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	last := m.started

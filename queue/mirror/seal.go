@@ -16,14 +16,15 @@ import (
 // ErrForeign means that a copy was not made by this cluster, or was changed.
 var ErrForeign = errors.New("copy was not made by this cluster")
 
-// The payload of a task: version, whether it is the only copy, code, entry. The code authenticates the rest
-// and the cluster's id.
+// Other Redis clients must not be able to forge a check-in, so each copy is authenticated. Its payload consists of a
+// version byte, a byte that is 1 for an orphan (see Seal), an HMAC, and the encoded entry. The HMAC covers the other
+// three parts and the cluster's id.
 const (
 	payloadVersion = 1
 	payloadHead    = 2 + sha256.Size
 )
 
-func code(key []byte, cluster attendance.ClusterID, head, entry []byte) []byte {
+func computeMAC(key []byte, cluster attendance.ClusterID, head, entry []byte) []byte {
 	h := hmac.New(sha256.New, key)
 	h.Write([]byte("hadir-mirror-1"))
 	h.Write(cluster[:])
@@ -43,7 +44,7 @@ func Seal(key []byte, cluster attendance.ClusterID, e store.OutboxEntry, orphan 
 	if orphan {
 		head[1] = 1
 	}
-	return slices.Concat(head, code(key, cluster, head, entry), entry), nil
+	return slices.Concat(head, computeMAC(key, cluster, head, entry), entry), nil
 }
 
 // Open verifies and decodes a payload from [Seal]. It returns [ErrForeign] unless the payload was sealed with one of
@@ -55,7 +56,7 @@ func Open(keys [][]byte, clusters []attendance.ClusterID, payload []byte) (e sto
 	head, mac, entry := payload[:2], payload[2:payloadHead], payload[payloadHead:]
 	for _, cluster := range clusters {
 		for _, key := range keys {
-			if hmac.Equal(mac, code(key, cluster, head, entry)) {
+			if hmac.Equal(mac, computeMAC(key, cluster, head, entry)) {
 				e, err = store.DecodeOutboxEntry(entry)
 				return e, head[1] == 1, err
 			}
@@ -64,8 +65,8 @@ func Open(keys [][]byte, clusters []attendance.ClusterID, payload []byte) (e sto
 	return e, false, fmt.Errorf("%w: wrong authentication code", ErrForeign)
 }
 
-// taskID returns the name of a check-in's task. Two requests never share one, even if two nodes that are cut
-// off have them under the same key.
+// taskID returns the id of the asynq task for a check-in. It includes the hash of the request, because two partitioned
+// nodes may each have queued a different request under the same idempotency key.
 func taskID(c attendance.Command) string {
 	principal := binary.BigEndian.AppendUint64([]byte{byte(c.Principal.Kind)}, c.Principal.ID)
 	body := c.BodyHash()

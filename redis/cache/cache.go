@@ -47,7 +47,7 @@ type Config struct {
 	Clock clock.Clock
 	Rand  io.Reader // cryptographic
 	Log   *slog.Logger
-	// Keys open values; the first one seals them.
+	// Keys decrypt values. The first key also encrypts them.
 	Keys [][]byte
 }
 
@@ -58,11 +58,11 @@ type Cache struct {
 	writes chan write
 	paused atomic.Int64 // end of the time without reads, in nanoseconds since 1970
 
-	stored int64     // bytes since began; only Run uses both
-	began  time.Time // of the present lifetime
+	stored int64     // bytes stored since began; only Run uses these two fields
+	began  time.Time // start of the current period for maxStored
 }
 
-// keyspace holds this cluster's keys.
+// keyspace contains the prefix of this cluster's Redis keys, and the sealer that encrypts their values.
 type keyspace struct {
 	prefix string
 	sealer *sealed.Sealer

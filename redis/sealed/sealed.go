@@ -23,7 +23,8 @@ type Sealer struct {
 	rand    io.Reader
 }
 
-// New derives the keys of a use from those of the cluster; the first one seals. rand is a cryptographic source.
+// New returns a Sealer whose keys are derived from the cluster's keys, its id, and use, such as "jobs" or "cache". The
+// first key encrypts, and all keys decrypt. rand must be cryptographically secure.
 func New(keys [][]byte, cluster attendance.ClusterID, use string, rand io.Reader) (*Sealer, error) {
 	if len(keys) == 0 {
 		return nil, errors.New("sealed: a key is required")
@@ -46,7 +47,8 @@ func New(keys [][]byte, cluster attendance.ClusterID, use string, rand io.Reader
 	return s, nil
 }
 
-// Seal seals data for one purpose. Open fails for any other.
+// Seal encrypts and authenticates data. purpose identifies the value, as in "result 42". Open succeeds only with the
+// same purpose, so one value cannot be substituted for another.
 func (s *Sealer) Seal(purpose string, plain []byte) ([]byte, error) {
 	nonce := make([]byte, s.ciphers[0].NonceSize(), s.ciphers[0].NonceSize()+len(plain)+s.ciphers[0].Overhead())
 	if _, err := io.ReadFull(s.rand, nonce); err != nil {
