@@ -21,15 +21,15 @@ import (
 
 // Errors of this package.
 var (
-	// ErrUnknown: the job does not exist, or not any more.
+	// ErrUnknown means that the job does not exist, or was deleted.
 	ErrUnknown = errors.New("no such job")
-	// ErrNotDone: the job has no result yet.
+	// ErrNotDone means that the job has no result yet.
 	ErrNotDone = errors.New("job is not done")
-	// ErrFull: too many jobs wait.
+	// ErrFull means that too many jobs are waiting.
 	ErrFull = errors.New("too many jobs are waiting")
-	// ErrTooLarge: the file or the result is too large.
+	// ErrTooLarge means that the file or the result is too large.
 	ErrTooLarge = errors.New("too large for a job")
-	// ErrAway: the node or the Redis that has the job is unreachable.
+	// ErrAway means that the job's place, the node or the Redis that stores it, is unreachable.
 	ErrAway = errors.New("place of the job is unreachable")
 	// ErrPermanent is wrapped by a Runner's error when a retry cannot help.
 	ErrPermanent = errors.New("job cannot be done")
@@ -55,8 +55,8 @@ const (
 	Keep = 24 * time.Hour
 	// MaxTries is how often a job runs before it counts as failed.
 	MaxTries = 5
-	// MaxBytes bounds a file, and a result, compressed. A workbook of 8 MiB does not shrink, and the result of its dry
-	// run holds it beside the report.
+	// MaxBytes is the size limit of a compressed task or result. It allows for an imported workbook of 8 MiB, which
+	// does not compress, and for the result of a dry run, which contains both that workbook and a report.
 	MaxBytes = 12 << 20
 
 	tryTimeout = 15 * time.Minute // of one run
@@ -91,12 +91,12 @@ type Job struct {
 	Owner     uint64
 	Spec      []byte
 	State     State
-	Tries     int // that failed
+	Tries     int // number of failed attempts
 	Reason    string
 	CreatedAt time.Time
 	EndedAt   time.Time
-	Seq       uint64 // of the result
-	Size      int    // of the result, in bytes
+	Seq       uint64 // Result.Seq
+	Size      int    // size of Result.Body, in bytes
 }
 
 // KeptUntil returns when the result or the failure is deleted; zero while the job has
@@ -127,7 +127,7 @@ type Config struct {
 	Clock clock.Clock
 	Rand  io.Reader // cryptographic
 	Log   *slog.Logger
-	// Keys open the data in Redis; the first one seals it.
+	// Keys decrypt the data in Redis. The first key also encrypts it.
 	Keys [][]byte
 	// Redis keeps the jobs. Optional: without it they stay in memory.
 	Redis *redis.Client
@@ -239,7 +239,7 @@ func (j *Jobs) Counts() map[State]int {
 
 const redisPlace = "redis"
 
-// place has jobs: Redis, or the memory of this node or of another one.
+// place is where a job is stored: Redis, this node's memory, or another node's memory.
 type place interface {
 	find(ctx context.Context, id string) (Job, error)
 	result(ctx context.Context, id string) (compressed []byte, err error)
@@ -278,7 +278,7 @@ func Split(id string) (place string, n uint64) {
 // Name returns the id of a job at a node.
 func Name(node string, n uint64) string { return node + "-" + strconv.FormatUint(n, 10) }
 
-// pause returns the pause after so many failures.
+// pause returns the delay before the next attempt, given the number of failed attempts.
 func pause(failed int) time.Duration { return firstPause << (min(failed, MaxTries) - 1) }
 
 // reasonOf returns the part of an error that is kept.

@@ -13,8 +13,9 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// FirstNumber is the lowest number of a job at a node. Numbers are microseconds since 1970, so that a
-// restarted node does not repeat them. Outbox entries, which have numbers from 1, never reach it.
+// FirstNumber is the lowest number of an in-memory job. A job's number is its creation time in microseconds since 1970,
+// so a restarted node does not reuse numbers. Outbox entries are numbered from 1 and never reach FirstNumber, so one
+// list of failures can contain both.
 const FirstNumber = 1 << 48
 
 const (
@@ -22,7 +23,7 @@ const (
 	maxBytes = 64 << 20
 )
 
-// memory has the jobs of this node.
+// memory stores and runs the jobs that this node could not pass to Redis. They are lost when the node stops.
 type memory struct {
 	cfg      Config
 	failures *failureLog
@@ -30,16 +31,16 @@ type memory struct {
 
 	mu    sync.Mutex
 	jobs  map[uint64]*held
-	last  uint64 // number
-	bytes int    // of tasks and results
+	last  uint64 // number of the newest job
+	bytes int    // total size of the stored tasks and results
 }
 
 // held is a job in memory.
 type held struct {
 	Job
-	packed []byte // the task
-	body   []byte // the result, compressed
-	next   time.Time
+	packed []byte    // the task
+	body   []byte    // the result, compressed
+	next   time.Time // earliest time of the next attempt
 }
 
 func newMemory(c Config, failures *failureLog) *memory {
@@ -159,7 +160,7 @@ func (m *memory) act(_ context.Context, id string, dismiss bool) (found bool, er
 	return true, nil
 }
 
-// run runs one job at a time, at low priority.
+// run runs one job at a time until ctx ends.
 func (m *memory) run(ctx context.Context, r Runner) {
 	for ctx.Err() == nil {
 		h, wait := m.take()

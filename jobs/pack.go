@@ -22,7 +22,7 @@ func pack(t Task) ([]byte, error) {
 	return deflate(raw)
 }
 
-// runTask runs a packed task, and returns its result and the compressed body of that.
+// runTask unpacks and runs a task. It returns the result, and result.Body in compressed form.
 func runTask(ctx context.Context, r Runner, id string, packed []byte) (result Result, body []byte, err error) {
 	var t Task
 	raw, err := inflate(packed)

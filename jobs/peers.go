@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// Questions of nodes about jobs in the memory of others.
+// An in-memory job exists only on the node that created it, but a client may ask any node about it. These are the RPCs
+// with which a node reaches the jobs of the other nodes.
 const (
 	questionFind   = "jobs.find"
 	questionResult = "jobs.result"
@@ -17,14 +18,14 @@ const (
 	questionList   = "jobs.list"
 
 	askTimeout  = 500 * time.Millisecond
-	partBytes   = 64 << 10 // of a result in one answer, which JSON makes a third longer
+	partBytes   = 64 << 10 // bytes of a result per response, before base64 encoding
 	partTimeout = 2 * time.Second
 )
 
 type jobQuestion struct {
 	ID      string
 	Dismiss bool
-	From    int // byte of the result
+	From    int // offset in the result, in bytes
 }
 
 // jobAnswer is the answer to all questions, including errors about the job.

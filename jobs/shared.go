@@ -22,11 +22,12 @@ const (
 	redisTimeout  = 2 * time.Second // for one write or read
 	sweepEvery    = time.Minute
 	maxConcurrent = 2
-	inputLife     = 2 * Keep // of a job's input
-	doneInputLife = time.Hour
+	inputLife     = 2 * Keep  // how long a job's input is kept
+	doneInputLife = time.Hour // how long it is kept after the job has succeeded
 )
 
-// shared has the jobs in Redis.
+// shared stores jobs in Redis, where any node can run them. A job consists of a small asynq task that describes it, a
+// key with its input, and later a key with its result. All three are encrypted.
 type shared struct {
 	cfg      Config
 	redis    *redis.Client
@@ -43,7 +44,7 @@ type keyspace struct {
 func (k *keyspace) inputKey(id string) string  { return k.queue + ":task:" + id }
 func (k *keyspace) resultKey(id string) string { return k.queue + ":result:" + id }
 
-// payload is the sealed content of a task.
+// payload is the content of a job's asynq task, before encryption.
 type payload struct {
 	Kind      string
 	Owner     uint64
@@ -51,7 +52,7 @@ type payload struct {
 	CreatedAt time.Time
 }
 
-// outcome is the result that asynq keeps of a task.
+// outcome describes a job's result. asynq stores it with the completed task.
 type outcome struct {
 	Seq  uint64
 	Size int
@@ -77,7 +78,7 @@ func away(err error) error {
 	return fmt.Errorf("%w: %s: %w", ErrAway, redisPlace, err)
 }
 
-// start passes a job to Redis. The input comes first, because a worker may start at once.
+// start passes a job to Redis. It stores the input before the task, because a worker may start at once.
 func (s *shared) start(ctx context.Context, job Job, packed []byte) error {
 	k, err := s.usable()
 	if err != nil {

@@ -12,11 +12,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// maxZone is the largest difference between the time in a name and UTC.
+// This file serves callers that copy backups to another machine. Current provides a file to copy, and Named and
+// SurplusOf select the old copies to delete there.
+
+// maxZone is the largest offset of a time zone. A file name contains the school's local time without its zone, so
+// reading it as UTC may be wrong by that much.
 const maxZone = 14 * time.Hour
 
-// Current returns a backup of this node that has every event up to the call. It makes one unless the last good one
-// has them. The backup continues after the end of ctx.
+// Current returns a backup of this node that contains every event that the node had applied at the call. It reuses the
+// last good backup if there were no events since, and otherwise makes a new one. If ctx ends, Current returns, but the
+// backup continues.
 func (k *Keeper) Current(ctx context.Context) (Found, error) {
 	var seq uint64
 	_, err := k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -34,7 +39,8 @@ func (k *Keeper) Current(ctx context.Context) (Found, error) {
 		}
 	}
 
-	// A name has whole seconds, and a copy under the same name would pass for the new backup.
+	// File names have a resolution of one second. If the new backup had the name of the last one, a copy of the last
+	// one would be mistaken for it.
 	if k.cfg.Clock.Now().Unix() == last.Good.Unix() {
 		if err := clock.Sleep(ctx, k.cfg.Clock, time.Second, nil); err != nil {
 			return Found{}, err
@@ -71,8 +77,8 @@ func (k *Keeper) fileAt(ctx context.Context, at time.Time) (Found, error) {
 	return Found{File: file, Dir: f.dir}, nil
 }
 
-// Named returns the backups of any server among some names, such as those of copies on another machine. The newest
-// comes first, and those from the future last. Their times are those in their names, as UTC.
+// Named returns a File for each name that is the name of a backup, from any node. It reads no files, and interprets the
+// time in each name as UTC. The newest backup comes first, and backups dated in the future come last.
 func Named(names []string, now time.Time) (files []File) {
 	for _, name := range names {
 		if at, ok := (folder{owner: ownerOf(name), zone: time.UTC}).timeOf(name); ok {
@@ -83,7 +89,7 @@ func Named(names []string, now time.Time) (files []File) {
 	return files
 }
 
-// SurplusOf returns the files of Named that need not be kept, by the rule of a node's own folder.
+// SurplusOf returns the files from [Named] that may be deleted. It applies the same rule as a node's own folder.
 func SurplusOf(named []File, now time.Time) []File {
 	return surplus(named, now.Add(maxZone+clockSlack))
 }

@@ -36,10 +36,10 @@ func parseMounts(table string) (mounts []mount) {
 	return mounts
 }
 
-// mountedDisks returns the directories of the disks in mountRoots, also of those that this process may not enter.
+// mountedDisks returns the mount points of the disks under mountRoots, including those that this process may not enter.
 func mountedDisks() (dirs []string) {
 	for _, m := range readMounts() {
-		// systemd mounts a root onto itself to make it writable.
+		// systemd bind-mounts a directory such as /mnt onto itself to make it writable. That mount is not a disk.
 		isDisk := func(root string) bool {
 			return within(m.dir, root) && (m.dir != root || !sameVolume(root, filepath.Dir(root)))
 		}
@@ -66,7 +66,7 @@ func drivesAt(path string, mounts []mount) []string {
 			return drives
 		}
 	}
-	// A subvolume of btrfs has a device number of its own.
+	// The device number of a btrfs subvolume belongs to no block device, so look up the source of the path's mount.
 	var deepest mount
 	for _, m := range mounts {
 		if within(path, m.dir) && len(m.dir) >= len(deepest.dir) {

@@ -14,7 +14,7 @@ var (
 	unpluggedErrors = []error{windows.ERROR_NOT_READY, windows.ERROR_DEV_NOT_EXIST, windows.ERROR_DEVICE_NOT_CONNECTED}
 )
 
-// mountRoots is empty: a disk has a letter, which disappears with it.
+// mountRoots is empty, because Windows gives each disk a drive letter instead of a mount point.
 var mountRoots []string
 
 func dropCache(*os.File) {}
@@ -25,7 +25,7 @@ func volumeOf(path string) (string, error) {
 	return strings.ToUpper(filepath.VolumeName(path)), err
 }
 
-// mountedDisks returns the roots of the drives other than that of Windows.
+// mountedDisks returns the roots of all drives except the system drive.
 func mountedDisks() (dirs []string) {
 	for letter := 'C'; letter <= 'Z'; letter++ {
 		root := string(letter) + `:\`

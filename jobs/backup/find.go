@@ -17,9 +17,9 @@ type Found struct {
 // Path returns the path of the file.
 func (f Found) Path() string { return filepath.Join(f.Dir, f.Name) }
 
-// Find returns the backups on this machine that a new server could restore. The newest comes first, and those from the
-// future last. Their times are those in their names, as UTC. What cannot be read is left out, since a person can still
-// upload a file.
+// Find returns the backups on this machine that a new server could restore. It interprets the time in each name as UTC.
+// The newest backup comes first, and backups dated in the future come last. Find skips unreadable folders and files,
+// because the administrator can still upload a file.
 func Find(dataDir string, now time.Time) (all []Found) {
 	for _, dir := range usualFolders(dataDir) {
 		entries, _ := os.ReadDir(dir) // most disks have no such folder
@@ -36,11 +36,11 @@ func Find(dataDir string, now time.Time) (all []Found) {
 	return all
 }
 
-// packageDir is the directory that the package creates for backups.
+// packageDir is the directory that hadir's Linux package creates for backups.
 const packageDir = "/var/backups/hadir"
 
-// usualFolders returns the folders on the mounted disks and in packageDir, and the default ones of a data directory and
-// of those that were moved aside, such as data.old.
+// usualFolders returns the folders that may contain backups: hadir-backups on each mounted disk and in packageDir, and
+// the default folder of the data directory. It includes data directories that were moved aside, such as data.old.
 func usualFolders(dataDir string) (dirs []string) {
 	for _, parent := range append(mountedDisks(), packageDir) {
 		dirs = append(dirs, filepath.Join(parent, chosenName))
@@ -55,7 +55,8 @@ func usualFolders(dataDir string) (dirs []string) {
 	return append(dirs, filepath.Join(dataDir, DefaultFolder))
 }
 
-// ownerOf returns the owner in the name of a backup. For other names the result has no meaning.
+// ownerOf returns the part of a backup's file name that identifies the node and the cluster; see folder.owner. For
+// other names, the result has no meaning.
 func ownerOf(name string) string {
 	const before = len(namePrefix + timeLayout + "-")
 	return strings.TrimSuffix(name[min(before, len(name)):], nameSuffix)

@@ -17,7 +17,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The name of a file is namePrefix, the school's time, "-", the owner, and nameSuffix.
+// A backup's file name contains the school's local time and the owner, which is the node name and the start of the
+// cluster id. An example is hadir-2026-11-23-020000-n1-5c400100.backup.
 const (
 	namePrefix = "hadir-"
 	timeLayout = "2006-01-02-150405"
@@ -32,14 +33,14 @@ type File struct {
 	Size int64
 	Key  store.Fingerprint // zero if the header cannot be read
 
-	Damaged bool // it is empty, cut off, or no backup
-	Future  bool // the clock was wrong at its time, or is now
+	Damaged bool // the file is empty, truncated, or not a backup
+	Future  bool // At is in the future, so the clock was wrong then or is wrong now
 }
 
 // clockSlack is how far a clock may have been set back before a file counts as one from the future.
 const clockSlack = time.Hour
 
-// byTrust orders the newest file first, and those from the future last: nobody knows their age.
+// byTrust orders the newest file first. Files dated in the future come last, because their real age is unknown.
 func byTrust(a, b File) int {
 	switch {
 	case a.Future == b.Future:
@@ -51,11 +52,12 @@ func byTrust(a, b File) int {
 	}
 }
 
-// folder has the backups of one owner, and perhaps other files.
+// folder gives access to one owner's backups in a directory. It ignores all other files, so several nodes can share the
+// directory.
 type folder struct {
 	dir   string
-	owner string
-	zone  *time.Location // of the times in names
+	owner string         // node name, "-", and the first eight digits of the cluster id
+	zone  *time.Location // time zone of the file names
 }
 
 // inDefault returns the default folder of the same owner.
@@ -68,14 +70,15 @@ func (f folder) nameAt(t time.Time) string {
 	return namePrefix + t.In(f.zone).Format(timeLayout) + "-" + f.owner + nameSuffix
 }
 
-// timeOf returns the time in a name, and reports whether the name is that of an own backup.
+// timeOf returns the time in a file name, and reports whether the name belongs to a backup of f.owner.
 func (f folder) timeOf(name string) (time.Time, bool) {
 	stamp := strings.TrimSuffix(strings.TrimPrefix(name, namePrefix), "-"+f.owner+nameSuffix)
 	t, err := time.ParseInLocation(timeLayout, stamp, f.zone)
 	return t, err == nil && f.nameAt(t) == name
 }
 
-// write adds a backup. check reads it back. An error leaves no file, and a crash one that ends in partSuffix.
+// write adds a backup: fill writes the content, and check validates it after it was synced. The file gets its final
+// name only after that. A crash may leave a file that ends in partSuffix, which the next write removes.
 func (f folder) write(at time.Time, fill func(io.Writer) error, check func(io.Reader) error) (err error) {
 	if err := f.removeParts(); err != nil {
 		return err
@@ -167,7 +170,8 @@ func (f folder) describe(name string) (File, error) {
 	return File{Name: name, At: at, Size: size, Key: h.Key, Damaged: damaged}, nil
 }
 
-// open opens an own backup and returns its size. Any other name, and a link, is ErrNoFile.
+// open opens a backup of f.owner, and returns its size. It returns ErrNoFile for any other name, and for anything but a
+// regular file.
 func (f folder) open(name string) (*os.File, int64, error) {
 	if _, own := f.timeOf(name); !own {
 		return nil, 0, ErrNoFile

@@ -62,38 +62,40 @@ type Config struct {
 	Key []byte
 	// MinFree is the free space in bytes below which the node refuses changes.
 	MinFree uint64
-	// Free is datadir.Free.
+	// Free returns the free space of a directory's disk in bytes, like datadir.Free.
 	Free func(dir string) (uint64, error)
-	// Nightly reports whether a state asks for nightly backups.
+	// Nightly reports whether nightly backups are switched on in the replicated state.
 	Nightly func(*store.ReadTx) (bool, error)
 	// Offset moves the nightly backup away from Hour, so that the schools on one machine take turns.
 	Offset time.Duration
 
-	sameVolume func(a, b string) bool // other than the function, in tests
+	sameVolume func(a, b string) bool // replaces the function sameVolume in tests
 }
 
-// Result is how the backups of one node have ended.
+// Result describes a node's last good backup and its last attempt.
 type Result struct {
 	Since time.Time `json:"since,omitzero"` // when nightly backups were switched on; zero while they are off
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
-	History  string    `json:"history,omitempty"`  // of its state
-	Seq      uint64    `json:"seq,omitzero"`       // of its last event; 0.4.0 does not store it
+	History  string    `json:"history,omitempty"`  // cluster and epoch of that backup
+	Seq      uint64    `json:"seq,omitzero"`       // its last event; 0.4.0 does not store it
 	Size     int64     `json:"size,omitzero"`      // bytes of its file
 	SameDisk bool      `json:"same_disk,omitzero"` // it is on the disk of the data directory
 	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack decisions
 
 	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt began
-	Fault  Fault     `json:"fault,omitempty"`  // of that attempt
+	Fault  Fault     `json:"fault,omitempty"`  // why that attempt failed; "" if it succeeded
 	Detail string    `json:"detail,omitempty"` // the text of its error
 
 	Begun time.Time `json:"begun,omitzero"` // when the first attempt since the last good one began
-	// Untried reports that there was no such attempt. It is not stored. 0.4.0 sends neither field.
+	// Untried reports that no attempt has begun since the last good backup. It is computed from Begun, and is not
+	// stored. A node of 0.4.0 sends neither field.
 	Untried bool `json:"untried,omitzero"`
 }
 
-// IsPending reports whether the next nightly backup has had no chance yet. After a weekend, a sleep or a step of the
-// clock, an old last backup is then no error. An attempt that hangs or was cut off counts for retryAfter.
+// IsPending reports whether the node has had no chance yet to make its next nightly backup. For example, a PC that is
+// switched on after a weekend has an old backup, but that is no reason for a warning. An attempt that hangs or was
+// interrupted counts as pending for retryAfter.
 func (r Result) IsPending(now time.Time) bool {
 	return !r.Since.IsZero() && r.Fault == "" && (r.Untried || now.Sub(r.Begun).Abs() < retryAfter)
 }
@@ -109,14 +111,14 @@ func (r Result) Age(now time.Time) time.Duration {
 	return now.Sub(r.Since)
 }
 
-// record is the content of recordName.
+// record is the content of the file recordName.
 type record struct {
 	Place   place  `json:"place"`
 	Result  Result `json:"result"`
 	Version string `json:"version,omitempty"` // of the binary that ran last
 }
 
-// readRecord returns the zero record if there is none, and with an error.
+// readRecord reads the record in a data directory. If the file is missing, it returns the zero record and no error.
 func readRecord(dataDir string) (r record, err error) {
 	raw, err := os.ReadFile(filepath.Join(dataDir, recordName))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -131,12 +133,13 @@ func readRecord(dataDir string) (r record, err error) {
 	return r, nil
 }
 
-// Keeper makes the backups of one node, and reaches those of the others. Its methods may be called concurrently.
+// Keeper makes this node's backups, and gives access to the backups of the other nodes. Its methods may be called
+// concurrently.
 type Keeper struct {
 	cfg  Config
 	wake chan struct{}
 
-	saving sync.Mutex // orders the changes of record; held while the disk works
+	saving sync.Mutex // serializes changes to record; held while its file is written
 
 	mu      sync.Mutex
 	record  record
@@ -164,7 +167,7 @@ func New(c Config) (*Keeper, error) {
 
 // Run makes backups when they are due or wanted, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) {
-	// A failure before the start is tried again at once: the disk may have been fixed meanwhile.
+	// tried is not stored, so a restart retries a failed backup at once. The disk may have been fixed meanwhile.
 	var tried time.Time
 	for pause := startDelay; clock.Sleep(ctx, k.cfg.Clock, pause, k.wake) == nil; pause = pollEvery {
 		due, err := k.isDue(ctx)
@@ -207,7 +210,8 @@ func (k *Keeper) want() <-chan struct{} {
 	return k.wanted
 }
 
-// isDue reports whether nightly backups are on, and this night's is missing. It notes when they are switched on or off.
+// isDue reports whether nightly backups are on, and this night's backup is missing. A backup that was made without a
+// leader is repeated once there is a leader. isDue also updates Result.Since, and resets times that lie in the future.
 func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 	var on bool
 	var zone attendance.Zone
@@ -308,8 +312,9 @@ func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Heade
 	return snapshot.Header, k.cfg.write(ctx, f, at, snapshot, snapshot.Release)
 }
 
-// thin deletes the surplus of a folder that has just received a backup. The default folder is not thinned while another
-// is chosen, so its files are deleted by age. Nothing is deleted by a time that may be wrong.
+// thin deletes the old backups that f need not keep; see surplus. If f is a chosen folder, thin also deletes the
+// backups in the default folder that are older than Months months. It deletes nothing while the cluster's time may be
+// wrong.
 func (k *Keeper) thin(f folder, now time.Time) error {
 	if !k.cfg.Cluster.Status().Time.IsSettled() {
 		return nil
@@ -328,7 +333,8 @@ func (k *Keeper) thin(f folder, now time.Time) error {
 	return err
 }
 
-// choose makes the folder in a directory this node's, or the default one for "". An error changes nothing.
+// choose makes this node store its backups in a folder within parent, or in the default folder if parent is "". After
+// an error, the setting is unchanged.
 func (k *Keeper) choose(parent string) (err error) {
 	var chosen place
 	if parent != "" {
@@ -369,7 +375,8 @@ func (k *Keeper) checkRoom(dir string) error {
 	return err
 }
 
-// note changes the result. It holds even if the disk does not take it.
+// note changes the result, publishes it to the other nodes, and stores it. If storing fails, the change remains in
+// memory.
 func (k *Keeper) note(change func(*Result)) {
 	k.saving.Lock()
 	defer k.saving.Unlock()

@@ -14,8 +14,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Each node stores its own backups, but an administrator manages all of them through any node. This file contains the
+// RPCs for that: a node can list another node's backups, start a backup there, choose its folder, and download a file.
+
 const (
-	// topic has the Result of each node, and question takes a request.
+	// Each node publishes its Result under topic. question is the name of the RPC, whose body is a request.
 	topic    = "backups"
 	question = "backups"
 
@@ -28,9 +31,9 @@ type Report struct {
 	Node string
 	Result
 	Running  bool
-	Key      store.Fingerprint // of its next backup
-	Dir      string            // its folder
-	Default  bool              // that is the default one
+	Key      store.Fingerprint // identifies the key that will encrypt the next backup
+	Dir      string            // the node's backup folder
+	Default  bool              // Dir is the default folder
 	Files    []File            // the newest first, and those from the future last
 	Unlisted Fault             // why Files is empty; after ErrNoAnswer only Node is known
 	Disks    []Disk
@@ -62,7 +65,7 @@ type response struct {
 	Fault  Fault
 	Report Report `json:",omitzero"`
 	Part   []byte
-	Size   int64 // of the file that has Part
+	Size   int64 // size of the whole file that Part belongs to
 }
 
 // Result returns the result of this node.
@@ -106,7 +109,7 @@ func (k *Keeper) Reports(ctx context.Context) []Report {
 func (k *Keeper) BackUp(ctx context.Context) { k.askAll(ctx, backUp) }
 
 // Choose makes a node keep its backups in a directory, or in the default folder for "". It then starts a backup there,
-// and waits for it as BackUp does. Its error has a Fault. After ErrNoAnswer the folder may have changed.
+// and waits for it as BackUp does. Its error wraps a Fault. After ErrNoAnswer, the folder may have changed.
 func (k *Keeper) Choose(ctx context.Context, node, dir string) error {
 	if _, err := k.ask(ctx, node, request{Action: choose, Name: dir}); err != nil {
 		return err
@@ -176,7 +179,7 @@ func (k *Keeper) askAll(ctx context.Context, a action) []Report {
 	return reports
 }
 
-// ask sends a request to a node, which may be this one. Its error has a Fault.
+// ask sends a request to a node, which may be this one. Its error wraps a Fault.
 func (k *Keeper) ask(ctx context.Context, node string, q request) (got response, err error) {
 	body, err := json.Marshal(q)
 	if err != nil {

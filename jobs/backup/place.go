@@ -12,20 +12,24 @@ import (
 )
 
 const (
-	// DefaultFolder is the folder in the data directory, and chosenName the one that is created in a chosen directory.
+	// DefaultFolder is the name of the backup folder in the data directory.
 	DefaultFolder = "backups"
-	chosenName    = "hadir-backups"
-	// markPrefix and a random id are the name of an empty file in a chosen folder.
+	// chosenName is the name of the backup folder in a directory that an administrator has chosen.
+	chosenName = "hadir-backups"
+	// markPrefix and a random id form the name of a marker file; see place.
 	markPrefix = ".hadir-"
 )
 
-// place is a chosen folder. The zero place is the default one.
+// place is a backup folder that an administrator has chosen, often on a USB disk. The zero place is the default folder.
+//
+// The folder contains an empty marker file with the random name Mark. If the disk is unplugged or replaced, the marker
+// is missing, so the backup fails instead of going to the wrong disk.
 type place struct {
 	Dir  string `json:"dir,omitempty"`
 	Mark string `json:"mark,omitempty"`
 }
 
-// find returns the directory of a place, or ErrMissing. Only the default one is created.
+// find returns the directory of a place, or ErrMissing if its marker is missing. It creates only the default folder.
 func (p place) find(dataDir string) (string, error) {
 	if p.Dir == "" {
 		dir := filepath.Join(dataDir, DefaultFolder)
@@ -69,14 +73,14 @@ func newPlace(parent, dataDir string, rand io.Reader) (place, error) {
 	return p, errors.Join(mark.Sync(), mark.Close(), syncDir(dir), syncDir(parent))
 }
 
-// abandon removes the mark of a place that is not in use.
+// abandon removes the marker file of a place that is no longer used.
 func (p place) abandon() {
 	if p.Dir != "" {
 		_ = os.Remove(filepath.Join(p.Dir, p.Mark)) // its disk may be gone, and an unused mark does no harm
 	}
 }
 
-// checkParent returns the path of a directory without links, if it may have the folder for backups.
+// checkParent checks that a directory may contain the backup folder, and returns its path with symbolic links resolved.
 func checkParent(path, dataDir string) (string, error) {
 	if !filepath.IsAbs(path) {
 		return "", ErrFolder
@@ -95,7 +99,7 @@ func checkParent(path, dataDir string) (string, error) {
 		return "", err
 	}
 
-	// A directory for disks that is on the file system above it has no disk mounted.
+	// If a path such as /media/usb is on the same file system as the parent of /media, no disk is mounted there.
 	unmounted := func(root string) bool { return within(path, root) && sameVolume(path, filepath.Dir(root)) }
 	switch {
 	case !info.IsDir(), within(path, dataDir):

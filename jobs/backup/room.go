@@ -11,20 +11,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// makeRoom deletes old backups, so that one of a snapshot fits into a folder and the disk of the data directory keeps
-// so many bytes free. It returns an error if the snapshot cannot be written. A lack of room is for the write to report.
+// makeRoom deletes old backups if that lets a backup of s fit into f, with reserved bytes left free on the disk of the
+// data directory. It returns an error only if s cannot be encoded. If the space is still too small, the write that
+// follows reports it.
 func (c Config) makeRoom(ctx context.Context, f folder, now time.Time, s *store.Snapshot, reserved uint64) error {
 	old, fits := c.planRoom(f, now, s.Header.Size, reserved) // no backup is larger than its state
 	if fits && len(old) == 0 {
 		return nil
 	}
 
-	// The trial also finds a damaged state, which needs its old backups most.
+	// Measure the real size with a dry run. That also detects a damaged state, in which case the old backups must stay.
 	var size byteCount
 	if err := s.WriteEncrypted(ctx, &size, c.Key); err != nil {
 		return err
 	}
-	const spareShare = 8 // for what the node writes meanwhile
+	const spareShare = 8 // Add an eighth for what the node writes meanwhile.
 	old, _ = c.planRoom(f, now, uint64(size+size/spareShare), reserved)
 	for _, file := range old {
 		c.Log.Warn("deleting an old backup to make room: use a larger disk", "file", file.Path())
@@ -70,7 +71,8 @@ func (c Config) onOneVolume(a, b string) bool {
 	return sameVolume(a, b)
 }
 
-// dispensable returns the good files of a folder and of the default one, the oldest first, without the Latest of each.
+// dispensable returns the backups that may be deleted to make room, oldest first. These are the good backups in f and
+// in the default folder, except the Latest newest ones in each.
 func (c Config) dispensable(f folder, now time.Time) (all []Found) {
 	for _, f := range slices.Compact([]folder{f, f.inDefault(c.DataDir)}) {
 		files, err := f.list()

@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// A folder keeps the Latest files, and the first file of each of the last Days, Weeks and Months that have one.
-// Periods without a file are not counted, so a long pause or a wrong clock deletes no more than a normal night.
+// These constants define which backups a folder keeps: the newest 3, and the first backup of each of the last 7 days, 4
+// weeks and 12 months. Only periods that have a backup count. A long holiday or a wrong clock therefore deletes no more
+// than a normal night.
 const (
 	Latest = 3
 	Days   = 7
@@ -14,13 +15,13 @@ const (
 	Months = 12
 )
 
-// counted returns the good files up to now. Later ones stay and are not counted: either their time or the clock is
-// wrong. Neither does a damaged file take the place of a good one.
+// counted returns the files to which the rule applies. It omits damaged files, which must not displace a good one, and
+// files dated after now, because their time or the clock is wrong. Omitted files are never deleted as surplus.
 func counted(files []File, now time.Time) []File {
 	return slices.DeleteFunc(slices.Clone(files), func(f File) bool { return f.At.After(now) || f.Damaged })
 }
 
-// surplus returns the files that a folder need not keep. files has the newest first.
+// surplus returns the files that a folder need not keep. files must be sorted newest first.
 func surplus(files []File, now time.Time) []File {
 	past := counted(files, now)
 	keep := make(map[string]bool)

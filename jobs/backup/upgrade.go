@@ -13,10 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// BeforeUpgrade backs up the state of a stopped node as the previous binary left it, so that the previous binary can
-// restore it. It does so only if nightly backups are on and that binary had another version. It uses the default
-// folder, because a chosen folder may hang, and check-ins wait for this backup. It needs neither c.Cluster nor
-// c.Nightly.
+// BeforeUpgrade backs up the state of a stopped node before a new version of hadir changes it, so that the previous
+// version can restore the backup. It does nothing if nightly backups are off or the version is unchanged. It uses the
+// default folder, because a chosen disk may hang, and the node accepts no check-ins until this backup is done. It needs
+// neither c.Cluster nor c.Nightly.
 func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	r, _ := readRecord(c.DataDir) // New reports a record that cannot be read
 	if r.Version == c.Version || r.Result.Since.IsZero() {
@@ -42,13 +42,14 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 		return err
 	}
 
-	// A start that fails again and again must not fill the disk.
+	// Record the version at once. Otherwise a node that fails at every start would fill the disk with backups.
 	r.Version = c.Version
 	return datadir.WriteMarker(c.DataDir, recordName, r)
 }
 
-// plausible returns the reading of a machine's clock if it can follow the stored times, and else the second after the
-// last of them. Either way a backup of that time is listed as the newest, and has all data up to it.
+// plausible returns the time for a backup's name while the machine's clock is unchecked. That is the clock's reading,
+// unless it precedes a stored time or is more than siteclock.MaxGap after the last one. In those cases, it is one
+// second after the last stored time. Either way, the backup is listed as the newest.
 func plausible(reading time.Time, stored ...time.Time) time.Time {
 	next := slices.MaxFunc(stored, time.Time.Compare).Add(time.Second)
 	if reading.Before(next) || reading.Sub(next) > siteclock.MaxGap.Duration() {

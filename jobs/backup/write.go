@@ -11,18 +11,20 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// headroom is for the growth of the node's log, beyond Config.MinFree.
+// headroom is the space that a backup leaves for the growth of the Raft log, in addition to Config.MinFree.
 const headroom = 256 << 20
 
-// folderOf returns the names that a node gives to the backups of a state, without a directory.
+// folderOf returns a folder with the owner and the time zone for a node's backups. The caller sets its directory.
 func folderOf(tx *store.ReadTx, node string, now time.Time) folder {
 	offset := tx.Params().Zone.Offset(attendance.MillisOf(now)).Duration()
 	return folder{owner: node + "-" + tx.Meta().Cluster.String()[:8], zone: time.FixedZone("", int(offset/time.Second))}
 }
 
-// write adds a backup of a snapshot to a folder. It calls written when it needs the snapshot no longer.
+// write adds a backup of a snapshot to a folder, and checks it by reading it back. It calls written before that check,
+// when it no longer needs the snapshot.
 func (c Config) write(ctx context.Context, f folder, at time.Time, s *store.Snapshot, written func()) error {
-	// The check unpacks one copy of the state, and the node may write a snapshot at any time.
+	// The data disk needs room for two copies of the state: the check unpacks one, and the node may write a Raft
+	// snapshot at any time.
 	h := s.Header
 	needed := c.MinFree + headroom + 2*h.Size
 	room := func() error {
