@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// Elsewhere a start of the process stands for one of the machine: what waited
-// before it is as old as the wall clock says.
+// processStart stands in for the machine's boot, which is read only on Linux. Every start of the process therefore
+// looks like a reboot, and callers use the wall clock for anything older.
 var processStart = sync.OnceValues(func() (id string, at time.Time) { return rand.Text(), time.Now() })
 
-// Boot returns the name of the present start of the process and how long ago it was.
+// Boot returns a random id for this process, and the time since the first call.
 func (System) Boot() (id string, since time.Duration) {
 	id, at := processStart()
 	return id, time.Since(at)

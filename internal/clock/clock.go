@@ -23,8 +23,8 @@ func After(c Clock, d time.Duration) (over <-chan struct{}, stop func() bool) {
 	return done, c.AfterFunc(d, func() { close(done) })
 }
 
-// Sleep waits for d, for a value on wake or its end, or for the end of ctx. Its error is
-// that of ctx. A nil wake never wakes.
+// Sleep waits until d has passed, wake receives a value or is closed, or ctx ends. It returns ctx.Err(). wake may be
+// nil.
 func Sleep(ctx context.Context, c Clock, d time.Duration, wake <-chan struct{}) error {
 	over, stop := After(c, d)
 	defer stop()

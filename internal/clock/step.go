@@ -5,8 +5,8 @@ import (
 	"unsafe"
 )
 
-// Step returns what a clock shows at t after it was set ahead by d. The monotonic reading stays, so durations across
-// the step are right. Package time has no function for that: Add moves both readings.
+// Step returns t as if the wall clock had been set ahead by d. It keeps the monotonic reading, so a duration measured
+// across the step stays correct. Step needs package unsafe, because time.Time.Add moves both readings.
 func Step(t time.Time, d time.Duration) time.Time {
 	if d == 0 {
 		return t

@@ -37,8 +37,8 @@ func WriteFile(path string, content []byte) error {
 // in it, even if the file itself is synced.
 func Dir(dir string) error { return syncDir(dir) }
 
-// Renamed syncs a file again after it was renamed. On Linux's FAT the size is part of the new entry in the directory,
-// and a sync of that directory does not write it: a disk that is pulled out then has an empty file.
+// Renamed syncs a file again after it was renamed. FAT stores a file's size in its directory entry, and on Linux a sync
+// of the directory does not write that size. Without this call, unplugging the disk could leave an empty file.
 func Renamed(path string) error {
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {

@@ -10,7 +10,8 @@ const (
 	maxKeys  = 256
 )
 
-// Limit allows each key, such as that of a line about a refused peer, once a minute. It may be used concurrently.
+// Limit restricts repeated log lines to one per minute. Lines with the same key count as repetitions. It is safe for
+// concurrent use.
 type Limit struct {
 	now  func() time.Time
 	mu   sync.Mutex

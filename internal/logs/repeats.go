@@ -16,8 +16,8 @@ import (
 type repeatFilter struct {
 	next  slog.Handler
 	limit *Limit
-	with  string // key of the attributes and groups of With
-	lib   bool   // With has a component: a library logs
+	with  string // the part of a line's key that comes from WithAttrs and WithGroup
+	lib   bool   // the attribute "component" is set, so the lines come from a library
 }
 
 // Enabled implements slog.Handler.

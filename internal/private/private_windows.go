@@ -8,13 +8,14 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// Admit gives a directory and its content to the system, the administrators, this user, and the account of hadir's
-// service. It inherits no permissions.
+// Admit restricts a directory and its content to the system, the administrators, the current user, and LocalService,
+// the account of hadir's service. The directory no longer inherits permissions from its parent.
 func Admit(dir string) error {
 	user, err := windows.GetCurrentProcessToken().GetTokenUser()
 	if err != nil {
 		return err
 	}
+	// In SDDL, D:P blocks inherited permissions. Each entry grants full access, which files and subdirectories inherit.
 	list := "D:P"
 	for _, account := range []string{"SY", "BA", "LS", user.User.Sid.String()} {
 		list += "(A;OICI;FA;;;" + account + ")"
@@ -34,7 +35,8 @@ func Admit(dir string) error {
 	return nil
 }
 
-// protect removes a new directory after an error, because the next attempt would take it as it is.
+// protect calls Admit for a new directory. If that fails, it removes the directory, because the next MkdirAll would
+// leave an existing directory unprotected.
 func protect(dir string) error {
 	if err := Admit(dir); err != nil {
 		return errors.Join(err, os.Remove(dir))
