@@ -48,14 +48,14 @@ type Error struct {
 // Error implements error.
 func (e *Error) Error() string { return e.Detail }
 
-// Order returns a new certificate with its chain and its key, in PEM. The caller must be the only one that orders.
-// The error is an *Error.
+// Order returns a new certificate with its chain and its key, in PEM. The caller must ensure that no other order runs
+// in the cluster. The error is an *Error.
 func (c *Client) Order(ctx context.Context) ([]byte, error) {
-	both, err := c.order(ctx)
+	bundle, err := c.order(ctx)
 	if err != nil {
 		return nil, c.explain(err)
 	}
-	return both, nil
+	return bundle, nil
 }
 
 func (c *Client) order(ctx context.Context) ([]byte, error) {
@@ -68,7 +68,8 @@ func (c *Client) order(ctx context.Context) ([]byte, error) {
 		HTTPProxy: c.Guard.proxy, Logger: zap.NewNop(), DisableTLSALPNChallenge: true,
 	}
 	if c.Settings.Method == domain.HTTP {
-		// certmagic finds this address in use, and leaves the answer to its owner.
+		// certmagic tries to listen on this address for the challenge. It finds the address in use, and assumes that
+		// the existing listener responds. That listener is this node's; see Client.Answer.
 		template.ListenHost, template.AltHTTPPort = c.HTTP.IP.String(), c.HTTP.Port
 	} else {
 		template.DNS01Solver = &solver{Client: c, provider: c.provider()}
@@ -90,12 +91,12 @@ func (c *Client) order(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	both := append(append(issued.Certificate, '\n'), key...)
-	pair, err := tls.X509KeyPair(both, both)
+	bundle := append(append(issued.Certificate, '\n'), key...)
+	pair, err := tls.X509KeyPair(bundle, bundle)
 	if err != nil {
 		return nil, err
 	}
-	return both, pair.Leaf.VerifyHostname(c.Settings.Domain)
+	return bundle, pair.Leaf.VerifyHostname(c.Settings.Domain)
 }
 
 // newRequest returns the request for a certificate, and its new key in PEM.
@@ -119,6 +120,7 @@ func newRequest(name string) (*x509.CertificateRequest, []byte, error) {
 // maxDetail bounds the text of an error, which may quote a whole response.
 const maxDetail = 600
 
+// explain converts err to an *Error. It classifies the cause, removes the DNS provider's secret, and shortens the text.
 func (c *Client) explain(err error) *Error {
 	detail := err.Error()
 	if secret := c.Settings.Secret; secret != "" {

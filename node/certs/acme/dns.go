@@ -21,14 +21,17 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
+// A DNS-01 challenge proves control of a domain: the client publishes a TXT record that the CA then looks up. This file
+// publishes that record at DuckDNS, at Cloudflare, or on a name server that accepts dynamic updates.
+
 var (
 	errProvider = errors.New("cannot change the DNS record")
 	errRefused  = errors.New("the DNS provider refuses the secret for this domain")
 )
 
 const (
-	// propagation is the time that a record gets to reach all name servers. Asking them would be faster, but many
-	// networks answer such questions from a cache.
+	// propagation is how long to wait for a record to reach all name servers. Polling them would be faster, but many
+	// networks answer DNS queries from a cache.
 	propagation     = time.Minute
 	providerTimeout = 30 * time.Second
 	recordTTL       = time.Minute
@@ -113,7 +116,7 @@ func (c *Client) setAtDuckDNS(ctx context.Context, _, text string, add bool) err
 	return c.updateDuckDNS(ctx, query)
 }
 
-// PointDuckDNS makes a domain of DuckDNS lead to an IP address. The error is an *Error.
+// PointDuckDNS sets the IP address to which a DuckDNS domain resolves. The error is an *Error.
 func (c *Client) PointDuckDNS(ctx context.Context, ip string) error {
 	ctx, cancel := context.WithTimeout(ctx, providerTimeout)
 	defer cancel()
@@ -151,7 +154,8 @@ func (c *Client) updateDuckDNS(ctx context.Context, query url.Values) error {
 	return fmt.Errorf("unexpected response of DuckDNS: %s", resp.Status)
 }
 
-// setByUpdate sends a signed update (RFC 2136, RFC 8945) for the zone that the server names.
+// setByUpdate asks the configured name server which zone contains name, and then sends a signed dynamic update for that
+// zone (RFC 2136, RFC 8945).
 func (c *Client) setByUpdate(ctx context.Context, name, text string, add bool) error {
 	name = dns.Fqdn(name)
 	answer, err := c.exchange(ctx, new(dns.Msg).SetQuestion(name, dns.TypeSOA))
@@ -177,7 +181,7 @@ func (c *Client) setByUpdate(ctx context.Context, name, text string, add bool) e
 	const fudge = 300 // seconds by which the clocks may differ
 	update.SetTsig(dns.Fqdn(c.Settings.KeyName), dns.Fqdn(c.Settings.Algorithm), fudge, c.Items.Clock.Now().Unix())
 
-	// Valid with an error: a refusal is unsigned, so its answer always comes with one.
+	// Valid with an error: the server does not sign a refusal, so exchange returns both that answer and an error.
 	answer, err = c.exchange(ctx, update)
 	switch {
 	case answer != nil && (answer.Rcode == dns.RcodeNotAuth || answer.Rcode == dns.RcodeRefused):

@@ -15,7 +15,8 @@ type Guard func(host string) error
 // AnyHost is the Guard that allows every host.
 func AnyHost(string) error { return nil }
 
-// proxy is the Proxy of every http.Transport here, because that sees each request, also after a redirect.
+// proxy is the Proxy function of every http.Transport in this package. A transport calls it for each request, including
+// redirects, which makes it the place to check the host.
 func (g Guard) proxy(r *http.Request) (*url.URL, error) {
 	if err := g(r.URL.Hostname()); err != nil {
 		return nil, err

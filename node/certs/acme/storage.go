@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// ChallengePath begins the paths of HTTP-01.
+// ChallengePath is the path prefix at which a CA requests the response to an HTTP-01 challenge.
 const ChallengePath = "/.well-known/acme-challenge/"
 
 // Answer responds to a request for the HTTP-01 challenge of any node's order.
@@ -35,7 +35,8 @@ func (c *Client) Answer(w http.ResponseWriter, r *http.Request) {
 	http.NotFound(w, r)
 }
 
-// storage is the part of certmagic.Storage that an issuer uses. All its files are in one sealed item.
+// storage implements the part of certmagic.Storage that an issuer uses. It keeps all files in one encrypted item, which
+// is a named value in the replicated state. Every node therefore sees the same ACME account and challenges.
 type storage struct{ *items.System }
 
 type files = map[string][]byte
@@ -98,6 +99,6 @@ func (storage) Stat(context.Context, string) (certmagic.KeyInfo, error) {
 	return certmagic.KeyInfo{}, errors.ErrUnsupported
 }
 
-// Lock and Unlock have nothing to do: the caller of Order holds the lock of the whole order.
+// Lock and Unlock do nothing, because the caller of Order ensures that only one order runs at a time.
 func (storage) Lock(context.Context, string) error   { return nil }
 func (storage) Unlock(context.Context, string) error { return nil }

@@ -84,8 +84,8 @@ func Write(r Request) (Result, error) {
 // createIfMissing creates a CA unless the directory contains one of the CA's files, and reports whether it did.
 func createIfMissing(r Request) (bool, error) {
 	certFile, keyFile := filepath.Join(r.Dir, AuthorityCert), filepath.Join(r.Dir, AuthorityKey)
-	for _, half := range []string{certFile, keyFile} {
-		if _, err := os.Lstat(half); !errors.Is(err, fs.ErrNotExist) {
+	for _, path := range []string{certFile, keyFile} {
+		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
 			return false, err
 		}
 	}
@@ -115,20 +115,20 @@ func createIfMissing(r Request) (bool, error) {
 
 // readAuthority returns the CA in the directory, unless it has expired.
 func readAuthority(r Request) (signer, error) {
-	var both []byte
+	var bundle []byte
 	for _, name := range []string{AuthorityKey, AuthorityCert} {
 		path := filepath.Join(r.Dir, name)
-		half, err := os.ReadFile(path)
+		part, err := os.ReadFile(path)
 		if errors.Is(err, fs.ErrNotExist) {
 			return signer{}, fmt.Errorf("%s is missing, but the other file of the certificate authority (CA) exists: "+
 				"restore this one, or move that away to create a new CA", path)
 		} else if err != nil {
 			return signer{}, err
 		}
-		both = append(append(both, half...), '\n')
+		bundle = append(append(bundle, part...), '\n')
 	}
 
-	ca, err := parseSigner(both)
+	ca, err := parseSigner(bundle)
 	if err != nil {
 		return signer{}, fmt.Errorf("cannot read the certificate authority in %s: %w", r.Dir, err)
 	}

@@ -17,8 +17,9 @@ import (
 
 var serverOnly = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 
-// newChain creates a root with the subject, the period and the name constraints of a template, and lets it sign one
-// intermediate with the same limits. The result has both certificates, and only the key of the intermediate.
+// newChain creates a root certificate with the subject, validity period and name constraints of template. The root
+// signs one intermediate with the same limits. The result contains both certificates and the intermediate's key. The
+// root's key is discarded; see the package comment.
 func newChain(template x509.Certificate) (*tls.Certificate, error) {
 	template.IsCA = true
 	template.BasicConstraintsValid = true
@@ -38,8 +39,8 @@ func newChain(template x509.Certificate) (*tls.Certificate, error) {
 	return sign(&intermediate, root)
 }
 
-// sign creates a key and its certificate, which the chain of the signer follows. Without a signer the certificate signs
-// itself.
+// sign creates a key, and a certificate for it that signer signs. The result's chain is the new certificate, followed
+// by the signer's chain. If signer is nil, the certificate is self-signed.
 func sign(template *x509.Certificate, signer *tls.Certificate) (*tls.Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -68,8 +69,8 @@ type signer struct {
 }
 
 // parseSigner reads a key and its chain from PEM. A CA from hadir 0.3.0 or earlier has only a root.
-func parseSigner(both []byte) (signer, error) {
-	pair, err := tls.X509KeyPair(both, both)
+func parseSigner(bundle []byte) (signer, error) {
+	pair, err := tls.X509KeyPair(bundle, bundle)
 	if err != nil {
 		return signer{}, err
 	}
@@ -89,7 +90,7 @@ func (s signer) HasRootKey() bool { return s.pair.Leaf.Equal(s.root) }
 // Fingerprint returns the SHA-256 of the root, as phones show it.
 func (s signer) Fingerprint() string { return fingerprint(s.root.Raw) }
 
-// issue creates the certificate of a server, with the chain that the server sends: all but the root.
+// issue creates a server certificate. Its chain omits the root, which clients already have.
 func (s signer) issue(name string, hosts Hosts, now, until time.Time) (*tls.Certificate, error) {
 	template := &x509.Certificate{
 		NotBefore: now.Add(-clockSkew), NotAfter: until,
@@ -122,7 +123,8 @@ func encodeKey(pair *tls.Certificate, chain ...[]byte) ([]byte, error) {
 	return slices.Concat(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), encode(chain...)), nil
 }
 
-// writeServer writes the key of a server first: a certificate without its key is useless.
+// writeServer writes a server's key and certificate to dir. The key comes first, because a certificate without its key
+// is useless.
 func writeServer(dir string, server *tls.Certificate) error {
 	key, err := encodeKey(server)
 	if err != nil {

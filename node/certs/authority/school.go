@@ -18,13 +18,13 @@ import (
 // purpose: the CA of a PC called "id" could sign every name below .id.
 var localZones = []string{"localhost", "local", "lan", "internal", "home.arpa"}
 
-// The period of a School does not depend on the clock, which is often wrong on a PC that was just set up.
+// The validity period of a School is fixed, because the clock is often wrong on a PC that was just set up.
 var (
 	schoolFrom  = time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC)
 	schoolUntil = time.Date(2075, time.January, 1, 0, 0, 0, 0, time.UTC)
 )
 
-// nodeValid is the life of a node's certificate. Apple's systems refuse more than 825 days.
+// nodeValid is the lifetime of a node's certificate. Apple's systems reject lifetimes above 825 days.
 const nodeValid = 365 * 24 * time.Hour
 
 // School is the certificate authority (CA) that a school's nodes share. It signs certificates only for local names and
@@ -46,8 +46,8 @@ func NewSchool() ([]byte, error) {
 }
 
 // ParseSchool parses the result of NewSchool. It also accepts a CA that hadir 0.3.0 created.
-func ParseSchool(both []byte) (*School, error) {
-	s, err := parseSigner(both)
+func ParseSchool(bundle []byte) (*School, error) {
+	s, err := parseSigner(bundle)
 	return &School{s}, err
 }
 

@@ -15,16 +15,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file orders and serves the certificate for the school's public domain. Any node may order it, but only one at a
+// time. A node takes the lock by writing a running domain.Order to the replicated state with a compare-and-set. It then
+// contacts the CA, stores the certificate for all nodes, and records the result in the order, which releases the lock.
+
 const (
-	// orderTimeout bounds an order. Its lock lasts longer, because the clocks of the nodes may differ.
+	// orderTimeout bounds an order. The lock lasts longer, because the clocks of the nodes may differ.
 	orderTimeout = 5 * time.Minute
 	lockTime     = 2 * orderTimeout
-	// The pause after a failed order doubles from minPause on. Let's Encrypt allows five failures in an hour.
+	// The pause after a failed order starts at minPause, and doubles up to maxPause. Let's Encrypt allows five failures
+	// in an hour.
 	minPause = 5 * time.Minute
 	maxPause = 6 * time.Hour
 )
 
-// ordered is a certificate for the domain.
+// ordered is a certificate that a public CA has issued for the domain.
 type ordered struct {
 	domain.Validity
 	Domain    string
@@ -32,48 +37,50 @@ type ordered struct {
 	PEM       []byte // chain and key
 }
 
-// shared is what the items say about the domain.
-type shared struct {
-	settings                     domain.Settings
-	certificate                  ordered
-	order                        domain.Order
-	settingsVersion, lockVersion uint64
-	isCopy                       bool
+// domainState is what the replicated state stores about the domain.
+type domainState struct {
+	settings                      domain.Settings
+	certificate                   ordered
+	order                         domain.Order
+	settingsVersion, orderVersion uint64
+	isCopy                        bool // the state is a restored backup that no administrator has confirmed
 }
 
 func (m *Manager) certificateItem() items.Of[ordered] {
 	return items.Secret[ordered]("https/certificate", m.Items.Keys)
 }
 
-// readDomain reads the items through view. Secrets of another cluster key count as missing.
+// readDomain reads the domain's state through view. An item that is encrypted with another cluster key counts as
+// missing.
 func (m *Manager) readDomain(
 	ctx context.Context, view func(context.Context, func(*store.ReadTx) error) error,
-) (d shared, err error) {
+) (d domainState, err error) {
 	err = view(ctx, func(tx *store.ReadTx) error {
 		var errs [4]error
 		d.settings, d.settingsVersion, errs[0] = domain.SettingsItem(m.Items.Keys).Get(tx)
 		d.certificate, _, errs[1] = m.certificateItem().Get(tx)
-		d.order, d.lockVersion, errs[2] = domain.OrderItem.Get(tx)
+		d.order, d.orderVersion, errs[2] = domain.OrderItem.Get(tx)
 		d.isCopy, errs[3] = backups.IsCopy(tx)
 		return errors.Join(slices.DeleteFunc(errs[:], func(e error) bool { return errors.Is(e, items.ErrSealed) })...)
 	})
 	return d, err
 }
 
-// isDue reports whether a node should order now.
-func (d shared) isDue(node string, now time.Time) bool {
+// isDue reports whether the given node should order a certificate now. The domain must lack a current certificate, and
+// the last order's lock or pause must have ended. A change of the settings ends a pause, but not a lock.
+func (d domainState) isDue(node string, now time.Time) bool {
 	c, last := d.certificate, d.order
-	// A time further ahead than any pause was written by a wrong clock.
-	waits := now.Before(last.Next) && last.Next.Sub(now) <= maxPause
+	// If Next is further ahead than the longest pause, a node with a wrong clock has written it, and it is ignored.
+	mustWait := now.Before(last.Next) && last.Next.Sub(now) <= maxPause
 	switch {
 	case d.settings.Domain == "", d.isCopy:
 		return false
 	case c.Domain == d.settings.Domain && c.Directory == d.settings.Directory && !c.NeedsRenewal(now):
 		return false
 	case last.Running: // a node that finds its own lock was restarted
-		return last.Node == node || !waits
+		return last.Node == node || !mustWait
 	}
-	return last.Settings != d.settingsVersion || !waits
+	return last.Settings != d.settingsVersion || !mustWait
 }
 
 func (m *Manager) client(s domain.Settings) *acme.Client {
@@ -94,13 +101,14 @@ func (m *Manager) pointDuckDNS(ctx context.Context, s domain.Settings, ip string
 	return m.client(s).PointDuckDNS(ctx, ip)
 }
 
-// orderIfDue gets a certificate for the domain, unless it has a good one, or another node orders.
+// orderIfDue orders a certificate for the domain if one is due and this node gets the lock.
 func (m *Manager) orderIfDue(ctx context.Context) error {
 	node, now := m.Items.Node.Name(), m.Items.Clock.Now
 	d, err := m.readDomain(ctx, m.Items.ViewLocal)
 	if err != nil || !d.isDue(node, now()) {
 		return err
 	}
+	// This node's state may be stale, so check again with the leader's.
 	if d, err = m.readDomain(ctx, m.Items.View); err != nil || !d.isDue(node, now()) {
 		return err
 	}
@@ -110,7 +118,7 @@ func (m *Manager) orderIfDue(ctx context.Context) error {
 	}
 	order.Node, order.Running = node, true
 	order.At, order.Next = now(), now().Add(lockTime)
-	lock, err := m.putOrder(ctx, order, d.lockVersion)
+	lock, err := m.putOrder(ctx, order, d.orderVersion)
 	if errors.Is(err, items.ErrChanged) {
 		return nil
 	} else if err != nil {
@@ -130,10 +138,10 @@ func (m *Manager) orderIfDue(ctx context.Context) error {
 	return err
 }
 
-// finished returns an order with its result, and the time of the next one.
+// finished returns o updated with its result, and with the earliest time of the next order.
 func finished(o domain.Order, valid domain.Validity, err error, now time.Time) domain.Order {
 	if err == nil {
-		// With a wrong clock, the new certificate may seem old at once.
+		// A success also starts a pause. With a wrong clock, the new certificate may seem due for renewal at once.
 		return domain.Order{Settings: o.Settings, Node: o.Node, At: now, Next: now.Add(min(valid.Life()/10, maxPause))}
 	}
 	o.Fault, o.Detail = domain.OtherFault, err.Error()
@@ -159,16 +167,16 @@ func (m *Manager) putOrder(ctx context.Context, o domain.Order, version uint64) 
 func (m *Manager) obtain(ctx context.Context, s domain.Settings) (valid domain.Validity, err error) {
 	bounded, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
-	both, err := m.order(bounded, s)
+	bundle, err := m.order(bounded, s)
 	if err != nil {
 		return valid, err
 	}
-	pair, err := parsePair(both)
+	pair, err := parsePair(bundle)
 	if err != nil {
 		return valid, err
 	}
 	valid = validityOf(pair)
-	put, err := m.certificateItem().Put(ordered{Validity: valid, Domain: s.Domain, Directory: s.Directory, PEM: both})
+	put, err := m.certificateItem().Put(ordered{Validity: valid, Domain: s.Domain, Directory: s.Directory, PEM: bundle})
 	if err != nil {
 		return valid, err
 	}
@@ -177,8 +185,8 @@ func (m *Manager) obtain(ctx context.Context, s domain.Settings) (valid domain.V
 	return valid, err
 }
 
-func parsePair(both []byte) (*tls.Certificate, error) {
-	pair, err := tls.X509KeyPair(both, both)
+func parsePair(bundle []byte) (*tls.Certificate, error) {
+	pair, err := tls.X509KeyPair(bundle, bundle)
 	return &pair, err
 }
 

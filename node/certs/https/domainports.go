@@ -9,7 +9,12 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
-// refreshPorts opens the ports that the settings need, and logs each change of their errors.
+// A domain should work without a port number, so a node with a domain also listens on ports 80 and 443. Another program
+// may use those ports, or the node may lack the permission to bind them. Neither stops the node: it reports a
+// domain.PortFault, and stays reachable on its main port.
+
+// refreshPorts opens or closes ports 80 and 443 as the settings require. It stores the HTTPS port to advertise and the
+// failures in s, and logs each failure once.
 func (m *Manager) refreshPorts(settings domain.Settings, s *state) {
 	isNeeded := settings.Domain != "" && !settings.KeepsPort
 	faults := m.setPorts(isNeeded, m.schoolAddresses(s))
@@ -33,18 +38,19 @@ func (m *Manager) refreshPorts(settings domain.Settings, s *state) {
 	s.Ports = faults
 }
 
-// schoolAddresses returns where phones expect the school: at the first address of this machine, and where the domain
-// leads.
+// schoolAddresses returns the IP addresses to which phones connect: the first address of this machine, and the
+// addresses to which the domain resolves.
 func (m *Manager) schoolAddresses(s *state) (all []string) {
 	if i := slices.IndexFunc(s.hosts, func(host string) bool { return net.ParseIP(host) != nil }); i >= 0 {
 		all = append(all, s.hosts[i])
 	}
-	if f := m.astray.Load(); f != nil {
+	if f := m.lastCheck.Load(); f != nil {
 		all = append(all, f.found...)
 	}
 	return all
 }
 
+// harmOf returns the consequence for the school of a port that cannot be opened.
 func (m *Manager) harmOf(f domain.PortFault, s domain.Settings) domain.Harm {
 	switch {
 	case m.Proxy != "":
@@ -70,7 +76,8 @@ func (m *Manager) logFault(f domain.PortFault) {
 	log("cannot open a port of the domain: see the page /admin/address", "port", f.Port, "error", cause)
 }
 
-// setPorts opens or closes the ports of a domain, and returns those that the school's addresses lack.
+// setPorts opens or closes ports 80 and 443. It returns a fault for each port that it cannot open at all, or cannot
+// open on one of the addresses in school.
 func (m *Manager) setPorts(open bool, school []string) (faults []domain.PortFault) {
 	for _, port := range []int{m.Ports.HTTP, m.Ports.HTTPS} {
 		if l := m.extra[port]; l != nil && !open {
@@ -87,7 +94,8 @@ func (m *Manager) setPorts(open bool, school []string) (faults []domain.PortFaul
 	return faults
 }
 
-// servePort serves a port wherever it is free. The error is why one of the school's addresses lacks it.
+// servePort serves a port on all addresses on which it is free. It returns an error if it cannot open the port at all,
+// or on one of the addresses in school.
 func (m *Manager) servePort(port int, school []string) error {
 	if m.extra[port] == nil {
 		l, err := openPort(&net.TCPAddr{IP: m.Addr.IP, Port: port}, m.local, m.Log)
@@ -98,5 +106,5 @@ func (m *Manager) servePort(port int, school []string) error {
 		m.extra[port] = secure
 		go m.Serve(secure)
 	}
-	return refusalAt(m.extra[port].Listener, school)
+	return bindErrorAt(m.extra[port].Listener, school)
 }

@@ -9,13 +9,14 @@ import (
 )
 
 const (
-	// firstByteTimeout bounds the silence of a new connection.
+	// firstByteTimeout bounds the wait for the first byte of a new connection.
 	firstByteTimeout = 5 * time.Second
 	// handshakeRecord is the first byte of TLS. No HTTP method begins with it.
 	handshakeRecord = 0x16
 )
 
-// Listen returns a listener for both TLS and plain HTTP, for http.Server.Serve.
+// Listen returns a listener that accepts both TLS and plain HTTP on one port, for http.Server.Serve. The first byte of
+// each connection selects the protocol.
 func Listen(inner net.Listener, config *tls.Config) net.Listener { return newListener(inner, config) }
 
 func newListener(inner net.Listener, config *tls.Config) *listener {
@@ -48,19 +49,21 @@ type accepted struct {
 	err  error
 }
 
-// run accepts connections. Each is told apart in its own goroutine, so that a silent one delays no other.
+// run accepts connections. It waits for each connection's first byte in a separate goroutine, so that a silent client
+// does not delay the others.
 func (l *listener) run() {
 	for {
 		conn, err := l.Listener.Accept()
 		if err == nil {
-			go l.tellApart(conn)
+			go l.detectProtocol(conn)
 		} else if !l.backlog.deliver(accepted{err: err}) { // the server decides whether to go on
 			return
 		}
 	}
 }
 
-func (l *listener) tellApart(raw net.Conn) {
+// detectProtocol wraps a connection in TLS if it begins with a handshake, and passes it to Accept.
+func (l *listener) detectProtocol(raw net.Conn) {
 	conn, err := peek(raw)
 	if err == nil {
 		var next net.Conn = conn
@@ -74,7 +77,7 @@ func (l *listener) tellApart(raw net.Conn) {
 	raw.Close() //nolint:errcheck // nothing was written
 }
 
-// deliver reports false if the listener is closed.
+// deliver passes a connection or an error to Accept. It reports false if the listener is closed.
 func (b *backlog) deliver(a accepted) bool {
 	select {
 	case b.accepted <- a:
@@ -103,7 +106,7 @@ func (l *listener) Close() error {
 // peeked is a connection whose first byte was read ahead.
 type peeked struct {
 	net.Conn
-	first []byte // empty once it is read again
+	first []byte // empty once Read has returned it
 }
 
 func peek(conn net.Conn) (*peeked, error) {

@@ -30,23 +30,23 @@ type Config struct {
 	Items *items.System
 	Log   *slog.Logger
 	Dir   string       // the data directory
-	Addr  *net.TCPAddr // of the pages
+	Addr  *net.TCPAddr // the node's main HTTP address
 	Ports Ports
 	Proxy string // see [domain.Served]
-	// Hosts returns the present names and addresses of this machine. People are told the first.
+	// Hosts returns the current names and addresses of this machine. The first is the one shown to users.
 	Hosts func() ([]string, error)
-	// Members returns the hosts of the running nodes, and whether this one leads.
+	// Members returns the hosts of the running nodes, and reports whether this node is the leader.
 	Members func() (hosts []string, leads bool)
 	// Guard restricts which CAs and DNS providers may be contacted.
 	Guard acme.Guard
 	// Lookup is [acme.Guard.Lookup].
 	Lookup func(ctx context.Context, name string) ([]string, error)
-	// Serve serves the pages on a further listener, until that is closed.
+	// Serve serves the node's HTTP handler on an additional listener, until the listener is closed.
 	Serve func(net.Listener)
 }
 
 const (
-	// interval is the pause between looks at the items and at the addresses of the machine.
+	// interval is how often the manager reads the replicated state and the machine's addresses.
 	interval = 2 * time.Second
 	// startWait bounds how long a handshake waits for the first certificate of a new node.
 	startWait = 3 * time.Second
@@ -57,11 +57,11 @@ const refreshFailure = "cannot update the certificate of this node"
 // Manager obtains, renews and serves a node's certificates. Its methods may be called concurrently.
 type Manager struct {
 	Config
-	current atomic.Pointer[state]
-	astray  atomic.Pointer[finding]
-	ready   chan struct{} // closed when the node has a certificate from the school's CA
-	isReady func()
-	wake    [2]chan struct{} // of the loops of Run
+	current   atomic.Pointer[state]
+	lastCheck atomic.Pointer[nameCheck]
+	ready     chan struct{} // closed when the node has a certificate from the school's CA
+	markReady func()
+	wake      [2]chan struct{} // one for each loop of Run
 
 	// These are orderByACME, pointDuckDNS and machineAddresses, except in tests.
 	order func(context.Context, domain.Settings) ([]byte, error)
@@ -72,28 +72,30 @@ type Manager struct {
 	mu           sync.Mutex
 	school       cached[*authority.School]
 	certificate  cached[*tls.Certificate]
-	extra        map[int]*listener // by port
-	hasSavedNode bool
+	extra        map[int]*listener // listeners on ports 80 and 443, by port
+	hasSavedNode bool              // the node's current certificate is saved in the data directory
 }
 
 // state is what the node serves. It never changes once it is published.
 type state struct {
 	domain.Served
-	own, ordered *tls.Certificate
-	port         int      // for HTTPS: 443 if the node has that
-	hosts        []string // the last result of Hosts
+	own     *tls.Certificate // from the school's CA
+	ordered *tls.Certificate // from a public CA, for the domain; may be nil
+	port    int              // for HTTPS: 443 if the node listens there, and otherwise its main port
+	hosts   []string         // the last result of Hosts
 }
 
-// cached is the parsed value of an item.
+// cached holds the parsed value of a replicated item, so that an unchanged item is not parsed again.
 type cached[T any] struct {
 	raw   string
 	value T
 }
 
-// New returns a manager with a first certificate: the stored one, or else one that no phone trusts.
+// New returns a manager with an initial certificate: the one in the data directory, or else a temporary one that no
+// phone trusts.
 func New(c Config) (*Manager, error) {
 	m := &Manager{Config: c, ready: make(chan struct{}), extra: make(map[int]*listener)}
-	m.isReady = sync.OnceFunc(func() { close(m.ready) })
+	m.markReady = sync.OnceFunc(func() { close(m.ready) })
 	m.wake = [2]chan struct{}{make(chan struct{}, 1), make(chan struct{}, 1)}
 	m.order, m.point = m.orderByACME, m.pointDuckDNS
 	m.local = machineAddresses
@@ -124,7 +126,7 @@ func (m *Manager) GetCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, 
 // Served implements domain.Service.Report.
 func (m *Manager) Served() domain.Served {
 	served := m.current.Load().Served
-	if f := m.astray.Load(); f != nil {
+	if f := m.lastCheck.Load(); f != nil {
 		served.Astray = f.astray
 	}
 	return served
@@ -140,7 +142,8 @@ func (m *Manager) Changed() {
 	}
 }
 
-// Run keeps the certificates until ctx ends. An order takes minutes, so it has a loop of its own.
+// Run maintains the certificates until ctx ends. It runs two loops, because an order takes minutes and must not delay
+// the refresh of the certificates that the node serves.
 func (m *Manager) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { m.repeat(ctx, m.wake[0], refreshFailure, m.refresh) })
@@ -149,7 +152,8 @@ func (m *Manager) Run(ctx context.Context) {
 	m.setPorts(false, nil)
 }
 
-// repeat runs a step until ctx ends. It logs an error only if the step before had another one.
+// repeat calls step at each interval and after each wake-up, until ctx ends. It logs an error unless the previous call
+// returned the same error.
 func (m *Manager) repeat(ctx context.Context, wake <-chan struct{}, failure string, step func(context.Context) error) {
 	for last := ""; ; {
 		if err := step(ctx); err == nil {
@@ -170,12 +174,13 @@ func (m *Manager) maintain(ctx context.Context) error {
 	return errors.Join(m.createAuthority(ctx), m.checkName(ctx), m.orderIfDue(ctx))
 }
 
-// refresh makes the node serve what its state has. It needs no leader. A part that fails stays as it was.
+// refresh loads the certificates to serve from this node's copy of the replicated state, so it needs no leader. If
+// loading one certificate fails, the previous one stays in use.
 func (m *Manager) refresh(ctx context.Context) error {
 	return m.publish(ctx, m.refreshOwn, m.refreshDomain)
 }
 
-// publish changes a copy of the state, and serves it.
+// publish applies changes to a copy of the served state, and then makes that copy current.
 func (m *Manager) publish(ctx context.Context, changes ...func(context.Context, *state) error) (err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -186,7 +191,7 @@ func (m *Manager) publish(ctx context.Context, changes ...func(context.Context, 
 	}
 	m.current.Store(&next)
 	if next.Authority != nil {
-		m.isReady()
+		m.markReady()
 	}
 	return err
 }

@@ -16,23 +16,29 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// nameInterval is the pause between checks of where the domain leads, and nameTimeout bounds one.
+// A domain can have a valid certificate and still resolve to the wrong address, because a DNS-01 order never connects
+// to the server. For example, the router moves the server from 192.168.1.10 to 192.168.1.23, and the DNS record keeps
+// the old address. This file detects that, and reports it as a domain.Astray. For a DuckDNS domain, the leader also
+// corrects the record, unless a person has pointed it elsewhere on purpose.
+
+// nameInterval is the pause between DNS lookups of the domain, and nameTimeout bounds one lookup.
 const (
 	nameInterval = 2 * time.Minute
 	nameTimeout  = 5 * time.Second
 )
 
-// finding is the result of checkName.
-type finding struct {
-	settings uint64 // their version
+// nameCheck is the result of checkName.
+type nameCheck struct {
+	settings uint64 // version of the settings that were checked
 	isCopy   bool
 	at       time.Time
-	found    []string // the addresses of the domain
-	astray   *domain.Astray
+	found    []string       // the addresses of the domain
+	astray   *domain.Astray // nil unless the domain resolves to no running node
 }
 
-// pointing records the addresses at which a domain last led to the school. A name that still has one of them is
-// outdated, and a name with other addresses was changed by a person.
+// pointing records the addresses of running nodes to which the domain last resolved. If the domain later resolves to no
+// running node, this record shows why. If the domain still has one of these addresses, the server has moved. If it has
+// only other addresses, a person has changed it.
 type pointing struct {
 	Domain    string   `json:"domain"`
 	Cluster   string   `json:"cluster"`
@@ -41,11 +47,11 @@ type pointing struct {
 
 var pointingItem = items.Plain[pointing]("https/pointing")
 
-// nameHistory is what the state knows about where a domain should lead.
+// nameHistory is the replicated state that isDeliberate needs.
 type nameHistory struct {
 	last    pointing
-	cluster string
-	home    home.Settings
+	cluster string        // this cluster's id, which differs from last.Cluster after a restore on a new server
+	home    home.Settings // remote access, which may use the domain for its public address
 }
 
 func (m *Manager) readNameHistory(ctx context.Context) (h nameHistory, err error) {
@@ -60,18 +66,21 @@ func (m *Manager) readNameHistory(ctx context.Context) (h nameHistory, err error
 	return h, err
 }
 
-// isDeliberate reports whether a person has pointed a domain at the found addresses, of which none is a running node.
+// isDeliberate reports whether a person has pointed the domain at the found addresses on purpose. The caller has
+// checked that none of them belongs to a running node.
 func (h nameHistory) isDeliberate(s domain.Settings, found []string) bool {
 	isKnown := h.last.Domain == s.Domain
 	switch {
 	case len(found) == 0, isKnown && len(common(found, h.last.Addresses)) > 0:
 		return false
 	case !slices.ContainsFunc(found, isPublic):
-		// A backup may be older than the last move of the server, so its record proves nothing here.
+		// The addresses are private. A record from another cluster came with a backup, which may be older than the
+		// server's last move, so it does not show that a person has changed the domain.
 		return isKnown && h.last.Cluster == h.cluster
 	}
 
-	// DuckDNS points a new name at the public address of the browser that has created it.
+	// DuckDNS points a new name at the public address of the browser that created it. That address is not deliberate,
+	// unless the school uses the domain for remote access.
 	public, err := url.Parse(h.home.Address)
 	return isKnown || s.Method != domain.DuckDNS || err == nil && public.Hostname() == s.Domain
 }
@@ -88,20 +97,20 @@ func common(a, b []string) []string {
 	return both
 }
 
-// checkName determines whether the domain leads to a running node. With DNS-01 an order succeeds wherever it leads.
-// The leader corrects a domain of DuckDNS, except in a restored copy, and unless a person has pointed it elsewhere.
+// checkName checks whether the domain resolves to a running node, and stores the result in m.lastCheck. The leader also
+// records or corrects the domain's addresses, unless the state is a restored backup that awaits confirmation.
 func (m *Manager) checkName(ctx context.Context) error {
 	d, err := m.readDomain(ctx, m.Items.ViewLocal)
 	if err != nil {
 		return err
 	}
-	last, now := m.astray.Load(), m.Items.Clock.Now()
+	last, now := m.lastCheck.Load(), m.Items.Clock.Now()
 	isSame := last != nil && last.settings == d.settingsVersion && last.isCopy == d.isCopy
 	if isSame && now.Sub(last.at) < nameInterval {
 		return nil
 	}
-	f := &finding{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
-	defer m.astray.Store(f)
+	f := &nameCheck{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
+	defer m.lastCheck.Store(f)
 	if s := d.settings; s.Domain == "" || s.IsReserved() {
 		return nil
 	}
@@ -113,7 +122,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 		return err
 	}
 	f.found = found
-	if d.settings.Method == domain.HTTP { // The CA connects to the address to which the name resolves.
+	if d.settings.Method == domain.HTTP { // An HTTP-01 order itself fails if the address is wrong.
 		return nil
 	}
 
@@ -149,7 +158,7 @@ func (m *Manager) lookUp(ctx context.Context, name string) ([]string, error) {
 	return found, err
 }
 
-// recordPointing stores the addresses at which a domain leads to the school, if they have changed.
+// recordPointing stores the addresses of running nodes to which the domain resolves, if they have changed.
 func (m *Manager) recordPointing(ctx context.Context, h nameHistory, name string, addresses []string) error {
 	if h.last.Domain == name && h.last.Cluster == h.cluster && slices.Equal(h.last.Addresses, addresses) {
 		return nil

@@ -24,7 +24,7 @@ const authorityPrefix = "https/authority/"
 type storedAuthority struct {
 	items.Of[[]byte]
 	version uint64
-	both    []byte
+	bundle  []byte // key and chain in PEM
 }
 
 func (m *Manager) authorityItem(number int) items.Of[[]byte] {
@@ -36,7 +36,7 @@ func (m *Manager) authorityItem(number int) items.Of[[]byte] {
 func (m *Manager) findAuthority(tx *store.ReadTx) (found storedAuthority, err error) {
 	for n := 1; ; n++ {
 		found.Of = m.authorityItem(n)
-		found.both, found.version, err = found.Get(tx)
+		found.bundle, found.version, err = found.Get(tx)
 		if !errors.Is(err, items.ErrSealed) {
 			return found, err
 		}
@@ -52,7 +52,7 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 		found, err = m.findAuthority(tx)
 		return err
 	}
-	if err := m.Items.ViewLocal(ctx, read); err != nil || found.both != nil || level < attendance.AuthorityLevel {
+	if err := m.Items.ViewLocal(ctx, read); err != nil || found.bundle != nil || level < attendance.AuthorityLevel {
 		return err
 	}
 
@@ -71,11 +71,11 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 }
 
 func putNewAuthority(item items.Of[[]byte]) (attendance.PutItem, error) {
-	both, err := authority.NewSchool()
+	bundle, err := authority.NewSchool()
 	if err != nil {
 		return attendance.PutItem{}, err
 	}
-	return item.Put(both)
+	return item.Put(bundle)
 }
 
 // ReplaceAuthority implements domain.Service.Replace. It stores the new CA in the first item and deletes the other
@@ -115,7 +115,7 @@ func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version 
 	}
 	m.Log.Info("replaced the school's certificate authority: phones get the new one from the page /certificate")
 
-	// The replacement has happened, and the next refresh repeats what fails here.
+	// The CA is already replaced, so an error below is only logged. The next refresh tries again.
 	err = m.Items.View(ctx, func(*store.ReadTx) error { return nil }) // waits until this node has applied it
 	if err := errors.Join(err, m.publish(ctx, m.refreshOwn)); err != nil {
 		m.Log.Warn(refreshFailure, "error", err)
@@ -133,11 +133,11 @@ func (m *Manager) firstCertificate() (*tls.Certificate, error) {
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		m.Log.Warn("cannot read the certificate of this node, it gets a new one", "error", err)
 	}
-	both, err := authority.NewSchool()
+	bundle, err := authority.NewSchool()
 	if err != nil {
 		return nil, err
 	}
-	school, err := authority.ParseSchool(both)
+	school, err := authority.ParseSchool(bundle)
 	if err != nil {
 		return nil, err
 	}
@@ -184,14 +184,14 @@ func (m *Manager) readAuthority(ctx context.Context) (*authority.School, uint64,
 		found, err = m.findAuthority(tx)
 		return err
 	})
-	if err != nil || found.both == nil {
+	if err != nil || found.bundle == nil {
 		return nil, 0, err
 	}
-	school, err := m.school.parse(found.both, authority.ParseSchool)
+	school, err := m.school.parse(found.bundle, authority.ParseSchool)
 	return school, found.version, err
 }
 
-// parse returns the value of raw. It calls f only if raw has changed.
+// parse returns the result of f for raw. It calls f only if raw has changed.
 func (c *cached[T]) parse(raw []byte, f func([]byte) (T, error)) (T, error) {
 	if string(raw) != c.raw {
 		value, err := f(raw)

@@ -17,8 +17,8 @@ import (
 )
 
 // Open listens on a TCP address. If the address means all interfaces, and another process has bound the port on some of
-// them, Open listens on the remaining interfaces, provided that they include the school's hosts.
-func Open(address string, school []string, log *slog.Logger) (net.Listener, error) {
+// them, Open listens on the remaining interfaces. It returns an error if one of the required IP addresses is taken.
+func Open(address string, required []string, log *slog.Logger) (net.Listener, error) {
 	addr, err := net.ResolveTCPAddr("tcp", address)
 	if err != nil {
 		return nil, err
@@ -27,20 +27,21 @@ func Open(address string, school []string, log *slog.Logger) (net.Listener, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := refusalAt(l, school); err != nil {
+	if err := bindErrorAt(l, required); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
 	return l, nil
 }
 
-// openPort listens on an address, or else on the part of it that is free. local returns the addresses of the machine.
+// openPort listens on addr. If addr means all interfaces and the port is taken on some addresses, it returns a
+// sharedPort for the others. local returns the addresses of the machine.
 func openPort(addr *net.TCPAddr, local func() ([]netip.Addr, error), log *slog.Logger) (net.Listener, error) {
 	whole, err := net.ListenTCP("tcp", addr)
 	if err == nil {
 		return whole, nil
 	}
-	// Other systems refuse a wildcard bind only if another process has made one. Binding single addresses there would
-	// take that process's clients.
+	// Only Linux needs a sharedPort. Other systems refuse a wildcard bind only if another process also has a wildcard
+	// bind. Binding single addresses would then take that process's clients away.
 	isAll := addr.IP == nil || addr.IP.IsUnspecified()
 	if !isAll || !errors.Is(err, errno.AddrInUse) || runtime.GOOS != "linux" {
 		return nil, err
@@ -56,9 +57,9 @@ func openPort(addr *net.TCPAddr, local func() ([]netip.Addr, error), log *slog.L
 	return p, nil
 }
 
-// refusalAt returns why a listener of openPort does not serve one of some hosts, or nil. It ignores names, and the
-// addresses of other machines.
-func refusalAt(l net.Listener, hosts []string) error {
+// bindErrorAt returns the error with which l, a result of openPort, has failed to bind one of the hosts, or nil. It
+// ignores host names, and the addresses of other machines.
+func bindErrorAt(l net.Listener, hosts []string) error {
 	p, isShared := l.(*sharedPort)
 	if !isShared {
 		return nil
@@ -86,7 +87,7 @@ type sharedPort struct {
 	refused map[netip.Addr]error
 }
 
-// follow takes the addresses that appear or become free, until the port is closed.
+// follow binds addresses as they appear or become free, until the port is closed.
 func (p *sharedPort) follow(log *slog.Logger) {
 	poll := time.NewTicker(interval)
 	defer poll.Stop()
@@ -106,9 +107,9 @@ func (p *sharedPort) follow(log *slog.Logger) {
 	}
 }
 
-// bind listens on the present addresses of the machine, and leaves those that are gone.
+// bind listens on the machine's current addresses, and closes the listeners of addresses that are gone.
 func (p *sharedPort) bind() error {
-	present, err := p.local()
+	current, err := p.local()
 	if err != nil {
 		return err
 	}
@@ -119,7 +120,7 @@ func (p *sharedPort) bind() error {
 		return nil
 	}
 	p.refused = make(map[netip.Addr]error)
-	for _, ip := range present {
+	for _, ip := range current {
 		if p.bound[ip] != nil {
 			continue
 		}
@@ -131,13 +132,13 @@ func (p *sharedPort) bind() error {
 		p.bound[ip] = l
 		go p.acceptFrom(l)
 	}
-	return p.keepOnly(present)
+	return p.keepOnly(current)
 }
 
-// keepOnly closes the listeners of all other addresses. The caller holds mu.
-func (p *sharedPort) keepOnly(present []netip.Addr) (err error) {
+// keepOnly closes the listeners of all addresses that are not in current. The caller holds mu.
+func (p *sharedPort) keepOnly(current []netip.Addr) (err error) {
 	for ip, l := range p.bound {
-		if !slices.Contains(present, ip) {
+		if !slices.Contains(current, ip) {
 			err = cmp.Or(err, l.Close())
 			delete(p.bound, ip)
 		}

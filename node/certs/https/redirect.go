@@ -17,8 +17,8 @@ import (
 // Redirect passes HTTPS requests to Next, and redirects plain HTTP requests to HTTPS.
 type Redirect struct {
 	Next    http.Handler
-	Port    int         // of the pages, which speaks both protocols
-	Proxies web.Proxies // whose X-Forwarded-Proto counts
+	Port    int         // the node's main port, which accepts both HTTP and HTTPS
+	Proxies web.Proxies // proxies whose X-Forwarded-Proto header is trusted
 	Proxy   string      // see [domain.Served]
 	Manager *Manager    // nil with --tls-cert
 }
@@ -53,7 +53,8 @@ func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// secureHost returns the host of a request with a port that speaks HTTPS. A port that the client has named does.
+// secureHost returns the host and port to which to redirect a request. A port that the client has named is kept,
+// because each of the node's ports accepts HTTPS.
 func (h Redirect) secureHost(r *http.Request) string {
 	if _, _, err := net.SplitHostPort(r.Host); err == nil {
 		return r.Host

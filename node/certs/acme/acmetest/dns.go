@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
-// Zone is the only zone of a DNS. Every name in it leads to loopback.
+// Zone is the only zone that the test server serves, and Name is a host in it. Every name in Zone resolves to
+// 127.0.0.1.
 const (
 	Zone = "sekolah.test"
 	Name = "absen." + Zone
@@ -54,7 +55,7 @@ func NewDNS(t testing.TB) *DNS {
 	return d
 }
 
-// Settings returns those for Name, with the key of this server.
+// Settings returns domain settings for Name that send updates to this server, signed with its key.
 func (d *DNS) Settings() domain.Settings {
 	return domain.Settings{
 		Domain: Name, Method: domain.RFC2136, Server: d.Addr,

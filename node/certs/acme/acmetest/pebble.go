@@ -22,9 +22,9 @@ import (
 
 // Pebble is a running test CA.
 type Pebble struct {
-	Directory string
-	Root      string         // PEM that proves Directory
-	Issuers   *x509.CertPool // prove its certificates
+	Directory string         // URL of the ACME directory
+	Root      string         // PEM root that verifies the HTTPS server at Directory
+	Issuers   *x509.CertPool // roots that verify the certificates that Pebble issues
 }
 
 // NewPebble starts a CA that resolves names with d, and validates HTTP-01 on httpPort. It marks the test as a long
