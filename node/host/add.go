@@ -10,8 +10,9 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
-// Add starts new schools, and prints the name and the link to the setup of each. For a school that exists it prints its
-// link again, or its address after the setup. It checks everything first, and takes back a school that does not start.
+// Add starts new schools, and prints each school's name and setup link. For an existing school, it prints the link
+// again, or the school's address if the setup is complete. It runs all checks before it starts a school, and
+// unregisters a new school that fails to start.
 func (h *Host) Add(ctx context.Context, given []string) error {
 	names, err := checkNames(given)
 	if err != nil {
@@ -28,7 +29,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	if err != nil {
 		return err
 	}
-	fresh := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(known, name) })
+	added := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(known, name) })
 	for _, name := range names {
 		if isLost, err := h.isLost(name); err != nil {
 			return err
@@ -36,7 +37,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 			return fmt.Errorf("the data of %s is gone: run hadir host restore, or hadir host remove %s", name, name)
 		}
 	}
-	if err := h.admit(ctx, s, fresh); err != nil {
+	if err := h.admit(ctx, s, added); err != nil {
 		return err
 	}
 	program, err := h.keepProgram()
@@ -49,8 +50,8 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 			h.note("%d of %d: %s", i+1, len(names), name)
 		}
 		found, err := h.enable(ctx, name, program)
-		if err != nil && slices.Contains(fresh, name) {
-			return errors.Join(err, h.takeBack(context.WithoutCancel(ctx), name))
+		if err != nil && slices.Contains(added, name) {
+			return errors.Join(err, h.undoAdd(context.WithoutCancel(ctx), name))
 		} else if err != nil {
 			return err
 		}
@@ -107,8 +108,8 @@ func (h *Host) enable(ctx context.Context, school, program string) (state, error
 	return h.start(ctx, "start", school)
 }
 
-// takeBack removes a new school from the list. Its data directory stays if it has the data of a node.
-func (h *Host) takeBack(ctx context.Context, school string) error {
+// undoAdd stops and unregisters a new school. It sets the data directory aside, unless a node has stored data there.
+func (h *Host) undoAdd(ctx context.Context, school string) error {
 	if err := h.disable(ctx, school); err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 	"os"
 )
 
-// Check reads the backups that Restore would use, and changes nothing. It needs no host. A founded school without a
-// good newest copy is an error.
+// Check verifies the backups that Restore would use, and changes nothing. It also runs on a machine that is not a host.
+// It returns an error if a school has completed its setup and its newest copy is missing or damaged.
 func (h *Host) Check(ctx context.Context, source Source) error {
 	if source.School != "" {
 		return h.checkSchool(ctx, source)
@@ -42,6 +42,7 @@ func (h *Host) checkSchool(ctx context.Context, source Source) error {
 	return nil
 }
 
+// check verifies the backup that fetch downloads, and describes it. It returns an error if a newer copy is damaged.
 func (h *Host) check(fetch fetchFunc) (string, error) {
 	d, err := h.tryFetch(fetch)
 	if err != nil {

@@ -16,6 +16,11 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// Only one host may write to a remote, or an old machine that comes back could overwrite the backups of its
+// replacement. Each host therefore stores a claim there, named TERM-ID. For example, the first host stores 1-ABC. It
+// fails, and a restore on a new machine stores 2-XYZ. If the first host boots again, it finds the higher claim and
+// stops its schools.
+
 const (
 	claimFile    = "/etc/hadir/claim"
 	claimsFolder = "claims"
@@ -78,8 +83,8 @@ func (h *Host) ownClaim() (claim, error) {
 	return c, nil
 }
 
-// raiseClaim stores a claim for a term on this machine. It precedes publishClaim, so an interrupted host never mistakes
-// its own claim for another host's.
+// raiseClaim creates a claim for a term, and stores it on this machine. It must run before publishClaim. Otherwise, a
+// host that is interrupted between the two would mistake its own claim for another host's.
 func (h *Host) raiseClaim(r *remote, term int) error {
 	next := claim{term: term, id: rand.Text()}
 	if err := makeDir(h.path(envDir), 0o700); err != nil {
@@ -131,8 +136,8 @@ func (r *remote) highestClaim(ctx context.Context) (claim, error) {
 	return highest, nil
 }
 
-// checkOwner returns nil if this host may write to the remote. The error wraps errReplaced only if the operator's key
-// proves a later restore. Any other higher claim is errNotOwner.
+// checkOwner returns nil if this host may write to the remote. If there is a higher claim, the error wraps errReplaced
+// if that claim comes from a restore and decrypts with the operator's key, and errNotOwner otherwise.
 func (r *remote) checkOwner(ctx context.Context) error {
 	highest, err := r.highestClaim(ctx)
 	if err != nil {

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
+// This file implements hadir host clock. If the machine's clock was wrong for a while, each school proposes a time
+// correction, called an offer, for the check-ins of that period. The operator can decide them for all schools at once.
+
 // ClockAnswer is the operator's decision about the time and about proposed time corrections. The zero value changes
 // nothing.
 type ClockAnswer struct {
@@ -76,10 +79,10 @@ func (h *Host) answerClock(ctx context.Context, school string, answer ClockAnswe
 // answerOffers decides the corrections in seen that are still pending, and prints the corrections that remain. A
 // decision may resolve other corrections, or cause a new proposal, which the operator must see before deciding it.
 func (h *Host) answerOffers(ctx context.Context, dir string, seen []local.Offer, answer ClockAnswer) error {
-	open := seen
+	pending := seen
 	for _, o := range seen {
-		really, isAnswered := answer.to(o)
-		if !isAnswered || !slices.Contains(open, o) {
+		really, isAnswered := answer.decide(o)
+		if !isAnswered || !slices.Contains(pending, o) {
 			continue
 		}
 		if err := local.AnswerOffer(ctx, dir, o.ID, really); err != nil {
@@ -91,10 +94,10 @@ func (h *Host) answerOffers(ctx context.Context, dir string, seen []local.Offer,
 		if err != nil {
 			return err
 		}
-		open = c.Offers
+		pending = c.Offers
 	}
 
-	for _, o := range open {
+	for _, o := range pending {
 		if o.Really == "" {
 			h.printOffer(o, "its true time is unknown. Add --offer and --really, or --decline.")
 		} else {
@@ -109,9 +112,9 @@ func (h *Host) printOffer(o local.Offer, state string) {
 		o.ID, o.CheckIns, o.Others, o.Earliest, state)
 }
 
-// to returns the true time of a correction's first entry, or "" to reject the correction. ok is false if the correction
-// stays pending.
-func (a ClockAnswer) to(o local.Offer) (really string, ok bool) {
+// decide applies the answer to one offer. It returns the true time of the offer's first entry, or "" to decline the
+// offer. ok is false if the offer stays pending.
+func (a ClockAnswer) decide(o local.Offer) (really string, ok bool) {
 	if a.Offer != "" && a.Offer != o.ID {
 		return "", false
 	}

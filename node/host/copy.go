@@ -20,9 +20,13 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
+// This file uploads the schools' backups to the remote, which a timer does every hour. An uploaded backup is called a
+// copy. It consists of the backup and a sealed (encrypted) file with the school's key. The sealed file is written last,
+// so a backup without it is an incomplete upload.
+
 const (
-	// copiedFile, in a school's folder, has the time up to which the remote has all of its events. The zero
-	// time means that only a former remote has copies.
+	// copiedFile, in a school's folder, contains the time up to which the remote has all of the school's events. The
+	// zero time means that the operator has changed the remote, and only the former remote has copies.
 	copiedFile = "copied"
 	// failureFile contains the error of the last copy, and is absent after a success. The file in a school's folder
 	// concerns that school, and the file in stateDir concerns the whole run.
@@ -37,8 +41,8 @@ const (
 type secrets struct {
 	Key    string    `json:"key"` // the school's key file
 	Env    string    `json:"env,omitempty"`
-	IsCopy bool      `json:"is_copy,omitempty"` // as in local.Backup
-	Copied time.Time `json:"copied,omitzero"`   // as in the copiedFile of the uploading host; zero for version 0.5.0
+	IsCopy bool      `json:"is_copy,omitempty"` // the backup is of a restored school that awaits confirmation
+	Copied time.Time `json:"copied,omitzero"`   // the uploading host's copiedFile; zero for version 0.5.0
 }
 
 // Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
@@ -50,17 +54,17 @@ func (h *Host) Copy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var isReached bool
+	var hasReachedRemote bool
 	err = h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
-		isReached = true
-		listed := h.updateInventory(ctx, r)
-		if isOutranked(listed) {
-			return listed
+		hasReachedRemote = true
+		errInventory := h.updateInventory(ctx, r)
+		if isOutranked(errInventory) {
+			return errInventory
 		}
 		// An outdated inventory must not keep the backups from being copied.
-		return errors.Join(listed, h.copyAll(ctx, r, copies))
+		return errors.Join(errInventory, h.copyAll(ctx, r, copies))
 	})
-	if !isReached {
+	if !hasReachedRemote {
 		err = errors.Join(err, h.failAll())
 	}
 	if err := errors.Join(err, storeFailure(h.path(stateDir), err)); err != nil {
@@ -69,7 +73,7 @@ func (h *Host) Copy(ctx context.Context) error {
 	return h.sendHeartbeat(ctx, s)
 }
 
-// failAll stores a failed copy for each school that has data.
+// failAll records a failed copy for each school that has data.
 func (h *Host) failAll() error {
 	schools, err := h.schools()
 	if err != nil {
@@ -104,6 +108,7 @@ func readFailure(dir string) string {
 	return string(text)
 }
 
+// copyAll copies every founded school. copies contains the names of each school's files on the remote.
 func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]string) error {
 	schools, err := h.schools()
 	if err != nil {
@@ -135,7 +140,7 @@ func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]strin
 	if len(failed) > 0 {
 		return fmt.Errorf("cannot copy %s%s", strings.Join(failed, ", "), seeList)
 	}
-	// An interrupted restore leaves such schools.
+	// After an interrupted restore, the remote may have schools that this machine lacks.
 	for _, school := range slices.Sorted(maps.Keys(copies)) {
 		if !slices.Contains(schools, school) && len(complete(copies[school])) > 0 {
 			return fmt.Errorf("%s has copies, but is missing here: run hadir host restore, or hadir host remove %[1]s",
@@ -146,8 +151,8 @@ func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]strin
 	return nil
 }
 
-// copySchool copies the present state of a school, whose files on the remote have some names, and deletes old copies.
-// It returns the name of the backup.
+// copySchool uploads a backup of a school's current state, deletes old copies, and returns the backup's name. names
+// lists the school's files on the remote.
 func (h *Host) copySchool(ctx context.Context, r *remote, school string, names []string) (string, error) {
 	began := h.Clock.Now()
 	b, err := local.BackUp(ctx, h.dataDir(school))
@@ -159,7 +164,7 @@ func (h *Host) copySchool(ctx context.Context, r *remote, school string, names [
 	if len(backup.Named([]string{name}, began)) == 0 {
 		return "", fmt.Errorf("%q is not the name of a backup", name)
 	}
-	// The remains of failed uploads may be what fills the remote.
+	// Delete incomplete uploads first, because the remote may be full of them.
 	if err := r.remove(ctx, school, incomplete(names, began)); err != nil {
 		h.note("%s: cannot delete incomplete copies before the upload: %s", school, err)
 	}
@@ -173,8 +178,8 @@ func (h *Host) copySchool(ctx context.Context, r *remote, school string, names [
 	return name, r.remove(ctx, school, surplus(names, name, began))
 }
 
-// upload writes a backup of a school to the remote, names it as the newest, and completes it with its secrets.
-// If the remote lists the backup already, upload only repairs a copy that a restore could not use.
+// upload writes a school's backup to the remote, marks it as the newest, and completes the copy with the sealed file.
+// If the remote already has a complete copy of this backup, upload writes it again only if a restore could not use it.
 func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Backup, names []string,
 	began time.Time,
 ) error {
@@ -201,7 +206,7 @@ func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Bac
 		if isIntact, err := r.isIntact(ctx, school, name, file); err != nil || isIntact {
 			return err
 		}
-		// The local file may be the damaged one.
+		// The local file may be the damaged one, and must then not overwrite the copy.
 		own := Source{School: school, Backup: backupIn(h.dataDir(school), name)}
 		if err := h.checkFile(ctx, own); isDamaged(err) {
 			return fmt.Errorf("%w: delete that file, and the school makes a new backup", err)
@@ -236,7 +241,7 @@ func (r *remote) isIntact(ctx context.Context, school, name string, content io.R
 	return r.hasContent(ctx, schoolFile(school, name), content)
 }
 
-// readKey returns the valid content of the key file in a data directory.
+// readKey returns the content of the key file in a data directory, or an error unless it contains valid keys.
 func readKey(dataDir string) (string, error) {
 	file, err := os.OpenInRoot(dataDir, choices.KeyPath(""))
 	if err != nil {
@@ -253,18 +258,18 @@ func readKey(dataDir string) (string, error) {
 	return string(key), nil
 }
 
-// complete returns the names that have their sealed file beside them.
+// complete returns the backups among names whose sealed file is also among names.
 func complete(names []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		return !slices.Contains(names, name+sealedSuffix)
 	})
 }
 
-// surplus returns the files of a school that the remote need not keep: old copies, and the backups of interrupted
-// uploads. The current copy and files with other names stay.
+// surplus returns the files of a school to delete from the remote: old copies, and the backups of interrupted uploads.
+// It never returns the current copy, or a file that is not named like a backup.
 func surplus(names []string, current string, now time.Time) (old []string) {
-	whole := slices.Compact(slices.Sorted(slices.Values(complete(names))))
-	for _, f := range backup.SurplusOf(backup.Named(whole, now), now) {
+	completed := slices.Compact(slices.Sorted(slices.Values(complete(names))))
+	for _, f := range backup.SurplusOf(backup.Named(completed, now), now) {
 		if f.Name != current {
 			old = append(old, f.Name+sealedSuffix, f.Name)
 		}
@@ -286,7 +291,7 @@ func (h *Host) setCopied(school string, at time.Time) error {
 	return fsync.WriteFile(h.path(schoolsDir, school, copiedFile), []byte(at.UTC().Format(time.RFC3339)))
 }
 
-// copied returns the time up to which the remote has all events of a school; zero if it has never got a copy.
+// copied returns the time up to which the remote has all events of a school, or zero if the remote has no copy yet.
 func (h *Host) copied(school string) (time.Time, error) {
 	text, err := os.ReadFile(h.path(schoolsDir, school, copiedFile))
 	if errors.Is(err, os.ErrNotExist) {
@@ -297,7 +302,7 @@ func (h *Host) copied(school string) (time.Time, error) {
 	return time.Parse(time.RFC3339, string(text))
 }
 
-// isFounded reports whether a school has data, or has had a copy on any remote.
+// isFounded reports whether a school has completed its setup: it has data, or was once copied to some remote.
 func (h *Host) isFounded(school string) bool {
 	_, err := os.Stat(h.path(schoolsDir, school, copiedFile))
 	return !errors.Is(err, os.ErrNotExist) || h.hasData(school)

@@ -6,7 +6,9 @@
 //
 // # Files
 //
-// The host copies backups to off-site storage, an rclone remote. A claim records which host may write to the remote.
+// The operator is the person who runs the host. The host uploads each school's backups to off-site storage, an rclone
+// remote. An uploaded backup is called a copy. A claim records which host may write to the remote. A school is founded
+// once its setup is complete, and from then on has data to lose.
 //
 //	/etc/hadir/host.json                  the Settings
 //	/etc/hadir/host.env                   the same settings, for the systemd template

@@ -17,14 +17,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// download is a copy that was read and checked.
+// download describes a backup that has been fetched and verified.
 type download struct {
 	secrets
 	header  store.Header
-	skipped int // newer copies that are damaged
+	skipped int // number of newer copies that are damaged
 }
 
-// fetchFunc puts a checked backup at choices.BackupPath of a directory.
+// fetchFunc stores a verified backup at choices.BackupPath(dir).
 type fetchFunc func(dir string) (download, error)
 
 func (d download) describe() string {
@@ -35,8 +35,8 @@ func (d download) describe() string {
 	return text
 }
 
-// download puts the newest good copy of a school at choices.BackupPath of a directory. It passes over damaged copies,
-// but not over one that it cannot read now.
+// download stores the newest good copy of a school at choices.BackupPath(dir). It skips damaged copies. Any other
+// error, such as a network failure, is returned, so that a restore never loses data to a temporary problem.
 func (h *Host) download(ctx context.Context, a *archive, school, dir string) (download, error) {
 	names := a.copies[school]
 	if len(complete(names)) == 0 {
@@ -71,8 +71,8 @@ func isDamaged(err error) bool {
 		errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull
 }
 
-// newestFirst returns the complete copies among some names: the one that is known to be the newest, and then the others
-// by the times in their names.
+// newestFirst returns the complete copies among names. The copy named newest comes first, and the others follow by the
+// times in their names, the latest first.
 func newestFirst(names []string, newest string, now time.Time) []backup.File {
 	files := backup.Named(complete(names), now)
 	if i := slices.IndexFunc(files, func(f backup.File) bool { return f.Name == newest }); i > 0 {
@@ -81,7 +81,8 @@ func newestFirst(names []string, newest string, now time.Time) []backup.File {
 	return files
 }
 
-// download reads one copy. The inventory's NAME.env is newer than the one beside the copy, and replaces it.
+// download stores the named copy at choices.BackupPath(dir), and verifies it. The result has the school's NAME.env from
+// the inventory if possible, because the version in the copy's sealed file may be older.
 func (a *archive) download(ctx context.Context, school, name, dir string) (download, error) {
 	path := schoolFile(school, name)
 	var s secrets
@@ -124,8 +125,8 @@ func receive(ctx context.Context, dir string, s secrets, fill func(io.Writer) er
 	return d, nil
 }
 
-// inspect unpacks a backup in a directory, as a restore does, and sets header and IsCopy. An unencrypted backup could
-// belong to any school, so it is a store.ErrBackupKey.
+// inspect verifies a backup by unpacking it in dir, as a restore does, and sets d.header and d.IsCopy. It returns
+// store.ErrBackupKey for an unencrypted backup, because such a backup could belong to any school.
 func (d *download) inspect(ctx context.Context, file io.ReaderAt, keys [][]byte, dir string) (err error) {
 	d.header, err = store.ReadHeader(io.NewSectionReader(file, 0, math.MaxInt64))
 	if err != nil {

@@ -21,7 +21,7 @@ func (h *Host) sendHeartbeat(ctx context.Context, s Settings) error {
 	if err != nil {
 		return err
 	}
-	if found.hasHarm() {
+	if found.needsAttention() {
 		return fmt.Errorf("no heartbeat was sent: %w: see hadir host list", ErrHarm)
 	}
 

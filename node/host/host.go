@@ -25,7 +25,8 @@ const (
 	dataParent   = "/var/lib/private/hadir-schools"
 	socketParent = "/run/hadir-schools"
 
-	// asideDir has the data of removed schools. It is beside the data directories, so that both are on one disk.
+	// asideDir contains the data of removed schools, and data that a restore has replaced. It is beside the data
+	// directories, so that a rename can move them there.
 	asideDir = dataParent + "/.removed"
 	// stampLayout is the time in the name of a folder that is set aside.
 	stampLayout = "2006-01-02-150405"
@@ -59,7 +60,7 @@ func (h *Host) print(format string, args ...any) {
 	fmt.Fprintf(h.Out, format+"\n", args...)
 }
 
-// note writes a line of the progress.
+// note writes a line of progress.
 func (h *Host) note(format string, args ...any) {
 	h.printing.Lock()
 	defer h.printing.Unlock()
@@ -123,7 +124,7 @@ func unknownSchool(name string) error {
 	return fmt.Errorf("this host has no school %s: hadir host list shows the names", name)
 }
 
-// makeDir creates a directory and its parents. A new directory gets its mode under any umask.
+// makeDir creates a directory and its parents. Each new directory gets exactly mode, whatever the umask.
 func makeDir(dir string, mode fs.FileMode) error {
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		return err

@@ -108,7 +108,7 @@ func TestOldOrMissingCopyIsNeverGood(t *testing.T) {
 		{&row{copied: now.Add(-25 * time.Hour)}, health.Grave},
 		{&row{copied: now.AddDate(1, 0, 0)}, health.Grave},
 	} {
-		c.row.judgeCopy(now)
+		c.row.checkCopyAge(now)
 		if got := c.row.findings.level(); got != c.want {
 			t.Errorf("%+v, want the level %d", c.row, c.want)
 		}
@@ -148,10 +148,10 @@ func TestNewestCopyComesFirstAndStaysAfterAWrongClock(t *testing.T) {
 func TestNewHarmFailsAnUpgrade(t *testing.T) {
 	before := []local.Finding{{Key: "copy", Level: health.Grave}}
 	after := []local.Finding{before[0], {Key: "sheet", Level: health.Warning}}
-	if err := newHarm(before, after); err != nil {
+	if err := newSeriousFinding(before, after); err != nil {
 		t.Errorf("an old finding and a new warning: %v", err)
 	}
-	if newHarm(before, append(after, local.Finding{Key: "damaged", Level: health.Grave})) == nil {
+	if newSeriousFinding(before, append(after, local.Finding{Key: "damaged", Level: health.Grave})) == nil {
 		t.Error("new damage passes")
 	}
 }
@@ -160,7 +160,7 @@ func TestOnlyTheOperatorsFindingsFailTheList(t *testing.T) {
 	for key, want := range map[string]bool{"copy": false, "gate_silent": false, "damaged": true} {
 		var r row
 		r.addReported([]local.Finding{{Key: key, Level: health.Grave}})
-		if got := (survey{rows: []row{r}}).hasHarm(); got != want || len(r.findings) != 1 {
+		if got := (survey{rows: []row{r}}).needsAttention(); got != want || len(r.findings) != 1 {
 			t.Errorf("%s: harm is %v, with %v", key, got, r.findings)
 		}
 	}

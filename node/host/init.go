@@ -29,14 +29,14 @@ func (h *Host) Init(ctx context.Context, s Settings) error {
 		return err
 	}
 
-	text, err := textfile.ReadValues(h.path(keyFile))
+	key, err := textfile.ReadValues(h.path(keyFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		text, err = transport.GenerateKey(rand.Reader)
+		key, err = transport.GenerateKey(rand.Reader)
 	}
 	if err != nil {
 		return err
 	}
-	r, err := h.newRemote(s.CopyTo, text)
+	r, err := h.newRemote(s.CopyTo, key)
 	if err != nil {
 		return err
 	}
@@ -50,13 +50,14 @@ func (h *Host) Init(ctx context.Context, s Settings) error {
 	if err := h.configureNginx(ctx, s); err != nil {
 		return err
 	}
-	if err := h.install(ctx, s, text); err != nil {
+	if err := h.install(ctx, s, key); err != nil {
 		return err
 	}
 	if err := h.resume(ctx); err != nil {
 		return err
 	}
-	// The claim follows the key: a repeated Init with a new key could not read an earlier claim.
+	// withRemote publishes the claim, so it must run after install has stored the key. Otherwise, an interrupted Init
+	// would be repeated with a new key, which could not read the claim.
 	err = h.withRemote(ctx, func(r *remote, _ map[string][]string) error { return h.updateInventory(ctx, r) })
 	if err != nil {
 		return err
@@ -99,8 +100,8 @@ func (h *Host) checkMachine(s Settings) error {
 	return h.checkDisk()
 }
 
-// install writes the files of a host, and starts the copies. The settings come last, so a repeated run sees
-// the same changes.
+// install writes the host's files, and starts the timer for the copies. It writes the settings last, so that a run
+// after an interruption still sees which settings have changed.
 func (h *Host) install(ctx context.Context, s Settings, key string) error {
 	if err := h.disableSingleServer(ctx); err != nil {
 		return err
@@ -132,7 +133,8 @@ func (h *Host) install(ctx context.Context, s Settings, key string) error {
 	return fsync.WriteFile(h.path(settingsFile), raw)
 }
 
-// applyToSchools restarts the running schools if new settings concern them. Another remote has no copies of them yet.
+// applyToSchools restarts the running schools if the new settings change their environment. If the remote has changed,
+// it also records that the new remote has no copies yet.
 func (h *Host) applyToSchools(ctx context.Context, s Settings) error {
 	former, _ := h.settings() // Settings that cannot be read count as changed.
 	schools, err := h.schools()
@@ -154,7 +156,8 @@ func (h *Host) applyToSchools(ctx context.Context, s Settings) error {
 	return systemctl(ctx, "try-restart", unit("*"))
 }
 
-// disableSingleServer stops the package's own service if it only waits for its setup, at a port that is public here.
+// disableSingleServer disables hadir.service, the package's service for a single school, unless that is set up. It
+// would otherwise serve its setup pages on a public port of the host.
 func (h *Host) disableSingleServer(ctx context.Context) error {
 	isUnused, err := choices.NeedsSetup(filepath.Join(h.Root, choices.PackageDir))
 	if err != nil || !isUnused {

@@ -16,7 +16,8 @@ const inventoryFile = "schools" + sealedSuffix
 // dropInParents are the directories in which systemctl edit and systemctl set-property store the changes to a unit.
 var dropInParents = []string{"/etc/systemd/system", "/etc/systemd/system.control"}
 
-// inventory contains the schools of a host by name. It lets a restore name a school that has no copy.
+// inventory lists a host's schools by name, and is stored on the remote. With it, a restore can recreate each school's
+// settings, and can report a school whose copies are missing.
 type inventory map[string]profile
 
 // profile is what a host knows about a school, apart from its data.
@@ -26,8 +27,8 @@ type profile struct {
 	DropIns   map[string]string `json:"drop_ins,omitempty"`   // the content of its unit's drop-in files, by path
 }
 
-// updateInventory stores the schools of this host, and some new ones, on the remote. A founded school stays in the
-// inventory until dropFromInventory, even if this machine loses all of its files.
+// updateInventory stores this host's schools, and the schools that are being added, in the remote's inventory. A
+// founded school stays in the inventory until dropFromInventory, even if this machine loses all of its files.
 func (h *Host) updateInventory(ctx context.Context, r *remote, added ...string) error {
 	own, err := h.inventory(added...)
 	if err != nil {
@@ -66,7 +67,7 @@ func (all inventory) merge(newer inventory) {
 	}
 }
 
-// inventory returns the schools of this machine, and some new ones.
+// inventory returns the profiles of this machine's schools, and of the schools that are being added.
 func (h *Host) inventory(added ...string) (inventory, error) {
 	schools, err := h.schools()
 	if err != nil {

@@ -22,16 +22,17 @@ import (
 )
 
 const (
-	// A copy is due each hour. One that is older than lateCopy gets a warning, and after lostCopy it is grave.
+	// A school is copied every hour. A last copy that is older than lateCopy is a warning, and one that is older than
+	// lostCopy is a grave problem.
 	lateCopy = 3 * time.Hour
 	lostCopy = 24 * time.Hour
-	// certificateWarning is how long before its end a certificate gets a warning. certbot renews earlier.
+	// certificateWarning is how long before the certificate expires List warns of it. certbot renews earlier.
 	certificateWarning = 14 * 24 * time.Hour
 	// connectionsPerSchool allows for 25 open pages. Each takes two of nginx's connections.
 	connectionsPerSchool = 50
 )
 
-// ErrHarm means that a list has a finding which does harm now.
+// ErrHarm means that a school or the machine has a problem that is worse than a warning.
 var ErrHarm = errors.New("a school or the machine needs attention now")
 
 var levelNames = map[health.Level]string{
@@ -44,12 +45,12 @@ type row struct {
 	version  string
 	isNew    bool // it waits for its setup
 	size     int64
-	founded  time.Time // when it got its key
+	founded  time.Time // when its key file was written
 	copied   time.Time
 	findings findings
 }
 
-// findings has the worst one first.
+// findings is a list of health problems, the worst first.
 type findings []local.Finding
 
 func (f *findings) add(level health.Level, format string, args ...any) {
@@ -78,7 +79,7 @@ func (h *Host) List(ctx context.Context) error {
 	if err := h.printList(found.machine, found.rows); err != nil {
 		return err
 	}
-	if found.hasHarm() {
+	if found.needsAttention() {
 		return ErrHarm
 	}
 	return nil
@@ -90,7 +91,7 @@ type survey struct {
 	rows    []row // the worst first
 }
 
-func (s survey) hasHarm() bool {
+func (s survey) needsAttention() bool {
 	return s.machine.level() > health.Warning || len(s.rows) > 0 && s.rows[0].findings.level() > health.Warning
 }
 
@@ -123,7 +124,7 @@ func (h *Host) readRow(ctx context.Context, school string) row {
 	r.addReported(found.Findings)
 	if errors.Is(h.checkNotReplaced(), errReplaced) && failure != nil {
 		r.findings.add(health.Stopping, "It is stopped, because this host was replaced.")
-	} else if isLost, _ := h.isLost(school); isLost { // The probe has the same error.
+	} else if isLost, _ := h.isLost(school); isLost { // The probe reports any error of isLost, too.
 		r.findings.add(health.Stopping, "Its data is gone. Run hadir host restore.")
 	} else if failure != nil {
 		r.findings.add(health.Stopping, "It does not answer. Read journalctl -u %s. If its data is damaged, run %s.",
@@ -139,14 +140,15 @@ func (h *Host) readRow(ctx context.Context, school string) row {
 	if err := errors.Join(errSize, errCopied); err != nil {
 		r.findings.add(health.Warning, "Its files cannot be read: %s", err)
 	}
-	r.judgeCopy(h.Clock.Now())
+	r.checkCopyAge(h.Clock.Now())
 	if cause := readFailure(h.path(schoolsDir, school)); cause != "" {
 		r.findings.add(health.Grave, "Its last copy failed: %s.", cause)
 	}
 	return r
 }
 
-// addReported adds the findings of a school. Those that only its administrator can fix are warnings to the operator.
+// addReported adds the findings that a school has reported. A finding that only the school's administrator can fix is
+// at most a warning for the operator.
 func (r *row) addReported(reported []local.Finding) {
 	for _, f := range reported {
 		if (health.Finding{Key: f.Key}).IsOfTheSchool() {
@@ -156,7 +158,8 @@ func (r *row) addReported(reported []local.Finding) {
 	}
 }
 
-func (r *row) judgeCopy(now time.Time) {
+// checkCopyAge adds a finding if the school's last copy is old or missing.
+func (r *row) checkCopyAge(now time.Time) {
 	const advice = "Run hadir host copy, and read its errors."
 	since := cmp.Or(r.copied, r.founded)
 	if since.IsZero() {
@@ -172,7 +175,8 @@ func (r *row) judgeCopy(now time.Time) {
 	}
 }
 
-// sizeOf returns the bytes of the files in a directory, which a running school may change meanwhile.
+// sizeOf returns the total size in bytes of the files below dir. It ignores files that a running school deletes
+// meanwhile.
 func sizeOf(dir string) (int64, error) {
 	var size int64
 	err := filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {

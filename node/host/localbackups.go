@@ -13,13 +13,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school also keeps backups in its data directory. They may be newer than the copies on the remote, for example if
+// uploads have failed for a day. A restore then prefers a local backup, so that it loses as little as possible.
+
 // localBackup is a backup on this machine. Only its header has been read.
 type localBackup struct {
 	path   string
 	header store.Header
 }
 
-// preferLocal replaces the copy in a directory with the newest good backup on this machine, if that is newer.
+// preferLocal replaces the downloaded copy in dir with the newest good backup on this machine, if that backup is newer.
 func (h *Host) preferLocal(ctx context.Context, source Source, copied download, dir string) (download, error) {
 	for _, b := range h.newerBackups(source.School, copied.header) {
 		source.Backup = b.path
@@ -47,8 +50,8 @@ func (h *Host) checkFile(ctx context.Context, source Source) error {
 	return err
 }
 
-// newerBackups returns the local backups of a school that are newer than a copy, the newest first. For a school without
-// data, it includes those that an interrupted restore has set aside.
+// newerBackups returns a school's local backups that are newer than the downloaded copy, the newest first. If the
+// school has no data, it also searches the data directory that an interrupted restore may have set aside.
 func (h *Host) newerBackups(school string, copied store.Header) []localBackup {
 	found := h.backupsIn(h.dataDir(school))
 	if former := h.formerDirs(school); len(former) > 0 && !h.hasData(school) {
@@ -60,9 +63,10 @@ func (h *Host) newerBackups(school string, copied store.Header) []localBackup {
 	return found
 }
 
+// isSameHistory reports whether no restore separates two backups, so that their sequence numbers are comparable.
 func isSameHistory(a, b store.Header) bool { return a.Cluster == b.Cluster && a.Epoch == b.Epoch }
 
-// compareBackups orders the older backup first. It relies on clocks only if a restore lies between the two.
+// compareBackups orders the older backup first. It compares sequence numbers if possible, because clocks may be wrong.
 func compareBackups(a, b store.Header) int {
 	if isSameHistory(a, b) {
 		return cmp.Compare(a.Seq, b.Seq)
@@ -96,7 +100,8 @@ func readHeader(path string) (store.Header, error) {
 	return store.ReadHeader(file)
 }
 
-// findFile returns the present path of a file, which a restore may have set aside with the school's data directory.
+// findFile returns the current path of a file, and reports whether it exists. A file in the school's data directory may
+// have moved, because a restore sets that directory aside.
 func (h *Host) findFile(school, path string) (string, bool) {
 	paths := []string{path}
 	for _, dataDir := range []string{h.dataDir(school), h.path(dataLinks, school)} {

@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// Above maxDiskUse percent a host takes no further school, and above graveDiskUse its schools are in danger.
+// With a disk that is more than maxDiskUse percent full, the host refuses new schools. Above graveDiskUse percent, List
+// reports a grave problem.
 const (
 	maxDiskUse   = 70
 	graveDiskUse = 90
@@ -42,7 +43,8 @@ func (h *Host) checkDisk() error {
 	return nil
 }
 
-// lock waits until no other command changes the schools or the remote. The end of the process also unlocks.
+// lock acquires the lock that lets one command at a time change the schools or the remote. It waits for the current
+// holder. The lock is also released when the process ends.
 func (h *Host) lock(ctx context.Context) (unlock func(), err error) {
 	if err := makeDir(h.path(stateDir), 0o755); err != nil {
 		return nil, err

@@ -12,6 +12,9 @@ import (
 	"time"
 )
 
+// A school may run as a cluster on three hosts, each of which has one member. A restore creates a new cluster. If the
+// other members still ran, two clusters would accept check-ins for one school. The checks in this file prevent that.
+
 const (
 	// clusterSize is the number of hosts of a school that runs on more than one.
 	clusterSize = 3
@@ -21,7 +24,8 @@ const (
 // errSilentMembers means that no member answers. That proves nothing: a firewall may drop or reject the connections.
 var errSilentMembers = errors.New("cannot tell whether the school still runs on its other hosts")
 
-// checkNoOwnMembers is checkNoMembers with this machine's NAME.env, or with its copy if this machine lacks the file.
+// checkNoOwnMembers calls checkNoMembers with this machine's NAME.env. If this machine lacks that file, it uses
+// copiedEnv, the version from the remote.
 func (h *Host) checkNoOwnMembers(ctx context.Context, source Source, copiedEnv string) error {
 	env, err := os.ReadFile(h.envPath(source.School))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -32,7 +36,8 @@ func (h *Host) checkNoOwnMembers(ctx context.Context, source Source, copiedEnv s
 	return h.checkNoMembers(ctx, source, string(env))
 }
 
-// checkNoMembers returns nil if a restore would found the only cluster of a school, given the content of its NAME.env.
+// checkNoMembers returns an error if a school may still run on other hosts. env is the content of its NAME.env, which
+// lists the members. If no member answers, the operator must still confirm that they are gone.
 func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) error {
 	if envValue(env, "HADIR_PEER_ADDR") == "" {
 		return nil

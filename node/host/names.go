@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
-// namePattern matches a label of a host name that also fits into the name of a user: "hadir_" and 25 characters.
+// namePattern matches a school's name. It must be a valid DNS label, and has at most 25 characters so that the user
+// name hadir_NAME is not too long for systemd.
 var namePattern = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,23}[a-z0-9])?$`)
 
 // checkNames returns the names in lower case. A name that is invalid or repeated is an error.
@@ -32,7 +33,8 @@ func checkNames(given []string) ([]string, error) {
 	return names, nil
 }
 
-// ReadNames returns the names in a CSV file. A file with several columns needs a header that titles one of them.
+// ReadNames returns the school names in a CSV file. A file with several columns needs a header row, in which the column
+// of names is titled name, nama, school or sekolah.
 func ReadNames(path string) ([]string, error) {
 	text, err := textfile.ReadValues(path)
 	if err != nil {

@@ -26,14 +26,14 @@ const (
 	nginxFile   = "/etc/nginx/conf.d/hadir-host.conf"
 	downPage    = stateDir + "/pages/down.html"
 
-	// anySchool stands for every name in the checks of the certificate.
+	// anySchool is a sample school name, with which to check that a certificate covers *.DOMAIN.
 	anySchool = "any-school"
 	// nginxTime bounds a handshake with nginx, and the wait for its new settings.
 	nginxTime = 20 * time.Second
 )
 
-// configureNginx writes nginx's file and the page for a school that is down, and waits until nginx serves the domain.
-// If nginx refuses the file, the former one stays.
+// configureNginx writes the nginx configuration and the error page for a school that is down, and waits until nginx
+// serves the domain. If nginx rejects the configuration, the former one is put back.
 func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 	conf, err := template.New("nginx.conf").Funcs(template.FuncMap{"regexp": regexp.QuoteMeta}).
 		ParseFiles(h.path(templateDir, "nginx.conf"))
@@ -65,7 +65,7 @@ func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 		return err
 	}
 
-	// After the first boot with the package, this has happened already.
+	// systemd runs this at each boot, but the machine may not have booted since the package was installed.
 	if _, err := run(ctx, nil, "systemd-tmpfiles", "--create", "hadir-host.conf"); err != nil {
 		return err
 	}
@@ -113,7 +113,7 @@ func servedCertificate(ctx context.Context, s Settings) (*x509.Certificate, erro
 
 	name := anySchool + "." + s.Domain
 	dialer := tls.Dialer{Config: &tls.Config{
-		ServerName: name, InsecureSkipVerify: true, // nothing is sent, and an ended one must be read
+		ServerName: name, InsecureSkipVerify: true, // nothing is sent, and an expired certificate must be readable
 	}}
 	conn, err := dialer.DialContext(ctx, "tcp", "127.0.0.1:443")
 	if err != nil {
@@ -131,7 +131,7 @@ func servedCertificate(ctx context.Context, s Settings) (*x509.Certificate, erro
 
 var workerSetting = regexp.MustCompile(`(?m)^[^#\n]*\bworker_(processes|connections)\s+(\w+)\s*;`)
 
-// nginxConnections returns how many connections nginx takes by its files.
+// nginxConnections returns the maximum number of connections that the nginx configuration allows.
 func nginxConnections(ctx context.Context) (int, error) {
 	conf, err := run(ctx, nil, nginxProgram(), "-T")
 	if err != nil {

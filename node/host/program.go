@@ -10,7 +10,10 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// programLink is the name of the link in a school's folder that the template runs.
+// Each school runs its own link to a copy of the hadir binary. Installing a new package therefore changes no school,
+// and Upgrade can switch or roll back one school at a time.
+
+// programLink is the name of the symbolic link in a school's folder that the systemd unit executes.
 const programLink = "hadir"
 
 // keepProgram copies the running binary to a path that a package upgrade does not overwrite, and returns that path.

@@ -7,8 +7,12 @@ import (
 	"slices"
 )
 
-// checkUpToDate returns an errReplaced if an archive has a copy that is later than this machine's state. That reveals a
-// machine which has started from a snapshot of the owner's disk.
+// This file handles a restore on a host whose data is outdated. For example, host B replaced host A, ran for a week,
+// and failed. The operator goes back to A, which must discard its week-old schools and restore them from B's copies.
+
+// checkUpToDate returns an error that wraps errReplaced if the remote has a later copy of a school than this machine
+// has uploaded. That happens if the machine was started from an old snapshot of the owner's disk. It then has the
+// owner's claim, but outdated data.
 func (h *Host) checkUpToDate(ctx context.Context, a *archive) error {
 	now := h.Clock.Now()
 	for _, school := range a.schools {
@@ -33,14 +37,14 @@ func (h *Host) checkUpToDate(ctx context.Context, a *archive) error {
 	return nil
 }
 
-// reclaim makes a replaced host the owner again, and discards its stale schools. The host counts as replaced until the
-// last step, so a repeated command continues here.
+// reclaim makes a replaced host the owner of the remote again, and discards its outdated schools. The host stays marked
+// as replaced until the last step, so a command that is repeated after an interruption calls reclaim again.
 func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, source Source, reason error) error {
-	a.isAhead = true
+	a.supersedesLocal = true
 	if err := h.checkAnyRestorable(ctx, a, source); err != nil {
 		return err
 	}
-	if err := h.standDown(ctx, reason); err != nil {
+	if err := h.markReplaced(ctx, reason); err != nil {
 		return err
 	}
 	if err := h.takeOver(ctx, a.remote, s); err != nil {
@@ -54,7 +58,7 @@ func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, source Sourc
 	for _, school := range own {
 		_, isListed := a.inventory[school]
 		if isListed && h.hasData(school) && len(complete(a.copies[school])) == 0 {
-			continue // This machine has its only data.
+			continue // The school's only data is on this machine.
 		}
 		if err := h.discard(school); err != nil {
 			return err
@@ -67,7 +71,7 @@ func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, source Sourc
 	return os.Remove(h.path(replacedFile))
 }
 
-// discard sets the data of a stopped school aside, deletes its settings, and removes it from the list.
+// discard sets the data of a stopped school aside, deletes its settings, and unregisters it.
 func (h *Host) discard(school string) error {
 	p, err := h.readProfile(school)
 	if err != nil {

@@ -22,7 +22,8 @@ import (
 const (
 	sealedSuffix = ".sealed"
 	hostFile     = "host" + sealedSuffix
-	// newestFile has the name of a school's newest copy. After a wrong clock, the names have another order.
+	// newestFile contains the name of a school's newest copy. The times in the names cannot be trusted for that,
+	// because the clock may have been wrong.
 	newestFile = "newest" + sealedSuffix
 )
 
@@ -42,18 +43,20 @@ var hardDelete = []string{
 	"--drive-use-trash=false", "--b2-hard-delete", "--jottacloud-hard-delete", "--sugarsync-hard-delete",
 }
 
-// isUnusable reports whether the remote has answered, and a sealed file is missing or does not open.
+// isUnusable reports whether err means that the remote is reachable, but a sealed file is missing or cannot be
+// decrypted.
 func isUnusable(err error) bool { return errors.Is(err, errSealed) || errors.Is(err, errMissing) }
 
-// remote is the folder on another machine that has the copies. Each change first checks that this host owns it.
+// remote is the off-site folder that stores the copies, accessed through rclone. Each change first checks that this
+// host owns the folder. A sealed file in it is encrypted and authenticated with the operator's key.
 type remote struct {
-	place string // as rclone takes it
+	place string // in rclone's syntax, NAME:FOLDER
 	aead  cipher.AEAD
 	claim claim // of this host
 	clock clock.Clock
 }
 
-// newRemote returns a remote whose sealed files open with the text of an operator's key.
+// newRemote returns the remote at place. key is the text of the operator's key.
 func (h *Host) newRemote(place, key string) (*remote, error) {
 	keys, err := transport.ParseKeys(key)
 	if err != nil {
@@ -87,10 +90,11 @@ func (h *Host) remote(s Settings) (*remote, error) {
 	return h.newRemote(s.CopyTo, key)
 }
 
-// remoteFunc works with the remote of a host, and the names of each school's files there.
+// remoteFunc is an operation on a host's remote. copies contains the names of each school's files there.
 type remoteFunc func(r *remote, copies map[string][]string) error
 
-// withRemote takes the lock, and calls f if this host owns its remote. It stops the schools of a replaced host.
+// withRemote takes the lock, and calls f if this host owns its remote. If another host has replaced this one, it stops
+// the schools.
 func (h *Host) withRemote(ctx context.Context, f remoteFunc) error {
 	if _, err := h.settings(); err != nil {
 		return err
@@ -130,7 +134,8 @@ func (h *Host) asOwner(ctx context.Context, f remoteFunc) error {
 	return f(r, copies)
 }
 
-// at returns rclone's path of a file. A place that ends with its colon is relative, and takes no slash.
+// at returns the rclone path of a file in the remote. It adds no slash after a final colon, because NAME:/PATH would be
+// an absolute path.
 func (r *remote) at(path string) string {
 	if strings.HasSuffix(r.place, ":") || strings.HasSuffix(r.place, "/") {
 		return r.place + path
@@ -155,7 +160,7 @@ func (r *remote) listFolder(ctx context.Context, folder string) ([]string, error
 	return strings.FieldsFunc(out, func(c rune) bool { return c == '\n' }), nil
 }
 
-// list returns the names of the files of each school that has some.
+// list returns the names of the files on the remote, by school.
 func (r *remote) list(ctx context.Context) (map[string][]string, error) {
 	paths, err := r.listFolder(ctx, "schools")
 	if err != nil {
@@ -171,8 +176,8 @@ func (r *remote) list(ctx context.Context) (map[string][]string, error) {
 	return files, nil
 }
 
-// hasContent reports whether an existing file has some content. It downloads the file, because a provider's checksum
-// may be absent, or date from the upload.
+// hasContent reports whether the file at path equals content. It downloads the file, because a provider's checksum may
+// be absent, or may have been computed at the upload and so miss later damage.
 func (r *remote) hasContent(ctx context.Context, path string, content io.Reader) (bool, error) {
 	want, got := sha256.New(), sha256.New()
 	if _, err := io.Copy(want, content); err != nil {
@@ -195,7 +200,7 @@ func (r *remote) change(ctx context.Context, in io.Reader, args ...string) error
 	return nil
 }
 
-// write uploads a file. It retries, because rclone rcat cannot read its input a second time.
+// write uploads a file. It does its own retries, because rclone rcat cannot read its input a second time.
 func (r *remote) write(ctx context.Context, path string, content io.ReaderAt, size int64) error {
 	return retry(ctx, r.clock, func() error {
 		whole := io.NewSectionReader(content, 0, size)
@@ -207,7 +212,8 @@ func (r *remote) read(ctx context.Context, path string, to io.Writer) error {
 	return runInto(ctx, nil, to, "rclone", "cat", r.at(path))
 }
 
-// writeSealed stores a value that only the operator's key opens, and only at this path.
+// writeSealed stores a value as JSON, encrypted with the operator's key. The path is authenticated too, so the file
+// cannot be read under another name.
 func (r *remote) writeSealed(ctx context.Context, path string, value any) error {
 	plain, err := json.Marshal(value)
 	if err != nil {
@@ -243,7 +249,7 @@ func (r *remote) remove(ctx context.Context, school string, names []string) erro
 	return r.change(ctx, list, append(args, hardDelete...)...)
 }
 
-// setAside moves the files of a school to where no restore looks, and returns that place.
+// setAside moves a school's files to the folder removed, which restores ignore. It returns their new location.
 func (r *remote) setAside(ctx context.Context, school, stamp string) (string, error) {
 	to := r.at("removed/" + school + "-" + stamp)
 	args := []string{"move", r.at(schoolFile(school, "")), to}

@@ -61,7 +61,8 @@ func (r *remote) storeSettings(ctx context.Context, s Settings) error {
 	return r.writeSealed(ctx, hostFile, &next)
 }
 
-// checkKey returns an error if the remote has complete copies, and the key opens none of each school's last.
+// checkKey returns an error if the remote's copies belong to another operator. It tries the operator's key on each
+// school's last complete copy, and one success is enough. A remote without complete copies passes.
 func (r *remote) checkKey(ctx context.Context) error {
 	copies, err := r.list(ctx)
 	if err != nil {
@@ -70,11 +71,11 @@ func (r *remote) checkKey(ctx context.Context) error {
 
 	var refusal error
 	for school, names := range copies {
-		whole := complete(names)
-		if len(whole) == 0 {
+		completed := complete(names)
+		if len(completed) == 0 {
 			continue
 		}
-		err := r.readSealed(ctx, schoolFile(school, slices.Max(whole)+sealedSuffix), new(secrets))
+		err := r.readSealed(ctx, schoolFile(school, slices.Max(completed)+sealedSuffix), new(secrets))
 		if !errors.Is(err, errSealed) {
 			return err
 		}

@@ -16,10 +16,11 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
-// dataLinks is where systemd links to the data directories.
+// dataLinks is the directory in which systemd creates a symbolic link to each school's data directory.
 const dataLinks = "/var/lib/hadir-schools"
 
-// Remove closes a school, copies a last backup, and sets its data and its copies aside. With force it skips the backup.
+// Remove closes a school, uploads a final backup, and sets its data and its copies aside. With force, it skips the
+// backup.
 func (h *Host) Remove(ctx context.Context, given string, force bool) error {
 	names, err := checkNames([]string{given})
 	if err != nil {
@@ -30,25 +31,25 @@ func (h *Host) Remove(ctx context.Context, given string, force bool) error {
 	})
 }
 
-func (h *Host) remove(ctx context.Context, r *remote, school string, copied []string, force bool) error {
+func (h *Host) remove(ctx context.Context, r *remote, school string, copies []string, force bool) error {
 	known, err := h.schools()
 	if err != nil {
 		return err
 	}
-	if !slices.Contains(known, school) && len(copied) == 0 {
+	if !slices.Contains(known, school) && len(copies) == 0 {
 		return unknownSchool(school)
 	}
 	if force {
-		return h.retire(ctx, r, school, "", len(copied) > 0)
+		return h.retire(ctx, r, school, "", len(copies) > 0)
 	}
 	if isEmpty, err := choices.NeedsSetup(h.dataDir(school)); err != nil {
 		return err
 	} else if isEmpty {
-		return h.retire(ctx, r, school, "", len(copied) > 0)
+		return h.retire(ctx, r, school, "", len(copies) > 0)
 	}
 
 	h.note("%s: copying a last backup", school)
-	last, err := h.copyLast(ctx, r, school, copied)
+	last, err := h.copyLast(ctx, r, school, copies)
 	if errors.Is(err, errReplaced) {
 		return err
 	} else if err != nil {
@@ -58,8 +59,9 @@ func (h *Host) remove(ctx context.Context, r *remote, school string, copied []st
 	return h.retire(ctx, r, school, last, true)
 }
 
-// copyLast cuts a school off from nginx, and copies a backup with all that it has acknowledged. It returns that name.
-func (h *Host) copyLast(ctx context.Context, r *remote, school string, copied []string) (string, error) {
+// copyLast disconnects a school from nginx by removing its sockets, and uploads a backup with everything that the
+// school has acknowledged. It returns the backup's name.
+func (h *Host) copyLast(ctx context.Context, r *remote, school string, copies []string) (string, error) {
 	if _, err := h.start(ctx, "start", school); err != nil {
 		return "", err
 	}
@@ -68,7 +70,7 @@ func (h *Host) copyLast(ctx context.Context, r *remote, school string, copied []
 			return "", err
 		}
 	}
-	// Requests that have begun end meanwhile, and the next backup has them.
+	// Requests in flight finish during this first backup. The second backup, in copySchool, includes them.
 	if _, err := local.BackUp(ctx, h.dataDir(school)); err != nil {
 		return "", err
 	}
@@ -82,10 +84,11 @@ func (h *Host) copyLast(ctx context.Context, r *remote, school string, copied []
 			return "", fmt.Errorf("it would lack queued check-ins (%s)", f.Text)
 		}
 	}
-	return h.copySchool(ctx, r, school, copied)
+	return h.copySchool(ctx, r, school, copies)
 }
 
-// retire stops a school, and sets its files aside. It leaves the list last, so that a repeated command finds it.
+// retire stops a school, and sets its files aside. It unregisters the school last, so that the command can be repeated
+// after an interruption.
 func (h *Host) retire(ctx context.Context, r *remote, school, lastBackup string, hasCopies bool) error {
 	if err := h.disable(ctx, school); err != nil {
 		return err

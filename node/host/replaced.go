@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// A host is replaced when another machine restores its schools and takes over the remote; see claim. If the old host
+// still runs, or boots again, each school would run twice. The old host therefore stops its schools as soon as it
+// notices, and records that in replacedFile.
+
 const (
 	// replacedFile contains the reason why this host has stopped its schools. No school starts while it exists.
 	replacedFile = "/etc/hadir/replaced"
@@ -17,15 +21,18 @@ const (
 	guardTime = 15 * time.Second
 )
 
-// replacedError is an errReplaced with the reason that replacedFile contains.
+// replacedError wraps errReplaced. Its text is the content of replacedFile.
 type replacedError string
 
 func (e replacedError) Error() string { return string(e) }
 
 func (replacedError) Unwrap() error { return errReplaced }
 
-// Guard stops the schools and returns the reason if another host has replaced this one. Any other error leaves the
-// schools alone. It takes no lock, because systemd runs it before the first school, also during a restore.
+// Guard checks whether another host has replaced this one. If so, it stops the schools and returns the reason. After
+// any other error, the schools keep running.
+//
+// systemd runs Guard before it starts the first school. Guard takes no lock, because that start may be part of a
+// restore, which holds the lock.
 func (h *Host) Guard(ctx context.Context) error {
 	s, err := h.settings()
 	if err != nil {
@@ -36,9 +43,9 @@ func (h *Host) Guard(ctx context.Context) error {
 		return err
 	}
 
-	asking, cancel := context.WithTimeout(ctx, guardTime)
+	bounded, cancel := context.WithTimeout(ctx, guardTime)
 	defer cancel()
-	outcome := retry(asking, h.Clock, func() error { return h.checkInCharge(asking, r) })
+	outcome := retry(bounded, h.Clock, func() error { return h.checkInCharge(bounded, r) })
 	own, err := h.ownClaim()
 	if err != nil {
 		return err
@@ -49,7 +56,8 @@ func (h *Host) Guard(ctx context.Context) error {
 	return h.stopIfReplaced(ctx, outcome)
 }
 
-// checkNotReplaced returns an errReplaced if this host has found out earlier that it was replaced.
+// checkNotReplaced returns an error that wraps errReplaced if this host is marked as replaced. It does not contact the
+// remote.
 func (h *Host) checkNotReplaced() error {
 	reason, err := os.ReadFile(h.path(replacedFile))
 	if err != nil {
@@ -58,7 +66,8 @@ func (h *Host) checkNotReplaced() error {
 	return replacedError(reason)
 }
 
-// checkInCharge returns nil if this host owns a remote. A replaced host stays so even if the remote loses its claims.
+// checkInCharge returns nil if this host owns the remote. A host that is marked as replaced never does, even if the
+// higher claim has disappeared from the remote.
 func (h *Host) checkInCharge(ctx context.Context, r *remote) error {
 	if err := h.checkNotReplaced(); err != nil {
 		return err
@@ -66,12 +75,13 @@ func (h *Host) checkInCharge(ctx context.Context, r *remote) error {
 	return r.checkOwner(ctx)
 }
 
-// stopIfReplaced stops the schools if the outcome of a command is errReplaced. It returns that outcome.
+// stopIfReplaced stops the schools if outcome, the result of a command, wraps errReplaced. It returns outcome, with
+// advice for the operator in that case.
 func (h *Host) stopIfReplaced(ctx context.Context, outcome error) error {
 	if !errors.Is(outcome, errReplaced) {
 		return outcome
 	}
-	if err := h.standDown(context.WithoutCancel(ctx), outcome); err != nil {
+	if err := h.markReplaced(context.WithoutCancel(ctx), outcome); err != nil {
 		return fmt.Errorf("%w; cannot stop its schools: %w", outcome, err)
 	}
 	return fmt.Errorf("%w; %s", outcome, replacedAdvice)
@@ -80,8 +90,9 @@ func (h *Host) stopIfReplaced(ctx context.Context, outcome error) error {
 const replacedAdvice = "the schools here are stopped, and keep their data: switch this machine off, " +
 	"or see " + recoveryPage
 
-// standDown stores a reason, and stops and disables all schools. It also stops them if the disk is full.
-func (h *Host) standDown(ctx context.Context, reason error) error {
+// markReplaced writes the reason to replacedFile, and stops and disables all schools. It stops them even if the write
+// fails, for example on a full disk.
+func (h *Host) markReplaced(ctx context.Context, reason error) error {
 	failure := fsync.WriteFile(h.path(replacedFile), []byte(reason.Error()))
 	schools, err := h.schools()
 	if err != nil {

@@ -10,11 +10,11 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
-// Restore brings back each school of a remote that has no data on this machine, from its newest copy. A machine that is
-// no host yet becomes one, with the former settings. The failure of one school does not stop the others.
+// Restore restores each school on a remote from its newest copy, unless the school has data on this machine. A new
+// machine becomes a host, with the old host's settings. The failure of one school does not stop the others.
 //
 // The machine takes the remote over, so the former host stops its schools. That happens only after one school has
-// proved to be restorable. The restored schools act at once: they send their messages, and are copied again.
+// proved to be restorable. The restored schools need no confirmation before they send messages again.
 //
 // With source.School, Restore replaces the data of that school, on the host that owns the remote.
 func (h *Host) Restore(ctx context.Context, source Source) error {
@@ -46,7 +46,8 @@ func (h *Host) Restore(ctx context.Context, source Source) error {
 	return h.restoreMissing(ctx, a, source)
 }
 
-// settingsFor returns the settings with which this machine would host an archive, or an error if it cannot.
+// settingsFor returns the settings for hosting the archive's schools on this machine: its own settings if it is a host,
+// and otherwise the old host's. It returns an error if this machine already uses another remote or key.
 func (h *Host) settingsFor(ctx context.Context, a *archive, source Source) (Settings, error) {
 	former, err := a.readSettings(ctx)
 	if err != nil {
@@ -56,15 +57,15 @@ func (h *Host) settingsFor(ctx context.Context, a *archive, source Source) (Sett
 	if ignoreMissing(err) != nil {
 		return Settings{}, err
 	}
-	present, err := h.settings()
+	current, err := h.settings()
 	if err != nil && !errors.Is(err, ErrNoHost) {
 		return Settings{}, err
 	}
-	if own != "" && own != a.key || present.CopyTo != "" && present.CopyTo != a.place {
+	if own != "" && own != a.key || current.CopyTo != "" && current.CopyTo != a.place {
 		return Settings{}, errOtherCopies
 	}
-	if present.CopyTo != "" {
-		return present, nil
+	if current.CopyTo != "" {
+		return current, nil
 	}
 
 	former.CopyTo = a.place
@@ -74,8 +75,8 @@ func (h *Host) settingsFor(ctx context.Context, a *archive, source Source) (Sett
 
 var errOtherCopies = errors.New("this machine is a host with other copies: restore on a new machine")
 
-// becomeOwner makes this machine the host that owns an archive. A replaced host must name the remote, so that a
-// routine command on the wrong machine cannot stop the host in use.
+// becomeOwner makes this machine the host that owns the archive's remote. A replaced host takes the remote back only if
+// the operator has named it in source.From, so that a routine command on the wrong machine cannot stop the active host.
 func (h *Host) becomeOwner(ctx context.Context, a *archive, s Settings, source Source) error {
 	if _, err := h.settings(); errors.Is(err, ErrNoHost) {
 		return h.replaceHost(ctx, a, s, source)
@@ -90,7 +91,9 @@ func (h *Host) becomeOwner(ctx context.Context, a *archive, s Settings, source S
 		return h.stopIfReplaced(ctx, err)
 	}
 
-	// This machine may be a clone, or have the /etc/hadir, of a host that still runs with the same claim.
+	// This machine has the highest claim. But it may have got that claim from a cloned disk or a copied /etc/hadir,
+	// while the original host still runs. So it raises the claim, unless this is a routine restore on a host that has
+	// data.
 	hasData := slices.ContainsFunc(a.schools, h.hasData)
 	if len(a.schools) == 0 || hasData && source.From == "" {
 		return nil
@@ -117,7 +120,7 @@ func (h *Host) replaceHost(ctx context.Context, a *archive, s Settings, source S
 	return h.install(ctx, s, a.key)
 }
 
-// checkAnyRestorable returns an error unless one school of an archive can be restored.
+// checkAnyRestorable returns an error unless at least one school in the archive can be restored.
 func (h *Host) checkAnyRestorable(ctx context.Context, a *archive, source Source) error {
 	if len(a.schools) == 0 {
 		return fmt.Errorf("%s has no backup of a school", a.place)
@@ -133,7 +136,8 @@ func (h *Host) checkAnyRestorable(ctx context.Context, a *archive, source Source
 	return fmt.Errorf("no school can be restored, so nothing was changed: %w", failures)
 }
 
-// newestWithoutMembers returns a function that fetches a school's newest backup, unless it may run elsewhere.
+// newestWithoutMembers returns a function that fetches a school's newest backup. The function returns an error if the
+// school may still run on other hosts; see checkNoMembers.
 func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, source Source, school string) fetchFunc {
 	source.School = school
 	return func(dir string) (download, error) {
@@ -141,7 +145,7 @@ func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, source Sour
 		if err != nil {
 			return download{}, err
 		}
-		if a.isAhead {
+		if a.supersedesLocal {
 			return d, h.checkNoMembers(ctx, source, d.Env)
 		}
 		if err := h.checkNoOwnMembers(ctx, source, d.Env); err != nil {
@@ -151,7 +155,7 @@ func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, source Sour
 	}
 }
 
-// takeOver publishes a claim above all others.
+// takeOver makes this host the owner of the remote, by publishing a claim that is higher than all others.
 func (h *Host) takeOver(ctx context.Context, r *remote, s Settings) error {
 	highest, err := r.highestClaim(ctx)
 	if err != nil {
@@ -179,7 +183,7 @@ func (h *Host) restoreMissing(ctx context.Context, a *archive, source Source) er
 		return err
 	}
 	for _, school := range a.schools {
-		if err := h.expect(school, program, a.inventory[school]); err != nil {
+		if err := h.register(school, program, a.inventory[school]); err != nil {
 			return err
 		}
 	}
@@ -200,8 +204,8 @@ func (h *Host) restoreMissing(ctx context.Context, a *archive, source Source) er
 	return errors.Join(err, a.damage, h.stopIfReplaced(ctx, a.checkOwner(ctx)), reloadUnits(ctx))
 }
 
-// expect lists a founded school, so that List shows it even if its restore fails or is interrupted.
-func (h *Host) expect(school, program string, p profile) error {
+// register registers a school before it is restored, so that List shows it even if the restore fails or is interrupted.
+func (h *Host) register(school, program string, p profile) error {
 	linked, err := h.linked(school)
 	if err != nil || linked != "" {
 		return err

@@ -15,8 +15,8 @@ import (
 
 var errForeign = errors.New("is not encrypted with this school's key")
 
-// fetchChosen puts the backup that a source selects for its school into a directory. It never takes another backup in
-// the place of a named one.
+// fetchChosen stores a backup of source.School in dir. source.Backup may name a local file or a copy on the remote, and
+// fetchChosen then never falls back to another backup. If source.Backup is empty, it fetches the newest good copy.
 func (h *Host) fetchChosen(ctx context.Context, source Source, dir string) (download, error) {
 	if path, ok := h.findFile(source.School, source.Backup); ok {
 		source.Backup = path
@@ -39,7 +39,8 @@ func (h *Host) fetchChosen(ctx context.Context, source Source, dir string) (down
 	return a.download(ctx, source.School, name, dir)
 }
 
-// fetchFile reads a backup on this machine. Only the school's key proves that the file belongs to the school.
+// fetchFile stores the local file source.Backup in dir, and verifies it. The file must be encrypted with the school's
+// key, which is the only proof that it belongs to the school.
 func (h *Host) fetchFile(ctx context.Context, source Source, dir string) (download, error) {
 	key, err := h.findKey(ctx, source, dir)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 
 func restoreCommand(school string) string { return "hadir host restore --school " + school }
 
-// restoreSchool replaces the data of one school. It writes nothing to the remote, so it works while that is full.
+// restoreSchool replaces the data of one school. It writes nothing to the remote, so it also works if the remote is
+// full.
 func (h *Host) restoreSchool(ctx context.Context, source Source) error {
 	s, err := h.settings()
 	if errors.Is(err, ErrNoHost) {
@@ -56,7 +57,8 @@ func (h *Host) restoreSchool(ctx context.Context, source Source) error {
 	return reloadUnits(ctx)
 }
 
-// fetchForSchool fetches the named backup of a school, or its newest backup, unless the school may run elsewhere.
+// fetchForSchool fetches the named backup of a school, or else its newest backup. It returns an error if the school may
+// still run on other hosts.
 func (h *Host) fetchForSchool(ctx context.Context, source Source, dir string) (download, error) {
 	d, err := h.fetchChosen(ctx, source, dir)
 	if err != nil && source.Backup == "" {
@@ -126,7 +128,7 @@ func prepareData(dir string, fetch fetchFunc) (download, error) {
 	return d, choices.Create(dir, choices.Choices{Founding: founding}, d.Key)
 }
 
-// backUpForUndo returns the name of a backup of a school's present state, or "" if the school cannot make one.
+// backUpForUndo backs up a school's current state, and returns the backup's name, or "" if the school cannot make one.
 func (h *Host) backUpForUndo(ctx context.Context, school string) string {
 	b, err := local.BackUp(ctx, h.dataDir(school))
 	if err != nil {
@@ -136,8 +138,8 @@ func (h *Host) backUpForUndo(ctx context.Context, school string) string {
 	return filepath.Base(b.Path)
 }
 
-// swapData stops a school, and replaces its data directory. It returns the new path of the former directory, also with
-// an error, or "" if it has moved none.
+// swapData stops a school, and replaces its data directory with next. It returns the path to which it has moved the
+// former directory, or "" if it has moved nothing. That path is valid even with an error.
 func (h *Host) swapData(ctx context.Context, school, next string) (aside string, err error) {
 	if err := systemctl(ctx, "stop", unit(school)); err != nil {
 		return "", err
@@ -152,7 +154,7 @@ func (h *Host) swapData(ctx context.Context, school, next string) (aside string,
 	return aside, fsync.Dir(h.path(dataParent))
 }
 
-// setFormerAside is setAside, and prints where the data is.
+// setFormerAside calls setAside, and prints the new location of the data.
 func (h *Host) setFormerAside(school string) (string, error) {
 	// Valid with an error: the data may have been moved before a later step failed.
 	aside, err := h.setAside(school)

@@ -48,16 +48,16 @@ func run(ctx context.Context, in io.Reader, program string, args ...string) (str
 
 // runInto runs a program with its standard input and output. The error wraps an *exec.ExitError if it has failed.
 func runInto(ctx context.Context, in io.Reader, out io.Writer, program string, args ...string) error {
-	var complaint strings.Builder
+	var stderr strings.Builder
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Stdin = in
-	cmd.Stdout, cmd.Stderr = out, &complaint
+	cmd.Stdout, cmd.Stderr = out, &stderr
 
 	err := cmd.Run()
 	if errors.Is(err, exec.ErrNotFound) {
 		return missingProgram(program)
 	} else if err != nil {
-		lines := strings.Split(strings.TrimSpace(complaint.String()), "\n")
+		lines := strings.Split(strings.TrimSpace(stderr.String()), "\n")
 		return fmt.Errorf("%s %s: %w: %s", program, args[0], err, strings.Join(lines[max(0, len(lines)-2):], " "))
 	}
 	return nil
@@ -68,10 +68,11 @@ func systemctl(ctx context.Context, args ...string) error {
 	return err
 }
 
-// reloadUnits ends a command that has enabled or disabled schools. Otherwise systemctl warns of changed units.
+// reloadUnits reloads systemd. A command that has enabled or disabled schools calls it last, because systemctl would
+// otherwise warn of changed units.
 func reloadUnits(ctx context.Context) error { return systemctl(ctx, "daemon-reload") }
 
-// retry calls try until it succeeds, at most maxTries times. The loss of the remote to another host is final.
+// retry calls try until it succeeds, at most maxTries times. It gives up at once if another host owns the remote.
 func retry(ctx context.Context, c clock.Clock, try func() error) error {
 	for tries := 1; ; tries++ {
 		err := try()
@@ -105,10 +106,10 @@ func (h *Host) await(ctx context.Context, limit time.Duration, try func(context.
 	}
 }
 
-// state is what a school that runs has answered.
+// state is the result of probing a running school.
 type state struct {
 	local.Status
-	link string // to its setup; "" after that
+	link string // the setup link; "" once the setup is complete
 }
 
 // probe asks a school for its state. It returns an error if the school does not answer.
@@ -138,8 +139,8 @@ func (h *Host) probe(ctx context.Context, school string) (state, error) {
 	return state{link: links[0]}, nil
 }
 
-// isStarting reports whether the school is only waiting to elect itself as the leader. Waiting does not fix other
-// problems, such as a full disk, which would be the first finding.
+// isStarting reports whether the school is only waiting to elect itself as the leader. It looks only at the worst
+// finding, because waiting does not fix a worse problem, such as a full disk.
 func (s state) isStarting() bool {
 	return len(s.Findings) > 0 && (s.Findings[0].Key == "starting" || s.Findings[0].Key == "no_leader")
 }

@@ -23,8 +23,8 @@ var (
 // Settings contains the operator's configuration for all schools.
 type Settings struct {
 	Domain   string `json:"domain"`   // each school is NAME.Domain
-	Operator string `json:"operator"` // whom a school calls
-	CopyTo   string `json:"copy_to"`  // a remote of rclone, with its path
+	Operator string `json:"operator"` // name and phone number that schools call for help
+	CopyTo   string `json:"copy_to"`  // the rclone remote for backups, as NAME:FOLDER
 	// Cert and CertKey are the files of the certificate for *.Domain.
 	Cert    string `json:"cert"`
 	CertKey string `json:"cert_key"`
@@ -34,7 +34,7 @@ type Settings struct {
 
 func (s Settings) url(school string) string { return "https://" + school + "." + s.Domain }
 
-// withDefaults returns the settings in their stored form. They default to certbot's certificate.
+// withDefaults returns the settings in their normalized form. The certificate paths default to those of certbot.
 func (s Settings) withDefaults() Settings {
 	s.Domain = strings.TrimPrefix(strings.TrimSuffix(strings.ToLower(s.Domain), "."), "*.")
 	s.Operator = strings.TrimSpace(s.Operator)
@@ -75,14 +75,14 @@ func checkRemote(place string) error {
 	return nil
 }
 
-// env returns the variables of the template, in the syntax of systemd's EnvironmentFile.
+// env returns the content of envFile: the variables for the schools' systemd units.
 func (s Settings) env() string {
 	escape := strings.NewReplacer(`\`, `\\`, `"`, `\"`, "`", "\\`", `$`, `\$`)
 	return fmt.Sprintf("# hadir host init writes this file.\nDOMAIN=%s\nHADIR_OPERATOR=\"%s\"\n",
 		s.Domain, escape.Replace(s.Operator))
 }
 
-// checkCertificate returns an error unless the files have a certificate that serves every school now.
+// checkCertificate returns an error unless the certificate in the settings covers *.Domain and has not expired.
 func (h *Host) checkCertificate(s Settings) error {
 	advice := fmt.Sprintf("get one for *.%s with certbot, or give --cert and --cert-key", s.Domain)
 	pair, err := tls.LoadX509KeyPair(h.path(s.Cert), h.path(s.CertKey))

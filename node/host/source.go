@@ -18,24 +18,25 @@ import (
 // Source specifies the off-site backups that a restore reads.
 type Source struct {
 	From    string // an rclone remote; on a host, it defaults to the configured remote
-	KeyFile string // with the operator's key; on a host it defaults to its own
+	KeyFile string // contains the operator's key; on a host, it defaults to the host's own key file
 	// Cert and CertKey override the old host's certificate paths on a new machine. They are optional.
 	Cert, CertKey string
 	// School limits the command to one school. Backup then selects a copy by its name, or a local file by its path.
 	School, Backup string
-	// MembersGone confirms that a school of three hosts runs on no other host. A member that answers overrules it.
+	// MembersGone confirms that a school that ran on three hosts no longer runs on the other hosts. The restore still
+	// fails if one of those members answers.
 	MembersGone bool
 }
 
-// archive is a remote with its content at the start of a command.
+// archive is a remote together with a listing of its content, taken at the start of a command.
 type archive struct {
 	*remote
-	key       string              // the operator's
-	copies    map[string][]string // the names of each school's files
-	inventory inventory           // empty for version 0.5.0
-	damage    error               // why the inventory is unusable
-	schools   []string            // those that have copies or must have some, in order
-	isAhead   bool                // it supersedes the schools' data and settings on this machine
+	key             string              // the operator's key
+	copies          map[string][]string // the names of each school's files
+	inventory       inventory           // empty for version 0.5.0
+	damage          error               // why the inventory is unusable, or nil
+	schools         []string            // schools that have copies or should have some; sorted
+	supersedesLocal bool                // this machine's data and settings are outdated; see reclaim
 }
 
 // openSource lists the remote of a source. It changes nothing.

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
-// settleTime is how long a school may report a new error after it starts.
+// settleTime is how long a restarted school has to clear a new error before its upgrade counts as failed.
 const settleTime = 30 * time.Second
 
 // Upgrade restarts the given schools, or all schools, with the running binary: one school first, and then four at a
@@ -44,7 +44,7 @@ func (h *Host) Upgrade(ctx context.Context, given []string) error {
 	if err := h.configureNginx(ctx, s); err != nil {
 		return err
 	}
-	due, err := h.notRunning(ctx, schools, program)
+	due, err := h.pendingUpgrades(ctx, schools, program)
 	if err != nil {
 		return err
 	}
@@ -69,13 +69,14 @@ func (h *Host) Upgrade(ctx context.Context, given []string) error {
 	return h.prunePrograms(program)
 }
 
-// untilFailure calls f for several items at a time. After an error it begins no further one, and lets the others end.
+// untilFailure calls f for several items at a time. After an error, it starts no further calls, and waits for the
+// running ones.
 func untilFailure[T any](items []T, f func(T) error) error {
-	group, failed := errgroup.WithContext(context.Background())
+	group, cancelled := errgroup.WithContext(context.Background())
 	group.SetLimit(parallel)
 	for _, item := range items {
 		group.Go(func() error {
-			if failed.Err() != nil {
+			if cancelled.Err() != nil {
 				return nil //nolint:nilerr // the group has the first error
 			}
 			return f(item)
@@ -90,9 +91,9 @@ type upgrade struct {
 	from, to string
 }
 
-// notRunning returns an upgrade for each school that is not yet responding with the given binary. It checks the
+// pendingUpgrades returns an upgrade for each school that is not yet responding with the given binary. It checks the
 // processes, because an interrupted upgrade may have changed only the link.
-func (h *Host) notRunning(ctx context.Context, schools []string, program string) ([]upgrade, error) {
+func (h *Host) pendingUpgrades(ctx context.Context, schools []string, program string) ([]upgrade, error) {
 	var due []upgrade
 	for _, school := range schools {
 		active, err := property(ctx, unit(school), "ActiveState")
@@ -146,7 +147,7 @@ func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 			if err != nil {
 				return fmt.Errorf("%s does not answer: %w", u.school, err)
 			}
-			if err := newHarm(before.Findings, after.Findings); err != nil {
+			if err := newSeriousFinding(before.Findings, after.Findings); err != nil {
 				return fmt.Errorf("%s reports a new error: %w", u.school, err)
 			}
 			return nil
@@ -162,8 +163,8 @@ func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 	return fmt.Errorf("%w; it runs its previous binary again", failure)
 }
 
-// newHarm returns the first finding that is worse than a warning, and that a school lacked before.
-func newHarm(before, after []local.Finding) error {
+// newSeriousFinding returns, as an error, the first finding in after that is worse than a warning and is not in before.
+func newSeriousFinding(before, after []local.Finding) error {
 	for _, f := range after {
 		isOld := slices.ContainsFunc(before, func(old local.Finding) bool { return old.Key == f.Key })
 		if f.Level > health.Warning && !isOld {
