@@ -22,8 +22,8 @@ var campus = attendance.Place{
 // addCampus adds the area and the gate.
 func (b *builder) addCampus() {
 	hash := sha256.Sum256([]byte(GateToken))
-	b.found("area", attendance.PutFact{Content: campus})
-	b.found("gate", attendance.PutToken{Name: "Gerbang utama", Hash: hash[:], Scope: attendance.CheckInScope})
+	b.addInitial("area", attendance.PutFact{Content: campus})
+	b.addInitial("gate", attendance.PutToken{Name: "Gerbang utama", Hash: hash[:], Scope: attendance.CheckInScope})
 }
 
 // UsesPhone reports whether a person checks in by phone instead of at the gate. One person in five does.

@@ -10,10 +10,11 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
+// dutyDays is how many days after today a teacher's duty ends.
 const dutyDays = 364
 
-// Commands returns the commands that create the school in a new cluster, with its history up to now. Each has a fixed
-// key.
+// Commands returns the commands that create the school in a new cluster, with its history up to now. Each command has a
+// fixed idempotency key, so proposing it again changes nothing.
 func (s *School) Commands(params attendance.Params, now attendance.Millis) []cluster.Dated {
 	today, _ := params.Zone.Day(now)
 	first := today - attendance.Day(s.History)
@@ -22,7 +23,7 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 		b.foundedAt = b.zone.Start(first)
 	}
 	params.School = s.Name
-	b.found("time-zone", attendance.SetParams{Params: params})
+	b.addInitial("time-zone", attendance.SetParams{Params: params})
 	b.addPeople(today)
 	if s.HasGuardians {
 		b.addGuardians()
@@ -47,8 +48,8 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 type builder struct {
 	*School
 	zone      attendance.Zone
-	foundedAt attendance.Millis // 0 without a history
-	schedules uint64            // number so far
+	foundedAt attendance.Millis // time of the commands that precede the history; 0 without a history
+	schedules uint64            // number of schedules added so far
 	commands  []cluster.Dated
 
 	arrivals map[uint64]attendance.Millis // by user, on the day that is being added
@@ -73,8 +74,8 @@ func (b *builder) commandsUntil(now attendance.Millis) []cluster.Dated {
 	return commands
 }
 
-// found adds a command that precedes the history.
-func (b *builder) found(key string, body attendance.Body) {
+// addInitial adds a command that sets up the school, dated before the history.
+func (b *builder) addInitial(key string, body attendance.Body) {
 	b.add(b.foundedAt, attendance.Principal{Kind: attendance.SystemPrincipal}, "genesis-"+key, body)
 }
 
@@ -94,15 +95,15 @@ func (b *builder) addPeople(today attendance.Day) {
 		if role == attendance.Student {
 			user.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: fmt.Sprint(cardOfUser0 + i + 1)})
 		}
-		b.found(fmt.Sprint("person-", i+1), user)
+		b.addInitial(fmt.Sprint("person-", i+1), user)
 		if post, ok := attendance.ParseDutyKind(u.Duty); ok {
-			b.found(fmt.Sprint("duty-", i+1), attendance.PutFact{Content: attendance.Duty{
+			b.addInitial(fmt.Sprint("duty-", i+1), attendance.PutFact{Content: attendance.Duty{
 				UserID: uint64(i + 1), Post: post, Dates: attendance.Dates{First: today, Last: today + dutyDays},
 			}})
 		}
 	}
 	for i, g := range b.Groups {
-		b.found(fmt.Sprint("group-", i+1), attendance.PutGroup{
+		b.addInitial(fmt.Sprint("group-", i+1), attendance.PutGroup{
 			Name: g.Name, Kind: attendance.Class, AddMembers: g.Members, AddTeachers: g.Teachers,
 		})
 	}
@@ -111,15 +112,16 @@ func (b *builder) addPeople(today attendance.Day) {
 // addSchedule adds a schedule and returns its id.
 func (b *builder) addSchedule(s attendance.Schedule) uint64 {
 	b.schedules++
-	b.found(fmt.Sprint("schedule-", b.schedules), attendance.PutFact{Content: s})
+	b.addInitial(fmt.Sprint("schedule-", b.schedules), attendance.PutFact{Content: s})
 	return b.schedules
 }
 
 func (b *builder) assign(a attendance.Assignment) {
-	b.found(fmt.Sprintf("assignment-%d-%d", a.ScheduleID, a.GroupID), attendance.PutFact{Content: a})
+	b.addInitial(fmt.Sprintf("assignment-%d-%d", a.ScheduleID, a.GroupID), attendance.PutFact{Content: a})
 }
 
-// addTodaysSchedules replaces the schedule of the history, for the site and for the early classes.
+// addTodaysSchedules adds the schedules that apply from today on: one for the whole site, and one for the early
+// classes.
 func (b *builder) addTodaysSchedules(site, early attendance.Version) {
 	a := attendance.Assignment{DayRange: site.Since.Onwards()}
 	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Demo", Versions: []attendance.Version{site}})

@@ -18,18 +18,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// DayTarget stands for the sample day in POST /api/v1/demo/{node}/start, in the place of a node.
+// DayTarget is the {node} in POST /api/v1/demo/{node}/start that requests [School.BeginDay] instead of starting a node.
 const DayTarget = "day"
 
 // maxProposals bounds the concurrent proposals of BeginDay. They share log entries, and thus disk syncs.
 const maxProposals = 64
 
-// BeginDay makes today in an existing school resemble the day of a first start: it sets today's hours, and adds the
-// notes, arrivals and lessons up to now that are missing. It deletes nothing. After an error, another call completes
-// the day. now must come from the node's clock.
+// BeginDay prepares today in an existing sample school, as if the demo had just been created. It sets today's hours,
+// and adds the missing absence notes, arrivals and lessons up to now. It deletes nothing. After an error, another call
+// completes the day. now must come from the node's clock.
 //
-// The early classes get their hours once a day, because their arrivals are recorded against them. After calls at 09:00
-// and 14:00, the site starts at 14:15 and the early classes at 07:45, so a pupil who came at 08:05 stays late.
+// The hours of the early classes (see [Group]) are set only once a day, because their arrivals are evaluated against
+// those hours. After calls at 09:00 and 14:00, the site starts at 14:15 and the early classes still at 07:45, so a
+// pupil who came at 08:05 stays late.
 func (s *School) BeginDay(ctx context.Context, node items.Node, now time.Time) error {
 	at := attendance.MillisOf(now)
 	var plan dayPlan
@@ -72,11 +73,11 @@ func (s *School) BeginDay(ctx context.Context, node items.Node, now time.Time) e
 
 // dayPlan contains the commands that today lacks.
 type dayPlan struct {
-	hours      []attendance.Command // must be applied first
-	attendance []cluster.Dated      // are independent of each other
+	hours      []attendance.Command // schedule changes, which must be applied first
+	attendance []cluster.Dated      // may be applied in any order
 }
 
-// planDay compares the stored school with a day that begins now.
+// planDay returns the commands that the stored school lacks for a sample day that begins now.
 func (s *School) planDay(tx *store.ReadTx, now attendance.Millis) (plan dayPlan, err error) {
 	site, early := hoursAt(tx.Params().Zone, now)
 	today := site.Since

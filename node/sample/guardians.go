@@ -36,10 +36,10 @@ func (b *builder) addGuardians() {
 			if place < len(class.Members)-1 {
 				g.Phone = phoneOf(0, pupil)
 			}
-			b.found(fmt.Sprint("mother-", pupil), attendance.PutFact{Content: g})
+			b.addInitial(fmt.Sprint("mother-", pupil), attendance.PutFact{Content: g})
 			if place == 2 {
 				g.Relation, g.Name, g.Phone = attendance.Father, b.parentName(fathers, pupil), phoneOf(1, pupil)
-				b.found(fmt.Sprint("father-", pupil), attendance.PutFact{Content: g})
+				b.addInitial(fmt.Sprint("father-", pupil), attendance.PutFact{Content: g})
 			}
 		}
 	}

@@ -10,29 +10,30 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// perMille contains the usual frequency of each attendance code. All other pupils are present.
+// perMille contains how many of 1,000 pupils get each attendance code on an ordinary day. All other pupils are present.
 var perMille = [...]int{attendance.Late: 30, attendance.Sick: 14, attendance.Excused: 6, attendance.OnDuty: 2, attendance.Absent: 8}
 
 var noteTexts = map[attendance.Code]string{
 	attendance.Sick: "Demam", attendance.Excused: "Acara keluarga", attendance.OnDuty: "Lomba tingkat kota",
 }
 
-// The first early class gives its teacher something to do. Its first pupils are missing today: one of them has
-// requested leave, and one was also absent on the days before.
+// The first early class is the showcase, in which the demo's teacher has something to do. Its first missingToday pupils
+// have not checked in today. The first of them has requested sick leave, and the second was also absent on the previous
+// truantDays days.
 const (
 	missingToday = 5
-	truantDays   = 4 // of the calendar, so that at least two have school
+	truantDays   = 4 // calendar days, which include at least two school days
 )
 
-// addHistory adds the usual weeks from first up to yesterday, and today's notes and arrivals. early has today's
-// hours of the early classes.
+// addHistory adds the attendance of each school day from first to yesterday, and today's absence notes and arrivals.
+// early contains today's hours of the early classes.
 func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours) {
 	hasLessons := b.userWith(subjectTeacher) != 0
 	if hasLessons {
 		b.addBells(today, early)
 	}
 
-	shown := b.firstEarly()
+	showcase := b.firstEarly()
 	for day := first; day <= today; day++ {
 		if day < today && len(facts.UsualWeek()[day.Weekday()]) == 0 {
 			continue
@@ -46,21 +47,25 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 			b.addTeachersArrivals(day, early)
 		}
 		for i, class := range b.Groups {
-			for place, user := range class.Members {
-				if day == today && b.isVisitor(user) {
+			for position, user := range class.Members {
+				if day == today && b.isDemoAccount(user) {
 					continue
 				}
 				p := b.newPersonDay(user, day)
 				p.hours = hours
-				code := p.drawLetter()
-				if i%5 == 0 && place == atRiskPlace && day < today {
+				code := p.drawCode()
+				if i%5 == 0 && position == atRiskPosition && day < today {
 					code = p.drawRisk(i/5, today)
 				}
-				switch {
-				case i == shown && day == today && place == 0:
+				isMissing := i == showcase && day == today && position < missingToday
+				isTruant := i == showcase && day >= today-truantDays && position == 1
+				if isMissing && position == 0 {
 					p.addNote(user, attendance.Sick, attendance.Requested)
-				case i == shown && day == today && place < missingToday:
-				case i == shown && day >= today-truantDays && place == 1:
+				}
+				if isMissing || isTruant {
+					continue
+				}
+				switch {
 				case noteTexts[code] != "":
 					p.addNote(class.Teachers[0], code, attendance.Approved)
 				case code == attendance.Absent:
@@ -78,7 +83,7 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 	}
 }
 
-// personDay adds the commands about one person and day.
+// personDay adds the commands for one person on one day. Its random numbers depend only on the person and the day.
 type personDay struct {
 	*builder
 	user   uint64
@@ -92,7 +97,8 @@ func (b *builder) newPersonDay(user uint64, day attendance.Day) personDay {
 	return personDay{builder: b, user: user, day: day, hours: facts.UsualHours(), random: random}
 }
 
-func (p personDay) drawLetter() attendance.Code {
+// drawCode returns a random attendance code, with the frequencies in perMille.
+func (p personDay) drawCode() attendance.Code {
 	n := p.random.IntN(1000)
 	for code, share := range perMille {
 		if n -= share; n < 0 {
@@ -102,10 +108,11 @@ func (p personDay) drawLetter() attendance.Code {
 	return attendance.Present
 }
 
-// atRiskPlace is the position of the pupil at risk in every fifth class.
-const atRiskPlace = 7
+// atRiskPosition is the position, in every fifth class, of a pupil with poor attendance.
+const atRiskPosition = 7
 
-// drawRisk returns the attendance code of the n-th pupil at risk, who is often absent, often late, or recently ill.
+// drawRisk returns a random attendance code for the n-th pupil with poor attendance. Depending on n, the pupil is often
+// absent, often late, or was often sick in the last two weeks.
 func (p personDay) drawRisk(n int, today attendance.Day) attendance.Code {
 	switch share := p.random.IntN(100); {
 	case n%3 == 0 && share < 30:

@@ -7,9 +7,11 @@ import (
 )
 
 const (
-	// startsIn is the time until today's lessons: enough to look at the demo before a morning is started.
+	// startsIn is the time from now until school starts. It lets a visitor look around, and then simulate the morning's
+	// arrivals before they would be late.
 	startsIn attendance.Minute = 15
-	// earlyBy is how much earlier some classes begin: enough for their missing pupils to be absent.
+	// earlyBy is how much earlier the early classes begin. It is long enough for their missing pupils to count as
+	// absent.
 	earlyBy   attendance.Minute = 90
 	dayLength attendance.Minute = 7 * 60
 	minLength attendance.Minute = 90
@@ -24,8 +26,9 @@ const MaxTimeToStart = time.Duration(startsIn) * time.Minute
 // hoursAt returns the hours of the site and of the early classes, for a day that begins now. At 14:02, they start at
 // 14:15 and 12:45.
 //
-// Just after midnight, the start is no further away than midnight, because a check-in counts for the session with the
-// nearer start. For example, 00:02 would count for yesterday's session from 23:55 if today's started at 00:15.
+// Just after midnight, school starts sooner: at most as long after now as midnight was before now. The reason is that a
+// check-in counts for the session whose start is nearest. If yesterday's session started at 23:55 and today's at 00:15,
+// a check-in at 00:02 would count for yesterday.
 func hoursAt(zone attendance.Zone, now attendance.Millis) (site, early attendance.Version) {
 	today, m := zone.Day(now)
 	minute := attendance.Minute(m)
@@ -34,8 +37,9 @@ func hoursAt(zone attendance.Zone, now attendance.Millis) (site, early attendanc
 	return everyDay(today, start), everyDay(today, max(start-earlyBy, 0))
 }
 
-// everyDay returns a week whose seven days have the same start. Lessons end with the day, unless that leaves too
-// little of them. A session opens at midnight at the earliest, so it takes no check-in from the day before.
+// everyDay returns a schedule version with the same hours on all seven days. School ends by midnight, unless it would
+// then last less than minLength. Check-in opens at midnight at the earliest, so that no check-in from the day before
+// counts.
 func everyDay(since attendance.Day, start attendance.Minute) attendance.Version {
 	end := min(start+dayLength, attendance.DayMinutes-1)
 	if end-start < minLength {

@@ -11,16 +11,17 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// subjectTeacher is the Duty of the teacher who has lessons and no class. Only the sign-in page shows it.
+// subjectTeacher is the Person.Duty of the teacher who teaches lessons but has no class. It is not a real duty: only
+// the sign-in page shows it.
 const subjectTeacher = "subject_teacher"
 
 const (
-	lessonDays    = 7 // before today
+	lessonDays    = 7 // days before today that have lessons
 	periodsPerDay = 8
-	skipsOneIn    = 400 // of the pupils who are at school
+	skipsOneIn    = 400 // one in this many pupils at school skips a lesson
 
 	periodLength attendance.Minute = earlyBy / 2 // so the other classes begin with the third period
-	enteredAfter attendance.Minute = 15          // from the start of a lesson
+	enteredAfter attendance.Minute = 15          // time from the start of a lesson until the teacher records it
 )
 
 // blocks are the first and the last period of each lesson of a day.
@@ -44,12 +45,13 @@ func periodsFrom(start attendance.Minute) (all lessons.Periods) {
 	return all
 }
 
-// userWith returns the id of the first person with a duty; 0 for none.
+// userWith returns the id of the first person with a duty, or 0 if there is no such person.
 func (s *School) userWith(duty string) uint64 {
 	return uint64(1 + slices.IndexFunc(s.Users, func(p Person) bool { return p.Duty == duty }))
 }
 
-// addBells switches lessons on. The periods of today's weekday begin with the early classes.
+// addBells stores the bell schedule (the times of the periods), which enables the lessons feature. On today's weekday,
+// the first period begins when the early classes do.
 func (b *builder) addBells(today attendance.Day, early attendance.Hours) {
 	var bells lessons.Bells
 	for weekday, sessions := range facts.UsualWeek() {
@@ -60,20 +62,22 @@ func (b *builder) addBells(today attendance.Day, early attendance.Hours) {
 	bells.Week[today.Weekday()] = periodsFrom(early.Start)
 
 	put, _ := items.Plain[lessons.Bells](access.BellsItem).Put(bells) // cannot fail: it has only numbers
-	b.found(fmt.Sprint("bells-", int(today)), put)
+	b.addInitial(fmt.Sprint("bells-", int(today)), put)
 }
 
-// addLessons adds the lessons of a day whose arrivals are added. The teacher at the front desk replaces those who have
-// not come.
+// addLessons adds the lessons of a day. The day's arrivals must have been added before. The teacher on front desk duty
+// substitutes for teachers who have not arrived.
 //
-// Today only the early classes have lessons. One has a substitute, and the subject teacher has yet to enter her second.
+// Today, only the early classes have lessons. The first lesson of the showcase class has a substitute. The subject
+// teacher's lesson in the second period is left out, so that a visitor can record it.
 func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods) {
 	var teachers []uint64
 	for _, class := range b.Groups {
 		teachers = append(teachers, class.Teachers[0])
 	}
-	own, substitute := b.userWith(subjectTeacher), b.userWith(attendance.FrontDeskDuty.String())
-	teachers = append(teachers, own)
+	subjectTeacherID := b.userWith(subjectTeacher)
+	substitute := b.userWith(attendance.FrontDeskDuty.String())
+	teachers = append(teachers, subjectTeacherID)
 
 	for i, class := range b.Groups {
 		for n, block := range blocks {
@@ -85,17 +89,17 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 			}
 			var hasTimes bool
 			l.From, l.Until, hasTimes = periods.Times(l.First, l.Last)
-			if !hasTimes || (day == today && (!class.Early || (l.TeacherID == own && n == 1))) {
+			if !hasTimes || (day == today && (!class.Early || (l.TeacherID == subjectTeacherID && n == 1))) {
 				continue
 			}
 
-			isShown := day == today && i == b.firstEarly()
-			b.listPupils(&l, class.Members, isShown || (day == today && l.TeacherID == own))
-			if isShown && n == 1 { // The last of the missing pupils has come without a check-in.
-				ticked := []uint64{class.Members[missingToday-1]}
-				l.Present, l.Missing = attendance.Union(l.Present, ticked), attendance.Minus(l.Missing, ticked)
+			isShowcase := day == today && i == b.firstEarly()
+			b.listPupils(&l, class.Members, isShowcase || (day == today && l.TeacherID == subjectTeacherID))
+			if isShowcase && n == 1 { // The last of the missing pupils has come without a check-in.
+				noCheckIn := []uint64{class.Members[missingToday-1]}
+				l.Present, l.Missing = attendance.Union(l.Present, noCheckIn), attendance.Minus(l.Missing, noCheckIn)
 			}
-			if (b.arrivals[l.TeacherID] == 0 || (isShown && n == 0)) && l.TeacherID != substitute {
+			if (b.arrivals[l.TeacherID] == 0 || (isShowcase && n == 0)) && l.TeacherID != substitute {
 				l.TeacherID, l.ForID = substitute, l.TeacherID
 			}
 
@@ -106,15 +110,15 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 	}
 }
 
-// listPupils ticks the pupils who have come when a lesson is entered, except a few. With hasTruant, the first one who
-// was in time is missing.
+// listPupils fills in a lesson's roll call. Pupils who have arrived by the time it is taken are marked present, except
+// for a few who skip the lesson. With hasTruant, the first pupil who arrived before the lesson is also marked absent.
 func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bool) {
 	random := b.newPersonDay(l.GroupID<<8|uint64(l.First), l.Day).random
 	for _, id := range pupils {
-		switch came := b.arrivals[id]; {
-		case came == 0 || came > b.zone.At(l.Day, l.From+enteredAfter) || random.IntN(skipsOneIn) == 0:
+		switch arrival := b.arrivals[id]; {
+		case arrival == 0 || arrival > b.zone.At(l.Day, l.From+enteredAfter) || random.IntN(skipsOneIn) == 0:
 			l.Missing = append(l.Missing, id)
-		case hasTruant && came <= b.zone.At(l.Day, l.From):
+		case hasTruant && arrival <= b.zone.At(l.Day, l.From):
 			l.Missing, hasTruant = append(l.Missing, id), false
 		default:
 			l.Present = append(l.Present, id)
@@ -122,8 +126,9 @@ func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bo
 	}
 }
 
-// observe adds the observations that the form of a lesson stores: the misses, and the ticks of pupils without a
-// check-in. It stores none for a lesson that only repeats the gate.
+// observe adds the observations that the lesson form would store. An observation records that a teacher saw or missed a
+// pupil. The form stores one for each pupil marked absent, and for each pupil marked present without a check-in. It
+// stores none if the whole roll call agrees with the check-ins.
 func (b *builder) observe(l *attendance.Lesson, at attendance.Millis) {
 	look := attendance.Look{Session: attendance.DatedSession{Day: l.Day, Number: 1}, At: at}
 	var all []attendance.Observation

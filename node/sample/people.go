@@ -17,14 +17,14 @@ var passwords = map[string]string{"admin": "hadir-demo-admin", "teacher": "hadir
 const domain = "@sekolah.example"
 
 const (
-	classSize = 34
-	parallel  = 10 // classes of each year
+	classSize      = 34
+	classesPerYear = 10
 )
 
-// years are the years of a school, as classes are named after them.
+// years are the school's years (grades 10 to 12). A class is named after its year, such as XI-3.
 var years = []string{"X", "XI", "XII"}
 
-// Names of the sample people: any given name goes with any family name. They are more than the people.
+// Any given name goes with any family name. There are more combinations than sample people.
 var (
 	givenNames = []string{
 		"Aditya", "Ayu", "Bagas", "Citra", "Dewi", "Fajar", "Gita", "Hendra", "Intan", "Joko", "Kartika", "Lukman",
@@ -70,7 +70,7 @@ func New(history int) (*School, error) {
 		return id
 	}
 	for _, year := range years {
-		for i := range parallel {
+		for i := range classesPerYear {
 			class := Group{Name: fmt.Sprintf("%s-%d", year, i+1), Early: year == years[len(years)-1]}
 			for range classSize {
 				id := add("student")

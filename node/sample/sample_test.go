@@ -127,7 +127,7 @@ func TestHistoryHasAllAttendanceCodesAndWorkForTheTeacher(t *testing.T) {
 	}
 	absences := 0
 	for _, codes := range byDay {
-		if codes[atRiskPlace] == attendance.Absent {
+		if codes[atRiskPosition] == attendance.Absent {
 			absences++
 		}
 	}
@@ -187,7 +187,8 @@ func TestHistoryHasAWeekOfLessonsWithASubstituteAndAGapToday(t *testing.T) {
 			substitutes++
 		}
 	}
-	if len(byDay) != 6 || byDay[tuesday-7] != 30*len(blocks) || byDay[tuesday] != 2*parallel-1 || substitutes == 0 {
+	if len(byDay) != 6 || byDay[tuesday-7] != 30*len(blocks) ||
+		byDay[tuesday] != 2*classesPerYear-1 || substitutes == 0 {
 		t.Errorf("lessons by day: %v; today %d are by a substitute", byDay, substitutes)
 	}
 }

@@ -46,7 +46,9 @@ type Group struct {
 	Name     string   `json:"name"`
 	Members  []uint64 `json:"members"`
 	Teachers []uint64 `json:"teachers"`
-	Early    bool     `json:"early,omitempty"` // with a history, its lessons of today have begun
+	// Early marks a class that starts 90 minutes before the others today, so that its lessons have already begun. It
+	// has an effect only in a school with a history.
+	Early bool `json:"early,omitempty"`
 }
 
 // firstEarly returns the position of the first early class, or -1.
@@ -54,8 +56,8 @@ func (s *School) firstEarly() int {
 	return slices.IndexFunc(s.Groups, func(g Group) bool { return g.Early })
 }
 
-// isVisitor reports whether the sign-in page offers a user's account.
-func (s *School) isVisitor(user uint64) bool {
+// isDemoAccount reports whether the sign-in page offers a user's account.
+func (s *School) isDemoAccount(user uint64) bool {
 	return slices.ContainsFunc(s.Accounts, func(a admin.Account) bool { return a.Email == s.Users[user-1].Email })
 }
 

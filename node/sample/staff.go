@@ -17,21 +17,25 @@ func (s *School) teachers() (ids []uint64) {
 	return ids
 }
 
-// addDepartment adds the department of all teachers, and a request of the first one for the next week.
+// addDepartment adds the department of all teachers, and the first teacher's pending request for official travel next
+// week.
 func (b *builder) addDepartment(today attendance.Day) {
 	teachers := b.teachers()
 	if len(teachers) == 0 {
 		return
 	}
-	b.found("department", attendance.PutGroup{Name: b.Department, Kind: attendance.Department, AddMembers: teachers})
+	b.addInitial("department", attendance.PutGroup{
+		Name: b.Department, Kind: attendance.Department, AddMembers: teachers,
+	})
 	monday := today + attendance.Day(7-today.Weekday())
-	b.found("request", attendance.PutFact{Content: attendance.Note{
+	b.addInitial("request", attendance.PutFact{Content: attendance.Note{
 		UserID: teachers[0], Dates: attendance.Dates{First: monday, Last: monday + 1}, Code: attendance.OnDuty,
 		Reason: attendance.OfficialTravel, State: attendance.Requested, Text: "Pelatihan kurikulum",
 	}})
 }
 
-// addWorkday adds the check-ins of all teachers on a past day, or the notes that the administrator has entered.
+// addWorkday adds each teacher's attendance on a past day: either check-ins, or an absence note that the administrator
+// has entered.
 func (b *builder) addWorkday(day attendance.Day) {
 	const admin = 1
 	for _, teacher := range b.teachers() {
@@ -48,7 +52,7 @@ func (b *builder) addWorkday(day attendance.Day) {
 			p.addBy(admin, p.zone.At(day, p.hours.Start-20), "note", attendance.PutFact{Content: note})
 		case n < 6: // forgets to check out
 			p.addArrival(attendance.Present)
-		case n < 9:
+		case n < 9: // leaves early
 			p.addArrival(attendance.Present)
 			p.addCheckIn(attendance.Out, p.hours.End-90, time.Hour)
 		case n < 15:
@@ -61,9 +65,10 @@ func (b *builder) addWorkday(day attendance.Day) {
 	}
 }
 
-// addTeachersArrivals adds today's arrivals of all teachers but the first two. They come after the early classes.
+// addTeachersArrivals adds today's arrivals of all teachers but the first two. They arrive after the early classes have
+// started.
 func (b *builder) addTeachersArrivals(today attendance.Day, early attendance.Hours) {
-	// They also come nearer to the site's start than to midnight; see hoursAt.
+	// An arrival must be nearer to the site's start than to midnight, or it could count for yesterday; see hoursAt.
 	from := max(early.Start+10, (early.Start+earlyBy)/2)
 	for i, teacher := range b.teachers() {
 		if i >= 2 {
@@ -72,5 +77,6 @@ func (b *builder) addTeachersArrivals(today attendance.Day, early attendance.Hou
 	}
 }
 
-// nipOf returns an employee's number of the usual length. Its date of birth, in month 00, does not exist.
+// nipOf returns an NIP (a civil servant's number) of the usual length. It cannot belong to a real person, because the
+// date of birth in it has the month 00.
 func nipOf(id uint64) string { return fmt.Sprintf("19800001201001%04d", id) }
