@@ -35,8 +35,8 @@ func anyHost(addr string) bool {
 	return err == nil && ip.IsUnspecified()
 }
 
-// advertised returns the address to announce to others: the given one, or else the bound one with
-// the host name of this machine if it has no host.
+// advertised returns the address to announce to other nodes. That is the given address, if there is one. Otherwise, if
+// bound means all interfaces, it is hostname with the port of bound. Otherwise it is "", which means to announce bound.
 func advertised(given, bound, hostname string) string {
 	if given != "" || !anyHost(bound) {
 		return given

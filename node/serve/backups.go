@@ -27,7 +27,8 @@ func (n *running) backupConfig(c clock.Clock, key []byte) backup.Config {
 	}
 }
 
-// backUpBeforeUpgrade only logs a failure: a school needs its check-ins more than this file.
+// backUpBeforeUpgrade backs up the state if this start upgrades the node. It only logs a failure, because accepting
+// check-ins matters more than this backup.
 func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 	keys, err := n.keys.BackupKeys()
 	if err == nil {
@@ -38,7 +39,7 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 	}
 }
 
-// newBackups creates the keeper of this node's backups, and returns the actions on them.
+// newBackups creates n.keeper, which makes this node's backups, and returns the backup service for the HTTP API.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
 	b := &backups.Backups{
 		Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != "", IsSample: n.Demo || n.sample != nil,
@@ -53,7 +54,8 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 	config := n.backupConfig(n.clock, keys[0])
 	config.Cluster, config.Offset = n.node, n.backupOffset()
 	config.Nightly = func(tx *store.ReadTx) (bool, error) {
-		// The files of a copy would have old data under new dates, and the next restore would take them for the newest.
+		// A restored backup that awaits confirmation gets no nightly backups. They would contain old data under new
+		// dates, and the next restore would mistake them for the newest.
 		isCopy, errCopy := backups.IsCopy(tx)
 		on, err := b.Nightly(tx)
 		return on && !isCopy && founded(tx), errors.Join(errCopy, err)

@@ -31,5 +31,6 @@
 // # Halt
 //
 // If a node cannot trust its disk, log or state, it prints one line on standard error and exits immediately with code
-// 1. It flushes nothing, and the next start recovers as it would after a crash.
+// 1, or with [ExitRetired] if a restart cannot help. It flushes nothing, and the next start recovers as it would after
+// a crash.
 package serve

@@ -22,8 +22,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A node gets its configuration from flags, or from the choices that the setup pages or hadir join have stored in its
+// data directory. If it has neither, it serves the setup pages first, and then starts with their result. To found a
+// school or a cluster means to create it, as opposed to joining one.
+
 const (
-	// foundingTime bounds the founding of a school on a machine of normal speed.
+	// foundingTime bounds the creation of a new school's cluster. --raft-multiplier extends it.
 	foundingTime = 30 * time.Second
 	foundingPoll = 20 * time.Millisecond
 )
@@ -34,7 +38,7 @@ var errStopped = errors.New("stopped")
 // isGiven reports whether a flag was set on the command line or by its variable.
 func (o *Options) isGiven(flag string) bool { return slices.Contains(o.Given, flag) }
 
-// ifGiven returns the value of a flag, or "" if that is its default.
+// ifGiven returns value if the flag was set, and otherwise "".
 func (o *Options) ifGiven(flag, value string) string {
 	if o.isGiven(flag) {
 		return value
@@ -42,8 +46,9 @@ func (o *Options) ifGiven(flag, value string) string {
 	return ""
 }
 
-// namesCluster reports whether a flag is about founding or joining a cluster. The setup would contradict it.
-func (o *Options) namesCluster() bool {
+// hasClusterFlags reports whether any flag for founding or joining a cluster is set. Such a node skips the setup, whose
+// answers could contradict the flags.
+func (o *Options) hasClusterFlags() bool {
 	return o.foundsCluster() || len(o.Join) > 0 || o.NonVoter || o.ClusterKey != "" || o.ClusterKeyFile != ""
 }
 
@@ -64,7 +69,7 @@ func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*s
 	if err := o.storeHostedJoin(); err != nil {
 		return nil, err
 	}
-	done, err := o.awaitSetup(ctx, proc, hostname)
+	result, err := o.awaitSetup(ctx, proc, hostname)
 	if err != nil {
 		return nil, err
 	}
@@ -72,19 +77,21 @@ func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*s
 	if err = o.applyChoices(); err == nil {
 		p, err = o.resolve(hostname)
 	}
-	if done.Listener != nil && (err != nil || done.Addr != o.HTTPAddr && !o.isGiven("http-addr")) {
-		err = errors.Join(err, done.Listener.Close())
-		done.Listener = nil
+	// The node takes over the setup's listener, unless it has failed or its stored address is another one.
+	if result.Listener != nil && (err != nil || result.Addr != o.HTTPAddr && !o.isGiven("http-addr")) {
+		err = errors.Join(err, result.Listener.Close())
+		result.Listener = nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	p.setup = done
+	p.setup = result
 	return p, nil
 }
 
-// checkName refuses a name that contradicts the data directory. It must precede every write, because a start counts
-// even if it fails later: a clone that raises the generation would retire its original.
+// checkName returns an error if the data directory belongs to a node with another name. It must run before anything is
+// written, because even a failed start raises the directory's generation. A cloned directory with a higher generation
+// would make the cluster retire the original node.
 func (o *Options) checkName() error {
 	c, err := choices.Load(o.DataDir)
 	if errors.Is(err, choices.ErrNone) {
@@ -95,15 +102,15 @@ func (o *Options) checkName() error {
 	return offline.CheckName(o.DataDir, o.chosenName(c))
 }
 
-// chosenName returns the name of a node that was set up. Only a flag overrides the stored name, and the host name does
-// not.
+// chosenName returns the name of a node that has stored choices. An explicit --node-id overrides the stored name, but
+// the flag's default, the host name, does not.
 func (o *Options) chosenName(c choices.Choices) string {
 	return cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
 }
 
 // awaitSetup serves the setup until it ends. The result is zero if the node needs none.
 func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) (none setup.Result, err error) {
-	if o.namesCluster() {
+	if o.hasClusterFlags() {
 		return none, nil
 	}
 	if needed, err := choices.NeedsSetup(o.DataDir); err != nil || !needed {
@@ -113,7 +120,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	if o.isGiven("node-id") && !cluster.ValidName(o.NodeID) {
 		return none, &UsageError{fmt.Sprintf("--node-id %q needs 1 … 32 of a-z A-Z 0-9 . _ -", o.NodeID)}
 	}
-	o.keyComes = true
+	o.awaitsKey = true
 	p, err := o.resolve(hostname)
 	if err != nil {
 		return none, err
@@ -142,13 +149,13 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		cancel()
 		signalled <- stop
 	}()
-	done, err := server.Serve(ctx)
+	result, err := server.Serve(ctx)
 	cancel()
 	if !<-signalled {
-		return done, err
+		return result, err
 	}
 	if err == nil {
-		return none, cmp.Or(done.Listener.Close(), errStopped)
+		return none, cmp.Or(result.Listener.Close(), errStopped)
 	}
 	return none, errStopped
 }
@@ -182,7 +189,8 @@ func announce(pass choices.Pass, dir string, terminal io.Writer, log *slog.Logge
 	}
 }
 
-// applyChoices sets the options that no flag has set to the choices of the data directory, if it has some.
+// applyChoices fills in the options from the data directory's stored choices, if there are any. Explicit flags take
+// precedence.
 func (o *Options) applyChoices() error {
 	c, err := choices.Load(o.DataDir)
 	if errors.Is(err, choices.ErrNone) {
@@ -190,7 +198,7 @@ func (o *Options) applyChoices() error {
 	} else if err != nil {
 		return err
 	}
-	// A crash may have left the link.
+	// A crash at the end of the setup may have left the setup link valid.
 	if err := choices.RemovePass(o.DataDir); err != nil {
 		return err
 	}
@@ -218,8 +226,8 @@ func (o *Options) applyChoices() error {
 // makes its own certificate.
 func (o *Options) isPC() bool { return o.Chosen != nil && o.Hosted == "" }
 
-// ownHost returns the host under which this machine announces itself. Other computers of a school cannot resolve its
-// name, so a node that was set up uses its present address.
+// ownHost returns the host under which this machine announces itself. A node that was set up in a browser uses its
+// current IP address, because other computers in a school usually cannot resolve its host name.
 func (o *Options) ownHost(hostname string) (string, error) {
 	if !o.isPC() {
 		return hostname, nil
@@ -243,7 +251,7 @@ func (o *Options) founding() *choices.Founding {
 // joinedByToken reports whether the setup or hadir join has added this node to a school.
 func (o *Options) joinedByToken() bool { return o.Chosen != nil && len(o.Chosen.Join) > 0 }
 
-// listen opens the port of the pages, or takes it over from the setup.
+// listen opens the node's HTTP port, or takes it over from the setup.
 func (n *running) listen() (net.Listener, error) {
 	if n.setup.Listener != nil {
 		return n.setup.Listener, nil
@@ -251,8 +259,9 @@ func (n *running) listen() (net.Listener, error) {
 	return n.open(n.HTTPAddr)
 }
 
-// completeFounding waits until the school of the setup exists, and removes the request to found it. This precedes the
-// first request, so a node that has stored anything of value never founds again.
+// completeFounding waits until the school that the setup has requested exists, and then removes the request from the
+// stored choices. It runs before the node handles any request. A node that later loses real data therefore never
+// creates an empty school in its place.
 func (n *running) completeFounding(ctx context.Context) error {
 	if n.founding() == nil {
 		return nil

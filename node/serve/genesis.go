@@ -23,7 +23,7 @@ import (
 // errNoAdmin means that nobody could sign in to the new cluster.
 var errNoAdmin = errors.New("a new cluster needs its first administrator: start again with --admin-email and --admin-password-file")
 
-// genesis creates the first commands of a new cluster.
+// genesis creates the first commands of a new cluster, which store its time zone, first administrator and defaults.
 type genesis struct {
 	node     string
 	now      func() time.Time
@@ -78,7 +78,8 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
-	// A founder that is down keeps the level low. A real school then starts without hours instead of waiting.
+	// level is the highest command level that all founding nodes are known to support, and stays low while one of them
+	// is down. The school then starts without default hours, instead of waiting for that node.
 	if level >= attendance.SchoolDayLevel && g.sample == nil {
 		today, _ := params.Zone.Day(attendance.MillisOf(g.now()))
 		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
@@ -116,7 +117,9 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 	return out, nil
 }
 
-// mark makes the backup of the setup a copy, in the same step as its restore. A backup from the API is the school.
+// mark marks a backup that the setup restores as an unconfirmed copy, in the same transaction as the restore. The
+// original server may still run, so such a copy sends no messages until it is confirmed. A backup that is restored
+// through the API replaces the running school, and is not marked.
 func (g *genesis) mark(tx *store.Tx) error {
 	if g.school == nil || !g.school.Restore {
 		return nil
@@ -128,7 +131,8 @@ func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cl
 	return append(to, cluster.Dated{Command: attendance.SystemCommand(g.node, "genesis-"+key, body)})
 }
 
-// check reports invalid options at the start. Otherwise only the first leader would.
+// check validates the options for a new cluster at startup. Without it, an invalid option would be noticed only by the
+// first leader.
 func (g *genesis) check() error {
 	if _, err := attendance.SiteZone(g.zone, g.now()); err != nil {
 		return &UsageError{fmt.Sprintf("--time-zone: %s", err)}

@@ -33,8 +33,8 @@ func ExitCode(err error) int {
 	return ExitFailed
 }
 
-// newHalt returns a function that prints one line and ends the process with the exit code of the
-// reason. The function returns only in tests, where exit does.
+// newHalt returns a function that prints one line, and ends the process with the exit code for its reason. That
+// function returns only in tests, in which exit returns.
 func newHalt(stderr io.Writer, exit func(code int)) func(reason error) {
 	return func(reason error) {
 		printed := make(chan struct{})

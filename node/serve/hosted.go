@@ -22,6 +22,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
+// A hosted school is one of many that hadir host runs on one machine, behind a shared proxy; see package host. The
+// operator is the person who runs that machine. This file contains what differs for a node that runs with --hosted.
+
 // applyHosting validates --hosted, and sets the defaults that follow from it. By default, raft and gossip take
 // any free ports on the loopback address, and the node's name does not reveal the machine's.
 func (o *Options) applyHosting() error {
@@ -43,7 +46,7 @@ func (o *Options) applyHosting() error {
 		return &UsageError{"--hosted runs behind a proxy, and creates its school in the setup: remove the flags for " +
 			"a new cluster, a replica, the first administrator and the certificate"}
 	}
-	if o.namesCluster() && (len(o.Join) == 0 || !o.isGiven("peer-addr") || !o.isGiven("gossip-addr")) {
+	if o.hasClusterFlags() && (len(o.Join) == 0 || !o.isGiven("peer-addr") || !o.isGiven("gossip-addr")) {
 		return &UsageError{"a hosted school on several machines needs --join, --peer-addr and --gossip-addr"}
 	}
 
@@ -61,8 +64,8 @@ func (o *Options) applyHosting() error {
 	return nil
 }
 
-// storeHostedJoin stores --join and the cluster key of a hosted node in its data directory, as hadir join does. The
-// copies of hadir host take the key from there.
+// storeHostedJoin stores a hosted node's --join addresses and cluster key in its data directory, as hadir join does.
+// hadir host reads the key from there when it uploads the school's backups.
 func (o *Options) storeHostedJoin() error {
 	if o.Hosted == "" || len(o.Join) == 0 {
 		return nil
@@ -95,7 +98,7 @@ func (o *Options) storeHostedJoin() error {
 	return err
 }
 
-// advisedError is an error with another text.
+// advisedError wraps an error, and replaces its text.
 type advisedError struct {
 	error
 	text string
@@ -105,8 +108,9 @@ func (e advisedError) Error() string { return e.text }
 
 func (e advisedError) Unwrap() error { return e.error }
 
-// adviseOperator adds the command that restores a hosted school to an error that stops its node, unless the error has
-// another known cause. It replaces the advice to move the data directory, which is only a link on a host.
+// adviseOperator extends an error that stops a hosted node with the command that restores the school. It leaves errors
+// with another known remedy unchanged. It replaces the advice to move the data directory away, because on a host that
+// path is only a symbolic link.
 func (o *Options) adviseOperator(err error) error {
 	if o.Hosted == "" || ExitCode(err) == ExitUsage {
 		return err
@@ -121,14 +125,15 @@ func (o *Options) adviseOperator(err error) error {
 	return fmt.Errorf("%w; if the school's data stays unusable, %s", err, remedy)
 }
 
-// setDefault sets a flag that was not given, which then wins over the stored choices.
+// setDefault sets the value of a flag that was not given. It marks the flag as given, so that the value takes
+// precedence over the stored choices.
 func (o *Options) setDefault(flag string, field *string, value string) {
 	if !o.isGiven(flag) {
 		*field, o.Given = value, append(o.Given, flag)
 	}
 }
 
-// hosting returns the zero value for a node that is not hosted.
+// hosting describes how the node is hosted. It returns the zero value for a node that is not hosted.
 func (o *Options) hosting() hosting.Hosting {
 	if o.Hosted == "" {
 		return hosting.Hosting{}
@@ -138,7 +143,8 @@ func (o *Options) hosting() hosting.Hosting {
 	}
 }
 
-// backupOffset spreads the nightly backups of hosted schools from 00:00 to 04:00, by their addresses.
+// backupOffset returns how far the nightly backup is moved from its usual time, 02:00. A hash of the school's URL
+// spreads the backups of hosted schools from 00:00 to 04:00.
 func (o *Options) backupOffset() time.Duration {
 	if o.Hosted == "" {
 		return 0
@@ -147,7 +153,7 @@ func (o *Options) backupOffset() time.Duration {
 	return time.Duration(crc32.ChecksumIEEE([]byte(o.Hosted))%minutes)*time.Minute - backup.Hour*time.Hour
 }
 
-// upkeep returns what the operator of this machine may ask of the node.
+// upkeep returns the maintenance functions that package local offers to the machine's operator.
 func (n *running) upkeep() local.Upkeep {
 	return local.Upkeep{
 		Version: n.proc.Version, IsHosted: n.Hosted != "", Time: n.node, Backup: n.keeper.Current,

@@ -20,9 +20,9 @@ import (
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
 func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.isPC() }
 
-// front describes the proxies in front of the node. A proxy is assumed to terminate TLS if it is trusted, and the
-// advertised URL uses HTTPS on a port other than the node's. In a cluster that is configured with flags, each node
-// advertises only itself.
+// front describes the proxies in front of the node. It sets Origin to the advertised URL if a proxy terminates TLS for
+// the school. That is assumed if trusted proxies are configured, and the URL uses HTTPS on a port other than the
+// node's. It is not assumed for a node that joins by flags alone, whose URL names that node and not the school.
 func (p *settings) front() setup.Front {
 	f := setup.Front{Trusted: p.proxies}
 	if p.Hosted != "" {
@@ -43,21 +43,23 @@ func (p *settings) front() setup.Front {
 	return f
 }
 
-// open listens on the address from a flag. Another process may have bound the port on any address but the school's.
+// open listens on the address from a flag. It tolerates another process that has bound the port on some of the
+// machine's addresses, but not on the address that this node advertises; see [https.Open].
 func (n *running) open(addr string) (net.Listener, error) {
 	if n.Hosted != "" {
 		return setup.OpenPort(addr)
 	}
 
-	school, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
+	ownAddr, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
 	if err != nil {
 		n.log.Debug("cannot read the address of this machine", "error", err)
 		return net.Listen("tcp", addr)
 	}
-	return https.Open(addr, []string{hostOf("//" + school)}, n.log)
+	return https.Open(addr, []string{hostOf("//" + ownAddr)}, n.log)
 }
 
-// newAddress returns what the pages know about the certificates. It creates the manager of a node that needs one.
+// newAddress returns the service through which the pages show and manage the school's address and certificates. For a
+// node that makes its own certificates, it also creates n.certs.
 func (n *running) newAddress() (s domain.Service, err error) {
 	s.Keys = n.items.Keys
 	proxy := n.front().Origin
@@ -97,7 +99,7 @@ func (n *running) redirect(next http.Handler) http.Handler {
 	}
 }
 
-// keepCertificates keeps the certificates of a node that has a manager, until stopCerts is called.
+// keepCertificates runs the certificate manager, if the node has one, until stopCerts is called.
 func (n *running) keepCertificates() {
 	if n.certs == nil {
 		return
@@ -115,7 +117,7 @@ func (n *running) keepCertificates() {
 	}
 }
 
-// serveAlso serves the pages on a port of the domain.
+// serveAlso implements https.Config.Serve. It serves the node's handler on port 80 or 443.
 func (n *running) serveAlso(l net.Listener) {
 	n.log.Info("serving a port of the domain", "addr", l.Addr().String())
 	n.log.Debug("closed a port of the domain", "addr", l.Addr().String(), "reason", n.server.Serve(l))

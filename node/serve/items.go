@@ -7,15 +7,17 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// resealRetry is the pause after a failed attempt to seal the secrets anew.
+// resealRetry is the pause after a failed attempt to re-encrypt the secrets.
 const resealRetry = 5 * time.Second
 
-// reseal moves the secrets in items to the first cluster key, once for each history of the cluster.
+// reseal re-encrypts the secrets in the replicated state with the first cluster key, so that the operator can remove
+// the older keys from the key file. It does so once after the start, and again after each restore, which begins a new
+// epoch.
 func (n *running) reseal(ctx context.Context) {
 	if len(n.items.Keys) == 1 {
 		return
 	}
-	var done uint64 // epoch
+	var done uint64 // the last epoch whose secrets were re-encrypted
 	for {
 		changed := n.node.Changed()
 		if status := n.node.Status(); status.Epoch != done && status.Leader != "" {

@@ -18,7 +18,8 @@ func (n *running) newJobs(keys [][]byte) {
 	})
 }
 
-// runJobs runs jobs, webhooks, notices, the check of the public address and the cache until stopJobs is called.
+// runJobs starts the node's background work, such as jobs, webhooks, messages to guardians and backups. The work runs
+// until stopJobs is called.
 func (n *running) runJobs() {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup

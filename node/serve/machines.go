@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
-// startMachines serves attendance machines at --machine-addr.
+// startMachines serves attendance machines, such as fingerprint readers, at --machine-addr.
 func (n *running) startMachines() error {
 	if n.MachineAddr == "" {
 		return nil
@@ -32,7 +32,9 @@ func (n *running) startMachines() error {
 // serveMachine serves an attendance machine, unless it calls from outside of --machines-from.
 func (n *running) serveMachine(w http.ResponseWriter, r *http.Request) {
 	from := web.Proxies(n.proxies).Client(r)
-	if len(n.gates) > 0 && !slices.ContainsFunc(n.gates, func(p netip.Prefix) bool { return p.Contains(from) }) {
+	containsClient := func(p netip.Prefix) bool { return p.Contains(from) }
+	if len(n.machineNetworks) > 0 && !slices.ContainsFunc(n.machineNetworks, containsClient) {
+		// Attendance machines send their serial number as SN. Other clients are not worth reporting.
 		if r.URL.Query().Has("SN") && n.refused.add(from, time.Now()) {
 			n.log.Warn("refused an attendance machine: its address is not in --machines-from", "addr", from)
 		}
@@ -55,7 +57,8 @@ type refusedMachines struct {
 	loggedAt time.Time
 }
 
-// add stores a refusal, in the place of the oldest if there are too many. It reports whether to log it: once an hour.
+// add records a refusal, and drops the oldest one if there are more than maxRefused. It reports whether to log the
+// refusal, which is true at most once an hour.
 func (m *refusedMachines) add(from netip.Addr, now time.Time) (shouldLog bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -9,10 +9,14 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
+// A school's PC often gets its IP address by DHCP, so the address may change while the node runs. A node that was set
+// up in a browser watches for that, and announces its new address to the cluster.
+
 // hostPoll is how often a node that was set up reads the addresses of its machine.
 const hostPoll = 2 * time.Second
 
-// addresses returns where the node is reached while its machine has a host name or address. Flags win over that.
+// addresses returns the addresses that the node announces if its machine is reached at host. The --*-advertise flags
+// take precedence.
 func (n *running) addresses(host string) cluster.Addresses {
 	return cluster.Addresses{
 		Peer:   advertised(n.PeerAdvertise, n.PeerAddr, host),
@@ -21,8 +25,8 @@ func (n *running) addresses(host string) cluster.Addresses {
 	}
 }
 
-// followHost moves a node that was set up whenever its machine gets another address, until the shutdown. It stores
-// nothing, so a machine with two networks returns to the stored address as soon as it has that again.
+// followHost announces each change of the machine's IP address, until the shutdown. It does not store the new address,
+// so a machine with two networks returns to the address from its setup as soon as that is available again.
 func (n *running) followHost() {
 	if !n.isPC() {
 		return
@@ -46,8 +50,9 @@ func (n *running) followHost() {
 	}
 }
 
-// move announces the present addresses unless the node has them, and returns those that it has afterwards. They are
-// zero after a move that failed half way.
+// move announces the machine's current addresses if they differ from the announced ones, from. It returns the addresses
+// that are announced afterwards. If the announcement fails, it returns the zero value, so that the next call tries
+// again.
 func (n *running) move(from cluster.Addresses) (cluster.Addresses, error) {
 	host, err := n.ownHost(n.host)
 	if err != nil {

@@ -87,27 +87,27 @@ type Options struct {
 	// Chosen is what /setup or hadir join has stored; nil for a node that runs by flags alone. Run sets it.
 	Chosen *choices.Choices `kong:"-"`
 
-	webPorts https.Ports // replace 80 and 443 in tests
-	keyComes bool        // the setup has yet to create the cluster key
+	webPorts  https.Ports // replace 80 and 443 in tests
+	awaitsKey bool        // the setup has yet to create the cluster key
 }
 
 // settings are the validated options and the content of their files.
 type settings struct {
 	Options
-	setup    setup.Result // zero unless this process has served the setup
-	host     string       // name or address under which this machine announces itself at the start
-	password string       // of the first administrator
-	keys     transport.Keys
-	zone     *time.Location
-	sample   *sample.School // nil without --demo-people-file
-	tls      *tls.Config
-	cert     atomic.Pointer[tls.Certificate] // replaced by SIGHUP
-	proxies  []netip.Prefix
-	scrapers []netip.Prefix
-	gates    []netip.Prefix // networks of the attendance machines
-	redis    *redis.Options // nil without Redis
-	targets  []export.Target
-	hooks    []webhook.Hook
+	setup           setup.Result // zero unless this process has served the setup
+	host            string       // name or address under which this machine announces itself at the start
+	password        string       // of the first administrator
+	keys            transport.Keys
+	zone            *time.Location
+	sample          *sample.School // nil without --demo-people-file
+	tls             *tls.Config
+	cert            atomic.Pointer[tls.Certificate] // replaced by SIGHUP
+	proxies         []netip.Prefix
+	scrapers        []netip.Prefix // networks that may read /metrics without a token
+	machineNetworks []netip.Prefix // networks of the attendance machines
+	redis           *redis.Options // nil without Redis
+	targets         []export.Target
+	hooks           []webhook.Hook
 }
 
 // snapshotPolicy returns the default policy with the changes of the hidden flags.
@@ -138,7 +138,7 @@ func (o Options) resolve(hostname string) (*settings, error) {
 	if p.scrapers, err = parseNetworks("--metrics-allow", o.MetricsAllow); err != nil {
 		return nil, err
 	}
-	if p.gates, err = parseNetworks("--machines-from", o.MachinesFrom); err != nil {
+	if p.machineNetworks, err = parseNetworks("--machines-from", o.MachinesFrom); err != nil {
 		return nil, err
 	}
 	if err := errors.Join(p.readAdmin(), p.readCertificate(), p.readExports(), p.readWebhooks()); err != nil {
@@ -203,7 +203,8 @@ func (p *settings) checkAddrs() error {
 	return nil
 }
 
-// readKey reads the cluster key. Without a key, only this machine may be able to reach the node.
+// readKey reads the cluster key. Without a key, the node uses the development key, which is not secret. All its peer
+// and gossip addresses must then be loopback addresses.
 func (p *settings) readKey() error {
 	text, from := p.ClusterKey, "--cluster-key"
 	if p.ClusterKeyFile != "" {
@@ -222,7 +223,7 @@ func (p *settings) readKey() error {
 		}
 		return nil
 	}
-	if p.keyComes {
+	if p.awaitsKey {
 		return nil
 	}
 	p.keys = transport.DevelopmentKeys()

@@ -19,8 +19,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school can let people reach it from home, through a tunnel program that runs on the node's machine. The tunnel
+// connects to a separate loopback port, the outside listener, so that the node can tell requests from the internet
+// apart from local ones. That port is bound only while the school has remote access turned on.
+
 const (
-	// defaultOutsideAddr also replaces an empty flag, which would bind all interfaces.
+	// defaultOutsideAddr is also used if the flag is empty, because an empty address would bind all interfaces.
 	defaultOutsideAddr = "127.0.0.1:8480"
 	// outsideEvery is the pause between two reads of the settings, and between two attempts to bind a taken port.
 	outsideEvery = time.Second
@@ -28,7 +32,7 @@ const (
 	maxOutsideConns = 1024
 )
 
-// outside is the listener at which a tunnel points. It is bound while the school's way in is open.
+// outside manages the listener to which the tunnel connects.
 type outside struct {
 	addr    string
 	handler http.Handler
@@ -42,8 +46,8 @@ type outside struct {
 	stopped bool
 }
 
-// checkOutsideAddr refuses an address that other machines can reach. Their requests would be plain HTTP, and could
-// name any visitor.
+// checkOutsideAddr returns an error for an address that other machines can reach. The listener uses plain HTTP, and
+// trusts the client address that the tunnel reports, which another machine could forge.
 func checkOutsideAddr(addr string) error {
 	_, port, err := net.SplitHostPort(addr)
 	if err == nil {
@@ -56,7 +60,7 @@ func checkOutsideAddr(addr string) error {
 	return nil
 }
 
-// newOutside returns the listener of the node. It binds nothing before its first update.
+// newOutside returns the node's outside listener. It binds nothing before the first call to update.
 func (n *running) newOutside() *outside {
 	serve := func(w http.ResponseWriter, r *http.Request) { n.api.ServeOutside(w, r) }
 	return &outside{addr: n.OutsideAddr, handler: http.HandlerFunc(serve), log: n.log, isOpen: n.isOpenToOutside}
@@ -83,7 +87,8 @@ func (o *outside) follow(ctx context.Context, stopping <-chan struct{}) {
 	}
 }
 
-// update implements home.ListenerFunc. A state that cannot be read changes nothing: each request reads it, too.
+// update implements home.ListenerFunc. It binds or closes the port to match the school's settings. If it cannot read
+// them, it leaves the port as it is. That is safe, because each request also checks the settings.
 func (o *outside) update(ctx context.Context) home.Listener {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -15,8 +15,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// restoreFounding restores the backup of the setup into the cluster that was founded for it, unless an earlier start
-// has. That cluster has no administrator and has served no request, so a failure never shows as an empty school.
+// restoreFounding restores the backup that was uploaded in the setup, unless an earlier start has already done so. It
+// restores into an empty cluster that was created for this purpose. That cluster has no administrator and has served no
+// request, so users never see an empty school after a failure.
 func (n *running) restoreFounding(ctx context.Context) error {
 	if !n.founding().Restore {
 		return nil
@@ -31,6 +32,7 @@ func (n *running) restoreFounding(ctx context.Context) error {
 	return nil
 }
 
+// restoreFile restores the backup at path, and describes it in n.restored.
 func (n *running) restoreFile(ctx context.Context, path string) error {
 	file, err := os.Open(path)
 	if err != nil {
@@ -58,6 +60,7 @@ func (n *running) restoreFile(ctx context.Context, path string) error {
 		n.restored.At = h.Clock.Time().In(time.FixedZone("", int(offset/time.Second)))
 		return nil
 	}
+	// Each restore raises the epoch, so an epoch above 1 means that an earlier start has restored the backup.
 	if err := n.readAsLeader(ctx, read); err != nil || epoch > 1 {
 		return err
 	}
@@ -68,7 +71,8 @@ func (n *running) restoreFile(ctx context.Context, path string) error {
 	return n.readAsLeader(ctx, read)
 }
 
-// isCopy implements mirror.Config.IsCopy. A state that cannot be read counts as a copy.
+// isCopy implements mirror.Config.IsCopy. It reports whether the state is a restored backup that awaits confirmation.
+// To be safe, it also reports true if the state cannot be read.
 func (n *running) isCopy() bool {
 	err := n.items.ViewLocal(context.Background(), backups.RefuseCopy)
 	if err != nil && !errors.Is(err, backups.ErrCopy) {
@@ -77,7 +81,8 @@ func (n *running) isCopy() bool {
 	return err != nil
 }
 
-// readAsLeader reads everything that the only node of a cluster has decided, once it leads.
+// readAsLeader waits until this node, the only one in its cluster, is the leader. It then calls read with the latest
+// state.
 func (n *running) readAsLeader(ctx context.Context, read func(*store.ReadTx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, foundingTime*time.Duration(max(1, n.RaftMultiplier)))
 	defer cancel()
@@ -85,7 +90,8 @@ func (n *running) readAsLeader(ctx context.Context, read func(*store.ReadTx) err
 	return err
 }
 
-// removeUpload removes the backup that the setup has left, if there is one. It has people who may be erased later.
+// removeUpload removes the backup that was uploaded in the setup, if there is one. It contains personal data, which
+// must not outlive a later erasure of those people.
 func (n *running) removeUpload() {
 	if n.Chosen == nil {
 		return

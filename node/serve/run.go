@@ -129,7 +129,7 @@ type running struct {
 	proc Process
 	log  *slog.Logger
 
-	machine faults.Clock
+	machine faults.Clock     // the machine's clock, with any faults that a demo injects
 	clock   *siteclock.Clock // the time of the site, once the node has started
 
 	restored setup.Restored // zero unless this process has completed a restore of the setup
@@ -442,7 +442,8 @@ func (n *running) shutdown() error {
 	}
 }
 
-// stopBackground stops queue, jobs, webhooks, cache and the local port, and then closes the connection to Redis.
+// stopBackground stops the jobs, the queue, the certificate manager and the local port, and then closes the connection
+// to Redis.
 func (n *running) stopBackground() {
 	var all sync.WaitGroup // each may wait for a Redis that hangs
 	for _, stop := range []func(){n.stopJobs, n.stopQueue, n.stopCerts, n.stopLocal} {

@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// sampleDay adds the start of a sample day to the actions of a demo. The node performs this action itself, because the
-// API accepts no past times of receipt.
+// sampleDay adds one action to a demo: generating today's sample data. The node performs it itself, because the sample
+// check-ins are dated in the past, which the API does not allow.
 type sampleDay struct {
 	admin.Demo
 	school *sample.School

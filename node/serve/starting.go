@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/node/setup"
 )
 
-// servePages serves the port of the pages. It needs no node: startHTTP adds that.
+// servePages starts the HTTP server before the cluster has started. Until startHTTP installs the real handler, the
+// server reports that the node is starting; see [setup.Starting].
 func (n *running) servePages() {
 	n.starting = setup.NewStarting(n.log, n.hosting())
 	n.server = httpapi.NewServer(n.starting, n.log)
@@ -50,7 +51,8 @@ func (n *running) ownCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, 
 	return n.certs.GetCertificate(hello)
 }
 
-// storedCertificate returns the certificate in the data directory if it is valid for a client now, and else nil.
+// storedCertificate returns the certificate in the data directory if it is currently valid for the host that the client
+// requests, and otherwise nil.
 func (n *running) storedCertificate(hello *tls.ClientHelloInfo) *tls.Certificate {
 	cert, key := filepath.Join(n.DataDir, authority.ServerCert), filepath.Join(n.DataDir, authority.ServerKey)
 	stored, err := tls.LoadX509KeyPair(cert, key)
