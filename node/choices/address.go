@@ -18,9 +18,9 @@ const (
 	loopback = "127.0.0.1"
 
 	httpPort, peerPort, gossipPort = 8080, 7400, 7946
-	// portTries is how many ports are tried, from the usual one upwards.
+	// portTries is how many consecutive ports are tried.
 	portTries = 20
-	// portSpan is the size of the ranges in which the ports of several nodes on one machine lie.
+	// portSpan limits how far the peer and gossip ports are from their defaults; see Propose.
 	portSpan = 500
 )
 
@@ -57,20 +57,21 @@ func Propose(dir string, given Choices) (Choices, error) {
 	if err != nil {
 		return c, err
 	}
-	// Nodes on one machine differ in the port of their pages. That keeps their other ports apart, also while one is
-	// stopped.
-	shift := ((port-httpPort)%portSpan + portSpan) % portSpan
-	if c.PeerAddr, err = givenOrFree(c.PeerAddr, host, peerPort+shift); err != nil {
+	// The peer and gossip ports are as far from their defaults as the HTTP port is: 8081 leads to 7401 and 7947. Nodes
+	// on one machine have different HTTP ports, so a new node avoids the ports of a node that is stopped.
+	offset := ((port-httpPort)%portSpan + portSpan) % portSpan
+	if c.PeerAddr, err = givenOrFree(c.PeerAddr, host, peerPort+offset); err != nil {
 		return c, err
 	}
-	c.GossipAddr, err = givenOrFree(c.GossipAddr, host, gossipPort+shift)
+	c.GossipAddr, err = givenOrFree(c.GossipAddr, host, gossipPort+offset)
 	return c, err
 }
 
-// FreeHTTPAddr returns an address for the pages on all interfaces: the usual one, or the next that is free.
+// FreeHTTPAddr returns an HTTP address on all interfaces, with port 8080 or the next free port.
 func FreeHTTPAddr() (string, error) { return givenOrFree("", "", httpPort) }
 
-// givenOrFree returns the given address if it is free. Without one, it returns the first free one from a port upwards.
+// givenOrFree returns the given address, with an error unless it is free. If given is empty, it returns the first free
+// address on host, starting at the port first.
 func givenOrFree(given, host string, first int) (addr string, err error) {
 	if given != "" {
 		return given, checkFree(given)
@@ -112,8 +113,8 @@ func checkFree(addr string) error {
 
 var notInName = regexp.MustCompile(`[^a-z0-9_-]+`)
 
-// nodeName returns a valid name. It has a random part, because PCs often share a host name, and a cluster takes a new
-// node with a known name for the replacement of that node.
+// nodeName returns a valid node name, such as "lab-pc-k3xq". The random suffix is needed because PCs often share a host
+// name, and a cluster treats a new node with a known name as the replacement of that node.
 func nodeName(hostname, random string) string {
 	const maxHost, randomLen = 20, 4
 	name, _, _ := strings.Cut(strings.ToLower(hostname), ".")
@@ -121,8 +122,8 @@ func nodeName(hostname, random string) string {
 	return cmp.Or(name[:min(len(name), maxHost)], "server") + "-" + strings.ToLower(random[:randomLen])
 }
 
-// Advertise returns the address at which others reach a bound address of this machine now. For an address on all
-// interfaces, the host is the first of these that exists:
+// Advertise returns the address that other machines should currently use to reach a listener at bound. If bound means
+// all interfaces, the host is the first of these that exists:
 //
 //  1. Host, if the machine has that address.
 //  2. The machine's address in the subnet of Host, as after a new DHCP lease.
@@ -137,56 +138,57 @@ func (c Choices) Advertise(bound string) (string, error) {
 	if err != nil || !isAnyHost(host) {
 		return bound, err
 	}
-	usual, virtual, err := interfaceAddrs()
+	physical, virtual, err := interfaceAddrs()
 	if err != nil {
 		return "", err
 	}
-	return net.JoinHostPort(chooseHost(c.Host, usual, virtual), port), nil
+	return net.JoinHostPort(chooseHost(c.Host, physical, virtual), port), nil
 }
 
-func chooseHost(stored string, usual, virtual []*net.IPNet) string {
+func chooseHost(stored string, physical, virtual []*net.IPNet) string {
 	ip := net.ParseIP(stored)
 	isStored := func(addr *net.IPNet) bool { return addr.IP.Equal(ip) }
-	present := orVirtual(usual, virtual)
-	if len(present) == 0 || slices.ContainsFunc(slices.Concat(usual, virtual), isStored) {
+	candidates := orVirtual(physical, virtual)
+	if len(candidates) == 0 || slices.ContainsFunc(slices.Concat(physical, virtual), isStored) {
 		return cmp.Or(stored, loopback)
 	}
 
-	for _, addr := range present {
+	for _, addr := range candidates {
 		if addr.Contains(ip) {
 			return addr.IP.String()
 		}
 	}
-	return present[0].IP.String()
+	return candidates[0].IP.String()
 }
 
 // Hosts returns the IPv4 addresses at which other computers may reach this machine, private ones first.
 func Hosts() ([]string, error) {
-	usual, virtual, err := interfaceAddrs()
+	physical, virtual, err := interfaceAddrs()
 	if err != nil {
 		return nil, err
 	}
 	var hosts []string
-	for _, addr := range orVirtual(usual, virtual) {
+	for _, addr := range orVirtual(physical, virtual) {
 		hosts = append(hosts, addr.IP.String())
 	}
 	return hosts, nil
 }
 
-// orVirtual returns the usual addresses, or the virtual ones if no others exist.
-func orVirtual(usual, virtual []*net.IPNet) []*net.IPNet {
-	if len(usual) == 0 {
+// orVirtual returns the physical addresses, or the virtual addresses if there are no physical ones.
+func orVirtual(physical, virtual []*net.IPNet) []*net.IPNet {
+	if len(physical) == 0 {
 		return virtual
 	}
-	return usual
+	return physical
 }
 
 // virtualName matches the interfaces of containers, virtual machines and VPNs.
 var virtualName = regexp.MustCompile(`(?i)^(docker|br-|virbr|vboxnet|virtualbox|vmnet|vmware|vethernet|lx[cd]br|cni|` +
 	`podman|u?tun|wg|tailscale|zt)`)
 
-// interfaceAddrs returns the IPv4 addresses of the connected interfaces, with their subnet masks.
-func interfaceAddrs() (usual, virtual []*net.IPNet, err error) {
+// interfaceAddrs returns the IPv4 addresses of the connected interfaces, with their subnet masks. Among the physical
+// addresses, the private ones come first.
+func interfaceAddrs() (physical, virtual []*net.IPNet, err error) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot list the network interfaces: %w", err)
@@ -209,13 +211,13 @@ func interfaceAddrs() (usual, virtual []*net.IPNet, err error) {
 			case virtualName.MatchString(in.Name):
 				virtual = append(virtual, network)
 			case network.IP.IsPrivate():
-				usual = append(usual, network)
+				physical = append(physical, network)
 			default:
 				public = append(public, network)
 			}
 		}
 	}
-	return append(usual, public...), virtual, nil
+	return append(physical, public...), virtual, nil
 }
 
 // isAnyHost reports whether the host of an address means all interfaces.

@@ -57,7 +57,8 @@ type Choices struct {
 	Founding *Founding `json:"founding,omitempty"`
 }
 
-// Founding contains the initial settings of a new school.
+// Founding is the request to found (create) a new cluster. The node removes it once the cluster exists, so that the
+// node does not create a second cluster after losing its data.
 type Founding struct {
 	School     string `json:"school"`
 	TimeZone   string `json:"time_zone"`
@@ -67,9 +68,11 @@ type Founding struct {
 	// NoGate and NoStaff turn off the switches Gate and StaffAttendance of package settings.
 	NoGate  bool `json:"no_gate,omitempty"`
 	NoStaff bool `json:"no_staff_attendance,omitempty"`
-	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
+	// Restore means that the school comes from the backup at [BackupPath], which also supplies its name and its
+	// administrators.
 	Restore bool `json:"restore,omitempty"`
-	// Confirm means that the restored school acts at once, because its former server is known to be gone.
+	// Confirm means that the restored school sends messages and exports at once, because its former server is known to
+	// be gone. Otherwise, an administrator must first confirm the restore.
 	Confirm bool `json:"confirm,omitempty"`
 }
 
@@ -112,8 +115,8 @@ func Create(dir string, c Choices, key string) error {
 	return RemovePass(dir)
 }
 
-// NeedsSetup reports whether a data directory has neither the data of a node nor choices that lead to a cluster.
-// That includes a node which has founded its school and then lost its data.
+// NeedsSetup reports whether a data directory has neither a node's data nor choices that found or join a cluster. It
+// therefore also reports true for a node that founded its school and then lost its data.
 func NeedsSetup(dir string) (bool, error) {
 	for _, name := range []string{datadir.Node, datadir.State, datadir.Log, datadir.Segments, datadir.Snapshots} {
 		if _, err := os.Lstat(filepath.Join(dir, name)); !isMissing(err) {
@@ -127,7 +130,7 @@ func NeedsSetup(dir string) (bool, error) {
 	return err == nil && c.Founding == nil && len(c.Join) == 0, err
 }
 
-// SaveKey stores the cluster key. An earlier key gets another name, because backups may need it.
+// SaveKey stores the cluster key. A different earlier key is kept in another file, because old backups may need it.
 func SaveKey(dir, key string) error {
 	key = strings.TrimSpace(key) + "\n"
 	path := KeyPath(dir)
@@ -167,7 +170,7 @@ func readJSON(path string, v any) error {
 	return nil
 }
 
-// isMissing reports whether a path does not exist, also because a part of it is a file.
+// isMissing reports whether err means that a path does not exist. That includes a path whose parent is a regular file.
 func isMissing(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 }

@@ -11,8 +11,8 @@ const (
 	PackageDir = "/var/lib/hadir"
 )
 
-// Find returns the data directory that a command on this machine means. If the given one is the default and does not
-// exist, that is the directory of the package, provided that it exists.
+// Find returns the data directory that a command should use. That is the given directory, with one exception: if given
+// is DefaultDir and does not exist, but PackageDir exists, Find returns PackageDir.
 func Find(given string) string { return find(given, PackageDir) }
 
 func find(given, packaged string) string {

@@ -14,7 +14,7 @@ import (
 // ErrNoPass means that no setup is waiting in a data directory.
 var ErrNoPass = errors.New("no setup is waiting")
 
-// Pass is the secret in the setup link. Its holder may set up this machine.
+// Pass contains the parts of the setup link. Anyone who knows its secret may set up this machine.
 type Pass struct {
 	Addr   string `json:"addr"` // at which the setup listens
 	Secret string `json:"secret"`
@@ -52,8 +52,8 @@ func RemovePass(dir string) error {
 	return fsync.Dir(dir)
 }
 
-// URLs returns the link for each present address of this machine, the most useful one first. Behind a proxy it
-// returns only the link there.
+// URLs returns the setup link for each current address of this machine, the most useful one first. Behind a proxy, it
+// returns only the link through the proxy.
 func (p Pass) URLs() ([]string, error) {
 	path := "/setup?" + url.Values{"key": {p.Secret}}.Encode()
 	if p.Proxy != "" {

@@ -55,7 +55,9 @@ func (s service) Execute(_ []string, requests <-chan svc.ChangeRequest, status c
 			}
 		case code := <-ended:
 			if code == serve.ExitFailed && !stopping {
-				os.Exit(code) // without a report, for a restart; after other codes a restart cannot help
+				// Exiting without reporting a stop makes Windows restart the service. A restart cannot help after the
+				// other exit codes.
+				os.Exit(code)
 			}
 			return code != 0, uint32(code)
 		}
@@ -76,7 +78,7 @@ func (s service) run(signals <-chan os.Signal) int {
 	return s.node(log, signals)
 }
 
-// keepPanics sends the last words of the runtime to a file, because a service has no standard error.
+// keepPanics sends the runtime's crash output to a file, because a service has no standard error.
 func keepPanics(path string) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {

@@ -16,15 +16,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// MinuteLayout is the form of the times of a Clock. They are in the school's time zone.
+// This file serves hadir host clock. If a node's clock was wrong for a while, the check-ins of that period have wrong
+// times. The cluster then proposes a time correction, called an offer, which a person accepts or declines. For example,
+// an offer may suggest that the check-ins that begin at 13:45 really began at 06:45.
+
+// MinuteLayout is the format of the times in a Clock and an Offer. They are in the school's time zone.
 const MinuteLayout = "2006-01-02T15:04"
 
 // Clock describes a node's time and its pending time corrections.
 type Clock struct {
 	Zone      string  `json:"zone"`
-	Now       string  `json:"now"`     // of the site
-	Machine   string  `json:"machine"` // what the machine's clock shows
-	IsUnknown bool    `json:"is_unknown"`
+	Now       string  `json:"now"`        // the time that the cluster uses
+	Machine   string  `json:"machine"`    // what the machine's clock shows
+	IsUnknown bool    `json:"is_unknown"` // the node has a reason to doubt its time
 	Offers    []Offer `json:"offers"`
 }
 
@@ -33,8 +37,8 @@ type Offer struct {
 	ID       string `json:"id"`
 	CheckIns int    `json:"check_ins"`
 	Others   int    `json:"others"`   // roll calls, lessons and other changes
-	Earliest string `json:"earliest"` // of their times
-	Really   string `json:"really"`   // the suggestion for Earliest; "" if there is none
+	Earliest string `json:"earliest"` // stored time of the first affected entry
+	Really   string `json:"really"`   // suggested true time of that entry; "" if there is no suggestion
 }
 
 // ReadClock returns the clock of the node that runs on a data directory.
@@ -123,6 +127,6 @@ func (h handler) answerOffer(ctx context.Context, id, really string) error {
 	if err != nil {
 		return err
 	}
-	// The key marks the command as the answer of a person.
+	// The state machine treats a system command with an idempotency key as a person's decision.
 	return h.propose(ctx, rand.Text(), attendance.PutShift{Shift: shift})
 }

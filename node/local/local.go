@@ -52,7 +52,7 @@ func Serve(dir string, node Node, upkeep Upkeep) (stop func() error, err error) 
 		return nil, err
 	}
 	h, path := handler{node, upkeep, rand.Text()}, filepath.Join(dir, fileName)
-	// A file of an earlier run would keep its mode.
+	// Remove the file of an earlier run, because WriteFile would keep its permissions.
 	if err := os.RemoveAll(path); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
@@ -95,7 +95,7 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusNoContent)
 }
 
-// sendAdmins sends the logins of the active administrators. This node's state will do, so it needs no leader.
+// sendAdmins sends the logins of the active administrators. It reads this node's state, so it needs no leader.
 func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 	var logins []string
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
@@ -116,23 +116,24 @@ func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 	fmt.Fprintln(w, strings.Join(logins, ", "))
 }
 
-// sendRefusedNames sends the own names of the user with a login, one in a line, if a password of them counts as wrong
-// from the internet. An unknown login has none, and setHash reports it.
+// sendRefusedNames sends, one per line, the names and numbers from which a user's password must not be made. The list
+// is empty if the school accepts such guessable passwords from the internet. It is also empty for an unknown login,
+// which setHash reports.
 func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
-	var own password.Names
+	var names password.Names
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		user, err := tx.Holder(attendance.ParseLogin(r.FormValue("login")))
 		if err != nil || !h.upkeep.IsHosted && !settings.GuardPasswords.IsOn(tx) {
 			return err
 		}
-		own, err = people.OwnNames(tx, user)
+		names, err = people.OwnNames(tx, user)
 		return err
 	})
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}
-	fmt.Fprintln(w, strings.Join(own, "\n"))
+	fmt.Fprintln(w, strings.Join(names, "\n"))
 }
 
 func (h handler) setHash(ctx context.Context, login, hash string) error {
@@ -162,18 +163,20 @@ func (h handler) propose(ctx context.Context, key string, body attendance.Body) 
 	return access.Refusal(result.Outcome)
 }
 
-// SetPassword sets the password of a user through the node that runs on a data directory. It needs a quorum. Only the
-// hash is sent: after a crash of the node, another process may have bound its port. It refuses a password that would
-// count as wrong from the internet, so it always lets the administrator of a public server in again.
+// SetPassword sets a user's password through the node that runs on a data directory. It needs a quorum. It sends only
+// the hash, because another process may have bound the port after a crash of the node.
+//
+// A school on the internet may reject sign-ins with a password that is made of the user's or the school's names. For
+// such a school, SetPassword refuses those passwords, so that the user can sign in with the new one.
 func SetPassword(ctx context.Context, dir, login, text string) error {
 	if err := password.Check(text); err != nil {
 		return err
 	}
-	own, err := call(ctx, dir, http.MethodGet, namesPath+"?"+url.Values{"login": {login}}.Encode(), nil)
+	names, err := call(ctx, dir, http.MethodGet, namesPath+"?"+url.Values{"login": {login}}.Encode(), nil)
 	if err != nil {
 		return fmt.Errorf("cannot set the password: %w", err)
 	}
-	if password.Names(strings.Split(own, "\n")).Guess(text) {
+	if password.Names(strings.Split(names, "\n")).Guess(text) {
 		return errors.New("password is made of the person's or the school's names and numbers: choose another one")
 	}
 

@@ -17,7 +17,8 @@ import (
 )
 
 const (
-	// upkeepPath begins the paths of hadir host. That command also asks nodes of older versions, so their JSON stays.
+	// upkeepPath is the path prefix of the requests from hadir host. That command also calls nodes of older versions,
+	// so the JSON responses must stay compatible.
 	upkeepPath    = "/upkeep/"
 	backupTimeout = 30 * time.Minute
 )
@@ -25,7 +26,7 @@ const (
 // Upkeep contains the node's maintenance functions that are available to the machine's operator.
 type Upkeep struct {
 	Version  string
-	IsHosted bool // a guessable password then counts as wrong under any setting
+	IsHosted bool // sign-ins with a guessable password then fail, whatever the school's settings
 	Time     admin.Timekeeper
 	Findings func(context.Context) []Finding             // returns the health status, the worst finding first
 	Backup   func(context.Context) (backup.Found, error) // is backup.Keeper.Current
@@ -55,11 +56,13 @@ func ReadStatus(ctx context.Context, dir string) (Status, error) {
 	return ask[Status](ctx, dir, "status", nil)
 }
 
-// BackUp returns a backup with every event of the node that runs on a data directory. The node makes one if needed.
+// BackUp returns a backup that contains every event of the node that runs on a data directory. The node creates a
+// backup unless its latest one is up to date.
 func BackUp(ctx context.Context, dir string) (Backup, error) {
 	return ask[Backup](ctx, dir, "backup", nil)
 }
 
+// ask sends the named maintenance request to the node that runs on dir, and decodes the JSON response.
 func ask[T any](ctx context.Context, dir, name string, form url.Values) (T, error) {
 	var result T
 	text, err := call(ctx, dir, http.MethodPost, upkeepPath+name, form)

@@ -4,7 +4,7 @@
 //
 // # Setup modes
 //
-// The first page offers the modes that the variable ways lists. Each mode is a handler for /setup/NAME in its own
+// The first page offers the modes that the variable modes lists. Each mode is a handler for /setup/NAME in its own
 // file. A handler receives only requests that carry the secret of the setup link and originate from the setup pages.
 // It reads its form, and then calls Server.propose and Server.finish.
 //

@@ -11,16 +11,16 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// ending is the result of a way.
-type ending struct {
+// outcome is the configuration that a setup mode has produced.
+type outcome struct {
 	choices choices.Choices
 	key     string       // cluster key
 	first   *FirstSignIn // optional
 }
 
-// finish stores an ending, ends the setup, and sends the browser to the last page. After an error it has sent nothing,
-// and the way shows its form again with [Server.obstacle].
-func (s *Server) finish(r *web.Request, e ending) error {
+// finish stores the outcome, ends the setup, and redirects the browser to the final page. If it returns an error, it
+// has sent no response, and the caller shows its form again with [Server.obstacle].
+func (s *Server) finish(r *web.Request, o outcome) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	free, err := datadir.Free(s.Dir)
@@ -30,16 +30,16 @@ func (s *Server) finish(r *web.Request, e ending) error {
 	if free < s.MinFree {
 		return datadir.ErrNoSpace
 	}
-	err = choices.Create(s.Dir, e.choices, e.key)
+	err = choices.Create(s.Dir, o.choices, o.key)
 	if errors.Is(err, choices.ErrSetUp) {
-		if !s.first.isSame(e.first) {
+		if !s.first.isSame(o.first) {
 			return r.Redirect(latePath)
 		}
 		// The button was pressed twice, and the browser has dropped the first response.
 	} else if err != nil {
 		return err
 	} else {
-		s.first = e.first
+		s.first = o.first
 		// The next request must reach the node: this server would drop it while it shuts down.
 		if err := s.own.Close(); err != nil {
 			s.Log.Warn("cannot stop accepting connections for the setup", "error", err)
@@ -51,7 +51,8 @@ func (s *Server) finish(r *web.Request, e ending) error {
 	return r.Redirect(donePath)
 }
 
-// obstacle returns what a page says about an error of [Server.propose] or [Server.finish], and its status.
+// obstacle logs an error from [Server.propose] or [Server.finish], and returns the message and the HTTP status for the
+// page.
 func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
 	s.Log.Error("cannot finish the setup", "error", err)
 	if h := s.Front.Hosting; h.IsOn() {

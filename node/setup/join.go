@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// joinSchool is the way that adds this machine to a running school.
+// joinSchool serves the setup mode that adds this machine to a running school.
 func (s *Server) joinSchool(r *web.Request) error {
 	var page ui.SetupJoin
 	if isRead(r) {
@@ -25,7 +25,7 @@ func (s *Server) joinSchool(r *web.Request) error {
 		return err
 	}
 	page.Token = form.Get("token")
-	if err = s.enter(r, page.Token); err == nil {
+	if err = s.joinWithToken(r, page.Token); err == nil {
 		return nil
 	}
 
@@ -39,8 +39,8 @@ func (s *Server) joinSchool(r *web.Request) error {
 	return s.pages.Send(r, status, page)
 }
 
-// enter ends the setup with what a school returns for a token.
-func (s *Server) enter(r *web.Request, text string) error {
+// joinWithToken redeems a join token at the running school, and ends the setup with the configuration that it returns.
+func (s *Server) joinWithToken(r *web.Request, text string) error {
 	token, err := join.Parse(text)
 	if err != nil {
 		return err
@@ -62,18 +62,19 @@ func (s *Server) enter(r *web.Request, text string) error {
 	if err != nil {
 		return err
 	}
-	return s.finish(r, ending{choices: c, key: key})
+	return s.finish(r, outcome{choices: c, key: key})
 }
 
-// Redeem exchanges a token for the cluster key, and completes the proposed choices. It stores nothing. With the same
-// link it may be repeated until the token expires. Errors are of the type *join.Error.
+// Redeem exchanges a join token for the cluster key, and completes the proposed choices. It stores nothing. It may be
+// repeated with the same pass until the token expires. Errors are of the type *join.Error.
 func Redeem(
 	ctx context.Context, token join.Token, pass choices.Pass, c choices.Choices,
 ) (complete choices.Choices, key string, err error) {
-	// The link is random, survives a crash, and ends with the setup.
-	claim := sha256.Sum256([]byte(pass.Secret))
+	// The claim must be the same in every attempt of this machine, and unknown to others. The hash of the pass's secret
+	// suits, because that secret is random and survives a crash.
+	secretHash := sha256.Sum256([]byte(pass.Secret))
 	welcome, err := join.Redeem(ctx, token, join.Guest{
-		Name: c.Node, Claim: hex.EncodeToString(claim[:]), PeerAddr: c.PeerAddr, GossipAddr: c.GossipAddr,
+		Name: c.Node, Claim: hex.EncodeToString(secretHash[:]), PeerAddr: c.PeerAddr, GossipAddr: c.GossipAddr,
 	})
 	if err != nil {
 		return c, "", err

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// keptOpen is a listener whose Close only ends Accept. New connections wait for the next server.
+// keptOpen lets the setup's HTTP server shut down without closing its port. Close only interrupts Accept, so new
+// connections wait in the system's backlog until the node's server takes the port over.
 type keptOpen struct {
 	Port
 	accepting sync.Mutex
@@ -19,7 +20,8 @@ func (l *keptOpen) Accept() (net.Conn, error) {
 	return l.Port.Accept()
 }
 
-// Close waits for a running Accept, which may have checked the deadline already.
+// Close interrupts Accept with a deadline in the past. It then waits for a running Accept to return, because that call
+// may have checked the deadline already, and could still take a connection.
 func (l *keptOpen) Close() error {
 	if err := l.SetDeadline(time.Unix(1, 0)); err != nil {
 		return err

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// newSchool is the way that founds a school.
+// newSchool serves the setup mode that creates a new school.
 func (s *Server) newSchool(r *web.Request) error {
 	page := ui.SetupNew{Now: r.Began}
 	if isRead(r) {
@@ -31,7 +31,7 @@ func (s *Server) newSchool(r *web.Request) error {
 	if len(wrong) > 0 {
 		return s.pages.Send(r, http.StatusUnprocessableEntity, page)
 	}
-	if err := s.found(r, school, form.Get("password")); err != nil {
+	if err := s.foundSchool(r, school, form.Get("password")); err != nil {
 		var status int
 		page.Obstacle, status = s.obstacle(err)
 		return s.pages.Send(r, status, page)
@@ -39,7 +39,7 @@ func (s *Server) newSchool(r *web.Request) error {
 	return nil
 }
 
-// readSchool returns the school of a form without the hash of the password, and the names of the invalid fields.
+// readSchool returns the settings in a form, except for the password hash, and the names of the invalid fields.
 func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 	text := func(name string) string { return strings.TrimSpace(form.Get(name)) }
 	check := func(name string, valid bool) {
@@ -84,8 +84,8 @@ func isAdmin(name, email string) bool {
 	return attendance.SystemCommand("setup", "setup", user).Check() == nil
 }
 
-// found ends the setup with the request to found a school.
-func (s *Server) found(r *web.Request, school choices.Founding, secret string) error {
+// foundSchool ends the setup, and stores the request to create a school. The node creates it when it starts.
+func (s *Server) foundSchool(r *web.Request, school choices.Founding, secret string) error {
 	c, err := s.propose(r.HTTP)
 	if err != nil {
 		return err
@@ -98,5 +98,5 @@ func (s *Server) found(r *web.Request, school choices.Founding, secret string) e
 		return err
 	}
 	c.Founding = &school
-	return s.finish(r, ending{choices: c, key: key, first: newFirstSignIn(school.AdminEmail, secret)})
+	return s.finish(r, outcome{choices: c, key: key, first: newFirstSignIn(school.AdminEmail, secret)})
 }

@@ -26,21 +26,21 @@ import (
 const (
 	// maxBackup bounds an upload in bytes. The free space of the disk is the real limit.
 	maxBackup = 1 << 40
-	// uploadPatience is how long an upload may make no progress.
-	uploadPatience = 30 * time.Second
-	// restoreCopies is how many files of the state's size the node needs room for while it restores.
+	// uploadIdleTimeout is how long an upload may make no progress.
+	uploadIdleTimeout = 30 * time.Second
+	// restoreCopies is the disk space that a restore needs, as a multiple of the state's size.
 	restoreCopies = 3
 )
 
 // Restored describes the backup that a node has restored, for the final setup page.
 type Restored struct {
 	At     time.Time // of its last change, in the school's zone
-	NewKey bool      // the node's backups have another key
+	NewKey bool      // new backups are encrypted with another key than the restored one
 }
 
 var errNoFile = errors.New("the form has no backup")
 
-// spaceError means that the disk needs so many more bytes.
+// spaceError reports how many bytes of free disk space are missing.
 type spaceError struct{ missing uint64 }
 
 func (e spaceError) Error() string {
@@ -52,7 +52,8 @@ type keyError struct{ id store.Fingerprint }
 
 func (e keyError) Error() string { return "the backup needs the key " + e.id.String() }
 
-// restoreSchool is the way that restores a backup. It checks the file completely, and leaves it for the node.
+// restoreSchool serves the setup mode that restores a backup. It verifies the whole file, and stores it for the node,
+// which restores it when it starts.
 func (s *Server) restoreSchool(r *web.Request) error {
 	page := s.restorePage(r)
 	if isRead(r) {
@@ -65,7 +66,7 @@ func (s *Server) restoreSchool(r *web.Request) error {
 	}
 
 	// A browser shows the response only after it has sent everything.
-	if _, err := io.Copy(io.Discard, steadyReader{r, r.HTTP.Body}); err != nil {
+	if _, err := io.Copy(io.Discard, idleTimeoutReader{r, r.HTTP.Body}); err != nil {
 		s.Log.Warn("upload of a backup was interrupted", "error", err)
 	}
 	r.WriteWithin(web.ResponseTimeout)
@@ -76,8 +77,9 @@ func (s *Server) restoreSchool(r *web.Request) error {
 	return s.pages.Send(r, status, page)
 }
 
-// restorePage returns the empty form. It offers the backups on this machine's disks: the package mounts the USB disk
-// for the service alone, so a browser cannot pick a file from it. On a hosted machine they are other schools'.
+// restorePage returns the empty form, which lists the backups found on this machine's disks. The list is needed because
+// the Debian package mounts a USB disk for the service alone, so a browser cannot select a file from it. A hosted
+// school gets no list, because the backups on its machine belong to other schools.
 func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
 	if s.Front.Hosting.IsOn() {
 		return page
@@ -113,7 +115,8 @@ func refusalOf(err error) (string, any) {
 	return "", nil
 }
 
-// receiveAndFinish reads the form, and ends the setup if its backup can be restored. It puts the answers into page.
+// receiveAndFinish reads the form, and ends the setup if its backup can be restored. It stores the form's values in
+// page, so that the form can be shown again after an error.
 func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
 	s.uploading.Lock()
 	defer s.uploading.Unlock()
@@ -142,15 +145,16 @@ func (s *Server) receiveAndFinish(r *web.Request, page *ui.SetupRestore) error {
 	if err != nil {
 		return err
 	}
-	// Storing the choices syncs the directory. The backup brings the school's time zone.
+	// The rename becomes durable when finish stores the choices, which syncs the directory.
 	if err := os.Rename(file.Name(), choices.BackupPath(s.Dir)); err != nil {
 		return err
 	}
+	// UTC is a placeholder, because the backup contains the school's time zone.
 	c.Founding = &choices.Founding{Restore: true, TimeZone: "UTC"}
-	return s.finish(r, ending{choices: c, key: key})
+	return s.finish(r, outcome{choices: c, key: key})
 }
 
-// receive streams the backup of a form into a file, and reads the other answers. An upload wins over a found backup.
+// receive reads the form, and writes the backup to file: the uploaded one, or else the one selected from page.Found.
 func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) error {
 	form, err := r.HTTP.MultipartReader()
 	var size int64
@@ -160,13 +164,13 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 		if part, err = form.NextPart(); err != nil {
 			break
 		}
-		switch in := (steadyReader{r, part}); part.FormName() {
+		switch in := (idleTimeoutReader{r, part}); part.FormName() {
 		case "cluster_key":
 			page.Key, err = readText(in)
 		case "found":
 			found, err = readText(in)
 		case "backup":
-			size, err = io.Copy(sparingWriter{s, file}, in)
+			size, err = io.Copy(spaceCheckingWriter{s, file}, in)
 		}
 	}
 
@@ -191,7 +195,7 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 	for i, f := range page.Found {
 		page.Found[i].Chosen = f.Path == found
 	}
-	return copyFile(sparingWriter{s, file}, found)
+	return copyFile(spaceCheckingWriter{s, file}, found)
 }
 
 func readText(r io.Reader) (string, error) {
@@ -212,31 +216,34 @@ func copyFile(w io.Writer, path string) error {
 	return err
 }
 
-// steadyReader reads a part of a body, whose deadline starts again with each read.
-type steadyReader struct {
+// idleTimeoutReader reads from a request's body, and extends the deadline before each read. A slow upload may therefore
+// take any time, as long as it makes progress.
+type idleTimeoutReader struct {
 	request *web.Request
 	part    io.Reader
 }
 
-func (r steadyReader) Read(p []byte) (int, error) {
-	r.request.ReadWithin(uploadPatience)
+func (r idleTimeoutReader) Read(p []byte) (int, error) {
+	r.request.ReadWithin(uploadIdleTimeout)
 	return r.part.Read(p)
 }
 
-// sparingWriter writes to the disk of the data directory as long as that has the room that a node needs.
-type sparingWriter struct {
+// spaceCheckingWriter writes to a file in the data directory. It fails once the disk has less free space than a node
+// needs.
+type spaceCheckingWriter struct {
 	server *Server
 	file   io.Writer
 }
 
-func (w sparingWriter) Write(p []byte) (int, error) {
+func (w spaceCheckingWriter) Write(p []byte) (int, error) {
 	if err := w.server.needSpace(0); err != nil {
 		return 0, err
 	}
 	return w.file.Write(p)
 }
 
-// needSpace returns a spaceError unless the disk has room for so many bytes and a running node.
+// needSpace returns a spaceError unless the disk has room for the given bytes, in addition to what a running node
+// needs.
 func (s *Server) needSpace(bytes uint64) error {
 	const forFounding = 256 << 20 // the first files of the node, and what a restore leaves spare
 	free, err := datadir.Free(s.Dir)
@@ -246,7 +253,8 @@ func (s *Server) needSpace(bytes uint64) error {
 	return err
 }
 
-// checkBackup checks a backup as its restore will, and returns the cluster key for the restored school.
+// checkBackup verifies a backup as the restore will, and returns the cluster key for the restored school. typed is the
+// key that the user has entered.
 func (s *Server) checkBackup(ctx context.Context, file io.ReaderAt, typed string) (string, error) {
 	whole := func() io.Reader { return io.NewSectionReader(file, 0, maxBackup) }
 	// The digest comes first, so that a damaged header is not taken for another key or version.
@@ -279,8 +287,8 @@ func (s *Server) checkBackup(ctx context.Context, file io.ReaderAt, typed string
 	return key, err
 }
 
-// clusterKey returns the content of the key file for what was typed: the groups of a recovery sheet, or the content of
-// a key file. An empty text means a new key, for a backup that needs none.
+// clusterKey converts the user's input to the content of a key file. The input is either that content, or the groups of
+// characters on a printed recovery sheet. For empty input it generates a new key, which suits an unencrypted backup.
 func clusterKey(typed string) (string, error) {
 	if strings.TrimSpace(typed) == "" {
 		return transport.GenerateKey(rand.Reader)

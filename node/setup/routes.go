@@ -16,16 +16,16 @@ import (
 
 const firstPath = "/setup"
 
-// way is one answer to the question what this machine is for.
-type way struct {
-	name    string // last part of its path and of the keys of its texts
+// mode is one way to set up this machine: as a new school, by joining a school, or by restoring a backup.
+type mode struct {
+	name    string // last element of its path, and of the keys of its translated texts
 	maxBody int64  // bytes
 	// serve handles GET, HEAD and POST.
 	serve func(*Server, *web.Request) error
 }
 
-// ways are in the order of the first page.
-var ways = []way{
+// modes lists the setup modes in the order in which the first page shows them.
+var modes = []mode{
 	{"new", maxForm, (*Server).newSchool},
 	{"join", maxForm, (*Server).joinSchool},
 	{"restore", maxBackup, (*Server).restoreSchool},
@@ -65,7 +65,8 @@ func (s *Server) route(r *web.Request) error {
 	return r.Redirect(firstPath)
 }
 
-// guard admits the holder of the link to the pages of the setup.
+// guard serves the setup pages only to a browser that has opened the setup link. It moves the link's secret into a
+// cookie, and checks that cookie on later requests.
 func (s *Server) guard(r *web.Request) error {
 	if query := r.HTTP.URL.Query(); query.Has("key") && isRead(r) {
 		// A link that was typed may be in lower case.
@@ -89,18 +90,18 @@ func (s *Server) guard(r *web.Request) error {
 	return s.admitted(r)
 }
 
-// admitted serves a way, or the first page.
+// admitted serves a mode's page, or the first page, to a browser that guard has admitted.
 func (s *Server) admitted(r *web.Request) error {
 	first := ui.Setup{Lost: s.lost}
-	for _, w := range ways {
-		if w.name == "join" && s.Front.Hosting.IsOn() { // Only the operator adds servers.
+	for _, m := range modes {
+		if m.name == "join" && s.Front.Hosting.IsOn() { // Only the operator adds servers.
 			continue
 		}
-		if r.HTTP.URL.Path == firstPath+"/"+w.name {
-			r.Match(nil, w.maxBody)
-			return w.serve(s, r)
+		if r.HTTP.URL.Path == firstPath+"/"+m.name {
+			r.Match(nil, m.maxBody)
+			return m.serve(s, r)
 		}
-		first.Ways = append(first.Ways, w.name)
+		first.Ways = append(first.Ways, m.name)
 	}
 	if r.HTTP.URL.Path != firstPath || !isRead(r) {
 		return r.Redirect(firstPath)
@@ -108,7 +109,8 @@ func (s *Server) admitted(r *web.Request) error {
 	return s.pages.Send(r, http.StatusOK, first)
 }
 
-// cookieName returns a name of its own for each secret, because the ports of a machine share their cookies.
+// cookieName derives a cookie's name from its secret. Browsers share cookies among all ports of a host, so two nodes on
+// one machine need different names.
 func cookieName(secret string) string {
 	sum := sha256.Sum256([]byte(secret))
 	return "hadir_setup_" + hex.EncodeToString(sum[:4])

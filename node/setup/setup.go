@@ -40,7 +40,7 @@ type Server struct {
 	*site
 	pass     choices.Pass
 	listener Port
-	own      keptOpen // listener, for this server
+	own      keptOpen // wraps listener for the setup's HTTP server
 	lost     bool     // a node has run in this directory, and its data is gone
 
 	joining   sync.Mutex // one token at a time
@@ -156,7 +156,7 @@ func (s *Server) await(ctx context.Context, stopped <-chan error) error {
 	}
 }
 
-// propose returns the name and the addresses for the node of a request.
+// propose chooses the name and the addresses of the new node.
 func (s *Server) propose(r *http.Request) (choices.Choices, error) {
 	given := s.Given
 	given.HTTPAddr = s.pass.Addr

@@ -103,7 +103,7 @@ func TestOnlyTheHolderOfTheLinkIsAdmitted(t *testing.T) {
 	expect(t, exchange(s, "/setup", nil), http.StatusForbidden, "hadir setup-link")
 	expect(t, exchange(s, "/setup?key=", nil), http.StatusForbidden, "does not match")
 	expect(t, exchange(s, "/setup?key="+s.pass.Secret[1:], nil), http.StatusForbidden, "does not match")
-	for _, w := range ways {
+	for _, w := range modes {
 		path := "/setup/" + w.name
 		expect(t, exchange(s, path, nil), http.StatusForbidden, "not set up yet")
 		expect(t, exchange(s, path, schoolForm()), http.StatusForbidden, "not set up yet")

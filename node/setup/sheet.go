@@ -2,10 +2,11 @@ package setup
 
 import "net/http"
 
-// sheetPath is the page of the recovery sheet. The parameter sheetParam makes the first sign-in lead there.
+// sheetPath is the page of the recovery sheet, a printout of the key that decrypts the school's backups. If the first
+// sign-in has the query parameter sheetParam, it redirects there.
 const sheetPath, sheetParam = "/admin/backups/sheet", "sheet"
 
-// toSheet is the response of a sign-in, whose redirect leads to the recovery sheet.
+// toSheet wraps the response to a sign-in, and changes its redirect to the recovery sheet.
 type toSheet struct{ http.ResponseWriter }
 
 // WriteHeader implements http.ResponseWriter.
@@ -16,5 +17,5 @@ func (w toSheet) WriteHeader(status int) {
 	w.ResponseWriter.WriteHeader(status)
 }
 
-// Unwrap serves http.ResponseController.
+// Unwrap returns the wrapped writer, for http.ResponseController.
 func (w toSheet) Unwrap() http.ResponseWriter { return w.ResponseWriter }

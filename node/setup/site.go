@@ -22,11 +22,11 @@ const (
 // Front describes the load balancers or other proxies in front of a node. The zero value means that there are none.
 type Front struct {
 	Trusted web.Proxies
-	Origin  string // the school's address, if a proxy makes its TLS
+	Origin  string // the school's public origin, if a proxy terminates its TLS
 	Hosting hosting.Hosting
 }
 
-// site has what the pages before and after the end of the setup share.
+// site renders pages without a running node. Server, Starting and Welcome share it.
 type site struct {
 	web   web.Config
 	pages pages.Plain

@@ -14,7 +14,7 @@ import (
 // Starting is a node's HTTP handler during startup. Until End is called, it responds to browsers and /readyz that the
 // node is starting. All other requests wait, so that only the running node acknowledges a check-in.
 type Starting struct {
-	site  func() (*site, error) // most starts show no page
+	site  func() (*site, error) // created on first use, because most starts show no page
 	log   *slog.Logger
 	ended chan struct{}
 	node  http.Handler
@@ -26,8 +26,8 @@ func NewStarting(log *slog.Logger, hosted hosting.Hosting) *Starting {
 	return &Starting{site: site, log: log, ended: make(chan struct{})}
 }
 
-// End passes the waiting and all later requests to a node. With nil the start has failed, and they get 503.
-// Call it once.
+// End passes the waiting requests, and all later ones, to the node's handler. A nil handler means that the start has
+// failed, and requests then get status 503. End must be called only once.
 func (s *Starting) End(node http.Handler) {
 	s.node = node
 	close(s.ended)
@@ -85,9 +85,9 @@ func startingRoute(r *http.Request) func(*site, *web.Request) error {
 	if name, isAsset := strings.CutPrefix(path, "/assets/"); isAsset {
 		return func(s *site, r *web.Request) error { return s.pages.SendAsset(r, name) }
 	}
-	// The last page of the setup appears when the node is up.
-	waits := strings.HasPrefix(path, web.Prefix+"/") || strings.HasPrefix(path, firstPath)
-	if !waits && strings.Contains(r.Header.Get("Accept"), "text/html") {
+	// API requests wait for the node. So do the setup's paths, so that its final page appears only when the node is up.
+	mustWait := strings.HasPrefix(path, web.Prefix+"/") || strings.HasPrefix(path, firstPath)
+	if !mustWait && strings.Contains(r.Header.Get("Accept"), "text/html") {
 		return (*site).sendStarting
 	}
 	return nil

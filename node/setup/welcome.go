@@ -20,15 +20,15 @@ const (
 	latePath  = firstPath + "/late"
 	enterPath = firstPath + "/enter"
 
-	// firstSignInLife leaves time to install the certificate.
+	// firstSignInLife is how long a FirstSignIn is valid. It leaves the user time to install the CA certificate first.
 	firstSignInLife = 30 * time.Minute
 )
 
 // FirstSignIn lets the browser that has created the first administrator sign in once without typing the password again.
 // It exists only in the memory of the process. A nil FirstSignIn signs no browser in.
 type FirstSignIn struct {
-	ticket string
-	form   atomic.Pointer[string] // of the sign-in page; nil once it is used or has expired
+	ticket string                 // random value that the browser holds in a cookie
+	form   atomic.Pointer[string] // encoded sign-in form; nil once it is used or has expired
 }
 
 func newFirstSignIn(login, password string) *FirstSignIn {
@@ -64,7 +64,8 @@ func (f *FirstSignIn) isHeldBy(r *http.Request) bool {
 	return err == nil && isSame(cookie.Value, f.ticket)
 }
 
-// redeem returns a request that signs the administrator in, or nil unless r has the unused ticket.
+// redeem uses up the ticket in r, and returns a request that submits the sign-in form for the administrator. It returns
+// nil unless r is a GET request with the unused ticket.
 func (f *FirstSignIn) redeem(r *http.Request) *http.Request {
 	if r.Method != http.MethodGet || !f.isHeldBy(r) {
 		return nil

@@ -31,16 +31,19 @@ var (
 
 const byteOrderMark = "\ufeff"
 
-// A line has a byte order mark if files were joined.
+// lineEnds converts line endings to \n. It also removes a byte order mark at the start of a line, which appears when
+// files are concatenated.
 var lineEnds = strings.NewReplacer("\r\n"+byteOrderMark, "\n", "\n"+byteOrderMark, "\n", "\r\n", "\n", "\r", "\n")
 
-// Decode returns the text of a file, with \n between its lines, or ErrEncoding. Unless the file is UTF-16, all other
-// bytes stay as they are: a webhook signs with the bytes of its secret.
+// Decode returns the text of a file with \n line endings, or ErrEncoding. It converts UTF-16 to UTF-8. In any other
+// file, it leaves even invalid UTF-8 unchanged, because a webhook signs with the exact bytes of its secret.
 func Decode(file []byte) (string, error) {
 	text := string(file)
 	isMarked := strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff")
 	zeros := strings.Count(text, "\x00")
-	if !isMarked && zeros > 0 && zeros != len(text)/2 { // PowerShell's >> adds UTF-16 to any file
+	// In ASCII text encoded as UTF-16, every second byte is zero. Any other share of zeros suggests mixed encodings, as
+	// when PowerShell's >> appends UTF-16 to a UTF-8 file.
+	if !isMarked && zeros > 0 && zeros != len(text)/2 {
 		return "", ErrEncoding
 	}
 	if isMarked || zeros > 0 {
@@ -75,8 +78,8 @@ func Read(path string) (string, error) {
 
 var comment = regexp.MustCompile(`(^|\s)#.*`)
 
-// ReadValues returns the text of a file with one key, token or URL a line. It removes comments and the space around
-// values, and keeps the numbers of the lines.
+// ReadValues returns the text of a file that has one key, token or URL on each line. It removes comments and the space
+// around values. Empty lines remain, so that line numbers in errors match the file.
 func ReadValues(path string) (string, error) {
 	text, err := Read(path)
 	if err != nil {
@@ -89,7 +92,7 @@ func ReadValues(path string) (string, error) {
 	return strings.Join(lines, "\n"), nil
 }
 
-// ReadValue returns the only value of such a file.
+// ReadValue is like ReadValues for a file that must contain exactly one value.
 func ReadValue(path string) (string, error) {
 	text, err := ReadValues(path)
 	if err != nil {
@@ -109,8 +112,8 @@ func isBlank(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, 
 
 var blankLines = regexp.MustCompile(`^([ \t]*\n)+|(\n[ \t]*)+$`)
 
-// readPassword returns the bytes of a file, and its text without the blank lines around it. A password has no
-// comments, because it may contain any sign.
+// readPassword returns a file's raw bytes without the final line ending, and its decoded text without the blank lines
+// around it. It does not remove comments, because a password may contain #.
 func readPassword(path string) (raw, text string, err error) {
 	file, err := os.ReadFile(path)
 	if err != nil {
@@ -131,7 +134,8 @@ func readPassword(path string) (raw, text string, err error) {
 	return raw, text, nil
 }
 
-// ReadNewPassword returns a password to set. It refuses one that differs from what a person sees in the file.
+// ReadNewPassword reads a password that is about to be set. It returns an error if the user could not retype the
+// password from what an editor shows, for example because of a trailing space.
 func ReadNewPassword(path string) (string, error) {
 	_, text, err := readPassword(path)
 	switch {
@@ -149,14 +153,15 @@ func ReadNewPassword(path string) (string, error) {
 	return "", fmt.Errorf("%s %w", path, err)
 }
 
-// isInvisible reports whether a character shows as nothing, or as a space that it is not. Emoji contain the joiner.
+// isInvisible reports whether a character is invisible, or only looks like an ordinary space. The zero-width joiner is
+// allowed, because emoji contain it.
 func isInvisible(r rune) bool {
 	const joiner = '\u200d'
 	return r != ' ' && r != joiner && (isBlank(r) || unicode.IsControl(r))
 }
 
-// ReadPasswords returns what a file may mean as a password to sign in with, the likeliest first: its text, the text
-// without space around it, and its bytes, which is what hadir 0.2.0 sets from the same file.
+// ReadPasswords returns the passwords to try for a sign-in with a password file, the likeliest first. They are the
+// file's text, that text without surrounding space, and the raw bytes, which hadir 0.2.0 used when it set a password.
 func ReadPasswords(path string) ([]string, error) {
 	raw, text, err := readPassword(path)
 	if err != nil && raw == "" { // A file that cannot be decoded still has its raw reading.
