@@ -39,11 +39,12 @@ func (c Client) RecordsSince(ctx context.Context, since time.Time) ([]Attendance
 	return list(ctx, c, "/api/v1/attendances", url.Values{"limit": {"200"}}, isOlder)
 }
 
-// Decision is the response to a check-in.
+// Decision is the response to a check-in. Status is accepted, duplicate, review, rejected, or queued if the node has
+// stored the check-in but the cluster has not decided it yet.
 type Decision struct {
 	Status     string      `json:"status"`
 	Key        string      `json:"key"`
-	Seq        uint64      `json:"seq"` // of the event
+	Seq        uint64      `json:"seq"` // sequence number of the decision's event
 	Attendance *Attendance `json:"attendance"`
 	DeltaMS    *int64      `json:"delta_ms"`
 	Code       string      `json:"code"`

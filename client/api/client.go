@@ -202,7 +202,8 @@ func (p *Problem) Error() string {
 	return s
 }
 
-// Problem returns the response as a problem. Only the status is set if a proxy sent it.
+// Problem decodes the response as a Problem. If the body is not JSON, such as the error page of a proxy, only Status is
+// set.
 func (r *Response) Problem() *Problem {
 	p := &Problem{}
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err == nil && strings.HasSuffix(kind, "json") {
@@ -223,8 +224,8 @@ func (c Client) List(ctx context.Context, path string, query url.Values) ([]json
 	return list(ctx, c, path, query, func(json.RawMessage) bool { return false })
 }
 
-// list reads a list page by page, to its end or to the first item for which stop returns true.
-// A query with the parameter after continues in that parameter, others in cursor.
+// list reads a list page by page, to its end or to the first item for which stop returns true. It sends each
+// next_cursor in the parameter "after" if the query has that parameter, and otherwise in "cursor".
 func list[T any](ctx context.Context, c Client, path string, query url.Values, stop func(T) bool) ([]T, error) {
 	q := url.Values{"limit": {"100"}}
 	maps.Copy(q, query)

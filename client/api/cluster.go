@@ -43,7 +43,7 @@ type Health struct {
 	FailureTolerance int  `json:"failure_tolerance"`
 }
 
-// Refusal is a node that runs, but that the answering node cannot talk to.
+// Refusal describes a running node that the responding node cannot talk to, and why.
 type Refusal struct {
 	NodeID string `json:"node_id"`
 	Cause  string `json:"cause"`
@@ -66,9 +66,9 @@ type Node struct {
 	Applied       uint64   `json:"applied"`
 	Seq           uint64   `json:"seq"`
 	Lag           uint64   `json:"lag"`
-	Outbox        int      `json:"outbox"` // check-ins in its outbox
+	Outbox        int      `json:"outbox"` // number of its queued check-ins
 	Version       string   `json:"version"`
-	Stall         string   `json:"stall"` // why its work stands still
+	Stall         string   `json:"stall"` // why it makes no progress, or ""
 	Damaged       bool     `json:"damaged"`
 	LogWriteMS    float64  `json:"log_write_ms"` // typical duration of a synced log write; 0 if unknown
 	SlowDisk      bool     `json:"slow_disk"`
@@ -166,7 +166,7 @@ func (c Client) Remove(ctx context.Context, node string) (removed string, err er
 	return out.Removed, err
 }
 
-// Comparison has the hashes of all nodes at one index.
+// Comparison contains the hashes of all nodes at one Raft index.
 type Comparison struct {
 	Nodes []Hashes        `json:"items"`
 	Raw   json.RawMessage `json:"-"` // the response body

@@ -6,7 +6,8 @@ import (
 	"net/http"
 )
 
-// Export is the state of an export to a SQL database.
+// Export is the state of an export, which copies the cluster's events to a SQL database. Watermark is the sequence
+// number up to which all events are exported.
 type Export struct {
 	Target    string `json:"target"`
 	State     string `json:"state"`
@@ -27,7 +28,8 @@ func (c Client) Exports(ctx context.Context) ([]Export, error) {
 	return out.Items, err
 }
 
-// ExportReport is the comparison of a SQL database with the events.
+// ExportReport is the comparison of a SQL database with the events. Parked counts the events that the database has
+// refused, and Missing counts those that were pruned before they were exported.
 type ExportReport struct {
 	Target    string `json:"target"`
 	Watermark uint64 `json:"watermark"`
@@ -67,7 +69,9 @@ func (c Client) VerifyExport(ctx context.Context, target string) (r ExportReport
 	return r, err
 }
 
-// ResetExport decides how an export that has stopped continues, and returns the decision.
+// ResetExport resumes an export that has stopped, and returns what the node has decided to do. If how is "empty", the
+// node empties the database and exports all events again. If it is "retire", the node forgets the target. If it is "",
+// the node chooses.
 func (c Client) ResetExport(ctx context.Context, target, how string) (string, error) {
 	in := map[string]string{"target": target}
 	if how != "" {

@@ -32,7 +32,8 @@ const (
 	maxJobOutage = 30 * time.Second
 )
 
-// AwaitJob waits until a job is done and decodes its result. It calls progress whenever that is known.
+// AwaitJob waits until a job is done and decodes its result. It calls progress after each poll that reports the job's
+// progress.
 func (c Client) AwaitJob(ctx context.Context, job Job, result any, progress func(done, of int)) error {
 	path := "/api/v1/jobs/" + job.ID
 	for reached := time.Now(); ; {

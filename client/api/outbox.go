@@ -15,8 +15,8 @@ type OutboxImport struct {
 	} `json:"errors"`
 }
 
-// ImportOutbox sends sealed check-ins from the outbox of another node, in the format of hadir
-// outbox export.
+// ImportOutbox submits check-ins that were rescued from the outbox of a lost node. The outbox is where a node stores
+// check-ins until the cluster decides them. Each entry is a signed line of the output of hadir outbox export.
 func (c Client) ImportOutbox(ctx context.Context, entries []string) (out OutboxImport, err error) {
 	err = c.Call(ctx, http.MethodPost, "/api/v1/queue/import", "", map[string]any{"entries": entries}, &out)
 	return out, err

@@ -36,13 +36,14 @@ type User struct {
 	Identifiers []Identifier `json:"identifiers"`
 }
 
-// Identifier is a name or a number of a user.
+// Identifier is a value that identifies a user, such as a login name, a student number (kinds nis and nisn), a staff
+// number (nip) or a card.
 type Identifier struct {
 	Kind  string `json:"kind"`
 	Value string `json:"value"`
 }
 
-// SignsInAs reports whether the user can sign in with a text.
+// SignsInAs reports whether the user can sign in with login.
 func (u User) SignsInAs(login string) bool {
 	return strings.EqualFold(u.Email, login) || slices.ContainsFunc(u.Identifiers, func(id Identifier) bool {
 		return slices.Contains([]string{"login", "nis", "nisn", "nip"}, id.Kind) && strings.EqualFold(id.Value, login)
@@ -109,8 +110,7 @@ func (c Client) Me(ctx context.Context) (User, error) {
 	return out.User, err
 }
 
-// UserByLogin returns the user who signs in with a text. ok is false when the caller can
-// see no such user.
+// UserByLogin returns the user who signs in with login. ok is false when the caller can see no such user.
 func (c Client) UserByLogin(ctx context.Context, login string) (u User, ok bool, err error) {
 	// A strong read includes what another node has just decided.
 	q := url.Values{"q": {login}, "consistency": {"strong"}}
@@ -132,7 +132,7 @@ type NewUser struct {
 	Password    string       `json:"password,omitempty"`
 }
 
-// AddUser creates a user. It is idempotent under one key.
+// AddUser creates a user. A retry with the same idempotency key creates no second user.
 func (c Client) AddUser(ctx context.Context, key string, n NewUser) (u User, err error) {
 	err = c.Call(ctx, http.MethodPost, "/api/v1/users", key, n, &u)
 	return u, err

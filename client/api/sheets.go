@@ -8,8 +8,8 @@ import (
 // SheetChoice states how an import reads one sheet. A nil field leaves the decision to the import.
 type SheetChoice struct {
 	Read     *bool   `json:"read,omitempty"`      // false leaves the sheet out
-	Class    *string `json:"class,omitempty"`     // of all its pupils
-	NoHeader bool    `json:"no_header,omitempty"` // its first line is a person
+	Class    *string `json:"class,omitempty"`     // the class of all pupils on the sheet
+	NoHeader bool    `json:"no_header,omitempty"` // the first row is a person, not column titles
 }
 
 // SheetChoices contains choices by the name of a sheet. The name "*" applies to every sheet.

@@ -61,7 +61,7 @@ func (c Client) Dial(ctx context.Context, dialer websocket.Dialer, query url.Val
 // Socket is a connection to the stream.
 type Socket struct{ conn *websocket.Conn }
 
-// Stream connects to the stream like Dial. header has names and values in turn.
+// Stream connects to the stream like Dial. header alternates between header names and their values.
 func (c Client) Stream(ctx context.Context, query url.Values, header ...string) (*Socket, error) {
 	h := make(http.Header)
 	for i := 0; i < len(header); i += 2 {

@@ -14,17 +14,17 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// FanoutConfig is what Fanout needs.
+// FanoutConfig configures [Fanout]. In this file, a client is a WebSocket connection to the event stream.
 type FanoutConfig struct {
 	Leader   api.Client    // receives the check-ins
 	Watch    []api.Client  // nodes that the clients connect to, in turn
-	Users    []uint64      // to check in
-	Clients  int           // all of them receive all events
-	Slow     int           // how many of them never read
-	Timed    int           // about how many of the others read at once and measure delays; 0: all
+	Users    []uint64      // the users who check in
+	Clients  int           // number of clients; each subscribes to all events
+	Slow     int           // how many clients never read
+	Timed    int           // about how many clients read immediately and measure delays; 0: all that read
 	Rate     int           // check-ins per second, independent of the responses
 	Duration time.Duration // of each of the two loads, without clients and with them
-	Settle   time.Duration // between connecting and reading the memory use; 0: 3 s
+	Settle   time.Duration // pause after connecting, before memory use is measured; 0: 3 s
 	Grace    time.Duration // bounds the wait for the last events and for the end of slow clients; 0: 20 s
 }
 
@@ -38,7 +38,7 @@ type FanoutResult struct {
 	// Sent and Failed count the check-ins of the load with clients.
 	Sent   int `json:"sent"`
 	Failed int `json:"failed"`
-	// AckAlone is the response time of a check-in without clients, Ack with them.
+	// AckAlone is the response time of a check-in while no client is connected. Ack is the same with clients.
 	AckAlone Percentiles `json:"ack_alone_ms"`
 	Ack      Percentiles `json:"ack_ms"`
 	// ServerAlone and Server are the same latencies as the node measures them. The latencies above also include the
@@ -50,8 +50,8 @@ type FanoutResult struct {
 	Missing   int `json:"missing"`
 	Gaps      int `json:"gaps"`
 	Broken    int `json:"broken"` // connections that ended too early
-	// SendToFrame is the time from the request of a check-in to its event at a timed client.
-	// AckToFrame is the time from its response, 0 if the event came first.
+	// SendToFrame is the time from sending a check-in until a timed client receives its event. AckToFrame is measured
+	// from the check-in's response instead, and is 0 if the event arrived first.
 	SendToFrame Percentiles  `json:"send_to_frame_ms"`
 	AckToFrame  Percentiles  `json:"ack_to_frame_ms"`
 	Nodes       []FanoutNode `json:"nodes"`
@@ -92,8 +92,8 @@ const (
 	checkInRoute  = "/api/v1/checkins"
 )
 
-// Fanout measures check-ins without clients, then connects the clients, and measures check-ins
-// again.
+// Fanout measures how fast the events of check-ins reach many stream clients, and how much those clients slow down the
+// check-ins. It first sends check-ins without clients, then connects the clients, and sends check-ins again.
 func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 	cfg.Settle = cmp.Or(cfg.Settle, 3*time.Second)
 	cfg.Grace = cmp.Or(cfg.Grace, 20*time.Second)
@@ -222,7 +222,7 @@ func (cfg FanoutConfig) mode(i int) readMode {
 // checkIns are the check-ins of one load.
 type checkIns struct {
 	decided []*load.Op
-	failed  int // number of the others
+	failed  int // number of check-ins without a decision
 	took    time.Duration
 	ack     Percentiles // response times of the decided ones
 	server  Quantiles   // the same, measured by the node

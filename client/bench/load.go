@@ -14,14 +14,14 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// Config is what Run needs.
+// Config configures [Run].
 type Config struct {
-	Clients  int // each is one closed loop
+	Clients  int // number of concurrent clients
 	Duration time.Duration
-	// Send sends the next check-in of a client, counted from 0, and returns the HTTP status of the
-	// response. Each client has one call at a time.
+	// Send sends the next check-in of a client, and returns the HTTP status of the response. Clients are numbered from
+	// 0. Calls for the same client never overlap.
 	Send func(ctx context.Context, client int) (status int, err error)
-	// Nodes are asked for their metrics. Optional: the result has no usage.
+	// Nodes are the nodes whose metrics make up Result.Usage. Optional: without them, the usage is zero.
 	Nodes []api.Client
 }
 
@@ -63,7 +63,7 @@ const failurePause = 10 * time.Millisecond
 
 // Run runs one measurement.
 func Run(ctx context.Context, cfg Config) (Result, error) {
-	before, _ := usage(ctx, cfg.Nodes) // an error comes again at the end
+	before, _ := usage(ctx, cfg.Nodes) // If it fails, the second call fails too, and Usage stays nil.
 	runCtx, cancel := context.WithTimeout(ctx, cfg.Duration)
 	defer cancel()
 	all := make([]client, cfg.Clients)
@@ -84,9 +84,9 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	return r, ctx.Err()
 }
 
-// client is one closed loop. Only its goroutine uses it.
+// client holds the results of one client. Only the goroutine that runs its loop uses it.
 type client struct {
-	took   []time.Duration // of decisions
+	took   []time.Duration // response times of the decided check-ins
 	status map[int]int
 	failed int
 	last   error
@@ -135,9 +135,9 @@ func sum(all []client, took time.Duration) Result {
 	return r
 }
 
-// CheckIns returns a Send for hadir. Each client is a device of its own and stays with one node,
-// unless there are fewer clients than nodes: then they go from node to node. next is called
-// concurrently.
+// CheckIns returns a function for Config.Send. Client i sends as devices[i], always to the same node. If there are
+// fewer clients than nodes, the requests rotate over the nodes instead. next returns the check-in to send, and is
+// called concurrently.
 func CheckIns(devices []api.Client, nodes []string, next func() api.CheckIn) func(context.Context, int) (int, error) {
 	var sent atomic.Int64
 	return func(ctx context.Context, client int) (int, error) {

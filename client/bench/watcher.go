@@ -23,7 +23,7 @@ type watcher struct {
 	received []uint32      // time of each event, in microseconds since the start
 	gaps     int           // events that did not follow the previous one
 	newest   atomic.Uint64 // seq of the latest event
-	err      error         // that ended the connection
+	err      error         // why the connection ended
 }
 
 // stalledBuffer is the receive buffer of a client that does not read.
@@ -33,14 +33,14 @@ const stalledBuffer = 16 << 10
 type readMode int
 
 const (
-	timed   readMode = iota // at once; its delays are measured
-	batched                 // every batchEvery, all that has arrived
+	timed   readMode = iota // immediately, so that its delays can be measured
+	batched                 // once per batchEvery, everything that has arrived
 	stalled                 // never
 )
 
 // batchEvery is the pause between the reads of a batched client. Reading a single frame costs the benchmark about as
-// much as sending it costs the node, and both share one machine: a thousand clients that read at once would measure
-// each other.
+// much as sending it costs the node, and both share one machine: if a thousand clients read immediately, the result
+// would mostly show the benchmark's own load.
 const batchEvery = 100 * time.Millisecond
 
 type batchedConn struct{ net.Conn }
@@ -80,7 +80,7 @@ func watch(ctx context.Context, as api.Client, mode readMode) (*watcher, error) 
 	return &watcher{conn: conn, timed: mode == timed}, nil
 }
 
-// headSize covers the type and the seq of a frame.
+// headSize is the number of bytes at the start of a frame that contain its type and its sequence number.
 const headSize = 48
 
 // read records events until the connection ends.

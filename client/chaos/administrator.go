@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/plan"
 )
 
-// administrator injects the faults that need an administrator, and passes the others to the
-// target.
+// administrator injects the two faults that need API requests by an administrator: resetting the exports, and removing
+// a node. It passes all other faults to the target.
 type administrator struct {
 	*run
 	removed sync.Map // nodes that were removed from the cluster
@@ -71,7 +71,8 @@ func (a *administrator) resetExports(ctx context.Context) error {
 	return nil
 }
 
-// awaitRecorded waits until a node that cannot reach the others has recorded a check-in.
+// awaitRecorded waits until a node that cannot reach the others has queued a check-in in its outbox. The removal then
+// also tests that a removed node hands over its queued check-ins.
 func (a *administrator) awaitRecorded(ctx context.Context, node string) error {
 	return api.Await(ctx, func() error {
 		v, err := a.nodes[node].Cluster(ctx)

@@ -40,8 +40,8 @@ type Config struct {
 	Target *target.Target
 	// Admin connects to the target's load balancer with an administrator's session.
 	Admin api.Client
-	// SignIn signs the administrator in again. If it is set, the run ends with a restore, which
-	// needs a target that may lose all its data and ends every session.
+	// SignIn signs the administrator in again. If it is set, the run ends with a test of backup and restore. That test
+	// deletes the data of all nodes, and ends every session.
 	SignIn   func(context.Context) (api.Client, error)
 	Seed     uint64
 	Duration time.Duration // of the load; slow faults may extend it by up to 30 s
@@ -65,9 +65,9 @@ const (
 	dismissTimeout = 30 * time.Second
 	judgeTimeout   = 5 * time.Minute
 
-	pollEvery   = 250 * time.Millisecond // of the monitor
+	pollEvery   = 250 * time.Millisecond // how often the monitor polls each node
 	pollTimeout = time.Second
-	maxOverrun  = 30 * time.Second // of the load, if faults take longer than planned
+	maxOverrun  = 30 * time.Second // how much longer the load may run if faults are slow
 )
 
 // run is the state of one run.
@@ -86,9 +86,9 @@ type run struct {
 	faults      *faults
 	began       time.Time
 	timeline    []report.Second
-	counts      load.Counts // at the end of the last second
-	reads       load.Reads  // likewise
-	strongReads load.Reads  // likewise
+	counts      load.Counts // totals at the previous tick, like the next two fields
+	reads       load.Reads
+	strongReads load.Reads
 }
 
 // Run runs the load and the faults, and returns the report. It returns an error if the run ends without a result. All
@@ -191,7 +191,7 @@ func (c *run) newestEvent(ctx context.Context) (uint64, error) {
 	return v.Self().Seq, nil
 }
 
-// rounds returns how many administrators the run revokes, and how many people it erases.
+// rounds returns the number of rounds for package revoke. Each round revokes one administrator and erases one person.
 func (c *run) rounds() int { return min(len(c.plan), revoke.MaxRounds) }
 
 // roundTimes returns when the rounds begin: during the faults of evenly spread episodes.
@@ -202,7 +202,7 @@ func (c *run) roundTimes() (times []time.Time) {
 	return times
 }
 
-// dismiss deactivates the administrators of the run, also after its context has ended.
+// dismiss deactivates the administrators that the run has created. It works even after the run's context has ended.
 func (c *run) dismiss() error {
 	ctx, cancel := context.WithTimeout(context.Background(), dismissTimeout)
 	defer cancel()

@@ -13,8 +13,8 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
-// awaitQueues waits until all outboxes and Redis queues are empty. Check-ins that were set aside
-// are never decided, so they make it fail when ctx ends.
+// awaitQueues waits until no check-in is queued, either in a node's outbox or in Redis. A check-in that a node has set
+// aside is never decided, so awaitQueues then fails when ctx ends.
 func (c *run) awaitQueues(ctx context.Context) error {
 	return api.Await(ctx, func() error {
 		var q struct {
@@ -47,12 +47,14 @@ func (c *run) awaitQueues(ctx context.Context) error {
 	})
 }
 
-// maxStall is how long a majority may need for a decision while the fault of a minority stays.
+// maxStall is how long the healthy majority may take to decide a check-in while one node is faulty.
 const maxStall = 30 * time.Second
 
-// awaitDecision waits until a node other than the faulty one gets a check-in decided that began after a time, for at
-// most maxStall. A leader behind a firewall still decides its own check-ins, and a retry may read such a decision on
-// any node, so only first tries count.
+// awaitDecision waits until the majority makes progress, for at most maxStall. Progress is a decided check-in that was
+// sent after since, and that a node other than the faulty one has handled.
+//
+// Only first tries count. A faulty leader behind a firewall still decides the check-ins that it receives, and a retry
+// on a healthy node could return such a decision.
 func (c *run) awaitDecision(ctx context.Context, faulty string, since time.Time) error {
 	isProgress := func(op *load.Op) bool {
 		return !op.Start.Before(since) && len(op.Tries) == 1 && op.Answer.Sync.HandledBy != faulty
@@ -92,8 +94,8 @@ func pauses(timeline []report.Second, nodes int) (longest time.Duration, long []
 	return longest, long
 }
 
-// checkStreams waits until every follower has received all events, stops them, and compares
-// what they received with the log.
+// checkStreams waits until every stream client has received all events, stops them, and compares what they received
+// with the log.
 func (c *run) checkStreams(ctx context.Context, r *report.Report) (faults []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, streamsTimeout)
 	defer cancel()

@@ -14,7 +14,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// injector injects and undoes faults. target.Target is one.
+// injector injects and undoes faults. A part is the name of a node or of a service, such as Redis. *target.Target
+// implements injector.
 type injector interface {
 	Begin(ctx context.Context, part string, kind plan.Kind) error
 	End(ctx context.Context, part string) error
@@ -26,7 +27,7 @@ type faults struct {
 	nodes  []string
 	leader func() string // "" while there is no leader
 	began  time.Time
-	// progress waits until a node other than the faulty one gets a check-in decided that began after a time.
+	// progress waits until the other nodes have decided a check-in; see run.awaitDecision.
 	progress func(faulty string, since time.Time) error
 
 	mu     sync.Mutex
@@ -37,7 +38,7 @@ type faults struct {
 const (
 	beginTimeout = 20 * time.Second
 	endTimeout   = 45 * time.Second
-	minDuration  = time.Second // of a fault that was slow to begin
+	minDuration  = time.Second // a fault lasts this long even if injecting it was slow
 
 	noTime = "not injected: no time left"
 )
@@ -69,8 +70,8 @@ func (f *faults) run(ctx context.Context, episodes []plan.Episode) {
 	}
 }
 
-// assignRoles assigns the roles to the nodes, and returns a function that returns the node of a
-// role. For a service it returns the service.
+// assignRoles returns a function that maps a role of the plan, such as "leader" or "follower-1", to the node that has
+// this role at the time of the call. The function returns the name of a service unchanged.
 func (f *faults) assignRoles() func(role string) string {
 	nodes := slices.Clone(f.nodes)
 	if i := slices.Index(nodes, f.leader()); i > 0 {
@@ -87,7 +88,8 @@ func (f *faults) assignRoles() func(role string) string {
 	}
 }
 
-// inject injects one fault, waits for its end, and undoes it.
+// inject injects one fault into part, waits for its planned end, and undoes it. late is how far the episode is behind
+// its plan.
 func (f *faults) inject(ctx context.Context, episode string, x plan.Fault, part string, late time.Duration) {
 	done := report.Fault{Episode: episode, Kind: x.Kind, Role: x.Part, Part: part}
 	if !f.waitUntil(ctx, x.At+late) {
@@ -171,7 +173,8 @@ func (f *faults) failed() (faults []string) {
 	return faults
 }
 
-// stalls returns how many faults stayed, and describes those during which the majority decided nothing.
+// stalls returns how many faults were kept in place until the majority had decided a check-in; see plan.Fault.Stays. It
+// also describes each of these faults during which the majority decided nothing.
 func (f *faults) stalls() (stayed int, faults []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -20,7 +20,8 @@ import (
 // check-ins of one person and type.
 const Window = 300_000 * time.Millisecond
 
-// Evidence is the operations of the clients and the state of the nodes.
+// Evidence is the input of [Judge]: the check-ins that the clients sent with their responses, and what the nodes have
+// stored.
 type Evidence struct {
 	Scope
 	Ops   []*load.Op
@@ -32,10 +33,10 @@ type Node struct {
 	Name    string
 	Records []json.RawMessage // newest first
 	Events  []json.RawMessage // by seq
-	Keys    map[string]State  // by key, for the keys that this node was asked about
+	Keys    map[string]State  // by idempotency key; only the keys that were looked up here
 }
 
-// State is a node's response about a key.
+// State is a node's response to the lookup of an idempotency key.
 type State struct {
 	Status   int
 	Decision api.Decision
@@ -61,9 +62,9 @@ func Nodes(ctx context.Context, nodes map[string]api.Client, ops []*load.Op) (*V
 	return Judge(e), nil
 }
 
-// Collect reads the records, the events and the state of the keys from every node. A key with a
-// decision is looked up on one node, any other on all. No other client may send check-ins
-// meanwhile, because the nodes are read one after the other.
+// Collect reads the records, the events and the state of the idempotency keys from the nodes. If the client received a
+// decision, its key is looked up on one node. Otherwise it is looked up on all nodes. No other client may send
+// check-ins meanwhile, because the nodes are read one after the other.
 func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, scope Scope) (Evidence, error) {
 	e := Evidence{Scope: scope, Ops: ops}
 	newest := uint64(0)

@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/load"
 )
 
-// Verdict is the result of Judge. It counts each operation once, from Accepted to Unanswered, by
-// the decision of the cluster, whether or not the client received it.
+// Verdict is the result of Judge. Each check-in that was sent counts in exactly one of the fields from Accepted to
+// Unanswered. The cluster's decision selects the field, even if the client never received that decision.
 type Verdict struct {
 	Sent       int `json:"sent"`
 	Accepted   int `json:"accepted"`
@@ -22,7 +22,7 @@ type Verdict struct {
 	Acknowledged int `json:"acknowledged"` // operations that got 201
 	Lost         int `json:"lost"`         // acknowledged operations that at least one node lacks
 	Doubled      int `json:"doubled"`      // keys decided twice, records sent to two clients, records too close to another
-	// Faults describes everything that is wrong, including what is lost and doubled.
+	// Faults describes each violation that was found, including the lost and the doubled check-ins.
 	Faults []string `json:"faults"`
 
 	lost    map[*load.Op]bool

@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// Follower is a client of the event stream that moves from node to node and resumes where it
-// stopped. It records every frame that violates the guarantees of the stream.
+// Follower is a client of the event stream that moves from node to node and resumes where it stopped. It records every
+// frame that violates the guarantees of the stream. It is unrelated to the followers of Raft.
 type Follower struct {
 	name string
 	full bool   // may see all events, so there must be no gap
@@ -37,9 +37,9 @@ type Follower struct {
 	wg  sync.WaitGroup
 }
 
-// Follow starts a follower, which runs until Stop is called. at has the clients for the nodes that
-// it connects to, all with the same session. full means that the user may see all events; self, if
-// it is not 0, is the only user whose events the follower may see.
+// Follow starts a follower, which runs until Stop is called. at contains an API client for each node that it may
+// connect to, all with the same session. full means that the user may see all events; self, if it is not 0, is the only
+// user whose events the follower may see.
 func Follow(name string, at []api.Client, full bool, self uint64) *Follower {
 	ctx, end := context.WithCancel(context.Background())
 	f := newFollower(name, full, self)

@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// An operation ([Op]) is one check-in with all its tries. A node responds to a try with a decision, or with "202
+// queued" if it has only stored the check-in for a later decision. This package calls a queued operation recorded. An
+// operation is acknowledged when it is decided or recorded: from then on, the cluster must not lose it.
+
 // Config configures Start. Rate and URLs are required.
 type Config struct {
 	Rate int // operations per second, independent of earlier ones
@@ -25,11 +29,10 @@ type Config struct {
 	TryTimeout time.Duration
 	// StopTimeout is how long Stop waits for operations without a decision. 0 means 20 s.
 	StopTimeout time.Duration
-	// PollRecorded makes every other operation that was recorded (202 queued) poll for its decision
-	// instead of sending the check-in again: recorded check-ins must be decided without a retry.
+	// PollRecorded makes every second recorded operation poll for its decision, instead of sending the check-in again.
+	// This tests that the cluster decides a queued check-in without a retry.
 	PollRecorded bool
-	// MaxOpen is the number of operations without a decision at which no new one begins. 0 means no
-	// limit.
+	// MaxOpen limits the undecided operations: while there are this many, no new operation begins. 0 means no limit.
 	MaxOpen int
 	// Pause returns the time until the next operation, instead of Rate. It is called after Source.Next.
 	Pause func() time.Duration
@@ -70,7 +73,7 @@ type Load struct {
 	wg   sync.WaitGroup
 }
 
-// Start starts a load. by sends the check-ins that the source chooses, the first one at once.
+// Start starts a load that sends the check-ins of source through the client by. The first check-in is sent immediately.
 func Start(cfg Config, by api.Client, source Source) *Load {
 	cfg.TryTimeout = cmp.Or(cfg.TryTimeout, 4*time.Second)
 	cfg.StopTimeout = cmp.Or(cfg.StopTimeout, 20*time.Second)
@@ -334,17 +337,18 @@ func (l *Load) Decisions() (decided []*Op) {
 	return decided
 }
 
-// heldFor is how long an operation without a fault takes at most.
+// heldFor is the longest time that an operation takes in a healthy cluster. A slower one counts as held up by a fault.
 const heldFor = 50 * time.Millisecond
 
-// Recovery is what follows a fault.
+// Recovery describes how the cluster resumed its work after a fault.
 type Recovery struct {
 	Next time.Time   // when the first operation that began after the last fault was decided; zero while there is none
-	Held []time.Time // when the operations began that had to wait for that
-	Open int         // how many of them are not decided yet
+	Held []time.Time // start times of the operations that the faults held up
+	Open int         // how many of the held operations are still undecided
 }
 
-// Recovery returns how the cluster has recovered from the faults between first and last, which may be equal.
+// Recovery returns how the cluster has recovered from a series of faults. first and last are the times of the first and
+// the last fault, and are equal for a single fault.
 func (l *Load) Recovery(first, last time.Time) (r Recovery) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -2,16 +2,16 @@ package load
 
 import "sync"
 
-// Pairs chooses the person and the type of each check-in. Most pairs are new, so that most
-// check-ins are accepted. Some are repeated at once, for check-ins that race each other on
-// different nodes, and some later. It may be used concurrently.
+// Pairs chooses the pair for each check-in: a person, and the type "in" or "out". Seven of ten pairs are new, so that
+// most check-ins are accepted. Two of ten repeat the newest pair, so that duplicates race each other on different
+// nodes. One of ten repeats an older pair. Pairs may be used concurrently.
 type Pairs struct {
 	mu           sync.Mutex
 	people       []uint64
-	loads        int // people for Next; those after them are for Fresh
-	turn         int
-	fresh        int
-	reservedTurn int
+	loads        int // Next uses people[:loads], and Fresh uses the rest
+	turn         int // number of calls to Next
+	fresh        int // number of new pairs that Next has returned
+	reservedTurn int // number of calls to Fresh
 }
 
 // maxReserved bounds how many people are reserved for Fresh.
@@ -34,7 +34,7 @@ func (p *Pairs) Next() (user uint64, kind string) {
 	i := p.fresh
 	switch {
 	case p.fresh >= 2*p.loads, p.turn%10 == 9 && p.fresh > 0:
-		i = p.turn * 7919 % p.fresh
+		i = p.turn * 7919 % p.fresh // The prime scatters the choice over the used pairs.
 	case p.turn%5 == 3 && p.fresh > 0:
 		i = p.fresh - 1
 	default:
@@ -43,7 +43,7 @@ func (p *Pairs) Next() (user uint64, kind string) {
 	return p.pair(i)
 }
 
-// Fresh returns a pair without check-ins. There are two for each reserved person.
+// Fresh returns a pair that has never been used. It may be called twice for each reserved person.
 func (p *Pairs) Fresh() (user uint64, kind string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

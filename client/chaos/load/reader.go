@@ -40,7 +40,7 @@ type Reads struct {
 	Sent     int `json:"sent"`
 	Answered int `json:"answered"`
 	Stale    int `json:"stale"`   // marked stale
-	Checked  int `json:"checked"` // that had to include a known record
+	Checked  int `json:"checked"` // responses that had to include a known record
 }
 
 // Read starts to send reads, until Stop is called.

@@ -68,7 +68,8 @@ func (r *Reader) checkStrong(resp *api.Response, want api.Decision) {
 	}
 }
 
-// newestDecision returns the decision with a record that has the highest index of those that clients have received.
+// newestDecision returns the received decision with the highest Raft index. Only decisions that include an attendance
+// record count.
 func (l *Load) newestDecision() (d api.Decision, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -32,7 +32,7 @@ const (
 	Cut     Kind = "cut"     // disconnected from its network; comes back with the same address
 	Slow    Kind = "slow"    // runs only part of the time, as if behind a bad network
 
-	// A node injects these into itself. Clients can still reach it.
+	// A node injects the following faults into itself. Clients can still reach it.
 	Firewall Kind = "firewall"  // it can connect to other nodes, but they cannot connect to it
 	Mute     Kind = "mute"      // it receives from other nodes; what it sends arrives when the fault ends
 	Lossy    Kind = "lossy"     // a tenth of what it sends to other nodes arrives late
@@ -44,7 +44,7 @@ const (
 	Late     Kind = "clock-3s"
 
 	// These need an administrator.
-	Remove Kind = "remove" // a mute node is removed; it sends the check-ins it recorded, and returns as a new node
+	Remove Kind = "remove" // a mute node is removed, hands over its queued check-ins, and rejoins with an empty disk
 	Reset  Kind = "reset"  // the SQL databases are emptied and exported to again
 )
 
@@ -78,7 +78,7 @@ type Fault struct {
 	Kind Kind          `json:"kind"`
 	At   time.Duration `json:"at"` // since the load began
 	For  time.Duration `json:"for"`
-	// Stays is set if the fault is undone only after the majority has decided a check-in.
+	// Stays is set if the fault lasts beyond its planned end, until the other nodes have decided a check-in.
 	Stays bool `json:"stays"`
 }
 
@@ -113,10 +113,10 @@ const (
 	OneService     = "one service"
 	NodeAndService = "node and service"
 	AllPaused      = "all nodes paused" // for 2.2 s, like virtual machines that are migrated
-	SlowFollowers  = "slow followers"   // slow disks, for longer than the limit of a time without decisions
+	SlowFollowers  = "slow followers"   // slow disks, for longer than the cluster may go without a decision
 	NodeRemoved    = "node removed"
 	ExportReset    = "export reset" // while the leader is down
-	Minority       = "minority"     // after the last slot
+	Minority       = "minority"     // the single-node fault that ends a plan
 )
 
 // Options are what a plan depends on.
@@ -129,8 +129,8 @@ type Options struct {
 	Exports   bool              // the cluster exports to SQL databases
 }
 
-// The time of a plan. The faults of an episode begin at most maxDelay after its slot does, last at
-// least minFault, and end RecoveryTime before its slot does.
+// The timing of a plan. The faults of an episode begin at most maxDelay after its slot does, last at least minFault,
+// and end RecoveryTime before its slot does.
 const (
 	Warmup       = 2 * time.Second // before the first slot
 	Tail         = 4 * time.Second // after the last slot
@@ -215,7 +215,7 @@ func (m *maker) templates() []template {
 		}})
 	}
 	if m.removes {
-		// The rest of the slots is for the node to end and to join again.
+		// The fault lasts one slot. The node needs the other slots to shut down and to join again.
 		rest = append(rest, template{longSlots, func() Episode {
 			return m.together(NodeRemoved, []string{m.follower()}, Remove, Slot)
 		}})
@@ -242,8 +242,8 @@ func (m *maker) one(part string, k Kind) Episode {
 	return Episode{OneNode, []Fault{f}}
 }
 
-// noQuorum disables a majority of the nodes. The faults overlap for long enough that nodes record
-// check-ins, which takes 2.5 s.
+// noQuorum disables a majority of the nodes. The faults overlap for long enough that the remaining nodes queue
+// check-ins, which they do after waiting 2.5 s for a decision.
 func (m *maker) noQuorum() Episode {
 	e := Episode{Name: NoQuorum}
 	parts := m.parts()

@@ -54,7 +54,7 @@ type Fault struct {
 	BeganMS int64     `json:"began_ms"`
 	EndedMS int64     `json:"ended_ms"`
 	Error   string    `json:"error,omitempty"`
-	Stayed  bool      `json:"stayed"`  // until the majority had decided
+	Stayed  bool      `json:"stayed"`  // it lasted until the other nodes had decided a check-in
 	Stalled bool      `json:"stalled"` // the majority decided nothing in time
 }
 
@@ -66,7 +66,7 @@ type Election struct {
 	LeaderlessMS int64  `json:"leaderless_ms"`
 }
 
-// Second has the counts of about one second.
+// Second is one entry of the timeline. It counts what happened during about one second.
 type Second struct {
 	AtMS     int64    `json:"at_ms"` // end of the second
 	Leader   string   `json:"leader"`
@@ -78,13 +78,13 @@ type Second struct {
 	Failed   int      `json:"failed"` // requests without an acknowledgement
 	Open     int      `json:"open"`   // check-ins without a decision
 	Reads    int      `json:"reads"`
-	Answered int      `json:"answered"` // of the reads
+	Answered int      `json:"answered"` // reads that were answered
 	Strong   int      `json:"strong"`   // strong reads that were answered
-	Revoked  int      `json:"revoked"`  // administrators so far
-	Erased   int      `json:"erased"`   // people so far
+	Revoked  int      `json:"revoked"`  // administrators revoked since the start
+	Erased   int      `json:"erased"`   // people erased since the start
 }
 
-// Check is the result of one check. It has passed if there are no faults.
+// Check is the result of one check. Faults lists the violations that it found, so it has passed if Faults is empty.
 type Check struct {
 	Name   string   `json:"name"`
 	Faults []string `json:"faults"`

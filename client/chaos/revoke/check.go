@@ -14,12 +14,13 @@ import (
 
 const (
 	strong = "?consistency=strong"
-	// returnedName is the name that a revoked administrator tries to take. It reveals a change without a response.
+	// returnedName is the name that a revoked administrator tries to give their own account. If a node stores this
+	// name, it has accepted the change, even if the response was lost.
 	returnedName = "Chaos returned"
 )
 
-// Check completes the rounds, examines every person on every node, and returns the faults since the last call. The
-// nodes must be healthy, and Stop must have been called.
+// Check runs the remaining rounds, and examines every person on every node. It returns the violations found since its
+// last call. The nodes must be healthy, and Stop must have been called.
 func (p *People) Check(ctx context.Context, admin api.Client, nodes map[string]api.Client) (Faults, error) {
 	defer func() { p.faults = Faults{} }()
 	for p.done < len(p.all) {
@@ -67,7 +68,8 @@ func (p *People) readLog(ctx context.Context, at api.Client) (page json.RawMessa
 	return page, err
 }
 
-// checkVisible returns an error unless the log has the data to erase. Its absence later would prove nothing.
+// checkVisible returns an error unless the log shows the data of the people who will be erased. Otherwise the absence
+// of that data after the erasure would prove nothing.
 func (p *People) checkVisible(ctx context.Context, at api.Client) error {
 	log, err := p.readLog(ctx, at)
 	if err == nil && slices.ContainsFunc(p.all, func(who person) bool { return who.isErased() && !who.isIn(log) }) {
@@ -76,13 +78,15 @@ func (p *People) checkVisible(ctx context.Context, at api.Client) error {
 	return err
 }
 
-// isIn reports whether a response has the name or the address of the person.
+// isIn reports whether a response contains the random text that is part of the person's name and email address.
 func (p person) isIn(response []byte) bool {
 	mark, _, _ := strings.Cut(p.Email, "@")
 	return strings.Contains(strings.ToLower(string(response)), strings.ToLower(mark))
 }
 
-// probe tries to use what a person has lost. The error means that the node gave no definite response.
+// probe checks on one node that a revocation or an erasure is in effect. It reads an erased person, or tries a change
+// with the session of a revoked administrator. It records a violation in p.faults, and returns an error only if the
+// node gave no definite response.
 func (p *People) probe(ctx context.Context, node string, at api.Client, who person) error {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()

@@ -18,7 +18,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// MaxRounds bounds the rounds of a run, so that the events about the people to erase fit in one page of the log.
+// MaxRounds bounds the rounds of a run. A round revokes one administrator and erases one student. With this bound, the
+// events about all these students fit in one page of the log.
 const MaxRounds = 30
 
 const (
@@ -26,7 +27,7 @@ const (
 	probeTimeout = 3 * time.Second
 )
 
-// way is a request that takes something from a person.
+// way is a way to revoke an administrator or to erase a student: an API request about that user.
 type way struct {
 	name, method, path string // path is relative to the user's URL
 	body               any
@@ -46,7 +47,7 @@ var (
 type person struct {
 	api.User
 	way   way
-	key   string // of that request
+	key   string // idempotency key of that request
 	token string // of the administrator's session
 }
 
@@ -62,18 +63,18 @@ type Counts struct {
 	Absent  int `json:"absent"` // strong reads that lacked the data of an erased person
 }
 
-// Faults describes what came back.
+// Faults describes the violations: revoked permissions that still work, and erased data that is still visible.
 type Faults struct{ Rights, Erasures []string }
 
-// People are those whom a run revokes and erases. Counts may be called concurrently with the other methods.
+// People contains the users that a run revokes and erases. Counts may be called concurrently with the other methods.
 type People struct {
 	all       []person // for each round an administrator, and then a student
 	after     uint64   // newest event before the first student
-	mark      string   // distinguishes the people of this run
+	mark      string   // random text that identifies the people of this run
 	dismissed bool
 
 	mu     sync.Mutex
-	done   int // the first people, whose revocation or erasure is acknowledged
+	done   int // all[:done] are revoked or erased, and the cluster has confirmed it
 	counts Counts
 	faults Faults
 
@@ -81,8 +82,8 @@ type People struct {
 	wg  sync.WaitGroup
 }
 
-// CreateAdministrators creates the administrators of some rounds, and signs them in. Call Dismiss in the end, also
-// after an error.
+// CreateAdministrators creates one administrator for each round, and signs them in. The caller must call Dismiss at the
+// end, even after an error.
 func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rounds int) error {
 	p.mark = rand.Text()
 	for i := range rounds {
@@ -109,8 +110,8 @@ func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rou
 	return nil
 }
 
-// CreateStudents creates a person to erase for each administrator. after is the newest event, and no other client
-// may cause one meanwhile.
+// CreateStudents creates a person to erase for each administrator. after is the sequence number of the newest event. No
+// other client may cause an event during the call.
 func (p *People) CreateStudents(ctx context.Context, admin api.Client, after uint64) error {
 	p.after = after
 	for i := range len(p.all) {
@@ -194,7 +195,8 @@ func (p *People) takeNext(ctx context.Context, admin api.Client) error {
 	return nil
 }
 
-// pick returns the person for the n-th probe: one of the last two rounds, which a node that returns may have missed.
+// pick returns the person for the n-th probe. It cycles through the last two rounds, because a node that was down is
+// most likely to have missed those.
 func (p *People) pick(n int) (who person, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -217,8 +219,8 @@ func (p *People) Counts() Counts {
 	return p.counts
 }
 
-// Dismiss deactivates the administrators, so that none of them counts as the last one of the cluster. Only the
-// first call has an effect.
+// Dismiss deactivates the administrators, so that the cluster does not count them when it protects its last
+// administrator. Only the first call has an effect.
 func (p *People) Dismiss(ctx context.Context, admin api.Client) error {
 	if p.dismissed {
 		return nil

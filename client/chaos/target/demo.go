@@ -66,7 +66,7 @@ type demo struct {
 	data   map[string]string
 
 	mu       sync.Mutex
-	expected []string // exits from before the target was created, and of removed nodes
+	expected []string // exits to ignore: those before NewDemo, and those of removed nodes
 }
 
 // The states of a node process.

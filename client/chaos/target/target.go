@@ -52,8 +52,8 @@ type Target struct {
 	NodeKinds []plan.Kind
 	Services  map[string][]plan.Kind // kinds of faults, by service
 
-	// Replace waits until a node's process has ended, empties its data directory and starts the
-	// node again. It is nil if NodeKinds lacks Remove.
+	// Replace waits until a node's process has ended, empties its data directory and starts the node again. Only the
+	// target of a demo has it; otherwise it is nil.
 	Replace func(ctx context.Context, node string) error
 
 	driver driver
