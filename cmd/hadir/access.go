@@ -104,7 +104,8 @@ func (a *access) tryPasswords(ctx context.Context, c api.Client, passwords []str
 	return c, err
 }
 
-// passwords returns the password to sign in with. A file may have several readings.
+// passwords returns the passwords to try, the likeliest first. A file may yield several, for example with and without
+// the spaces around its text.
 func (a *access) passwords() ([]string, error) {
 	switch {
 	case a.PasswordFile != "":

@@ -110,10 +110,11 @@ func (c *clusterStatusCmd) await(proc *process) error {
 const (
 	pollEvery   = 200 * time.Millisecond
 	pollTimeout = 5 * time.Second // of one request
-	reportEvery = 5 * time.Second // prints what is missing
+	reportEvery = 5 * time.Second // how often poll prints why it is waiting
 )
 
-// poll calls f until it succeeds or refuses a certificate. When ctx ends, it returns the last error.
+// poll calls f until it succeeds, or fails because the node's certificate is not trusted. When ctx ends, it returns the
+// last error.
 func poll(ctx context.Context, out io.Writer, f func(ctx context.Context) error) error {
 	reported := time.Now()
 	var last error
@@ -140,7 +141,8 @@ func poll(ctx context.Context, out io.Writer, f func(ctx context.Context) error)
 // maxLag is how many events a node may be behind: under load, some are always in transit.
 const maxLag = 500
 
-// missing returns an error that names what a complete cluster would have, or nil.
+// missing returns an error that names the first thing that the cluster lacks to be complete. A complete cluster has a
+// leader, and all its nodes are reachable, healthy and caught up.
 func missing(v api.Cluster) error {
 	if len(v.Refusals) > 0 {
 		return fmt.Errorf("%s %w", v.NodeID, v.Refusals[0])

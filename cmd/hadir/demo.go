@@ -101,8 +101,9 @@ func (c *demoCmd) Run(proc *process) error {
 	})
 }
 
-// exports returns the URLs for the demo's own --export-url-file: the MySQL URL, and the URLs in the file that it
-// replaces. Errors never contain a URL, because it may contain a password.
+// exports returns the URLs for the --export-url-file that the demo passes to its nodes. That file overrides any
+// --export-url-file of the user, so the result contains the URLs from the user's file, and then the MySQL URL. Errors
+// never contain a URL, because it may contain a password.
 func (c demoServices) exports(nodes serve.Options) (urls []string, err error) {
 	if c == (demoServices{}) {
 		return nil, nil
@@ -142,8 +143,8 @@ func reservedFlags() []string {
 	}
 }
 
-// serveOptions validates the flags after -- before any node starts. It returns them together with the options from the
-// environment, unless the demo has no use for them.
+// serveOptions validates the flags after -- before any node starts. It returns the options that these flags and the
+// environment set. Without such flags and without demoServices, it returns zero options.
 func (c *demoCmd) serveOptions(proc *process) (none serve.Options, err error) {
 	if len(c.Serve) == 0 && c.demoServices == (demoServices{}) {
 		return none, nil

@@ -1,9 +1,9 @@
 package main
 
-// openCmd is what a double click runs.
+// openCmd runs the node in a console window and opens the browser. On Windows, a double click on the binary runs it.
 type openCmd struct{}
 
-// serviceCmd manages the service of Windows.
+// serviceCmd manages hadir as a Windows service.
 type serviceCmd struct {
 	Install   serviceInstallCmd   `cmd:"" help:"Windows: install or upgrade the service, and open the firewall for it."`
 	Uninstall serviceUninstallCmd `cmd:"" help:"Windows: remove the service, and keep its data."`

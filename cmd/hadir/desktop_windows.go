@@ -25,8 +25,8 @@ const (
 	startPoll    = 200 * time.Millisecond
 )
 
-// start runs the command line of the process and returns the exit code. Without arguments, a window of its own means a
-// double click.
+// start runs the command line of the process and returns the exit code. If the process has no arguments and its own
+// console window, it was started by a double click, and runs hadir open.
 func start(args []string, proc *process) int {
 	doubleClick := len(args) == 0 && desktop.OwnsWindow()
 	if doubleClick {
@@ -100,7 +100,8 @@ func (openCmd) Run(proc *process) error {
 	return nil
 }
 
-// awaitPages returns the URL of the setup or of the school once its port is open, or "" when ended is closed.
+// awaitPages repeats findPages until it succeeds, and returns the URL. It returns "" if ended is closed first, and an
+// error if timeout fires first.
 func awaitPages(dir string, ended <-chan struct{}, timeout <-chan time.Time) (string, error) {
 	for {
 		url, err := findPages(dir)
@@ -117,7 +118,8 @@ func awaitPages(dir string, ended <-chan struct{}, timeout <-chan time.Time) (st
 	}
 }
 
-// findPages returns the URL of the setup or of the school in a data directory, if its port is open.
+// findPages returns the URL to open for the node in a data directory: the setup link while the node awaits its setup,
+// and otherwise the school's start page. It returns an error unless the node accepts connections.
 func findPages(dir string) (string, error) {
 	var c choices.Choices
 	pass, err := choices.LoadPass(dir)
@@ -165,8 +167,8 @@ func (c *serviceInstallCmd) Run(proc *process) error {
 
 	url, err := awaitPages(dir, nil, time.After(startTimeout))
 	if errors.Is(err, choices.ErrNone) {
-		if needed, _ := choices.NeedsSetup(dir); !needed { // on an error, the first one is reported
-			return nil // the node runs by flags, which have its address
+		if needed, _ := choices.NeedsSetup(dir); !needed { // If this fails, err is returned below.
+			return nil // The node is configured by flags, so its address is not stored.
 		}
 	}
 	if err == nil {

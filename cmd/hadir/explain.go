@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// The API words its errors for API clients. This file rewords them for a person at the command line: it names commands
+// and flags instead of endpoints and JSON fields, and adds what to do next.
+
 const (
 	adviceTaken  = "another user, perhaps a deactivated one, has this login: choose another one, or change that user on the page /admin/people"
 	adviceLater  = "try again in a moment, or give --url of another node"

@@ -19,7 +19,7 @@ import (
 const (
 	importTimeout = time.Hour // of all tries of the job together
 	progressEvery = 2 * time.Second
-	firstRows     = 3 // shown of each outcome
+	firstRows     = 3 // how many rows of each outcome are shown
 )
 
 // userImportCmd imports users from a file.
@@ -94,7 +94,8 @@ func (c *userImportCmd) Run(proc *process) error {
 	return nil
 }
 
-// addMapping adds the parameters of the flags that are set. A node of 0.2.0 knows none of them.
+// addMapping adds the options that say how to read the file's sheets and columns. It adds only those whose flags are
+// set, because a node of release 0.2.0 knows none of them.
 func (c *userImportCmd) addMapping(options url.Values) error {
 	if c.Role != "" {
 		options.Set("role", c.Role)

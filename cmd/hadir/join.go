@@ -16,7 +16,8 @@ import (
 	"github.com/hadir-school/hadir/node/setup"
 )
 
-// joinCmd adds this machine to a school.
+// joinCmd adds this machine to a school's cluster. It exchanges a join token for the cluster key and the node's
+// settings, and stores both in the data directory. The node itself starts with hadir serve.
 type joinCmd struct {
 	Token []string `arg:"" optional:"" help:"Token from the 'Add a server' page. Default: read from standard input."`
 
@@ -58,7 +59,7 @@ func (c *joinCmd) Run(proc *process) error {
 	return err
 }
 
-// join stores what the school returns for a token.
+// join redeems the token at the cluster, and stores the node's settings and the cluster key in dir.
 func (c *joinCmd) join(ctx context.Context, dir string, token join.Token) (choices.Choices, error) {
 	proposed, err := choices.Propose(dir, choices.Choices{
 		Node: c.NodeID, HTTPAddr: c.HTTPAddr, PeerAddr: c.PeerAddr, GossipAddr: c.GossipAddr,
@@ -67,7 +68,7 @@ func (c *joinCmd) join(ctx context.Context, dir string, token join.Token) (choic
 		return proposed, err
 	}
 	pass, err := choices.LoadPass(dir)
-	if errors.Is(err, choices.ErrNoPass) { // a later attempt needs the same one
+	if errors.Is(err, choices.ErrNoPass) { // The pass is saved, because a retry must present the same secret.
 		pass = choices.Pass{Addr: proposed.HTTPAddr, Secret: rand.Text()}
 		err = choices.SavePass(dir, pass)
 	}
@@ -103,7 +104,8 @@ func (c *joinCmd) readToken(ctx context.Context, proc *process) (join.Token, err
 	}
 }
 
-// scanToken reads lines until they contain a token, which a messenger may have broken. Two empty lines end the input.
+// scanToken reads lines until they form a token, because a chat app may have split the token into several lines. Two
+// empty lines end the input.
 func scanToken(in io.Reader) (join.Token, error) {
 	const maxInput = 16 << 10
 	var text string

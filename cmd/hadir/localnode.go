@@ -18,33 +18,36 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
-// operating are the commands that mean the node on this machine unless a flag names another. The tools that put load
-// on a cluster are not among them.
-var operating = []string{"backup", "cluster", "export", "health", "outbox", "restore", "user"}
+// A node that was configured through the setup page or hadir join stores its address and its CA certificate in its data
+// directory. This file reads them, so that a command such as hadir backup works on that machine without --url and --ca.
+
+// localCommands are the commands that use the node on this machine unless a flag names another node. The commands bench
+// and chaos are left out, because they put load on a cluster.
+var localCommands = []string{"backup", "cluster", "export", "health", "outbox", "restore", "user"}
 
 // useLocalNode replaces the defaults of a command with the address and the CA certificate of the node that was set up
 // on this machine, if there is one.
 func useLocalNode(parsed *kong.Context) error {
-	if name, _, _ := strings.Cut(parsed.Command(), " "); !slices.Contains(operating, name) {
+	if name, _, _ := strings.Cut(parsed.Command(), " "); !slices.Contains(localCommands, name) {
 		return nil
 	}
 	given, dir := givenFlags(parsed), cmp.Or(os.Getenv("HADIR_DATA_DIR"), choices.DefaultDir)
-	open := make(map[string]*kong.Flag) // the flags that have their default
+	unset := make(map[string]*kong.Flag) // the flags that still have their default
 	for _, flag := range parsed.Flags() {
 		if !slices.Contains(given, flag.Name) {
-			open[flag.Name] = flag
+			unset[flag.Name] = flag
 		} else if flag.Name == "data-dir" {
 			dir = flag.Target.String()
 		}
 	}
 	set := func(name, value string) {
-		if flag := open[name]; flag != nil {
+		if flag := unset[name]; flag != nil {
 			flag.Target.SetString(value)
 		}
 	}
 	dir = choices.Find(dir)
 	set("data-dir", dir)
-	if open["url"] == nil && open["http-addr"] == nil {
+	if unset["url"] == nil && unset["http-addr"] == nil {
 		return nil
 	}
 
@@ -65,8 +68,8 @@ func useLocalNode(parsed *kong.Context) error {
 	return nil
 }
 
-// localAddr returns the address of the node or of the setup in a data directory. It is "" for a node that runs by
-// flags, and for a directory of another user.
+// localAddr returns the HTTP address that is stored in a data directory, by its node or by a waiting setup page. It
+// returns "" if the node is configured by flags, or if the directory belongs to another user.
 func localAddr(dir string) (string, error) {
 	pass, err := choices.LoadPass(dir)
 	if errors.Is(err, choices.ErrNoPass) {
@@ -81,7 +84,8 @@ func localAddr(dir string) (string, error) {
 	return pass.Addr, err
 }
 
-// dialable returns the address at which this machine reaches a bound one.
+// dialable converts a listen address into an address that this machine can connect to. For example, ":8080" becomes
+// "127.0.0.1:8080".
 func dialable(bound string) (string, error) {
 	host, port, err := net.SplitHostPort(bound)
 	if err != nil {

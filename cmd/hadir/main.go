@@ -53,7 +53,7 @@ type cli struct {
 	Version versionCmd `cmd:"" help:"Show version, commit and command level."`
 }
 
-// process is what the commands use of the process and the machine.
+// process contains everything that the commands use from the operating system, so that tests can replace it.
 type process struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer

@@ -20,7 +20,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// outboxCmd rescues check-ins from the disk of a node that will not run again.
+// outboxCmd rescues check-ins from the disk of a node that will not run again. A node keeps check-ins in its outbox
+// until the cluster decides them, so that disk may have the only copy.
 type outboxCmd struct {
 	Export outboxExportCmd `cmd:"" help:"Write the undecided check-ins of a stopped node to standard output."`
 	Import outboxImportCmd `cmd:"" help:"Submit exported check-ins to a running cluster. It is safe to repeat."`
@@ -40,7 +41,7 @@ var errNoMember = errors.New("this node was never a member of a cluster: there i
 // Run implements the command.
 func (c *outboxExportCmd) Run(proc *process) error {
 	if _, err := choices.Load(c.Dir); c.ClusterKeyFile == "" && !errors.Is(err, choices.ErrNone) {
-		c.ClusterKeyFile = choices.KeyPath(c.Dir) // also if the choices are damaged
+		c.ClusterKeyFile = choices.KeyPath(c.Dir) // The setup has stored a key, even if its settings are unreadable.
 	}
 	keys := transport.DevelopmentKeys()
 	if c.ClusterKeyFile != "" {

@@ -8,9 +8,10 @@ import (
 
 // fileWriter is a command that creates files.
 //
-// What root writes into a data directory belongs to the owner of that directory, or else the node could not open it.
-// [runCommand] changes the owner at the end. The commands that prepare a directory for a waiting service cannot wait
-// that long, and call [actAsOwner] instead.
+// A node usually runs as the user who owns its data directory. If a command runs with sudo, its new files belong to
+// root, and the node cannot open them. [runCommand] therefore gives them to the directory's owner when the command
+// ends. That is too late for hadir join and hadir set-aside, whose files a running service may read at once. They call
+// [actAsOwner] before they write.
 type fileWriter interface {
 	// target returns the file or the directory that the command writes.
 	target() string

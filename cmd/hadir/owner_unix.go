@@ -47,8 +47,11 @@ func actAsOwner(dir string) error {
 	return nil
 }
 
-// giveToOwner transfers root's files at and below a path to the owner of their data directory, and leaves any other
-// path alone. The command cannot act as that owner, who may not enter the directories above the volume of a container.
+// giveToOwner changes the owner of root's files at and below path to the owner of the data directory that contains
+// them. It does nothing for a path outside any data directory.
+//
+// Using actAsOwner instead would fail in a container, where that owner may lack access to the directories above the
+// volume.
 func giveToOwner(path string) error {
 	if os.Geteuid() != 0 {
 		return nil
@@ -112,7 +115,8 @@ func chownBelow(dir, path string, owner *syscall.Stat_t) error {
 	})
 }
 
-// dataDirOf returns the data directory that is at an absolute path or above it, or "".
+// dataDirOf returns the nearest data directory at or above an absolute path, or "". A data directory contains the
+// database of a node, or the secret of a waiting setup.
 func dataDirOf(path string) string {
 	_, errNode := os.Lstat(filepath.Join(path, datadir.Node))
 	pass, errPass := choices.LoadPass(path)

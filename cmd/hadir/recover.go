@@ -93,8 +93,9 @@ func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Insp
 // dialTimeout bounds a connection attempt to another node.
 const dialTimeout = time.Second
 
-// otherServers returns a line for each address of each other member: where it was admitted, and where it was last
-// seen. If one accepts a connection, the cluster may be alive.
+// otherServers describes the other members of the cluster, with one line for each known address: the one at which the
+// member was last seen, and the one at which it joined. Each line states whether the address accepts connections. If
+// one does, the cluster may be alive, and should not be recovered.
 func otherServers(ctx context.Context, in offline.Inspection) []string {
 	// Valid with an error: seen has the addresses that could be read.
 	seen, err := store.InspectAddresses(filepath.Join(in.Dir, datadir.Node))
@@ -115,7 +116,9 @@ func otherServers(ctx context.Context, in offline.Inspection) []string {
 	lines := make([]string, len(others))
 	var wg sync.WaitGroup
 	for i, to := range others {
-		wg.Go(func() { lines[i] = fmt.Sprintf("%s at %s: %s", to.ID, to.Addr, knock(ctx, to.Addr)) })
+		wg.Go(func() {
+			lines[i] = fmt.Sprintf("%s at %s: %s", to.ID, to.Addr, describeReachability(ctx, to.Addr))
+		})
 	}
 	wg.Wait()
 	if err != nil { // a recovery does not need them
@@ -124,8 +127,8 @@ func otherServers(ctx context.Context, in offline.Inspection) []string {
 	return append(lines, "After a new router they may run at other addresses: look at the machines themselves.")
 }
 
-// knock returns in words whether an address accepts a connection.
-func knock(ctx context.Context, addr string) string {
+// describeReachability connects to addr, and returns the result as text for the operator.
+func describeReachability(ctx context.Context, addr string) string {
 	dialer := net.Dialer{Timeout: dialTimeout}
 	conn, err := dialer.DialContext(ctx, "tcp", addr)
 	if err != nil {

@@ -36,8 +36,8 @@ func givenFlags(parsed *kong.Context) (names []string) {
 	return names
 }
 
-// isServiceLog reports whether the output is kept in the log of systemd or of a container, which others may read.
-// A terminal of a desktop also inherits the variables of systemd.
+// isServiceLog reports whether the output is kept in the log of systemd or of a container, which others may read. It
+// checks for a terminal first, because a terminal on a desktop also inherits the variables of systemd.
 func isServiceLog(out io.Writer) bool {
 	if f, ok := out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		return false

@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/node/setup"
 )
 
-// setupLinkCmd prints the link to the setup again.
+// setupLinkCmd prints the setup link again. A node without data serves only a setup page, and the link to that page
+// contains a secret, called the pass.
 type setupLinkCmd struct {
 	DataDir string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
 }
