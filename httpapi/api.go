@@ -69,7 +69,7 @@ type Config struct {
 	// Rand is a cryptographic source that may be read concurrently.
 	Rand io.Reader
 	Log  *slog.Logger
-	// Metrics are those of cluster.Config.Observe. Optional.
+	// Metrics must be the value that the node got as cluster.Config.Observe. Optional.
 	Metrics *metrics.Metrics
 	// MetricsAllow lists the networks that may read the metrics and the health status without a token. Optional.
 	MetricsAllow []netip.Prefix
@@ -85,15 +85,15 @@ type Config struct {
 	Archive  admin.Archive
 	Backups  *backups.Backups
 	Watcher  live.Watcher
-	// Incomplete is incomplete.Monitor.Reasons.
+	// Incomplete returns why check-ins may be missing from this node's data; see incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
-	// Shifted is incomplete.ShiftMonitor.Shifted. Optional.
+	// Shifted returns the days that a pending time correction may change; see incomplete.ShiftMonitor. Optional.
 	Shifted func() incomplete.Shifted
 	// BackupKey encrypts backups.
 	BackupKey []byte
-	// ItemKeys seal the secret items.
+	// ItemKeys encrypt secret settings in the replicated state, such as the token of the message gateway.
 	ItemKeys items.Keys
-	// Address has the domain and the certificates. Optional: the node serves plain HTTP.
+	// Address provides the school's domain and its TLS certificates. Optional: without it, the node serves plain HTTP.
 	Address domain.Service
 	// Hosting is set if an operator runs the school. Optional.
 	Hosting hosting.Hosting
@@ -117,16 +117,16 @@ type Config struct {
 	Budget time.Duration
 	// BodyTimeout bounds the time in which a body must arrive. Optional: 10 s.
 	BodyTimeout time.Duration
-	// DevicesFile keeps when each device was last heard. Optional: only memory does.
+	// DevicesFile stores the time of each device's last request. Optional: without it, the times are only in memory.
 	DevicesFile string
-	// CertificatesFile stores which devices lack the certificate. Optional: the reports are only in memory.
+	// CertificatesFile stores which devices lack the certificate. Optional: without it, that is only in memory.
 	CertificatesFile string
 	// Hashers is the number of passwords that are hashed at a time. Optional: one per core.
 	Hashers int
 	// BeginWork is called at the start of each job, and of each request except a check-in. The function that it returns
 	// is called at the end. The node uses them to keep long work from delaying check-ins. Optional.
 	BeginWork func() (end func())
-	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
+	// PasswordCost is the hashing cost for new passwords. Optional: password.DefaultCost.
 	PasswordCost password.Cost
 	// ExtraRoutes are appended to the route table. The same access checks apply to them. Optional.
 	ExtraRoutes []auth.Route
@@ -279,8 +279,8 @@ func New(c Config) (*API, error) {
 	return a, nil
 }
 
-// Routes returns the route table: the JSON API, the pages, the check of the public address and Config.ExtraRoutes.
-// A hosted school lacks the routes about the machine.
+// Routes returns the route table: the JSON API, the pages, the check of the public address and Config.ExtraRoutes. For
+// a hosted school, it omits the routes about the servers, which are the operator's concern.
 func (a *API) Routes() []auth.Route {
 	table := slices.Concat(a.rest.Routes(), a.pages.Routes(), auth.AboutMachine(selfcheck.Routes(a.home)))
 	table = append(table, a.ExtraRoutes...)

@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 )
 
+// A hosted school runs on a machine that an operator shares among several schools. Details about that machine are for
+// the operator, and are hidden from the school's administrators.
+
 // OperatorFinding is one finding of the health status, with an English text for the operator of a hosted school.
 type OperatorFinding = pages.OperatorFinding
 

@@ -13,16 +13,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// refusedBodyTimeout replaces Config.BodyTimeout for a request beyond the share. The server reads its body before it
-// responds, so one visitor could hold all connections with bodies that never arrive.
+// This file serves the outside listener. A tunnel forwards requests from the internet to it, so that people can reach
+// the school from home. Its requests are rate limited, and reach only the routes that are marked as open to them.
+
+// refusedBodyTimeout replaces Config.BodyTimeout for a request that exceeds the rate limits. net/http reads the body
+// before it sends the refusal, so with the usual timeout, one visitor could hold all connections with bodies that never
+// arrive.
 const refusedBodyTimeout = 20 * time.Millisecond
 
 // strictTransport makes a browser use only HTTPS for a year. It omits the subdomains, which may be other sites of the
 // school. The ordinary listener never sends it, because it would lock out a phone that does not trust the school's CA.
 const strictTransport = "max-age=31536000"
 
-// ServeOutside is the http.HandlerFunc of the listener at which a tunnel points. Each of its requests is from outside,
-// and reaches only the routes that are open there.
+// ServeOutside is the http.HandlerFunc of the outside listener.
 func (a *API) ServeOutside(w http.ResponseWriter, r *http.Request) { a.serve(w, r, a.handleOutside) }
 
 func (a *API) handleOutside(r *auth.Request) error {
@@ -43,7 +46,7 @@ func (a *API) handleOutside(r *auth.Request) error {
 		if r.Secure() {
 			r.Header().Set("Strict-Transport-Security", strictTransport)
 		}
-		if !isComputed(r.HTTP) {
+		if !isCPUBound(r.HTTP) {
 			return a.handle(a.router, r)
 		}
 		return a.turns.Do(r.Context(), func() error { return a.handle(a.router, r) })
@@ -67,16 +70,17 @@ func redirectToPublic(r *auth.Request) error {
 	return nil
 }
 
-// isComputed reports whether a request is CPU-bound. A write waits for its decision, and a stream waits for events;
+// isCPUBound reports whether a request is CPU-bound. A write waits for its decision, and a stream waits for events;
 // both have their own limits.
-func isComputed(r *http.Request) bool {
+func isCPUBound(r *http.Request) bool {
 	return (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.URL.Path != web.Prefix+"/stream"
 }
 
-// isCrossOrigin reports whether a page of another site has made a browser send a change.
+// isCrossOrigin reports whether a request is a cross-site request forgery: a change that a page of another site has
+// made the browser send.
 func (a *API) isCrossOrigin(r *auth.Request) bool {
 	h := r.HTTP.Header
-	if h.Get("Authorization") != "" { // Another site cannot make a browser send a bearer token, but a cookie.
+	if h.Get("Authorization") != "" { // Another site can make a browser send cookies, but no bearer token.
 		return false
 	}
 

@@ -66,8 +66,9 @@ func (a *API) serve(w http.ResponseWriter, r *http.Request, handle func(*auth.Re
 	}
 }
 
-// beforeResponse refuses a response without a consulted scope, and a file without its record. It sets the headers that
-// depend on what the cluster has done.
+// beforeResponse runs just before the status is written. It returns an error for two bugs in a handler: sending data
+// about people without having checked the caller's permissions, and sending a file to the internet without an audit
+// record. It also sets the headers for the idempotency key and the Raft index.
 func beforeResponse(r *auth.Request, status int, applied uint64) error {
 	if err := r.CheckAttached(); err != nil && status < http.StatusBadRequest {
 		return err
@@ -184,15 +185,15 @@ func (a *API) finish(r *auth.Request) {
 	}
 }
 
-// recorded are the statuses of refusals that the journal keeps.
+// recorded contains the HTTP statuses of the refused requests that the journal records.
 var recorded = map[int]bool{
 	http.StatusBadRequest: true, http.StatusUnauthorized: true, http.StatusForbidden: true, http.StatusRequestTimeout: true,
 	http.StatusRequestEntityTooLarge: true, http.StatusUnsupportedMediaType: true, http.StatusUnprocessableEntity: true,
 	http.StatusTooManyRequests: true,
 }
 
-// record writes a refused request, a failed sign-in or a repeated decision to the journal. A
-// decision is an event, so it does not belong there.
+// record writes a refused request, a failed sign-in or a repeated decision to the journal. It skips a request that the
+// cluster has newly decided, even with a refusal, because the event log already has that decision.
 func (a *API) record(r *auth.Request) {
 	row := store.JournalRow{Why: string(r.Problem), Status: uint64(r.Status()), Tried: r.SignInAs, Request: r.ID}
 	var t access.Trace

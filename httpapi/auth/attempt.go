@@ -15,21 +15,29 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// source is the origin of sign-in attempts: either an account's own browsers, or a network. All other known browsers in
-// a network count as one source, because an attacker can collect cookies.
+// This file throttles password guessing, without letting an attacker lock out the owner of an account. That is hard
+// because a whole school shares one IP address. For example, a pupil guesses a teacher's password over the school's
+// Wi-Fi. The teacher's laptop and all other accounts must still be able to sign in.
+//
+// Each sign-in leaves a cookie in the browser; see browserCookie. A browser with the cookie of the account that it
+// tries is that account's own browser, and its failures are counted separately. All other browsers are counted by their
+// network.
+
+// source is the origin of sign-in attempts: either the own browsers of one account, or a network. In a network, all
+// browsers with the cookie of some other account count as one source, because an attacker can collect such cookies.
 type source struct {
-	owner   uint64
+	owner   uint64 // the user, if the source is that user's own browsers; otherwise 0
 	network netip.Prefix
 	known   bool // the browser has signed in before
-	outside bool // at the outside listener
-	exposed bool // see home.MayBeStranger
+	outside bool // the request came from the internet through a tunnel
+	exposed bool // the request may come from the internet, by tunnel or directly
 }
 
 // attempt identifies the attempts of one source on one account.
 type attempt struct {
 	source
 	user    uint64
-	login   string               // folded; only if no user has it
+	login   string               // case-folded; set only if no user has this login
 	browser attendance.SessionID // only for the account's own browsers
 
 	// These fields are set only for an untrusted client; see [attempt.isStranger].
@@ -38,16 +46,17 @@ type attempt struct {
 }
 
 // Limits of failed sign-ins. Each failure counts for its attempt, and for its source. When the source has reached its
-// limit, each attempt still has a reserve: a school shares one address with the phone that attacks it.
+// limit, it may still try each account at the rate of reserve. Otherwise one attacking phone would block the whole
+// school, which shares its address.
 var (
 	perAttempt = limit{burst: 10, every: 12 * time.Second} // 5 per minute
 	perSource  = limit{burst: 120, every: 2 * time.Second} // 30 per minute
 	reserve    = limit{burst: 3, every: 10 * time.Minute}
 )
 
-// Limits of failed sign-ins from the internet, where addresses are plenty. A visitor has perVisitor in the place of
-// perAttempt, and all new browsers together have perAccount. That is five times as much, so one visitor cannot use it
-// up. The account's own browsers and the school's network never count there.
+// Limits of failed sign-ins from the internet, where an attacker can use many addresses. perVisitor replaces perAttempt
+// for each network. perAccount limits all networks together on one account. It is five times as large, so one visitor
+// cannot use it up. Neither applies to the account's own browsers, or to requests that cannot come from the internet.
 var (
 	perVisitor = limit{burst: 10, every: 5 * time.Minute}
 	perAccount = limit{burst: 50, every: time.Minute}
@@ -101,7 +110,7 @@ func (f *failures) waitFor(now time.Time, b bucket) time.Duration {
 	return b.wait(now, later(f.until[b], now))
 }
 
-// add counts a failure, and returns the buckets that have it.
+// add counts a failure, and returns the buckets that it was counted in.
 func (f *failures) add(now time.Time, at attempt) []bucket {
 	own, shared, reserved := at.buckets()
 	f.mu.Lock()
@@ -134,8 +143,8 @@ func (f *failures) forgive(counted []bucket) {
 	}
 }
 
-// sweep frees a quarter of the buckets. Those of users and sources go last, so that a flood of invented logins
-// leaves their counts intact.
+// sweep deletes buckets until a quarter of maxBuckets is free. It deletes expired buckets first, and then those of
+// unknown logins, so that a flood of invented logins leaves the counts of real users and of sources intact.
 func (f *failures) sweep(now time.Time) {
 	for _, expendable := range []func(bucket, time.Time) bool{
 		func(_ bucket, until time.Time) bool { return !until.After(now) },
@@ -153,7 +162,7 @@ func (f *failures) sweep(now time.Time) {
 // waitingPerHasher bounds the requests that wait at a limiter.
 const waitingPerHasher = 128
 
-// waitingOutside bounds the visitors that wait for the hashers of the outside.
+// waitingOutside bounds the requests from the outside listener that wait for a hasher.
 const waitingOutside = 32
 
 // hashers limits how many passwords are hashed concurrently. Equal attempts share one hasher, and one source may use
@@ -200,8 +209,8 @@ func (h hashers) do(ctx context.Context, at attempt, f func() error) error {
 // maxPause bounds the pause after a hash, because the clock may have jumped meanwhile.
 const maxPause = 2 * time.Second
 
-// withPause calls f, and then waits twice as long as that took. So a flood gets a third of a core, on a slow machine
-// too. A client that disconnects does not shorten the pause.
+// withPause calls f, and then waits twice as long as f took. A flood therefore keeps each hasher busy for only a third
+// of the time, however slow the machine is. A client that disconnects does not shorten the pause.
 func (h hashers) withPause(ctx context.Context, f func() error) error {
 	began := h.clock.Now()
 	err := f()
@@ -211,7 +220,8 @@ func (h hashers) withPause(ctx context.Context, f func() error) error {
 	return err
 }
 
-// orOverloaded replaces the errors of a limiter by their problem.
+// orOverloaded converts the errors of a full or slow limiter into the problem "overloaded". It returns other errors
+// unchanged.
 func orOverloaded(err error) error {
 	if errors.Is(err, password.ErrBusy) || errors.Is(err, context.DeadlineExceeded) {
 		return problem.New(problem.CodeOverloaded, "Too many people are signing in. Try again in a moment.").Because(err)

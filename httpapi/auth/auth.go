@@ -40,15 +40,15 @@ type Authenticator struct {
 	Config
 	hashers  hashers
 	failures *failures
-	outside  *failures // apart, so that a flood from outside displaces no count of the school
+	outside  *failures // of the outside listener; separate, so that a flood there evicts no other count
 	rates    *rateLimiter[attendance.Principal]
 	pairings *rateLimiter[string] // by network; "" for all together
 	rescues  *rateLimiter[attendance.SessionID]
-	guesses  *rateLimiter[visitor] // of guardians' links
+	guesses  *rateLimiter[visitor] // wrong codes of guardians' links and keys
 	tries    *rateLimiter[linkUse]
 	tickets  *tickets
 	callers  access.Callers
-	noUser   string // hash that is checked for an unknown user, to take as long
+	noUser   string // dummy hash, so that an unknown login takes as long as a wrong password
 
 	keyRequests  *rateLimiter[visitor]
 	sessionQueue *access.SessionQueue
@@ -77,8 +77,8 @@ func New(c Config) (*Authenticator, error) {
 // Close stops replicating sign-ins and sign-outs in the background. It may be called again.
 func (a *Authenticator) Close() { a.sessionQueue.Close() }
 
-// MaxLogin bounds the length of a login at sign-in. It is higher than that of an
-// identifier, because a longer one is simply wrong.
+// MaxLogin bounds the length of a login at sign-in. It exceeds the maximum length of an identifier, so that a login
+// that is too long fails like any other wrong login.
 const MaxLogin = 512
 
 // ErrWrongPassword is the problem of a failed sign-in. It does not reveal what is wrong.
@@ -87,17 +87,17 @@ var ErrWrongPassword = problem.New(problem.CodeUnauthenticated, "The login or th
 // account contains the state that is needed to check one sign-in request with one password.
 type account struct {
 	user      attendance.User // zero for an unknown login
-	hash      string          // "" if the password cannot be right
-	temporary bool            // the stored password
-	guessable bool            // the password of the request
-	refused   bool            // it counts as wrong for that reason
-	exposed   bool            // see home.MayBeStranger
+	hash      string          // the stored password hash; "" if no password may match
+	temporary bool            // the stored password is temporary, and has to be changed
+	guessable bool            // the submitted password is easy to guess
+	refused   bool            // the submitted password counts as wrong, because it is guessable
+	exposed   bool            // the request may come from the internet
 	secret    attendance.Secret
 	global    uint64 // epoch of all sessions
 }
 
-// readAccount returns the account of the user whom find returns, for a request with a password. With store.ErrNotFound
-// it returns an account without a user.
+// readAccount returns the account of the user that find returns. text is the submitted password. If find returns
+// store.ErrNotFound, readAccount returns that error with an account that has no user.
 func (a *Authenticator) readAccount(
 	ctx context.Context, r *web.Request, text string, how cluster.Read,
 	find func(*store.ReadTx) (attendance.User, error),
@@ -118,7 +118,8 @@ func (a *Authenticator) readAccount(
 	return acc, err
 }
 
-// readPassword sets what concerns the password. A refused one gets no hash, so it fails and counts like a wrong one.
+// readPassword sets the fields about the stored password and the submitted password, text. If text is refused as
+// guessable, the hash stays empty, so the attempt fails and is counted like a wrong password.
 func (acc *account) readPassword(tx *store.ReadTx, h hosting.Hosting, r *web.Request, text string) error {
 	own, err := people.OwnNames(tx, acc.user)
 	if err != nil {
@@ -138,8 +139,9 @@ func (acc *account) readPassword(tx *store.ReadTx, h hosting.Hosting, r *web.Req
 	return nil
 }
 
-// attemptBy returns the attempt of a request on the account. earlier is the last session of its client, or zero. A
-// browser is the account's own until all sessions of the user end.
+// attemptBy returns the attempt that a request on the account counts as. earlier is the browser's last session, or
+// zero. A browser that has signed in to the account is the account's own, until all sessions of the user are ended, for
+// example by a new password.
 func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	at := attempt{source: source{outside: r.IsOutside, exposed: acc.exposed}, user: acc.user.ID}
 	wasOwn := earlier.User != 0 && earlier.User == at.user
@@ -155,8 +157,8 @@ func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 	return at
 }
 
-// SignIn checks a password and starts a session, which it also stores in the browser. login is any identifier that
-// signs in. An unknown one gets the response of a wrong password, in the same time.
+// SignIn checks a password and starts a session, which it also stores in the browser. login is an email address or
+// another identifier of the user. An unknown login gets the same response as a wrong password, and takes as long.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (SignIn, error) {
 	return a.SignInOnly(r, 0, login, password)
 }
@@ -193,7 +195,7 @@ func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password 
 // accountReader reads an account from this node's state. It also returns the attempt that the request counts as.
 type accountReader func() (account, attempt, error)
 
-// verify returns the account if a text is its password, and records the result.
+// verify returns the account if text is its password. It reports the result to Config.SignedIn.
 func (a *Authenticator) verify(r *web.Request, text string, read accountReader) (account, error) {
 	acc, err := a.compareLatest(r.Context(), text, read)
 	switch {
@@ -208,8 +210,9 @@ func (a *Authenticator) verify(r *web.Request, text string, read accountReader) 
 	return acc, err
 }
 
-// compareLatest compares a text with the password of an account. After a failure the node catches up, because the
-// account or its password may be new. The failure counts meanwhile, so that parallel guesses stay limited.
+// compareLatest compares text with the password of an account. After a failure, the node catches up with the leader and
+// tries again if the hash has changed, because the account or its password may be new. The first failure is counted
+// during that wait, so that parallel guesses stay limited.
 func (a *Authenticator) compareLatest(ctx context.Context, text string, read accountReader) (account, error) {
 	acc, at, err := read()
 	if err != nil {
@@ -260,7 +263,7 @@ func (a *Authenticator) compare(ctx context.Context, at attempt, hash, text stri
 	return counted, err
 }
 
-// failuresOf returns the counts of the side from which an attempt comes.
+// failuresOf returns the failure counts of the listener at which an attempt has arrived.
 func (a *Authenticator) failuresOf(at attempt) *failures {
 	if at.outside {
 		return a.outside

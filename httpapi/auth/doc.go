@@ -1,6 +1,10 @@
 // Package auth authenticates HTTP requests. It handles sign-in, cookies, tickets and rate limits. Package access
 // defines permissions, and lists and revokes sessions.
 //
+// A node has two listeners for people. The ordinary listener serves the school's network. The outside listener receives
+// requests from the internet through a tunnel. "Outside" always refers to that listener, and a visitor is one of its
+// clients. A server may also be public, so that the internet reaches its ordinary listener directly.
+//
 // # Invariants
 //
 //   - Each route is a row in the route table, and declares who may use it ([access.Access]). Permissions are checked

@@ -5,10 +5,11 @@ import (
 	"net/http"
 )
 
-// Attach makes the response a file. The name is plain ASCII without quotation marks. After an error the file must not
-// be sent.
+// Attach marks the response as a file download. name must be plain ASCII without quotation marks. If Attach returns an
+// error, the handler must not send the file.
 //
-// A download through the outside listener is recorded first. That needs a quorum, and counts for the caller's rate.
+// A download through the outside listener is first recorded in the audit trail. That needs a quorum, and counts towards
+// the caller's rate limit.
 func (r *Request) Attach(name string) error {
 	if r.IsOutside && r.HTTP.Method != http.MethodHead {
 		if wait := r.auth.rates.take(r.Began, r.Principal(), rates[r.Kind()]); wait > 0 {
@@ -24,10 +25,11 @@ func (r *Request) Attach(name string) error {
 	return nil
 }
 
-// errUnattached is an error in a handler.
+// errUnattached reports a bug in a handler.
 var errUnattached = errors.New("handler sends a file outside without Attach")
 
-// CheckAttached returns an error if the response is a file that would leave the school without a record.
+// CheckAttached returns an error if the handler is about to send a file through the outside listener without having
+// called Attach. Such a download would be missing from the audit trail.
 func (r *Request) CheckAttached() error {
 	if r.IsOutside && !r.isAttached && r.Header().Get("Content-Disposition") != "" {
 		return errUnattached

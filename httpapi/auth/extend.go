@@ -9,14 +9,15 @@ import (
 )
 
 const (
-	// extendWithin is how long before its end a session is extended. It reaches over a usual holiday.
+	// extendWithin is how close to its expiry a session must be to get extended. It is longer than a usual school
+	// holiday, so a session that was used just before the holiday outlasts it.
 	extendWithin = 15 * 24 * time.Hour
 	// extendBudget bounds how long a page waits for the leader. The next visit tries again.
 	extendBudget = time.Second
 )
 
-// Extend stores a new token in a browser whose session nears its end, so that a daily user stays signed in. The
-// earlier token runs out by itself, because the response may be lost.
+// Extend stores a new token in a browser whose session nears its end, so that a daily user stays signed in. The old
+// token stays valid until it expires, because the response with the new token may be lost.
 //
 // Sessions of administrators are not extended, nor are those whose password has to be changed or was never checked.
 func (a *Authenticator) Extend(r *Request) error {

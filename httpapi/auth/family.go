@@ -16,6 +16,14 @@ import (
 	"github.com/hadir-school/hadir/school/parents/link"
 )
 
+// This file authenticates guardians, who have neither an account nor a password. A guardian's browser gets one cookie
+// for each child, in one of two ways:
+//
+//   - A link. The school hands out a link with a secret code for each pupil. The guardian opens it, and types the last
+//     digits of their phone number. Too many wrong tries lock the link.
+//   - A key. The guardian requests a message to their phone number. It contains a single-use code, which opens the
+//     pages of all children with that number.
+
 // FamilyPath is the page that a guardian's link opens. The code is in its query, which proxies omit from their logs.
 // The page of a child is below it.
 const FamilyPath = "/family"
@@ -33,11 +41,12 @@ const FamilyKeyPath = FamilyPath + "/key"
 func KeyPath(code string) string { return FamilyKeyPath + "?" + FamilyCode + "=" + code }
 
 var (
-	// keysPerAddress limits the requests for a key, whatever their numbers.
+	// keysPerAddress limits the requests for a key from one IP address, whichever phone numbers they name.
 	keysPerAddress = limit{burst: 10, every: 6 * time.Second}
 	// guessesPerAddress limits only codes that are not valid, so parents behind the same address are never refused.
 	guessesPerAddress = limit{burst: 10, every: 6 * time.Second}
-	// triesPerLink bounds the tries that are in flight when a link locks. Each of them leaves an event.
+	// triesPerLink limits the tries of phone digits on one link. Each try adds an event to the log, and without this
+	// limit any number could be in flight before the link locks.
 	triesPerLink = limit{burst: 10, every: 6 * time.Second}
 )
 
@@ -46,7 +55,8 @@ func familyCookie(pupil uint64) string { return fmt.Sprint(familyCookiePrefix, p
 
 const familyCookiePrefix = "hadir_family_"
 
-// maxFamilyCookies bounds the cookies that Guardians examines. A phone keeps those of children who have left.
+// maxFamilyCookies bounds the cookies that Guardians examines. It exceeds the number of children, because a phone keeps
+// the cookies of children who have left the school.
 const maxFamilyCookies = 2 * link.MaxChildren
 
 // LacksFamilyCookie reports whether the path names a child for whom the browser has no cookie. It reads no state, so
@@ -79,7 +89,8 @@ func (a *Authenticator) admitFamily(r *web.Request, route *Route) (*access.Calle
 	return c, a.checkRate(r, route, c)
 }
 
-// guardian returns the guardian of a pupil whose cookie a request has, or access.ErrNoLink. It renews the cookie.
+// guardian returns the caller for the request's cookie for a pupil, and renews that cookie. It returns access.ErrNoLink
+// if the cookie is missing or invalid.
 func (a *Authenticator) guardian(r *web.Request, route *Route, pupil uint64) (*access.Caller, error) {
 	cookie, err := r.HTTP.Cookie(familyCookie(pupil))
 	if errors.Is(err, http.ErrNoCookie) {
@@ -93,7 +104,8 @@ func (a *Authenticator) guardian(r *web.Request, route *Route, pupil uint64) (*a
 	return c, err
 }
 
-// Guardians returns a caller for each child that the browser knows, by id. That of the request is among them.
+// Guardians returns a caller for each child for whom the browser has a valid cookie, ordered by the child's id. The
+// result includes the request's own caller.
 func (a *Authenticator) Guardians(r *Request) (known []*access.Caller, err error) {
 	var pupils []uint64
 	for _, cookie := range r.HTTP.Cookies() {
@@ -148,9 +160,10 @@ func (a *Authenticator) CheckKey(r *Request, code string) error {
 	return a.checkGuess(r, func() error { return link.CheckKey(r.Context(), &a.Cluster, code) })
 }
 
-// UseKey spends a key, and stores the tokens of its children in the browser. press is the key of the form.
+// UseKey spends a key, and stores the tokens of its children in the browser. press is the idempotency key of the
+// submitted form, so that a second tap on the button succeeds too.
 func (a *Authenticator) UseKey(r *Request, code, press string) error {
-	if err := a.CheckKey(r, code); err != nil && !errors.Is(err, link.ErrKeyUsed) { // This press may have used it.
+	if err := a.CheckKey(r, code); err != nil && !errors.Is(err, link.ErrKeyUsed) { // An earlier tap may have used it.
 		return err
 	}
 	tokens, err := link.UseKey(r.Context(), &a.Cluster, code, press)
@@ -187,7 +200,8 @@ type linkUse struct {
 	outside string
 }
 
-// VisitOf returns the request as a visit to the link with a code. All visitors without an address are one network.
+// VisitOf describes the request as a visit to the link with the given code. If the request may come from the internet,
+// the visit names its network. All visitors whose address is unknown count as one network.
 func (r *Request) VisitOf(code string) link.Visit {
 	if !r.MayBeStranger() {
 		return link.Visit{Code: code}
@@ -195,8 +209,8 @@ func (r *Request) VisitOf(code string) link.Visit {
 	return link.Visit{Code: code, Outside: networkOf(r.Address()).String()}
 }
 
-// FindLink returns the entrance of a link, and whether the browser has opened it before. A code that is not valid
-// counts against the address of the request.
+// FindLink looks up the link with the given code. isOpen reports whether the browser already has a valid cookie for the
+// link's pupil. A code that is not valid counts against the address of the request.
 func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOpen bool, err error) {
 	if err := a.checkGuess(r, func() (err error) {
 		e, err = link.Find(r.Context(), &a.Cluster, r.VisitOf(code), cluster.Read{})
@@ -212,8 +226,8 @@ func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOp
 	return e, err == nil, err
 }
 
-// OpenLink counts a try on the link that FindLink has returned, and stores the token in the browser if the digits are
-// right. It returns the index of the decision.
+// OpenLink checks the digits of a phone number for the link that FindLink has returned, and counts the try. If the
+// digits are right, it stores the child's cookie in the browser. index is the Raft index at which the try was counted.
 func (a *Authenticator) OpenLink(r *Request, e link.Entrance, code, digits string) (index uint64, err error) {
 	if e.Closed == nil {
 		if wait := a.tries.take(r.Began, linkUse{e.Pupil, r.VisitOf(code).Outside}, triesPerLink); wait > 0 {

@@ -18,8 +18,9 @@ type limit struct {
 	every time.Duration
 }
 
-// wait returns how long the next request must wait for a bucket that is full again at a
-// time.
+// wait returns how long the next request must wait. A token bucket is stored as the time at which it is full again, and
+// each request moves that time forward by l.every. For example, with a burst of 10 and one token per second, a bucket
+// that is full in 9 s has one token left, and one that is full in 12 s needs a wait of 3 s.
 func (l limit) wait(now, full time.Time) time.Duration {
 	return max(0, full.Sub(now)-time.Duration(l.burst-1)*l.every)
 }
@@ -69,7 +70,8 @@ func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duratio
 	return 0
 }
 
-// rescueRate is what each session may send to a Rescue route after its user has reached the limit.
+// rescueRate is the extra rate that each session has on the routes marked Route.Rescue, after its user has reached the
+// rate limit.
 var rescueRate = limit{burst: 1, every: time.Second}
 
 // checkRate refuses a request that comes too soon. Reading has no limit.
@@ -91,7 +93,8 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 	return rateLimited(wait, "This account sends too many requests. Nothing was done. Wait before the next one.")
 }
 
-// queueRate keeps one user from filling the session queue, or the log. Sign-ins and sign-outs count separately.
+// queueRate keeps one user from filling the log, or the session queue, which replicates sign-ins and sign-outs in the
+// background. Sign-ins and sign-outs count separately.
 var queueRate = limit{burst: 20, every: time.Minute}
 
 // queueUse is the rate limit key for the commands of one kind that a user adds to the session queue.
@@ -120,7 +123,8 @@ func tooManyAttempts(wait time.Duration) error {
 	return rateLimited(wait, "Wait before the next attempt.")
 }
 
-// networkOf returns the addresses that count as one: a household has 2^64 IPv6 addresses.
+// networkOf returns the network that counts as one client: a single IPv4 address, or the /64 prefix of an IPv6 address,
+// because one household has a whole /64.
 func networkOf(from netip.Addr) netip.Prefix {
 	return netip.PrefixFrom(from, min(from.BitLen(), 64)).Masked()
 }

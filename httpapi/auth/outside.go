@@ -23,13 +23,14 @@ const (
 	OpenToAll             // all visitors, who include the guardians
 )
 
-// FromHome returns the route open to teachers and pupils outside.
+// FromHome returns a copy of the route that teachers and pupils may use through the outside listener.
 func (r Route) FromHome() Route {
 	r.Outside = OpenToMembers
 	return r
 }
 
-// FromAnywhere returns the route open to all visitors outside. Its Access still applies.
+// FromAnywhere returns a copy of the route that every visitor may use through the outside listener. Its Access still
+// applies.
 func (r Route) FromAnywhere() Route {
 	r.Outside = OpenToAll
 	return r
@@ -38,7 +39,8 @@ func (r Route) FromAnywhere() Route {
 // ErrSchoolOnly is the problem of a route that is closed outside.
 var ErrSchoolOnly = problem.New(problem.CodeSchoolOnly, "Connect to the school's Wi-Fi, and use its address there.")
 
-// IsOpenTo reports whether the route exists for a request. The caller does not matter.
+// IsOpenTo reports whether the route is available on the listener that received the request. It ignores who the caller
+// is.
 func (r *Route) IsOpenTo(req *web.Request) bool {
 	switch {
 	case !req.IsOutside:
@@ -49,9 +51,10 @@ func (r *Route) IsOpenTo(req *web.Request) bool {
 	return r.Outside == OpenToAll && req.Home.IsOpen
 }
 
-// admitsUser reports whether the password and the sessions of a user count for a request. Outside, only those of
-// teachers and pupils do, and only with a password that they have chosen themselves. All others get the responses of a
-// wrong password and an ended session, so that the outside cannot test them.
+// admitsUser reports whether a user may sign in or use a session on the listener that received the request. The outside
+// listener admits only teachers and pupils, and only after they have chosen their own password. All other users get the
+// same responses as for a wrong password or an ended session, so that their credentials cannot be tested from the
+// internet.
 func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bool {
 	isMember := u.Role == attendance.Student || u.Role == attendance.Teacher
 	return !r.IsOutside || r.Home.IsOpenToMembers() && isMember && !hasTemporaryPassword
@@ -80,8 +83,8 @@ type visitor struct {
 
 func visitorOf(r *web.Request) visitor { return visitor{networkOf(r.Address()), r.IsOutside} }
 
-// The share of a node that requests from outside may use. One visitor gets a tenth of the rate. A burst runs at once,
-// and a check-in waits behind it, so it is small.
+// Rate limits for the outside listener. One visitor gets a tenth of the total rate. The bursts are small, because all
+// requests of a burst run at once, and delay the check-ins at school.
 var (
 	requestsPerVisitor = limit{burst: 60, every: 50 * time.Millisecond} // 20 per second
 	requestsOutside    = limit{burst: 120, every: 5 * time.Millisecond} // 200 per second
@@ -107,8 +110,8 @@ func NewShare() *Share {
 	return &Share{rates: newRateLimiter[netip.Prefix](), running: make(map[netip.Prefix]int)}
 }
 
-// Do calls serve, or returns ErrOverShare at once. Requests without an address may be those of all visitors, so only
-// the limit of all applies to them.
+// Do calls serve, or returns ErrOverShare at once. If the tunnel reports no client address, the request could be from
+// any visitor, so only the total limit applies to it.
 func (s *Share) Do(r *web.Request, serve func() error) error {
 	if from := r.Address(); from.IsValid() {
 		network := networkOf(from)

@@ -8,8 +8,12 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 )
 
-// Attempts to pair are limited by address and by node. Three nodes check about 1 000 of the million
-// codes while one is valid.
+// Pairing turns a browser into a device of the school: a wall display, a kiosk or a gate screen. An administrator
+// creates the device and gets a six-digit code. Typing that code into the browser stores the device's secret in a
+// cookie.
+
+// Attempts to pair are limited by address and by node. During the life of a code, an attacker can try only about 1,000
+// of the million codes on a cluster of three nodes.
 var (
 	pairingsPerAddress = limit{burst: 10, every: 12 * time.Second}
 	pairingsPerNode    = limit{burst: 30, every: 2 * time.Second}

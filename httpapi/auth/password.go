@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Hash returns the hash of a new password, or "" for "". It waits for its turn.
+// Hash returns the hash of a new password, or "" for "". It waits until a hasher is free.
 func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err error) {
 	if text == "" {
 		return "", nil
@@ -29,7 +29,8 @@ func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err
 	return hash, orOverloaded(err)
 }
 
-// errWrongCurrent is not 401, because the session is valid.
+// errWrongCurrent means that the caller's current password was wrong. Its status is not 401, because the session is
+// still valid.
 var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was changed.")
 
 // SetPassword changes a password and ends all sessions of the user. For the caller's own
@@ -60,8 +61,9 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 	return s, nil
 }
 
-// checkOwnChange refuses a new password that would lock its own caller out, because it counts as wrong. If the
-// request omits the current password, it also refuses a new password that equals the stored password.
+// checkOwnChange validates a change of the caller's own password. It refuses a guessable password where sign-in would
+// refuse it too, because that would lock the caller out. If the request omits the current password, it also refuses a
+// new password that equals the stored password.
 func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange) error {
 	if change.User != r.User.ID {
 		return nil
@@ -123,8 +125,9 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 	return err
 }
 
-// renew starts a session of the epoch that a change of password began. A later change that
-// ends the sessions ends this one too.
+// renew starts a new session after a change of the caller's password has ended all their sessions. Ending all sessions
+// of a user advances the user's session epoch. The new session gets the epoch from the event of this change, not the
+// latest epoch, so a later change ends this session too.
 func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (SignIn, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 	defer cancel()

@@ -18,18 +18,19 @@ type Route struct {
 	Do     func(*Request) error
 	// OpenTo are networks whose direct requests need no credentials.
 	OpenTo []netip.Prefix
-	// Outside is for whom the route is open at the outside listener.
+	// Outside specifies who may use the route on the outside listener.
 	Outside Opening
-	// OfMachine marks a route about the servers, their addresses, clocks or disks. A hosted school lacks it.
+	// OfMachine marks a route about the servers, their addresses, clocks or disks. A school that an operator hosts does
+	// not have such routes.
 	OfMachine bool
 	// Page marks a route for browsers. Its errors are pages.
 	Page bool
-	// Part marks a page that replaces a part of another one.
+	// Part marks a route that returns an HTML fragment, which replaces a part of an open page.
 	Part bool
 	// Ticket allows a ticket in the query instead of a session.
 	Ticket bool
-	// Rescue marks a route that ends the caller's session. It stays open when the thief of another session has used
-	// up the user's rate.
+	// Rescue marks a route with which a user can end sessions, such as signing out or changing the password. It stays
+	// available when a thief with a stolen session has used up the user's rate limit.
 	Rescue bool
 	// CheckIn marks a route that takes check-ins. Its reads never wait for earlier writes.
 	CheckIn bool

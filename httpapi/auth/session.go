@@ -16,7 +16,7 @@ import (
 
 const cookieName = "hadir_session"
 
-// credentials returns the bearer token of a request or, without one, that of a cookie.
+// credentials returns the bearer token of a request or else the token in its cookie. ok is false if it has neither.
 func credentials(r *http.Request) (token string, bearer, ok bool) {
 	if header, given := r.Header["Authorization"]; given {
 		scheme, token, _ := strings.Cut(header[0], " ")
@@ -96,8 +96,8 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	return c, nil
 }
 
-// checkSession returns access.ErrNoSession if the session's password may count as wrong for this request; see
-// home.CheckSession. Most sessions need no read.
+// checkSession returns access.ErrNoSession if the session was opened with a guessable password, and the school refuses
+// such passwords for this request; see home.CheckSession. Most sessions need no read.
 func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
 	if !c.MayBeGuessed() {
 		return nil
@@ -138,8 +138,9 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error
 	return s, nil
 }
 
-// browserCookie has the claims of a browser's last sign-in, and outlives it. It has a key of its own, so it
-// authenticates nothing.
+// browserCookie marks a browser that has signed in before, so that its failed sign-ins are counted separately; see
+// attempt.go. It contains the claims of the last session, and outlives that session. It is signed with a different key
+// than session tokens, so it cannot be used as one.
 const browserCookie = "hadir_browser"
 
 func browserKey(secret attendance.Secret) []byte {

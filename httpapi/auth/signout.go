@@ -39,8 +39,8 @@ func (r *Request) signOut(key string, end func(ctx context.Context, key string) 
 	return nil
 }
 
-// SignOutBrowser signs out a browser that the next person waits for. Without a quorum it deletes the cookie all the
-// same, and this node ends the session later.
+// SignOutBrowser signs a browser out, and never fails, because the next person may be waiting to use that browser.
+// Without a quorum it still deletes the cookie, and this node ends the session later.
 func (a *Authenticator) SignOutBrowser(r *Request) {
 	DropCookie(r.Request)
 	if r.Caller == nil {
@@ -54,7 +54,7 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 // product maps a word in the User-Agent header to the name that people know.
 type product struct{ word, name string }
 
-// The first match counts, because a browser also names those that it descends from.
+// The first match counts, because a User-Agent also names older products: that of Edge contains "Chrome" and "Safari".
 var (
 	browsers = []product{
 		{"Edg", "Edge"}, {"OPR/", "Opera"}, {"SamsungBrowser", "Samsung Internet"}, {"Firefox", "Firefox"},

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// turnLength is how long a request keeps its turn. One that takes longer is probably waiting, for its client or for
-	// the leader, and goes on beside the next one.
+	// turnLength is the longest time that a request keeps its turn. A slower request is probably waiting for its client
+	// or for the leader, so it continues without a turn, and the next request starts.
 	turnLength = 100 * time.Millisecond
 	// maxTurnWait is how long a request waits for its turn.
 	maxTurnWait = 2 * time.Second
@@ -24,7 +24,7 @@ type Turns struct {
 	taken chan struct{}
 }
 
-// NewTurns returns turns for some requests at a time.
+// NewTurns returns a Turns that lets n requests run at a time.
 func NewTurns(n int, c clock.Clock) *Turns { return &Turns{clock: c, taken: make(chan struct{}, n)} }
 
 // Do waits for a turn, and calls serve. It returns ErrOverShare if the wait is too long, or ctx ends.

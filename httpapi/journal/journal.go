@@ -32,13 +32,13 @@ const (
 	writeEvery = 500 * time.Millisecond
 )
 
-// Rows per second that are recorded one by one. The others are counted in summaries.
+// In each second, this many requests get their own row. The others are counted in summary rows.
 const (
 	maxPerSource = 100
 	maxPerNode   = 1_000
 	// While the disk hangs, up to this many rows wait for it.
 	maxWaiting = 2 * maxPerNode
-	// Above this many summaries, only the reasons are told apart.
+	// Beyond this many summaries, new ones are keyed by their reason alone.
 	maxSummaries = 1_000
 )
 
@@ -50,7 +50,7 @@ type Journal struct {
 	log   *slog.Logger
 
 	mu        sync.Mutex
-	second    int64 // that total and sources count
+	second    int64 // the Unix second that total and sources refer to
 	total     int
 	sources   map[netip.Prefix]int
 	rows      []store.JournalRow
@@ -148,8 +148,8 @@ func (j *Journal) schedule() {
 	}
 }
 
-// write stores the rows that wait, unless Close has done so. After an error they are
-// summarised.
+// write stores the waiting rows, unless Close has done so. If that fails, it merges them into the summaries, which take
+// bounded memory, and tries again later.
 func (j *Journal) write() {
 	j.writing.Lock()
 	defer j.writing.Unlock()

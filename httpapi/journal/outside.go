@@ -8,8 +8,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Rows per period that requests from outside get one by one. The others are counted by reason. So a flood of maxDays
-// fills less than half of maxRows, and leaves the school's rows in place.
+// In each outsidePeriod, only maxOutside refused requests from the internet get their own row, and only maxPerVisitor
+// from one network. The others are counted in one summary row per reason. So a flood that lasts for maxDays fills less
+// than half of maxRows, and does not evict the rows about the school's network.
 const (
 	outsidePeriod = time.Hour
 	maxPerVisitor = 10
@@ -30,7 +31,7 @@ func (j *Journal) NoteOutside(from netip.Addr, row store.JournalRow) {
 	}
 }
 
-// summariseOutside counts a request, and reports whether it has gone into a summary.
+// summariseOutside adds a request to a summary if it exceeds the limits of the period, and reports whether it did.
 func (j *Journal) summariseOutside(visitor netip.Prefix, row store.JournalRow) bool {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -51,7 +52,7 @@ func (j *Journal) summariseOutside(visitor netip.Prefix, row store.JournalRow) b
 	return true
 }
 
-// endPeriod adds the summaries of the outside to the next write.
+// endPeriod ends the current outsideWindow, and adds its summaries to the next write.
 func (j *Journal) endPeriod() {
 	j.mu.Lock()
 	defer j.mu.Unlock()

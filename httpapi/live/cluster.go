@@ -141,7 +141,8 @@ func (l *Live) ClusterView() ClusterView {
 	return out
 }
 
-// sendCluster sends the view when it has changed, and once in viewInterval if only ages or measured durations have.
+// sendCluster publishes the view of the cluster when it has changed. Timestamps and measured durations change all the
+// time, so a change in those alone is published only once per viewInterval.
 func (l *Live) sendCluster(now time.Time) {
 	if l.hub.DropUnused(stream.Cluster) {
 		l.view = nil

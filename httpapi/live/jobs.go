@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// endedFor is how long an ended job is reported: longer than a published state needs to reach the node
-// to which its owner is connected.
+// endedFor is how long a job is still reported after it has ended. That leaves time for the report to reach the node to
+// which the job's owner is connected.
 const endedFor = 5 * time.Second
 
 // jobStep is the progress of a job. Nodes publish it to each other.

@@ -31,7 +31,8 @@ import (
 type Watcher interface {
 	// Subscribe calls f after each commit, in order. f must not block.
 	Subscribe(f func(fsm.Commit))
-	// Watched sets whether clients of this node wait for commits, which are then more frequent.
+	// Watched sets whether this node has stream clients. While it has, it commits to its database more often, so that
+	// events reach them sooner.
 	Watched(now bool)
 	// Publish replaces this node's state on a topic. PeerStates returns those of other nodes.
 	Publish(topic string, body []byte) error
@@ -77,12 +78,12 @@ type Live struct {
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 
-	// What was sent last; for the goroutine of feed only.
+	// The following fields hold what was last sent on each topic. Only the goroutine of feed uses them.
 	view          []byte
 	viewAt        time.Time
 	present       presence
 	presentAt     time.Time
-	stateRejected bool // of the people who are connected
+	stateRejected bool // the last attempt to share the presence with other nodes failed
 	totals        today.Totals
 	totalsByUser  map[uint64]today.Count
 	totalsAt      time.Time
@@ -95,7 +96,7 @@ const (
 	viewInterval     = time.Second // for a view in which only ages have changed
 	presenceInterval = 500 * time.Millisecond
 	totalsInterval   = time.Second
-	totalsSteps      = 20 // of the counter at a time
+	totalsSteps      = 20 // most calls of Day.Step in one update
 )
 
 // Topics that nodes publish to each other.
@@ -139,7 +140,8 @@ func (l *Live) Close(ctx context.Context) {
 func (l *Live) Hub() *stream.Hub { return l.hub }
 
 // repeat calls f at each tick of an interval, until Close. It also calls f after a signal on wake, or on the channel
-// that f has returned. It first waits for gap then, so that one call serves a burst of signals.
+// that f has returned. After such a signal it waits for gap before the call, so that one call serves a burst of
+// signals.
 func (l *Live) repeat(interval, gap time.Duration, wake <-chan struct{}, f func() (changed <-chan struct{})) {
 	var system clock.System
 	for {
@@ -200,7 +202,7 @@ func (l *Live) publishCount(topic string, n int) {
 	}
 }
 
-// counts returns a number of this node and those that others have published.
+// counts returns the number that each node has published on a topic, by node name. own is this node's number.
 func (l *Live) counts(topic string, own int) map[string]int {
 	out := map[string]int{l.Node.Name(): own}
 	for _, peer := range l.Watcher.PeerStates(topic) {
@@ -217,7 +219,8 @@ type totalsFrame struct {
 	People today.Count `json:"people"`
 }
 
-// sendTotals sends the numbers of the day: those of the whole site to the staff, and their own to pupils.
+// sendTotals publishes today's attendance counts. Staff get the counts of the whole school, and a pupil gets only their
+// own.
 func (l *Live) sendTotals(now time.Time) {
 	if l.hub.DropUnused(stream.Totals) {
 		l.totals = today.Totals{}
@@ -250,7 +253,8 @@ func (l *Live) sendTotals(now time.Time) {
 	})
 }
 
-// countDay continues the count of the day for a while. ok is false until it is complete.
+// countDay advances the incremental count of today's attendance by up to totalsSteps steps. ok is false while the count
+// is incomplete.
 func (l *Live) countDay() (totals today.Totals, ok bool, err error) {
 	for range totalsSteps {
 		_, err := l.Node.Read(l.ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
@@ -277,8 +281,8 @@ var pendingStatus = map[store.OutboxState]string{
 	store.OutboxWaiting: checkin.Queued, store.OutboxFailed: checkin.SetAside, store.OutboxDecided: "decided",
 }
 
-// QueueChanged reports a queued check-in that was recorded, decided or set aside to the
-// person and to the clients of the topic queue. It does not block.
+// QueueChanged reports that a check-in was queued, decided or set aside. It notifies the person who checked in, and the
+// subscribers of the topic queue. It does not block.
 func (l *Live) QueueChanged(e store.OutboxEntry) {
 	l.WakeQueue()
 	checkIn := e.CheckIn()

@@ -28,8 +28,8 @@ func (a nodePresence) equal(b nodePresence) bool {
 	return a.node == b.node && maps.Equal(a.people, b.people)
 }
 
-// EncodePeople encodes the connected people, who are given with their number of
-// connections: differences of ascending ids, so that 5,000 people fit into one state.
+// EncodePeople encodes the number of connections by user id, to publish it to other nodes. It writes each id as a
+// varint of the difference from the previous id, so that 5,000 people fit within the size limit of a published state.
 func EncodePeople(people map[uint64]int) []byte {
 	var b []byte
 	last := uint64(0)
@@ -148,8 +148,8 @@ type Person struct {
 	Nodes       []string `json:"nodes"`
 }
 
-// Present returns up to limit connected people whom the caller may see, by id after one, and
-// the id after which the list continues, or 0.
+// Present returns up to limit connected people whom the caller may see, ordered by id, starting after the id after.
+// next is the value of after for the next page, or 0.
 func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit int) (
 	page []Person, next uint64, fresh cluster.Freshness, err error,
 ) {

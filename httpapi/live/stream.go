@@ -78,10 +78,10 @@ func (l *Live) Subscribe(r *auth.Request) error {
 			return problem.Forbidden(problem.RuleStaffOnly, "The topic "+topic.String()+" needs another role.")
 		}
 	}
-	if r.IsOutside { // The servers are closed there. The other topics of the client go on.
+	if r.IsOutside { // The internet must not see the servers. The client keeps its other topics.
 		topics = topics.Without(stream.Cluster)
 	}
-	if l.Hosting.IsOn() { // These describe the machine.
+	if l.Hosting.IsOn() { // These topics describe the operator's machine.
 		topics = topics.Without(stream.Cluster).Without(stream.Queue).Without(stream.Presence)
 	}
 	if topics.Has(stream.Attendance) && kind != access.Admin {
@@ -105,7 +105,8 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	return l.upgrade(r, sub)
 }
 
-// maxOutside bounds the streams from outside. They also get at most a tenth of the node's.
+// maxOutside bounds the streams through the outside listener. They are also limited to a tenth of the connections that
+// the node allows.
 const maxOutside = 500
 
 // upgradeOutside opens a stream for a client from outside, if the outside's share of the connections allows it.
@@ -190,7 +191,8 @@ func checkOrigin(r *web.Request) error {
 	return nil
 }
 
-// recheck returns a function that reads whom a caller may see now.
+// recheck returns a function that reads the caller's current permissions, as the people whose events the caller may
+// see.
 func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience, error) {
 	return func(ctx context.Context) (out stream.Audience, err error) {
 		err = c.Recheck(ctx, func(s *access.Scope) error {
@@ -219,7 +221,7 @@ func checkWayIn(c *access.Caller, s *access.Scope) error {
 	return err
 }
 
-// audience returns a scope in a form that outlives its transaction.
+// audience copies the permissions of a scope into a value that stays valid after the scope's transaction has ended.
 func audience(s *access.Scope) (a stream.Audience, err error) {
 	m := s.Meta()
 	a = stream.Audience{All: s.Everyone(), Self: s.Viewer.ID, Epoch: m.History(), AsOf: m.Seq}
@@ -257,7 +259,8 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 				broken = fmt.Errorf("%w: event %d: %w", store.ErrCorrupt, seq, err)
 				return false
 			}
-			// The object of the event, with one more field in front.
+			// Insert "t":"event" as the first field: append the event's JSON object to the prefix, and replace its
+			// opening brace with a comma.
 			text = eventjson.Append(append(text[:0], eventPrefix...), e)
 			text[len(eventPrefix)] = ','
 			out := stream.Event{Seq: seq, Text: text, Rights: rights(e)}
@@ -273,8 +276,9 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 	return now, err
 }
 
-// owner returns the person who may see an event: the one who checked in, or whom a personal fact is about.
-// Only administrators see all other events. days are those that the event is about.
+// owner returns the user that an event is about: the one who checked in, or the subject of a personal fact such as a
+// leave note. days are the days that the event is about. For all other events it returns 0, and only administrators see
+// them.
 func owner(e attendance.Event) (user uint64, days attendance.DayRange) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// batchRoutes returns the routes of notes for many people.
+// batchRoutes returns the routes for note batches. A batch gives the same leave note to many people at once.
 func batchRoutes() []auth.Route {
 	const all, one = "/note-batches", "/note-batches/{id}"
 	staff := access.Staff.About(access.Person)

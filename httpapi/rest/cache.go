@@ -97,7 +97,7 @@ func (r *results) add(key resultKey, body []byte) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if _, known := r.byKey[key]; known {
-		return // with the same result
+		return // The same key always has the same result.
 	}
 	r.byKey[key] = r.order.PushFront(&result{key, body})
 	r.bytes += len(body) + entryCost
@@ -108,15 +108,15 @@ func (r *results) add(key resultKey, body []byte) {
 	}
 }
 
-// keyOf returns the key of a file in one state. A result must depend on nothing else, such
-// as the node, the clock or earlier requests.
+// keyOf returns the cache key of a file of records. It covers the query, the caller's permissions and the version of
+// the state. The file must depend on nothing else, such as the node, the clock or earlier requests.
 func keyOf(s *access.Scope, l register.List, form sheet.Form, missing incomplete.Reasons) resultKey {
 	m := s.Meta()
-	viewer := uint64(0) // all who see everyone see the same
+	viewer := uint64(0) // Callers who may see everyone get the same file, and share a key.
 	if !s.Everyone() {
 		viewer = s.Viewer.ID
 	}
-	// FirstSeq: pruning creates no event.
+	// The key includes FirstSeq, because pruning deletes records without advancing Seq.
 	return sha256.Sum256(fmt.Appendf(nil, "file %d %x %d %d %d %d %d %#v %d",
 		form, m.Cluster, m.Epoch, m.FirstSeq, m.Seq, s.Reach(), viewer, l, missing))
 }

@@ -172,8 +172,8 @@ type check struct {
 	optional bool // the node is ready without it
 }
 
-// readiness checks whether this node can decide or queue a check-in, and with decide also
-// for a quorum.
+// readiness returns the checks of /readyz. By default, a node is ready if it can get a check-in decided, or can queue
+// it for later. If decide is set, queueing is not enough: the node also needs a leader, a quorum and a fresh state.
 func (a *API) readiness(ctx context.Context, decide bool) []check {
 	s := a.Node.Status()
 	state, diskFree := cluster.Joining, true
@@ -190,7 +190,7 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			needed := decide && (n.Name == s.Node || n.Name == s.Leader)
 			stalls = append(stalls, check{name: n.Name + " is stalled: " + string(n.Stall), optional: !needed})
 		}
-		if n.Damaged { // it is stalled, too, once the damage keeps it from deciding
+		if n.Damaged { // If the damage stops its decisions, the node is also reported as stalled.
 			stalls = append(stalls, check{name: n.Name + " has damaged data", optional: true})
 		}
 	}
@@ -208,7 +208,8 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 		{name: "queue accepts check-ins", ok: canQueue, optional: s.Leader != ""},
 	}
 	for _, r := range s.Refusals {
-		// An excluded node would only queue what the others can decide.
+		// If the other nodes exclude this one, it could only queue check-ins that they could decide at once. It then
+		// reports itself as not ready.
 		checks = append(checks, check{name: r.String(), optional: !s.Excluded})
 	}
 	if decide {

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
+// This file serves GET /days: the attendance code of each person for each session of a day, such as present, late or
+// sick.
+
 type daysJSON struct {
 	web.List[dayJSON]
 	NextChangeAt web.Time           `json:"next_change_at"`

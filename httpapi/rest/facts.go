@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
+// A fact is a stored entity other than a user, a group or a check-in: for example a schedule, a leave note or a roll
+// call. All kinds of facts share the same list, create, get, change and delete handlers in this file.
+
 // collection serves the facts of one kind.
 type collection struct{ kind facts.Kind }
 
@@ -133,6 +136,8 @@ type ownHoursJSON struct {
 	Items []namedJSON `json:"items"`
 }
 
+// getOwnHours serves GET /special-days/{id}/own-hours: the groups and people that keep their own hours on that special
+// day.
 func getOwnHours(r *auth.Request) error {
 	var owners []facts.ScheduleOwner
 	if _, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {

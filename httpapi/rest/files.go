@@ -29,7 +29,7 @@ var fileFormats = []string{"csv", "xlsx"}
 var fileTypes = map[string]string{"csv": web.MediaCSV + "; charset=utf-8; header=present", "xlsx": web.MediaXLSX}
 
 // fileForm returns the form of the file that a request asks for. isFile is false if it asks for JSON. The parameter
-// spreadsheet selects the CSV that the pages link.
+// spreadsheet selects the variant of CSV that the pages offer for download.
 func fileForm(r *auth.Request, q *input.Query) (form sheet.Form, isFile bool) {
 	format := fileFormat(r, q)
 	return sheet.FormOf(format, q.Flag("spreadsheet")), format != ""
@@ -91,10 +91,9 @@ func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Fre
 	return r.Send(http.StatusOK, fileTypes[form.Extension()], file)
 }
 
-// sendRecords streams all records of a list. It holds one page in memory and reads each in its
-// own transaction, so a slow client blocks nothing. A client that stops reading is
-// disconnected. So is one for which an error occurs on the way: an incomplete file must not
-// look complete.
+// sendRecords streams all records of a list. It holds one page in memory and reads each in its own transaction, so a
+// slow client blocks nothing. It disconnects a client that stops reading. It also disconnects the client if a later
+// page cannot be read, because an incomplete file must not look complete.
 func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
 	var whole cachedFile
 	var b bytes.Buffer

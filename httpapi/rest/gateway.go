@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
+// This file serves the settings of the message gateway: the external HTTP service through which the school sends
+// messages to guardians. A trial is a test message.
+
 func (a *API) gatewayRoutes() []auth.Route {
 	return []auth.Route{
 		get("/gateway", access.Admins, a.getGateway),

@@ -18,6 +18,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/teaching"
 )
 
+// This file serves the lessons that teachers record, and the bell times, which divide a day into numbered periods.
+
 func (a *API) lessonRoutes() []auth.Route {
 	one := access.Staff.About(access.OneGroup)
 	return []auth.Route{
@@ -112,7 +114,7 @@ func (a *API) getLessons(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, out)
 }
 
-// sendJournal sends the selected lessons as one file.
+// sendJournal sends the teaching journal: the selected lessons as one file.
 func (a *API) sendJournal(r *auth.Request, q *input.Query, form sheet.Form) error {
 	for _, name := range []string{"limit", "cursor"} {
 		if q.Text(name) != "" {

@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/home"
 )
 
+// This file serves guardians' links. Each pupil has one secret URL, with which a guardian opens the pupil's page
+// without an account. The school hands it out on a printed slip. Showing a link is recorded in the audit trail.
+
 func (a *API) linkRoutes() []auth.Route {
 	const path = "/users/{id}/guardian-link"
 	pupil, class := access.Staff.About(access.Person), access.Staff.About(access.OneGroup)
@@ -68,7 +71,7 @@ func (a *API) getLink(r *auth.Request) error {
 	return a.sendLink(r, slip, fresh)
 }
 
-// postLink creates or replaces a link, and responds with the present one.
+// postLink creates or replaces a link, and responds with the current link.
 func (a *API) postLink(r *auth.Request) error {
 	pupil, errID := r.PathID()
 	key, err := r.IdempotencyKey()

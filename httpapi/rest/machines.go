@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/school/machines/usb"
 )
 
+// This file serves the management of attendance machines, such as fingerprint readers. The machines themselves upload
+// to package zkteco.
+
 type machinesJSON struct {
 	Items   []machineJSON `json:"items"`
 	Unknown []contactJSON `json:"unknown"`
@@ -77,6 +80,8 @@ func (a *API) getMachines(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, out)
 }
 
+// postBundle starts a job that applies an administrator's decision about a machine's bundle: the uploaded lines that
+// wait for such a decision.
 func (a *API) postBundle(r *auth.Request) error {
 	d, key, err := readBody(r, machines.ReadDecision)
 	if err != nil {
@@ -101,6 +106,7 @@ func putMachineAddress(r *auth.Request) error {
 	return act(r, func(key string) error { return machines.Bind(r.Context(), r.Caller, key, id, network) })
 }
 
+// postReadAgain asks a machine to send its whole log again.
 func postReadAgain(r *auth.Request) error { return actByID(r, machines.ReadAgain) }
 
 func (a *API) postMachineFile(r *auth.Request) (err error) {

@@ -43,7 +43,8 @@ func (a *API) postJoin(r *auth.Request) error {
 	})
 }
 
-// changeLists calls save, which stores the change. If that alters closed months, it names them in a response header.
+// changeLists calls save, which stores a change of group memberships. A backdated change can alter a month whose report
+// is already closed. changeLists then names those months in the header X-Hadir-Closed-Months.
 func changeLists(r *auth.Request, key string, change people.ListChange, save func() error) error {
 	impact, err := people.Preview(r.Context(), r.Caller, change)
 	if err != nil {
@@ -66,6 +67,7 @@ type promotionJSON struct {
 	Stayed []uint64 `json:"stayed,omitempty"`
 }
 
+// postPromote moves the pupils of a class up to their next class.
 func (a *API) postPromote(r *auth.Request) error {
 	b, key, err := readBody(r, people.ReadPromote)
 	if err != nil {

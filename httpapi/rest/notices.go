@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 )
 
+// A notice is a message to a guardian, for example that a pupil is absent. A hold is a reason why a notice is not sent
+// yet, and staff may then send or discard it. A contact status says whether the guardians of one pupil have been told
+// about one session.
+
 func (a *API) noticeRoutes() []auth.Route {
 	list, pupil := access.Staff.About(access.People), access.Staff.About(access.Person)
 	return []auth.Route{

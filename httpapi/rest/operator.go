@@ -14,6 +14,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// This file serves the endpoints for operating a cluster: queued check-ins, webhooks and exports to SQL databases.
+
 type queueJSON struct {
 	Nodes  []live.QueueNode  `json:"nodes"`
 	Redis  *live.QueueRedis  `json:"redis"`

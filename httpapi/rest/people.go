@@ -162,7 +162,7 @@ func (a *API) postErase(r *auth.Request) error { return actByID(r, people.EraseU
 func (a *API) deleteUser(r *auth.Request) error         { return actByID(r, people.DeactivateUser) }
 func (a *API) deleteUserSessions(r *auth.Request) error { return actByID(r, people.EndSessions) }
 
-// actByID performs an action on what the id in the path names.
+// actByID is like act, for a change to the object whose id is in the path.
 func actByID(r *auth.Request, change func(ctx context.Context, c *access.Caller, key string, id uint64) error) error {
 	id, err := r.PathID()
 	if err != nil {

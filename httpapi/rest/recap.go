@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// A recap is the attendance report for a month or a semester, with one sheet for each group and one row for each
+// person. Closing a month stores its results as a numbered revision. A session is "not taken" if its attendance is
+// unknown.
+
 type recapJSON struct {
 	Items []sheetJSON `json:"items"`
 	web.Freshness
@@ -71,7 +75,8 @@ type rowJSON struct {
 	ReportCard *reportCardJSON `json:"report_card,omitempty"`
 }
 
-// reportCardJSON contains the numbers of the printed report card. Unlike totalsJSON, they include earlier totals.
+// reportCardJSON contains the numbers of the printed report card. Unlike totalsJSON, they include the totals that a
+// teacher has copied from a paper register, or from a former school's letter.
 type reportCardJSON struct {
 	Sick     float64       `json:"sick"`
 	Excused  float64       `json:"excused"`
@@ -115,8 +120,8 @@ type totalsJSON struct {
 	ExactPercent float64 `json:"exact_percent"`
 }
 
-// jsonTotals counts a day that is not taken as absent and as a school day, as the API's attendance codes do. The
-// percentages exclude such a day.
+// jsonTotals converts totals for the API. A day that is not taken counts as absent and as a school day, because the API
+// reports its attendance code as absent. The percentages exclude such a day.
 func jsonTotals(t attendance.Totals) totalsJSON {
 	unknown := t[attendance.Unknown]
 	return totalsJSON{

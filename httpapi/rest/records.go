@@ -213,6 +213,7 @@ type reviewJSON struct {
 	Others     *int            `json:"others,omitempty"`
 }
 
+// getReviews lists the check-ins that wait for a person to accept or reject them.
 func (a *API) getReviews(r *auth.Request) error {
 	q := r.FreshQuery("limit", "cursor", "all")
 	all := q.Flag("all")
@@ -224,6 +225,7 @@ func (a *API) getReviews(r *auth.Request) error {
 		}
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
+			// A card or a PIN is shown only if the check-in belongs to no user.
 			switch {
 			case v.Tap.UserID != 0: // only administrators see the others
 			case v.Tap.Badge.Kind == attendance.MachinePIN:
@@ -283,6 +285,7 @@ type outageJSON struct {
 	Seqs      []uint64 `json:"seqs"`
 }
 
+// getOutages lists the waiting offline check-ins, grouped by the network outage that probably caused them.
 func (a *API) getOutages(r *auth.Request) error {
 	return sendList(r, r.FreshQuery(), func(s *access.Scope, page *web.List[outageJSON]) (string, error) {
 		reviews, err := checkin.AllReviews(s, 0)

@@ -97,7 +97,8 @@ func sendList[T any](r *auth.Request, q *input.Query, read func(*access.Scope, *
 	return r.SendJSON(http.StatusOK, page)
 }
 
-// readOne reads what the id in the path names.
+// readOne validates the query, and calls read with the id from the path, in a transaction with the caller's
+// permissions.
 func readOne(r *auth.Request, q *input.Query, read func(s *access.Scope, id uint64) error) (web.Freshness, error) {
 	how := q.Fresh()
 	if err := q.Done(); err != nil {

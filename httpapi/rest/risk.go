@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/risk"
 )
 
+// This file serves two reports: the pupils at risk, whose attendance has reached one of the school's warning limits,
+// and the weekly totals of each class.
+
 func (a *API) riskRoutes() []auth.Route {
 	return []auth.Route{
 		get("/at-risk", access.Staff.About(access.People), a.getAtRisk).FromHome(),

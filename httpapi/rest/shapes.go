@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
+// This file contains the JSON forms of users, attendance records and events, which several handlers share.
+
 type userJSON struct {
 	ID          uint64           `json:"id"`
 	Name        string           `json:"name"`
@@ -110,7 +112,8 @@ func recordOf(o attendance.Outcome) *attendanceJSON {
 	return new(jsonAttendance(*o.Record))
 }
 
-// deltaOf returns the distance of a duplicate from its record, or nil.
+// deltaOf returns the milliseconds between a duplicate check-in and the record that it duplicates. It returns nil for
+// any other outcome.
 func deltaOf(o attendance.Outcome) *int64 {
 	if o.Status != attendance.DuplicateStatus {
 		return nil

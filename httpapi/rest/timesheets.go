@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
+// This file serves GET /timesheets: the working time of each member of staff, by day and in total.
+
 type timesheetsJSON struct {
 	Month  string          `json:"month"`
 	From   string          `json:"from"`
@@ -102,7 +104,8 @@ type workTotalsJSON struct {
 	Remote          int               `json:"remote,omitempty"`
 }
 
-// jsonWorkTotals counts a day that is not taken as absent and as a work day, as the API's attendance codes do.
+// jsonWorkTotals converts totals for the API. A day whose attendance was not taken counts as absent and as a work day,
+// because the API reports its attendance code as absent.
 func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 	days := func(k timesheet.Kind) float64 { return t.Days[k].Days() }
 	unknown := days(timesheet.NotTaken)

@@ -22,7 +22,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/home"
 )
 
-// Path is the route of the proof. Both listeners serve it, so that the check recognises the ordinary port.
+// Path is the route that a check requests. The response is a proof, which only a node of this cluster can compute from
+// the check's nonce. Both listeners serve it, so that the check notices a tunnel that points at the ordinary port by
+// mistake.
 const Path = "/whose-school"
 
 const (
@@ -31,7 +33,8 @@ const (
 	timeout    = 8 * time.Second
 )
 
-// decoy is the visitor that a check claims to be (RFC 5737). A node that believes the claim would believe any visitor.
+// decoy is a false client address (RFC 5737) that a check sends in X-Forwarded-For. A correct tunnel appends the real
+// address. If the node sees the decoy instead, any visitor could forge their address.
 var decoy = netip.MustParseAddr("192.0.2.1")
 
 // Routes returns the route that responds with the proof for a nonce.
@@ -53,6 +56,7 @@ func Routes(c *home.Checker) []auth.Route {
 	return []auth.Route{route.FromAnywhere()}
 }
 
+// arrival returns at which listener a check has arrived, and whether the tunnel has reported the client's address.
 func arrival(r *auth.Request) home.Arrival {
 	switch visitor := r.Address(); {
 	case !r.IsOutside:

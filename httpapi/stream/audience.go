@@ -64,7 +64,7 @@ type Audience struct {
 	// People are the members of the groups that the user is responsible for; nil for a role
 	// without groups.
 	People map[uint64]struct{}
-	// Days are those of present and former members that the user may see.
+	// Days contains, for each current or former member of those groups, the days on which the user may see that member.
 	Days  map[uint64]attendance.DaySet
 	Epoch string // history that the permissions were read from
 	AsOf  uint64 // newest event that they reflect
@@ -73,8 +73,7 @@ type Audience struct {
 // IsAlone reports whether the audience has a role that sees no other user, as a pupil does.
 func (a *Audience) IsAlone() bool { return !a.All && a.People == nil }
 
-// Sees reports whether the audience may see events about a user. 0 stands for events that only
-// an audience with All may see.
+// Sees reports whether the audience may see events about a user. The user 0 stands for events that require All.
 func (a *Audience) Sees(user uint64) bool {
 	if a.All {
 		return true
@@ -89,8 +88,8 @@ func (a *Audience) Sees(user uint64) bool {
 	return ok
 }
 
-// seesOn reports whether the audience may see an event about a user on some days. An event without days is about the
-// person.
+// seesOn reports whether the audience may see an event about a user on some days. If days is empty, seesOn is the same
+// as Sees.
 func (a *Audience) seesOn(user uint64, days attendance.DayRange) bool {
 	if days.IsEmpty() || a.All || user == a.Self {
 		return a.Sees(user)
@@ -108,5 +107,5 @@ func (a *Audience) sameAs(b *Audience) bool {
 type Rights struct {
 	Everyone bool
 	Groups   bool     // all users who are responsible for groups
-	Users    []uint64 // and these
+	Users    []uint64 // individual users
 }

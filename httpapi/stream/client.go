@@ -31,15 +31,15 @@ const closeTimeout = time.Second
 
 // client is one connection. It holds a cursor into the events, and the other frames that wait to be sent.
 //
-// One goroutine reads (readLoop), and another writes (flush). wake starts the writer unless it is running, and the
-// writer exits when it has nothing left to write.
+// One goroutine reads (readLoop), and another writes (flush). The comments call that writer "the flush". wake starts
+// the writer unless it is running, and the writer exits when it has nothing left to write.
 type client struct {
 	hub         *Hub
 	user        uint64
 	wire        net.Conn   // only the flush writes to it
 	raw         *rawWriter // nil unless the connection is plain TCP
 	sub         Subscriber
-	run         func() // flush
+	run         func() // c.flush, stored to avoid an allocation for each wake
 	connectedAt time.Duration
 	done        chan struct{} // closed when nothing more will be written
 
@@ -69,7 +69,7 @@ type client struct {
 	versions [topics]uint64 // of the states that were sent
 
 	// For readLoop only.
-	quota time.Duration // when all received frames will have left the limit; see countFrame
+	quota time.Duration // when the rate limit for received frames is fully restored; see countFrame
 }
 
 // todo contains the pending output of a client, other than events and topic states.
@@ -100,15 +100,15 @@ func (c *client) schedule() bool {
 	return true
 }
 
-// wake makes the client send what there is. It does not block.
+// wake starts to write the client's pending output. It does not block.
 func (c *client) wake() {
 	if c.schedule() {
 		c.hub.spawn(c.run)
 	}
 }
 
-// wakeInline makes the client send what there is, for the dispatcher, which wakes many clients. It writes in the
-// caller's goroutine if that cannot block: a thousand new goroutines would delay the responses to check-ins.
+// wakeInline is like wake, but writes in the caller's goroutine if that cannot block. The hub uses it to wake many
+// clients at once, because starting a thousand goroutines would delay the responses to check-ins.
 func (c *client) wakeInline() {
 	switch {
 	case !c.schedule():
@@ -197,8 +197,8 @@ func (c *client) flush() {
 	}
 }
 
-// step does one write and reports whether to continue. With quick it does not block: it starts a
-// goroutine for what cannot be written at once.
+// step does one write and reports whether to continue. If quick is set, step never blocks: it hands whatever the socket
+// does not accept immediately to a new goroutine.
 func (c *client) step(quick bool) bool {
 	c.mu.Lock()
 	if !c.again || c.ended {
@@ -242,8 +242,8 @@ func (c *client) step(quick bool) bool {
 	return true
 }
 
-// write writes an output, of which the first bytes were sent already, and reports whether to
-// continue.
+// write writes out, except for its first sent bytes, which the socket has already accepted. It reports whether the
+// flush should continue.
 func (c *client) write(out *output, sent int) bool {
 	defer out.release()
 	rest, err := c.send(out.bufs, sent)
@@ -258,8 +258,8 @@ func (c *client) write(out *output, sent int) bool {
 	return true
 }
 
-// send writes whole frames, except the first bytes, which were sent already. After an error, rest
-// is the remainder of a partly written frame.
+// send writes bufs, which consist of whole frames, and skips their first sent bytes. After an error, rest is the
+// remainder of the frame that was partly written.
 func (c *client) send(bufs net.Buffers, sent int) (rest []byte, err error) {
 	unsent := make(net.Buffers, 0, len(bufs)) // a copy, because WriteTo consumes it
 	skip := sent
@@ -335,8 +335,8 @@ func (c *client) advance(out *output) {
 	}
 }
 
-// sendClose sends a close frame, after the rest of a partly written frame, and ends the flush. The
-// client may end the connection; readLoop closes it.
+// sendClose sends a close frame, after the rest of a partly written frame, and ends the flush. The peer then has
+// closeTimeout to end the connection, before readLoop closes it.
 func (c *client) sendClose(s closeStatus, rest []byte) bool {
 	c.hub.cfg.Observe.Closed(s.code)
 	if _, err := c.send(net.Buffers{rest, appendClose(nil, s.code, s.reason)}, 0); err != nil {

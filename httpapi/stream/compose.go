@@ -13,8 +13,8 @@ import (
 const (
 	maxWrite  = 256 << 10 // bytes from memory in one write, approximately
 	maxStored = 128       // events from the store in one write
-	// leaderLag is by how much another node may apply an event before the leader. Source.Current
-	// compares this node with the leader.
+	// leaderLag is how much earlier than the leader a follower may apply an event, and send it to a client.
+	// Source.Current compares this node only with the leader, so resume adds this margin.
 	leaderLag = time.Second
 )
 
@@ -35,7 +35,7 @@ func (o *output) release() {
 	outputs.Put(o)
 }
 
-// compose adds what to write next, or returns why the connection must be closed.
+// compose fills out with the frames of the next write. It returns a status if the connection must be closed instead.
 func (c *client) compose(out *output, t *todo) *closeStatus {
 	if c.next == 0 {
 		started, status := c.resume(out)
@@ -70,8 +70,15 @@ func (c *client) compose(out *output, t *todo) *closeStatus {
 	return nil
 }
 
-// resume finds the first event to send and adds hello. It returns false while this node is behind
-// the client's position.
+// resume finds the first event to send, and adds the hello. If the client's position is unusable, the hello resets it
+// to the newest event, with one of these reasons:
+//
+//   - epoch: the position belongs to another history.
+//   - pruned: the events after the position were deleted.
+//   - future: this node is up to date, and the position is beyond its newest event.
+//
+// A client that comes from another node may be ahead of this one. resume then returns false, and is called again later.
+// If this node is still behind after Limits.Wait, resume closes the connection.
 func (c *client) resume(out *output) (bool, *closeStatus) {
 	h, p := c.hub, c.sub.Position
 	epoch, head := h.log.head()
@@ -118,7 +125,7 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 	}
 	name := epoch
 	if p != nil && reset == "" {
-		name = p.Epoch // a client that has the short form compares it
+		name = p.Epoch // The client may know the epoch by an older, shorter name, and expects that name.
 	}
 	out.addText(hello(h.cfg.Node, name, seq, reset))
 	c.epoch, c.next = epoch, seq+1

@@ -11,6 +11,15 @@
 // The package is independent of HTTP, sessions and the cluster. The caller supplies the events, what each client may
 // see, and the state of the other topics.
 //
+// # Terms
+//
+//   - An epoch names one history of events. Restoring a backup begins a new history, in which old positions are
+//     invalid.
+//   - The hello is the first frame of a connection. It contains the epoch and the position after which events follow.
+//   - A filtered subscriber may see only some events. For example, a teacher sees those of their own classes.
+//   - A mark is a frame that advances a client's position without an event. It lets a filtered subscriber resume after
+//     the events that were hidden from it.
+//
 // # Invariants
 //
 //   - An unfiltered subscriber that resumes after event n receives exactly n+1, n+2, and so on. If the node cannot

@@ -5,18 +5,22 @@ import (
 	"slices"
 )
 
+// A fact is a stored entity such as a schedule, a leave note or a roll call. The topic Facts tells open pages that a
+// fact has changed and which groups it affects, so that they can reload. It does not reveal the fact's content.
+
 // FactChange describes an event that changes a fact.
 type FactChange struct {
-	Index uint64 // of raft; 0 for any other event
-	// Groups are the only ones whose day the fact may change; nil if it may change that of all.
+	Index uint64 // Raft index of the event; 0 if the event changes no fact
+	// Groups lists the groups whose attendance the fact may affect. nil means all groups.
 	Groups []uint64
 }
 
-// maxFactGroups bounds the groups that a frame names. A frame about more is about all.
+// maxFactGroups bounds the groups that a frame names. If more are affected, the frame names none, which means all
+// groups.
 const maxFactGroups = 32
 
 // factsFrame is the state of the topic Facts. A slow client receives only the newest frame, so each frame includes the
-// index of the previous frame.
+// index of the previous frame in After. A client can then tell that it has missed a frame.
 type factsFrame struct {
 	Index  uint64   `json:"index"`
 	After  uint64   `json:"after"`
@@ -37,7 +41,8 @@ func (h *Hub) publishFacts(events []Event) {
 	}
 	slices.Sort(frame.Groups)
 	frame.Groups = slices.Compact(frame.Groups)
-	// An entry may have more events than one batch: its second frame cannot name the first.
+	// The events of one Raft entry may span two batches. Both frames then have the same index, so a client cannot tell
+	// that it has missed the first. The second frame therefore covers all groups.
 	if all || len(frame.Groups) > maxFactGroups || frame.Index == frame.After {
 		frame.Groups = nil
 	}

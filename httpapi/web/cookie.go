@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// The neighbours of a hosted school are on sibling subdomains, and a browser lets those set cookies for each other,
-// except with hostPrefix. Such a cookie must have the path "/". So its name ends with its real path, and the server
-// applies that: hadir_display for /kiosk is stored as __Host-hadir_display.kiosk.
+// Hosted schools share a domain, as in smp1.example.org and smp2.example.org. A browser lets such sites set cookies for
+// each other, unless the cookie's name begins with hostPrefix. But a cookie with that prefix must have the path "/".
+// Its intended path is therefore appended to its name, and WithOwnCookies enforces it. For example, hadir_display for
+// /kiosk is stored as __Host-hadir_display.kiosk.
 const (
 	hostPrefix = "__Host-"
 	pathMark   = "."
@@ -25,8 +26,9 @@ func (r *Request) SetCookie(c http.Cookie) {
 	http.SetCookie(r.Writer(), &c)
 }
 
-// WithOwnCookies returns a request with the cookies as handlers have set them. At a hosted school it drops those that
-// a neighbour may have set, and those for other paths. NewRequest calls it.
+// WithOwnCookies reverses the renaming that SetCookie does at a hosted school. It returns a request whose cookies have
+// their original names. It drops the cookies that another school may have set, and those for other paths. NewRequest
+// calls it.
 func (c *Config) WithOwnCookies(r *http.Request) *http.Request {
 	if !c.Hosting.IsOn() || r.Header["Cookie"] == nil {
 		return r

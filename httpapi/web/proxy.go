@@ -31,8 +31,9 @@ func (r *Request) peer() netip.Addr {
 	return peer.Addr().Unmap().WithZone("")
 }
 
-// Address returns the address of the client: the nearest one that is not a trusted proxy. Outside it is the one that
-// the tunnel has appended, or invalid; it then serves only limits and logs.
+// Address returns the address of the client: the nearest one that is not a trusted proxy. On the outside listener, it
+// is the address that the tunnel has appended to X-Forwarded-For, and is invalid if there is none. That address is used
+// only for rate limits and logs.
 func (r *Request) Address() netip.Addr {
 	if r.IsOutside {
 		hops := hopsOf(r.HTTP)
@@ -59,7 +60,8 @@ func (p Proxies) Client(r *http.Request) netip.Addr {
 	return at
 }
 
-// visitorAddress returns the address in the last hop of a tunnel. A loopback address is that of another proxy.
+// visitorAddress parses the last entry of a tunnel's X-Forwarded-For. It returns an invalid address for a loopback
+// address, which belongs to another proxy and not to the visitor.
 func visitorAddress(hop string) netip.Addr {
 	at, err := netip.ParseAddr(strings.TrimSpace(hop))
 	if err != nil || at.IsLoopback() {
@@ -68,8 +70,8 @@ func visitorAddress(hop string) netip.Addr {
 	return at.Unmap().WithZone("")
 }
 
-// DirectlyFrom reports whether the client itself has connected from one of the networks. A forwarded
-// request never has: a proxy in such a network, trusted or not, would lend its address to all clients.
+// DirectlyFrom reports whether the client itself has connected from one of the networks. It returns false for every
+// forwarded request. Otherwise all clients of a proxy in such a network would pass.
 func (r *Request) DirectlyFrom(networks []netip.Prefix) bool {
 	return len(networks) > 0 && Proxies(networks).trusts(r.peer()) && !r.hasProxyHeader()
 }
@@ -86,8 +88,8 @@ func (r *Request) hasProxyHeader() bool {
 // proxyHeaders mark a request as forwarded.
 var proxyHeaders = []string{"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-Ip"}
 
-// Secure reports whether the client's connection is encrypted. Outside, the header can only add protection to the
-// cookies of its own sender.
+// Secure reports whether the client's connection is encrypted. On the outside listener it believes the forwarded
+// headers. That is safe, because a forged header only marks the forger's own cookies as Secure.
 func (r *Request) Secure() bool {
 	if r.IsOutside {
 		return r.visitorScheme() == "https" || strings.HasPrefix(r.Home.Address, "https://")
@@ -112,12 +114,14 @@ func (r *Request) visitorScheme() string {
 	return strings.ToLower(strings.TrimSpace(first))
 }
 
-// ServesHost reports whether the request is for a host: the one that it names, or its public one.
+// ServesHost reports whether host is the request's Host header, or the public host by which the client reached a proxy
+// or tunnel.
 func (r *Request) ServesHost(host string) bool {
 	return strings.EqualFold(host, r.HTTP.Host) || (host != "" && strings.EqualFold(host, r.publicHost()))
 }
 
-// publicHost returns the host that a trusted proxy was asked for, or outside that of the public address, or else "".
+// publicHost returns the host name that the client used. On the outside listener, that is the host of the school's
+// public URL. Behind a trusted proxy, it comes from X-Forwarded-Host. Otherwise it is "".
 func (r *Request) publicHost() string {
 	if _, public, ok := strings.Cut(r.Home.Address, "://"); ok {
 		return public

@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// isAccessControl reports whether a handshake is that of a machine in the mode for access control. Controllers name
-// only the version of their protocol.
+// isAccessControl reports whether a handshake comes from a machine in access-control mode. Door controllers send no
+// DeviceType, and are recognised by their protocol version.
 func isAccessControl(query url.Values) bool {
 	if query.Has("DeviceType") {
 		return strings.EqualFold(query.Get("DeviceType"), "acc")
@@ -21,8 +21,10 @@ func isAccessControl(query url.Values) bool {
 	return strings.HasPrefix(query.Get("pushver"), "3.")
 }
 
-// options returns the response to a handshake in the mode for attendance. offset is that of the site's time zone. New
-// firmware keeps its own position, and heeds only the stamp 0. Old firmware reads Stamp and OpStamp.
+// options returns the response to a handshake in attendance mode. offset is the UTC offset of the school's time zone.
+//
+// A stamp is the machine's position in its log: it sends the lines after that position, or all lines for the stamp 0.
+// New firmware keeps its own position, and obeys only the stamp 0. Old firmware reads the options Stamp and OpStamp.
 func options(serial, stamp string, offset time.Duration) string {
 	zone := offset / time.Hour
 	if offset%time.Hour != 0 {
@@ -46,11 +48,12 @@ PushProtVer=2.4.1
 `, serial, cmp.Or(stamp, "0"), zone)
 }
 
-// registryCode returns the line that ends a registration. The code is no secret: whoever knows the serial number gets
-// it. Each node has the same.
+// registryCode returns the line that ends a registration. The code is no secret: any client that knows the serial
+// number gets it. All nodes return the same code.
 func registryCode(machine uint64) string { return fmt.Sprintf("RegistryCode=%010d", machine) }
 
-// accessOptions returns the options in the mode for access control. Firmwares know the version by one of two names.
+// accessOptions returns the options in the mode for access control. It sends the protocol version under two names,
+// because firmwares differ in which one they read.
 func accessOptions(machine uint64) string {
 	return fmt.Sprintf(`ServerVersion=3.0.1
 ServerName=hadir
@@ -67,7 +70,8 @@ TimeoutSec=10
 `, machine)
 }
 
-// command returns the response to a machine that asks for commands.
+// command returns the response to a machine that polls for commands. The only command that hadir sends makes the
+// machine upload its whole log again.
 func command(request attendance.Memory) string {
 	switch {
 	case request.Request == 0:
@@ -98,8 +102,8 @@ func clockText(now time.Time, offset time.Duration) string {
 	return fmt.Sprintf("DateTime=%d,ServerTZ=%s", pack(now), now.In(zone).Format("-0700"))
 }
 
-// usableStamp returns a stamp, or "" if it lies in the future. Old firmware would withhold all lines up to it. Its
-// stamps are packed local times, or Unix times.
+// usableStamp returns stamp, or "" if it is a time in the future. Old firmware uses times as stamps, either packed
+// local times or Unix times. With a future stamp, it would withhold all check-ins until that time.
 func usableStamp(stamp string, now time.Time, offset time.Duration) string {
 	const slack, maxAge = 10 * time.Minute, 90 * 24 * time.Hour
 	if strings.Trim(stamp, "0123456789") != "" {

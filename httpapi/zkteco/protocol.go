@@ -19,8 +19,8 @@ type content uint8
 const (
 	unknown content = iota
 	other           // users, fingerprints, photos, states and logs
-	punches         // lines
-	events          // of a door
+	punches         // check-ins
+	events          // door events, some of which are check-ins
 )
 
 // tables has the tables of both protocols, in lower case.
@@ -32,7 +32,7 @@ var tables = map[string]content{
 	"biodata": other, "biophoto": other, "fingertmp": other, "face": other, "templatev10": other, "workcode": other,
 }
 
-// anyTime finds a time, which makes an unknown table one that may have check-ins.
+// anyTime matches a timestamp. An unknown table that contains one may contain check-ins.
 var anyTime = regexp.MustCompile(`(?i)\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d|time_second=`)
 
 // table describes the table that an upload belongs to.
@@ -42,7 +42,8 @@ type table struct {
 	isNamed bool // by the parameter tablename
 }
 
-// tableOf returns the table that a POST uploads. Old firmware names none, and has a stamp for each.
+// tableOf returns the table that a POST uploads. Old firmware sends no table name, so the name of its stamp parameter
+// identifies the table.
 func tableOf(query url.Values) table {
 	t := table{name: cmp.Or(query.Get("tablename"), query.Get("table")), isNamed: query.Get("tablename") != ""}
 	switch {
@@ -61,7 +62,7 @@ func tableOf(query url.Values) table {
 	return t
 }
 
-// receipt returns the response without which a machine sends a body again.
+// receipt returns the response that confirms an upload. Without exactly this text, the machine sends the body again.
 func (t table) receipt(body string) string {
 	switch name := strings.ToLower(t.name); {
 	case t.isNamed:
@@ -94,7 +95,8 @@ func parse(body string) (lines []attendance.MachineLine) {
 	return lines
 }
 
-// newLine returns the line of a text. A refusal would block the machine for good, so a malformed one is kept, too.
+// newLine returns the check-in for one line of an upload. It keeps a malformed line as an unreadable line, because a
+// machine would repeat a refused upload forever, and send nothing newer.
 func newLine(text, pin string, wall time.Time, hasTime bool, kind attendance.Kind) attendance.MachineLine {
 	line := attendance.MachineLine{PIN: pin, Wall: attendance.MillisOf(wall), Kind: kind}
 	if !hasTime || line.Check() != nil {
@@ -103,20 +105,22 @@ func newLine(text, pin string, wall time.Time, hasTime bool, kind attendance.Kin
 	return line
 }
 
-// verified are the events in which a door has identified a person and let them pass: in each way of verifying, alone,
-// as the first or as one of several, and under duress. They are from appendix 2 of the Security PUSH protocol.
+// verified contains the codes of the events in which a door has identified a person and let them pass. The codes differ
+// by method, such as card or fingerprint, and by circumstance, such as duress. They are from appendix 2 of the Security
+// PUSH protocol.
 var verified = []int{0, 1, 2, 3, 14, 15, 16, 17, 18, 19, 101, 103, 203, 207, 208, 215, 216, 218, 222, 232}
 
 // denials are the events in which a door has identified a person, and its settings keep them out.
 var denials = []int{21, 22, 23, 24, 29, 33, 35, 49, 53, 67}
 
-// isExtended reports whether an event is among the normal ones that newer firmware may add.
+// isExtended reports whether an event code is in the range that newer firmware may use for more kinds of normal events.
 func isExtended(event int) bool { return 4000 <= event && event < 5000 }
 
 var directions = map[string]attendance.Kind{"0": attendance.In, "1": attendance.Out}
 
 // parseEvents returns the lines of the tables rtlog and transaction: "time=…⇥pin=…⇥event=…". An event that may be a
-// check-in and cannot be understood is an unreadable line. denied is the code of a denial after the last line.
+// check-in and cannot be understood is an unreadable line. denied is the code of the last event in which the door kept
+// a person out, or "" if a successful check-in follows it.
 func parseEvents(body string) (lines []attendance.MachineLine, denied string) {
 	for _, text := range linesOf(body) {
 		f := fieldsOf(strings.Split(strings.TrimPrefix(text, "transaction "), "\t"))
@@ -143,7 +147,8 @@ func parseEvents(body string) (lines []attendance.MachineLine, denied string) {
 	return lines, denied
 }
 
-// gist returns who and when of an event. An unreadable line keeps only the beginning of its text.
+// gist returns the person and the time of an event as a short prefix for its text. An unreadable line keeps only the
+// beginning of its text, and these two must survive.
 func gist(fields map[string]string) string {
 	who, when := fields["pin"], cmp.Or(fields["time"], fields["time_second"])
 	if strings.Trim(who, "0") == "" && strings.Trim(fields["cardno"], "0") != "" {

@@ -25,7 +25,8 @@ type Firmware int
 
 // The firmwares.
 const (
-	// Stamped sends its whole memory after a handshake, unless ATTLOGStamp is one of its own stamps unchanged.
+	// Stamped resumes after the position (stamp) that the handshake returns in ATTLOGStamp. It sends its whole memory
+	// if that is not exactly one of its own stamps.
 	Stamped Firmware = iota
 	// Old is like Stamped, but reads the option Stamp, and names no table.
 	Old
@@ -43,7 +44,7 @@ const batch = 128
 type Machine struct {
 	URL, Serial string
 	Firmware    Firmware
-	// Wall is its clock, read as UTC. It stands still.
+	// Wall is the machine's local time, stored as if it were UTC. It does not advance by itself.
 	Wall time.Time
 	// Header is added to each request, as a proxy would.
 	Header http.Header
@@ -58,7 +59,8 @@ type record struct {
 	status, event int
 }
 
-// Touch stores a line with the present time. Every third one has the status of a departure.
+// Touch stores a check-in of the person with a PIN, at the time m.Wall. Every third check-in has the status of a
+// departure.
 func (m *Machine) Touch(pin string) {
 	m.memory = append(m.memory, record{pin: pin, at: m.Wall, status: len(m.memory) % 3 / 2})
 }
@@ -74,13 +76,14 @@ func (m *Machine) PowerCut() { m.Wall = time.Unix(0, 0).UTC() }
 // Rewind makes the machine send its whole memory again, as a firmware does that ignores stamps.
 func (m *Machine) Rewind() { m.sent = 0 }
 
-// Forget makes the machine take all its lines for delivered, as if another server had confirmed them.
+// Forget marks all lines as delivered, as if another server had confirmed them.
 func (m *Machine) Forget() { m.sent = len(m.memory) }
 
 // Unsent returns the number of lines that Upload would send.
 func (m *Machine) Unsent() int { return len(m.memory) - m.sent }
 
-// stamp returns the stamp after some lines. Its zeros catch a server that treats it as a number.
+// stamp returns the stamp for the position after the given number of lines. Its leading zeros expose a server that
+// parses it as a number.
 func stamp(lines int) string { return fmt.Sprintf("%010d", lines) }
 
 // Handshake reads the options, as after a start.
