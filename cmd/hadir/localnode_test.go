@@ -53,6 +53,8 @@ func TestCommandsFindTheNodeThatWasSetUp(t *testing.T) {
 	check("health", resolve("health").Health.HTTPAddr, ":8081")
 	status := resolve("cluster", "status").Cluster.Status
 	check("address and authority", status.URL+" "+status.CA, "https://127.0.0.1:8081 "+authority)
+	upload := resolve("machine", "import", "SN1", "1_attlog.dat").Machine.Import
+	check("machine import", upload.URL+" "+upload.CA, "https://127.0.0.1:8081 "+authority)
 	other := resolve("backup", "-", "--url=https://other.example").Backup
 	check("another node", other.URL+other.CA, "https://other.example")
 	check("a tool", resolve("chaos").Chaos.CA, "")
