@@ -85,7 +85,7 @@ func (c *benchCheckinCmd) Validate() error {
 	if c.Duration < 100*time.Millisecond {
 		return fmt.Errorf("--duration %s is less than 100ms", c.Duration)
 	}
-	return nil
+	return c.access.Validate()
 }
 
 // Run implements the command.

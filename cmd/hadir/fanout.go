@@ -39,7 +39,7 @@ func (c *benchFanoutCmd) Validate() error {
 	case c.Duration < 100*time.Millisecond:
 		return fmt.Errorf("--duration %s is less than 100ms", c.Duration)
 	}
-	return nil
+	return c.access.Validate()
 }
 
 // Run implements the command.

@@ -239,6 +239,8 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"token and address", []string{"cluster", "status", "--token=x", "--email=a@b"}, 2, []string{"token"}},
 		{"address without password", []string{"cluster", "status", "--email=a@b"}, 2, []string{"--password-file"}},
 		{"token file missing", []string{"cluster", "status", "--token-file=" + filepath.Join(dir, "no")}, 1, []string{"--token-file"}},
+		{"checkin login", []string{"bench", "checkin", "--url=ftp://x", "--email=b"}, 2, []string{"--password-file"}},
+		{"fanout login", []string{"bench", "fanout", "--url=ftp://x", "--email=b"}, 2, []string{"--password-file"}},
 		{"bench clients", []string{"bench", "checkin", "--clients=0"}, 2, []string{"--clients"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
