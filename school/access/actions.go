@@ -10,19 +10,26 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file answers the question "may the caller do this, to this person, on these days?" from the table in rights.go.
+// A handler names its action and its days, as in [Scope.ToView], and receives a scope that covers the matching people.
+// Most rules depend on the day: the front desk sees the whole school, but only for today.
+//
+// A night is a school session that is open across midnight. It belongs to the day on which it starts.
+
 // ToView returns the scope for reading the attendance codes, notes and corrections of some days. The handler must read
 // no other days with it.
 //
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
 func (s *Scope) ToView(days attendance.DayRange) *Scope { return s.with(s.granted(view, days)) }
 
-// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in gets only a class that she runs.
+// ToSeeRecaps returns the scope for reading the recap of some days, which is the report with each person's totals. A
+// stand-in gets a class only if she runs it as its acting homeroom teacher.
 func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
 	return s.with(s.granted(seeRecaps, days))
 }
 
-// ToSeeNumbers returns the scope for showing NIS and NISN, with which pupils sign in. It drops what ToView has added to
-// s, so the front desk keeps only its own groups.
+// ToSeeNumbers returns the scope for showing the pupil numbers NIS and NISN, with which pupils sign in. It drops what
+// ToView has added to s, so the front desk keeps only its own groups.
 func (s *Scope) ToSeeNumbers(days attendance.DayRange) *Scope {
 	numbers := *s
 	numbers.grant = s.granted(seeNumbers, days)
@@ -32,14 +39,15 @@ func (s *Scope) ToSeeNumbers(days attendance.DayRange) *Scope {
 // ToOverseeStaff returns the scope for the timesheets and the requests of the staff.
 func (s *Scope) ToOverseeStaff() *Scope { return s.with(s.granted(overseeStaff, attendance.Always())) }
 
-// ToChange returns the scope for a change that affects only these days. It leaves nights to ToChangeFor.
+// ToChange returns the scope for a change that affects only these days. It omits the permissions that depend on a
+// person's running night; use ToChangeFor for those.
 func (s *Scope) ToChange(days attendance.DayRange) *Scope {
 	g := s.granted(change, days)
 	return s.with(grant{always: g.always, covered: g.covered})
 }
 
-// ToChangeFor returns the scope for a change about some users on some days; the user 0 is the site. It also grants the
-// day of a night that is the running session of one of the users.
+// ToChangeFor returns the scope for a change about some users on some days. The user 0 stands for the whole school.
+// Unlike ToChange, it also grants the day of a night that is running for one of the users.
 //
 // On Tuesday at 00:30, the front desk corrects Monday for a pupil who has school from Monday 22:00 to 06:00. The same
 // correction for a pupil of a day class is refused.
@@ -51,11 +59,12 @@ func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, 
 	return s.with(g), nil
 }
 
-// EarliestDayOf returns the first day that a change of the caller about a user may have; 0 for no limit. It grants
-// nothing: the change also needs [Scope.ToChangeFor].
+// EarliestDayOf returns the earliest day for which the caller may change a user's attendance, or 0 if there is no
+// limit. It grants nothing: the change also needs [Scope.ToChangeFor].
 //
-// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil,
-// unless she has that pupil only in a department. The principal has no limit but for her own requests.
+// On 20 March, the result is normally 13 March. With settings.WiderRights, it is 1 February for a teacher's change
+// about a pupil, unless she has that pupil only in a department. The principal then has no limit, except for changes
+// about herself.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.capacities[administrator]
 	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
@@ -71,6 +80,8 @@ func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
 	})
 }
 
+// earliestDay returns the earliest day for which isReached accepts the people that the reachBack permission covers. It
+// tries 0 (no limit) and the start of last month, and otherwise returns the first of the RecentDays.
 func (s *Scope) earliestDay(isReached func(audience) bool) attendance.Day {
 	for _, first := range []attendance.Day{0, s.duties.lastMonth()} {
 		if isReached(s.granted(reachBack, first.Onwards()).always) {
@@ -86,8 +97,8 @@ func (s *Scope) RecentDays() attendance.DayRange {
 	return attendance.DayRange{Since: s.duties.firstRecent, Until: s.duties.today + 1}
 }
 
-// MayTakeRoll reports whether the caller may save the roll call of a group on a day that has begun. The result is the
-// same for a scope that [Scope.ToView] has widened. No one may in a closed month, or for a deleted group.
+// MayTakeRoll reports whether the caller may save the roll call of a group on a day that has begun. It ignores what
+// [Scope.ToView] has added to s. It is always false in a closed month, and for a deleted group.
 func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
 	s.MarkChecked()
 	g, err := s.Group(group)
@@ -123,7 +134,7 @@ func (s *Scope) mayAlways(what action) bool {
 	return s.granted(what, attendance.Always()).always.hasAny(everyone)
 }
 
-// SetsHours reports whether the caller may set the hours of the site on some days.
+// SetsHours reports whether the caller may set the hours of the whole school on some days.
 func (s *Scope) SetsHours(days attendance.DayRange) (bool, error) {
 	s.MarkChecked()
 	g, err := s.resolveNight(s.granted(setHours, days), 0)
@@ -143,12 +154,12 @@ func (s *Scope) NeedNow(user uint64) error {
 	return s.Need(user)
 }
 
-// granted returns whom the caller reaches for an action on some days.
+// granted returns the people for whom the caller may perform an action on some days.
 func (s *Scope) granted(what action, days attendance.DayRange) grant {
 	return s.capacities.grant(what, days, s.duties)
 }
 
-// with returns the scope that also reaches the people of a grant. A scope with everyone stays as it is.
+// with returns a scope that also covers the people of g. It returns s itself if s already covers everyone.
 func (s *Scope) with(g grant) *Scope {
 	sum := grant{
 		always:  s.grant.always | g.always,
@@ -194,8 +205,8 @@ func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 	return false, nil
 }
 
-// resolveNight returns a grant without its condition about a night. The people of atNight stay in the grant if that
-// night is the running session of one of the users.
+// resolveNight decides the part of a grant that depends on a night, and returns a grant without that condition. The
+// people of g.atNight move to always if g.night is the running session of one of the users, and are dropped otherwise.
 func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
 	resolved := grant{always: g.always, inGroup: g.inGroup, covered: g.covered}
 	if !g.needsNight() {
@@ -212,7 +223,8 @@ func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
 	return resolved, nil
 }
 
-// includes reports whether a user is in one of some circles. An unknown user is only in everyone.
+// includes reports whether a user is in any category of the audience w. An unknown user is only in the category
+// everyone.
 func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	isMember := func(group uint64) bool { return s.Belongs(group, store.Member, user) }
 	switch {
@@ -249,7 +261,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	return w.hasAny(pupils) && u.Role == attendance.Student || w.hasAny(activePeople) && u.Active, nil
 }
 
-// includesGroup reports whether a group is in one of some circles.
+// includesGroup reports whether a group is in any category of the audience w.
 func (s *Scope) includesGroup(w audience, group uint64) (bool, error) {
 	isOwn := slices.Contains(s.groups, group)
 	switch {

@@ -17,7 +17,7 @@ func ownerOf(tx *store.ReadTx, t attendance.Token) (identity, error) {
 	return identity{User: owner, APIToken: t.ID, Expires: attendance.MaxMillis, principals: tx.Principals()}, err
 }
 
-// checkAPIToken returns ErrNoSession if the caller has an API token that is revoked in a state.
+// checkAPIToken returns ErrNoSession if the caller uses an API token, and tx shows that the token is revoked.
 func (c *Caller) checkAPIToken(tx *store.ReadTx) error {
 	if c.APIToken == 0 {
 		return nil

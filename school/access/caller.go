@@ -68,13 +68,14 @@ type Cluster struct {
 	Node  Node
 	Clock clock.Clock
 	Rand  io.Reader
-	// Budget bounds each read and each decision.
+	// Budget is the timeout of each read and each proposal.
 	Budget time.Duration
-	// Incomplete is incomplete.Monitor.Reasons. It omits the reasons of single days; see [Cluster.Doubts].
+	// Incomplete returns why check-ins may be missing on any day; see incomplete.Monitor.Reasons. [Cluster.Doubts] adds
+	// the reasons that apply to single days.
 	Incomplete func() incomplete.Reasons
-	// Shifted is incomplete.ShiftMonitor.Shifted. Optional.
+	// Shifted returns the days with pending time corrections; see incomplete.ShiftMonitor.Shifted. Optional.
 	Shifted func() incomplete.Shifted
-	// Hosting is zero unless an operator runs the school.
+	// Hosting is zero unless a hosting provider runs the school's server.
 	Hosting hosting.Hosting
 }
 
@@ -83,43 +84,44 @@ type Cluster struct {
 type Caller struct {
 	identity
 
-	// Confirmation contains the changes of past days that the sender of a form has accepted. A use case refuses any
-	// other with a [classlist.UnconfirmedError]. If it is nil, as for the API, every change is saved at once.
+	// Confirmation contains the changes to past days that the user has accepted on a form. A use case refuses any other
+	// change to past days with a [classlist.UnconfirmedError]. If it is nil, as for the API, every change is saved
+	// without a question.
 	Confirmation *classlist.Confirmation
 
 	// Progress receives the number of finished steps of a [Batch]. Optional.
 	Progress func(done, of int)
 
 	cluster *Cluster
-	token   string // of the session
-	access  Access // of the route
+	token   string // secret that the caller has presented
+	access  Access // permissions of the route
 	route   string
-	request string      // id
+	request string      // id of the request
 	scoped  atomic.Bool // the handler has consulted the scope
 
 	namesakes *namesakes.Index // nil unless the caller is from [Callers.ByToken]
 
-	isOutside bool
-	checksIn  bool      // the caller's reads never wait for earlier writes
-	awaited   sync.Once // of awaitOwnWrites
-	ownIndex  uint64    // a state before it lacks a write that this node has answered
+	isOutside bool      // the request has come from the internet, through a tunnel
+	checksIn  bool      // the request takes check-ins, so its reads never wait for earlier writes
+	awaited   sync.Once // makes awaitOwnWrites wait only once
+	ownIndex  uint64    // a state below this index lacks a write that this node has acknowledged
 
 	mu    sync.Mutex
 	trace Trace
 	step  uuid.UUID // key of the latest step; zero before the first
 }
 
-// Trace records a caller's reads and decisions, for response headers and the journal.
+// Trace records a caller's reads and decisions, for response headers and the journal of refused requests.
 type Trace struct {
 	Index    uint64 // highest raft index that was seen
 	Key      string // idempotency key of the latest decision under the request's key
-	Replayed bool   // that decision is an earlier one
+	Replayed bool   // that decision was made for an earlier request with the same key
 	Decided  bool   // there was a decision, perhaps a refusal
 	Audit    bool   // the decision records an action, which is performed each time
 	Scoped   bool   // the handler consulted its scope
 }
 
-// Trace returns what the cluster did so far.
+// Trace returns the caller's reads and decisions so far.
 func (c *Caller) Trace() Trace {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -165,7 +167,8 @@ func (c *Caller) Session() activity.SignIn {
 	return activity.SignIn{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
 
-// IsSelf reports whether the caller is a person, whom every reach includes.
+// IsSelf reports whether the caller is the given user. Users may always access their own data, so a true result also
+// counts as a permission check; see [Caller.Cleared].
 func (c *Caller) IsSelf(user uint64) bool {
 	if c.Device != nil || c.User.ID != user {
 		return false
@@ -174,11 +177,11 @@ func (c *Caller) IsSelf(user uint64) bool {
 	return true
 }
 
-// maxAhead is how far an index may be ahead of all known ones and still come from the
-// response of another node.
+// maxAhead is how far a client's Raft index may exceed all indexes that this node knows. The client may have got it
+// from a node that is ahead, but a greater distance is implausible.
 const maxAhead = 1 << 20
 
-// CheckIndex refuses an index that no node can have.
+// CheckIndex returns a problem if a Raft index from a client is so high that no node can have reached it.
 func (n *Cluster) CheckIndex(index uint64) error {
 	if index <= n.Node.Applied()+maxAhead {
 		return nil
@@ -215,7 +218,8 @@ func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) erro
 	})
 }
 
-// awaitOwnWrites waits for the writes that this node has answered, once for all reads of a request or a job.
+// awaitOwnWrites waits until the state contains the writes that this node has acknowledged. It waits only once for all
+// reads of a request or a job.
 func (c *Caller) awaitOwnWrites(ctx context.Context) {
 	if !c.checksIn {
 		c.awaited.Do(func() { c.ownIndex = c.cluster.Node.AwaitAcknowledged(ctx) })
@@ -231,11 +235,11 @@ func (c *Caller) CatchUp(ctx context.Context) error {
 	return c.cluster.Node.CatchUp(ctx)
 }
 
-// read runs f on a consistent state within the budget. The state has the writes that this node has answered, or is
-// stale.
+// read runs f on a consistent state, within Cluster.Budget. If that state lacks a write that this node has
+// acknowledged, the result is marked as stale.
 func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
 	c.awaitOwnWrites(ctx)
-	if how != (cluster.Read{}) { // else it does not wait
+	if how != (cluster.Read{}) { // A plain read never waits, and needs no timeout.
 		var cancel func()
 		ctx, cancel = context.WithTimeout(ctx, c.cluster.Budget)
 		defer cancel()
@@ -264,8 +268,8 @@ func (c *Caller) Incomplete() incomplete.Doubts { return c.cluster.Doubts() }
 // Strong makes a read reflect all earlier decisions.
 var Strong = cluster.Read{Consistency: cluster.Strong}
 
-// Find runs f on this node's state and, if it returns store.ErrNotFound, once more on all
-// decisions: a new user or group may not have reached this node yet.
+// Find runs f on this node's state. If f returns store.ErrNotFound, Find runs it again with a strong read, because a
+// new user or group may not have reached this node yet.
 func (c *Caller) Find(ctx context.Context, f func(*Scope) error) error {
 	_, err := c.Read(ctx, cluster.Read{}, f)
 	if errors.Is(err, store.ErrNotFound) {
@@ -318,7 +322,7 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	return command, nil
 }
 
-// View runs f on the state within the budget of a read. It checks no permissions.
+// View runs f on the state, within n.Budget. It checks no permissions.
 func (n *Cluster) View(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, n.Budget)
 	defer cancel()
@@ -333,7 +337,8 @@ func (n *Cluster) Submit(ctx context.Context, command attendance.Command) (clust
 	return n.Node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: n.Clock.Now()})
 }
 
-// propose submits a change and waits for the decision. The refusal of a revoked caller is an error.
+// propose submits a change and waits for the decision. A refusal is a result, except that it is an error if the
+// caller's session, token or role has been revoked.
 func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	command, err := c.Command(key, body)
 	if err != nil {
@@ -361,7 +366,7 @@ func (c *Caller) decide(ctx context.Context, command attendance.Command) (cluste
 	return result, nil
 }
 
-// definite are the errors after which nothing was decided.
+// definite lists the errors after which a command is certain never to be decided.
 var definite = []error{
 	cluster.ErrNoLeader, cluster.ErrOverloaded, cluster.ErrInvalid, cluster.ErrClosing, cluster.ErrNotMember, cluster.ErrDiskLow,
 	cluster.ErrUpgrading, store.ErrOutboxFull, store.ErrOutboxBroken, store.ErrClosed,
@@ -385,7 +390,8 @@ func (c *Caller) Propose(ctx context.Context, key string, body attendance.Body) 
 	return result, err
 }
 
-// Audit records an action before it is performed. A repeated request performs it again.
+// Audit records an action in the audit trail, before the handler performs that action. If the request is repeated, the
+// handler performs the action again, so Audit then checks the caller's permissions again.
 func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, a)
 	if err == nil && (result.Outcome.Replayed || result.Outcome.Reason == attendance.KeyReused) {
@@ -397,13 +403,14 @@ func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (clu
 	return result, err
 }
 
-// Change proposes a change, and returns its refusal as an error. Errors name the key.
+// Change proposes a change, and returns its refusal as an error. Each error is a problem that contains the key, so that
+// the client can retry.
 func (c *Caller) Change(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, body)
 	return requireDone(key, result, err)
 }
 
-// AuditChange writes a note to the audit trail. A refusal is an error, and errors name the key.
+// AuditChange is like [Caller.Audit], but returns errors and refusals as [Caller.Change] does.
 func (c *Caller) AuditChange(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
 	result, err := c.Audit(ctx, key, a)
 	return requireDone(key, result, err)
@@ -419,8 +426,8 @@ func requireDone(key string, result cluster.Result, err error) (cluster.Result, 
 	return result, nil
 }
 
-// Step proposes a part of a larger change, under a key of its own. A refusal is an error, and the result then has its
-// outcome.
+// Step proposes one part of a larger change, such as one user of an import, under a new idempotency key. A refusal is
+// returned as an error, together with the result that contains its outcome.
 func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result, error) {
 	key, err := c.nextStepKey()
 	if err != nil {
@@ -458,8 +465,8 @@ func DetailOf[D attendance.Detail](ctx context.Context, c *Caller, key string, r
 	return detail, nil
 }
 
-// Refusal returns the problem of a refused change, or nil for all other outcomes. The
-// reason is its code.
+// Refusal returns the problem of a refused change, or nil for all other outcomes. The problem's code is usually the
+// name of o.Reason.
 func Refusal(o attendance.Outcome) error {
 	if o.Status != attendance.RejectedStatus {
 		return nil

@@ -11,6 +11,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file determines which days of a pupil a teacher may see. Pupils change classes and classes change teachers, so
+// the current memberships are not enough. [Scope.DaysOf] states the rule, with examples.
+//
+// A night is a school session that is open across midnight. A scope may cover a person only during that person's night.
+
 var errOtherDay = problem.Forbidden(problem.RuleOwnDays,
 	"Teachers see and act for the days that a person spent in their own groups only.")
 
@@ -25,8 +30,9 @@ func (t taughtPeriod) withEarlierDays() attendance.DayRange {
 	return attendance.DayRange{Since: t.Since.FirstOfSchoolYear(), Until: t.Until}
 }
 
-// readTaught returns the periods that the scope opens to a teacher. A stand-in who runs a class counts as a teacher who
-// took it over on the first day of her duty. Unlike that teacher, she keeps nothing afterwards.
+// readTaught returns the periods in which the caller counts as the teacher of a group. A stand-in who runs a class
+// counts as a teacher who took it over on the first day of her duty. Unlike such a teacher, she loses all those days
+// when her duty ends.
 func (s *Scope) readTaught() ([]taughtPeriod, error) {
 	taught, err := s.readOwnPeriods()
 	if err != nil || !s.grant.inGroup.hasAny(actingClasses) {
@@ -103,7 +109,7 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 		return nil, err
 	}
 
-	// A present teacher gets the days in no group.
+	// A current teacher also gets the days on which the person was in no group: all days, minus the memberships.
 	if s.sees(s.grant.inGroup, user) {
 		days = attendance.DaySet{attendance.Always()}
 	}
@@ -152,8 +158,8 @@ func (s *Scope) needDays(user uint64, p attendance.DayRange, enough func(attenda
 	return cmp.Or(s.Need(user), error(errOtherDay))
 }
 
-// OwnGroupsDuring returns the caller's own groups, with the former ones of which the caller may see some of the days p.
-// A scope with all pupils also has all classes of the period.
+// OwnGroupsDuring returns the ids of the caller's current groups, and of the former groups of which the caller may see
+// some day in p. If the scope covers all pupils, the result also contains every class that existed during p.
 func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	taught, err := s.readTaught()
 	if err != nil {
@@ -162,8 +168,9 @@ func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	return s.groupsDuring(p, taught)
 }
 
-// OfferedGroups returns the groups among which the caller chooses for a report: those of OwnGroupsDuring, without the
-// former groups to which the caller does not belong in the period. It keeps the group that is already chosen.
+// OfferedGroups returns the groups among which the caller chooses for a report about p. It is like OwnGroupsDuring, but
+// omits a former group to which the caller does not belong in p; see [classlist.Belongs]. The group that is already
+// chosen is exempt from that test.
 func (s *Scope) OfferedGroups(p attendance.DayRange, chosen uint64) ([]uint64, error) {
 	taught, err := s.readTaught()
 	if err != nil {
@@ -210,8 +217,8 @@ func (s *Scope) groupsDuring(p attendance.DayRange, taught []taughtPeriod) ([]ui
 // NeedGroupDuring returns a problem unless the caller may see a group on some of the days p. The days of each member
 // also need DaysOf.
 //
-// One member in a running night opens the group. On Tuesday at 00:30, the front desk gets Monday of a class in which a
-// pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.
+// A permission for a night covers the group if one member is in that night. On Tuesday at 00:30, the front desk gets
+// Monday of a class in which a pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.
 func (s *Scope) NeedGroupDuring(group uint64, p attendance.DayRange) error {
 	if s.grant.needsNight() {
 		members, err := s.MembersDuring(group, p)
@@ -248,8 +255,8 @@ func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
 	return &resolved, nil
 }
 
-// TaughtDuring returns the people who are in OwnGroupsDuring now or in a period, by id. The caller may see no day of
-// some of them. It returns nil unless the Reach is Group.
+// TaughtDuring returns the ids of the people who are members of OwnGroupsDuring, now or during p, ascending. It may
+// include people of whom the caller may see no day. It returns nil unless the scope's Reach is Group.
 func (s *Scope) TaughtDuring(p attendance.DayRange) (people []uint64, _ error) {
 	groups, err := s.OwnGroupsDuring(p)
 	if err != nil || s.reach() != Group {
@@ -266,8 +273,8 @@ func (s *Scope) TaughtDuring(p attendance.DayRange) (people []uint64, _ error) {
 	return attendance.Union(people, nil), nil
 }
 
-// DaysDuring returns DaysOf for those of TaughtDuring of whom the caller may see a day in the period. It returns nil
-// unless the Reach is Group.
+// DaysDuring returns DaysOf for each person of TaughtDuring, by id. It omits the people of whom the caller may see no
+// day in p. It returns nil unless the scope's Reach is Group.
 func (s *Scope) DaysDuring(p attendance.DayRange) (map[uint64]attendance.DaySet, error) {
 	people, err := s.TaughtDuring(p)
 	if err != nil || s.reach() != Group {

@@ -1,7 +1,18 @@
 // Package access determines who a caller is and what the caller may do.
 //
-// A use case accesses the cluster only through a [Caller]. The caller reads through a [Scope], which combines a
-// consistent view of the state with the caller's permissions. Every command that it proposes carries its identity.
+// A use case, such as saving a roll call, accesses the cluster only through a [Caller]. The caller reads through a
+// [Scope], which combines a consistent view of the state with the caller's permissions. Every command that it proposes
+// carries its identity.
+//
+// # Terms
+//
+//   - A group is a class or a department. A club or an elective is also a department.
+//   - A duty gives a teacher extra permissions on certain days: as the front desk, the principal, the counsellor, or a
+//     stand-in for another teacher's class.
+//   - "Session" has two meanings here. A login session begins when a user signs in. A school session is a person's
+//     hours on one day, such as 07:00 to 13:00. A night is a school session that is open across midnight.
+//   - A strong read asks the leader, and so reflects every command that was decided before it.
+//   - The command level is the version of the command format that all nodes understand. It rises after an upgrade.
 //
 // # Permissions
 //

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A duty gives a teacher extra permissions on certain days: as the front desk, the principal, the counsellor, or a
+// stand-in for another teacher's class. This file determines which duties hold at a time. A duty normally ends at
+// midnight, but it lasts longer if its day has a night: a school session that is open across midnight.
+
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
 
@@ -39,8 +43,8 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 	return duties, nil
 }
 
-// Holders returns the teachers who have a duty on a day, by id. Roles have no dates, so an earlier day on which none of
-// today's teachers had the duty has those holders who have got another role.
+// Holders returns the teachers who have a duty on a day, by id. The state stores only each user's current role. So if
+// no current teacher had the duty on a past day, Holders returns the users who had it and now have another role.
 func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
 	var ids []uint64
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
@@ -77,10 +81,10 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 
 // Duties are the duties that a teacher has at one time.
 type Duties struct {
-	kinds    []attendance.DutyKind // without StandInDuty, which opens no page about the whole school
-	standIns []attendance.Duty     // with the days that their leave still has
+	kinds    []attendance.DutyKind // without StandInDuty, which grants nothing for the whole school
+	standIns []attendance.Duty     // limited to the days of the leave that they cover; see Remaining
 	areWider bool                  // settings.WiderRights is on
-	deskDays []attendance.Day      // for which the duties as the front desk are entered
+	deskDays []attendance.Day      // the days of the front desk duties that hold now
 
 	today       attendance.Day
 	firstRecent attendance.Day // see [store.ReadTx.FirstRecentDay]
@@ -150,12 +154,12 @@ func (d Duties) lastMonth() attendance.Day { return (d.today.Month().Since - 1).
 // Has reports whether the teacher has a duty of a kind.
 func (d Duties) Has(kind attendance.DutyKind) bool { return slices.Contains(d.kinds, kind) }
 
-// atDesk reports whether the teacher is the front desk of a day, and that duty holds now.
+// atDesk reports whether the teacher has the front desk duty of a day, and that duty holds now.
 func (d Duties) atDesk(day attendance.Day) bool { return slices.Contains(d.deskDays, day) }
 
-// isPresent reports whether the days are a single day: today, or the day of a running night. A night keeps running
-// while it takes departures. Monday's night from 22:00 to 06:00 makes Monday present until Tuesday 10:00.
-func (d Duties) isPresent(days attendance.DayRange) bool {
+// isCurrent reports whether days consists of one current day: today, or the day of a running night. A night runs until
+// it stops accepting check-outs. Monday's night from 22:00 to 06:00 keeps Monday current until Tuesday 10:00.
+func (d Duties) isCurrent(days attendance.DayRange) bool {
 	return days == days.Since.Only() && (days.Since == d.today || d.nights.Has(days.Since))
 }
 
@@ -164,7 +168,8 @@ func (c *Caller) needsDuty() bool {
 	return (c.access.FrontDesk || c.access.Principal) && c.Kind() == Teacher
 }
 
-// CheckPrincipal refuses a teacher other than the principal on a route of [Principal], before the request is read.
+// CheckPrincipal returns a problem if the route requires [Principal], and the caller is a teacher without that
+// permission. It runs before the request is read.
 func (c *Caller) CheckPrincipal(ctx context.Context) error {
 	if c.Kind() != Teacher || !c.access.Principal {
 		return nil
@@ -180,7 +185,8 @@ func (s *Scope) NeedDuty() error {
 	return nil
 }
 
-// IsRunning reports whether the running session of one of the users belongs to a day. The user 0 is the site.
+// IsRunning reports whether the running school session of one of the users belongs to a day. The user 0 stands for the
+// whole school.
 //
 // On Tuesday at 00:30, Monday is running for a pupil who has school from 22:00 to 06:00, and Tuesday for a day pupil.
 func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
@@ -197,15 +203,15 @@ func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
 	return false, nil
 }
 
-// Narrow returns the one day of a period on which the front desk can see it: today, or else the day of a running night.
-// A period with neither is returned whole.
+// Narrow reduces a period to the one day of it that the front desk may see: today, or else the day of a running night.
+// If the period contains neither, Narrow returns it unchanged.
 //
 // On Tuesday at 00:30, a note from Monday to Friday narrows to Tuesday. A note from Friday to Monday narrows to Monday,
 // if Monday's night is running.
 func (s *Scope) Narrow(days attendance.DayRange) attendance.DayRange {
 	today := s.duties.today
 	for _, day := range []attendance.Day{today, today - 1, today + 1} {
-		if days.Has(day) && s.duties.isPresent(day.Only()) {
+		if days.Has(day) && s.duties.isCurrent(day.Only()) {
 			return day.Only()
 		}
 	}

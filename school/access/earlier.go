@@ -5,6 +5,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// Earlier totals are the numbers of days that a pupil missed before the school counted that pupil's attendance in
+// hadir. A teacher copies them from a paper register, for the report card.
+
 var errEarlierTotals = problem.Forbidden(problem.RulePresentClass,
 	"Earlier totals are entered by administrators, and by the teachers of the pupil's present class.")
 

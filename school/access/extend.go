@@ -6,11 +6,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Extend returns a new token for the caller's session, with a whole life from now. It returns "" while a node is too
-// old for that. It needs a quorum.
+// Extend returns a new token for the caller's session, which is valid for a full [SessionLife] from now. It returns ""
+// while a node runs a release that cannot extend sessions. It needs a quorum.
 //
-// The token differs from the caller's only in its expiry. So the list has one row for both, and whatever ends one ends
-// both. device is the name for that row.
+// The new token differs from the caller's only in its expiry. Both tokens therefore share one entry in the user's list
+// of sessions, and a sign-out ends both. device is the device name for that entry.
 func (c *Caller) Extend(ctx context.Context, device string) (token string, err error) {
 	now := c.cluster.Clock.Now()
 	claims := c.claims
@@ -28,7 +28,8 @@ func (c *Caller) Extend(ctx context.Context, device string) (token string, err e
 		return "", err
 	}
 
-	// The state must have the expiry before the browser has the token, or it would forget a sign-out too early.
+	// The state remembers a sign-out only until the session's stored expiry. So the new expiry must be stored before
+	// the browser gets the token.
 	listed := claims.Session()
 	listed.Device = device
 	command := attendance.Command{Principal: c.Principal(), Node: c.cluster.Node.Name()}

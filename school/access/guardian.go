@@ -15,20 +15,23 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ErrNoLink is the problem of a guardian's link or device that is not valid. It is the same for a guessed, a replaced
-// and a suspended one.
+// A guardian, such as a parent, has no account. The school gives the guardians of each pupil a secret URL, called a
+// link. A browser that opens the link receives a token, which grants access to that pupil's page.
+
+// ErrNoLink is the problem of an invalid link or token of a guardian. It does not reveal whether the link was guessed,
+// replaced or suspended.
 var ErrNoLink = problem.NotFound("This link is not valid. Ask the school for a new one.")
 
-// GuardianToken returns the token of a device on which a guardian has opened the link of a pupil. The holder of the
-// link lacks the secret of sessions, and so cannot compute it.
+// GuardianToken returns the token for a browser in which a guardian has opened the link of a pupil. The token is signed
+// with the cluster's session secret, so knowing the link is not enough to compute it.
 func GuardianToken(secret attendance.Secret, pupil uint64, session attendance.SessionID) string {
 	id := strconv.FormatUint(uint64(session), 16)
 	mac := Signature(secret.Value, []byte("guardian."+strconv.FormatUint(pupil, 10)+"."+id))
 	return id + "." + base64.RawURLEncoding.EncodeToString(mac)
 }
 
-// Guardian returns the guardian of a pupil who holds a token, or ErrNoLink. It reads this node's state, and catches up
-// once before it refuses a token that the school has signed. A made-up one costs no round trip.
+// Guardian returns the caller for a token from [GuardianToken], or ErrNoLink. It reads this node's state, and catches
+// up with the leader once before it refuses a correctly signed token. A forged token causes no request to the leader.
 func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Purpose) (*Caller, error) {
 	id, _, _ := strings.Cut(token, ".")
 	session, err := strconv.ParseUint(id, 16, 64)
@@ -61,7 +64,7 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	return c, nil
 }
 
-// checkGuardian returns ErrNoLink if the state machine refuses the changes of a guardian in a state.
+// checkGuardian returns ErrNoLink if the guardian's session is invalid in tx. It uses the state machine's own check.
 func (c *Caller) checkGuardian(tx *store.ReadTx) error {
 	reason, err := fsm.CheckGuardian(tx, c.Child, c.Sender())
 	if err == nil && reason != attendance.NoReason {

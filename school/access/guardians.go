@@ -50,7 +50,8 @@ func (s *Scope) NeedToChangeGuardians(pupil uint64) error {
 	return nil
 }
 
-// NeedLinks returns a problem unless [Scope.ChangesGuardians] holds for the members of a group because of that group.
+// NeedLinks returns a problem unless the caller may issue the guardians' links for a whole group, as an administrator
+// or as the teacher of that class.
 func (s *Scope) NeedLinks(group uint64) error {
 	s.MarkChecked()
 	may, err := s.includesGroup(s.granted(changeGuardians, attendance.Always()).all(), group)

@@ -18,22 +18,23 @@ import (
 type identity struct {
 	User     attendance.User   // zero for a device
 	Device   *attendance.Token // nil for a person; read only
-	Child    uint64            // of a guardian, whose User is zero; else 0
+	Child    uint64            // id of a guardian's child, and otherwise 0; User is zero for a guardian
 	APIToken uint64            // id of the token that acts for User; 0 for a session
 	Expires  attendance.Millis // end of the session
 	// HasTemporaryPassword is set while the user has a password that another user has set.
 	HasTemporaryPassword bool
 
 	claims     Claims            // of the session
-	secret     uint64            // id of the secret of sessions
-	principals *store.Principals // version from which it was read
+	secret     uint64            // id of the secret that signs sessions
+	principals *store.Principals // version of the users and tokens from which it was read
 }
 
 // maxIdentities bounds the identities in memory, which take about 300 bytes each.
 const maxIdentities = 10_000
 
-// identities caches the callers who have sent requests since the principals last changed, by the hash of their token.
-// Most requests are thus authenticated without a read transaction.
+// identities caches the callers of recent requests by the hash of their token, so that most requests are authenticated
+// without a read transaction. The cache is valid for one version of the principals (users, tokens, secrets and ended
+// sessions), and is emptied when that version changes.
 type identities struct {
 	mu     sync.Mutex
 	of     *store.Principals
@@ -75,7 +76,7 @@ type Purpose struct {
 	ReadOnly bool
 	// CheckIn marks a request that takes check-ins. Its reads never wait for earlier writes.
 	CheckIn bool
-	// IsOutside marks a request that has come through a tunnel.
+	// IsOutside marks a request that has come from the internet, through a tunnel.
 	IsOutside bool
 }
 
@@ -96,7 +97,7 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 		behind := c.CatchUp(ctx)
 		c.identity, err = all.identify(ctx, token, now)
 		if behind != nil && errors.Is(err, errUnknownDevice) && p.Access.admitsPaired() {
-			return nil, behind // a node that is behind must not send a paired browser back to the form
+			return nil, behind // A node that is behind must not make a paired browser pair again.
 		}
 	}
 	if err != nil {
@@ -113,10 +114,10 @@ func (c *Caller) MustChangePassword() bool {
 	return c.HasTemporaryPassword || MarksOf(c.claims.ID).IsGuessable
 }
 
-// ThroughTunnel reports whether the request of a user has come from outside.
+// ThroughTunnel reports whether the request has come from the internet, rather than from the school's network.
 func (c *Caller) ThroughTunnel() bool { return c.isOutside }
 
-// Hosting returns how an operator runs the school; zero if it has its own servers.
+// Hosting describes the provider that hosts the school. It is zero if the school has its own servers.
 func (c *Caller) Hosting() hosting.Hosting { return c.cluster.Hosting }
 
 // RequestID returns the id of the caller's request, for logs. It is empty for a job or a machine.
@@ -154,8 +155,8 @@ func holderOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, 
 	return ownerOf(tx, *who.Device)
 }
 
-// reaches reports whether the caller may act on everyone and a user exists, without reading the state. It is
-// false if a principal has changed since the caller was identified: then only the state has the answer.
+// reaches reports whether the caller may act on everyone, and the user exists. It is a shortcut that reads no state. It
+// returns false if the principals have changed since the caller was identified, because only a read can then tell.
 func (c *Caller) reaches(user uint64) bool {
 	var groups []uint64
 	if c.Device != nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// BellsItem is the name of the item with the bell times. Lessons are on while it exists.
+// BellsItem is the name of the stored item that contains the bell times. The lessons feature is on while that item
+// exists.
 const BellsItem = "bells"
 
 // LessonLookBack is the number of days in which earlier lessons show who teaches what. They span the holidays between
@@ -40,9 +41,10 @@ func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTea
 // permission includes the names of the group's pupils and their attendance codes for that day, and nothing else about
 // them.
 //
-// On Tuesday at 08:00, any teacher enters an own lesson in any class, back to the Tuesday before. The front desk also
-// enters Tuesday's lessons of other teachers. A department, such as an elective, takes the lessons of its heads, and
-// those of a substitute for a head who teaches there. So a counselling group without lessons stays closed.
+// On Tuesday at 08:00, any teacher may enter her own lesson in any class, back to the Tuesday before. The front desk
+// may also enter Tuesday's lessons of other teachers. In a department, such as an elective, a teacher may enter a
+// lesson only as one of its heads, or as the substitute for a head who teaches there. So other teachers cannot read the
+// members of a counselling group.
 func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	s.MarkChecked()
 	if !s.HasLessons() {
@@ -69,8 +71,9 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	return errCannotTeach
 }
 
-// replacesTeachingHead reports whether a lesson is for a head of its group who teaches there. A counsellor or a
-// member of the non-teaching staff must have entered a lesson in it lately.
+// replacesTeachingHead reports whether l.ForID, the teacher whom a substitute replaces, is a head of the lesson's group
+// and teaches there. A head is assumed to teach, except for a counsellor or a member of the non-teaching staff. Those
+// count only if they have entered a recent lesson in the group.
 func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
 	if err != nil || !slices.Contains(people[store.Responsible], l.ForID) {
@@ -134,9 +137,11 @@ func (s *Scope) NeedLesson(l attendance.Lesson) error {
 	return errOtherLesson
 }
 
-// AdoptClass makes the caller a homeroom teacher of a lesson's group for its day, in s and for as long as s is valid.
-// It returns a problem unless the caller may enter the lesson. Only the use case that saves a lesson as the roll call
-// may use it, and must show nothing that it reads.
+// AdoptClass modifies s so that the caller counts as the homeroom teacher of a lesson's group on the lesson's day. It
+// returns a problem unless the caller may enter the lesson.
+//
+// It exists so that a subject teacher can save a lesson as the class's roll call. No other code may use it, and nothing
+// that is read through s afterwards may be shown to the caller.
 func (s *Scope) AdoptClass(l attendance.Lesson) error {
 	if err := s.NeedToEnterLesson(l); err != nil {
 		return err

@@ -7,15 +7,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Marks are the properties of a session that are known only at sign-in. They are part of the session's id, so the
-// token's signature covers them, they need no quorum, and nodes of release 0.4.0 accept such a session.
+// Marks are flags of a login session that are known only at sign-in, such as whether the password is guessable. They
+// are encoded in the session's id. So the token's signature covers them, they need no quorum, and nodes of release
+// 0.4.0 accept such a session.
 //
-// From the left, an id consists of a 22-bit tag, two marks and 40 random bits. An id from release 0.4.0 is entirely
-// random, so one in four million has the tag by chance.
+// From the highest bit down, an id consists of the 22 bits of marksTag, two flags and 40 random bits. An id from
+// release 0.4.0 is entirely random, so one in four million has the tag by chance.
 type Marks struct {
-	IsChecked   bool // the sign-in has set the other marks
-	IsGuessable bool // the password; see password.Names
-	FromOutside bool // the sign-in has come through a tunnel
+	IsChecked   bool // the id has the tag, so the other fields are known
+	IsGuessable bool // the password is made of known names; see password.Names
+	FromOutside bool // the sign-in has come from the internet, through a tunnel
 }
 
 const (
@@ -26,7 +27,7 @@ const (
 	marksTag     = 0x1a_b1d5
 )
 
-// NewSessionID returns the id of a session with a checked password.
+// NewSessionID returns a random session id that encodes m. [MarksOf] always reports IsChecked for it.
 func NewSessionID(rand io.Reader, m Marks) (attendance.SessionID, error) {
 	random, err := RandomBytes(rand, 8)
 	if err != nil {
@@ -43,7 +44,7 @@ func NewSessionID(rand io.Reader, m Marks) (attendance.SessionID, error) {
 	return attendance.SessionID(id), nil
 }
 
-// MarksOf returns the marks of a session. They are zero for one of an earlier release.
+// MarksOf returns the marks in a session id. They are zero for an id from a release without marks.
 func MarksOf(id attendance.SessionID) Marks {
 	if id>>tagShift != marksTag {
 		return Marks{}

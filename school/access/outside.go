@@ -9,7 +9,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// The actions of the audit events about a person who has come through a tunnel. That person is the principal.
+// A school may let its users connect from home, over the internet and through a tunnel. This file records their
+// sign-ins and downloads in the audit trail.
+
+// Actions of the audit events about use from home. The event's principal is the user who has connected.
 const (
 	SignInAction   = "home.signed_in"  // the note names the browser
 	DownloadAction = "home.downloaded" // the note names the file

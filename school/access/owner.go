@@ -10,14 +10,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Owner returns the administrator who started a job, with their current permissions. The error is ErrNotAdmin if they
-// are no longer an administrator, or if the API token that started the job is revoked. The job's changes depend on the
-// epochs under which it was started, or on the current epochs if it names none.
+// Owner returns the caller for a background job: the administrator who started it, with their current permissions. The
+// error is ErrNotAdmin if they are no longer an administrator, or if the API token that started the job is revoked.
+//
+// by is the login session that started the job, and the job's commands carry it. If by is zero, they carry the current
+// session epochs instead.
 func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
 	return n.OwnerAmong(ctx, Admins, user, apiToken, by)
 }
 
-// OwnerAmong is like [Cluster.Owner], for a job of any caller that who admits. Each read checks a required duty.
+// OwnerAmong is like [Cluster.Owner], but accepts any owner whom the permissions in who admit. If those require a duty,
+// each read of the job checks that duty.
 func (n *Cluster) OwnerAmong(
 	ctx context.Context, who Access, user, apiToken uint64, by attendance.Sender,
 ) (*Caller, error) {

@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A browser that will serve as a kiosk or a screen needs a device token, but the token's secret is too long to type. So
+// an administrator gets a short pairing code, and the browser exchanges that code for the secret, once.
+
 // NewPairingCode returns a code of six digits and its hash.
 func NewPairingCode(random io.Reader) (code string, hash [32]byte, err error) {
 	n, err := rand.Int(random, big.NewInt(1_000_000))

@@ -9,8 +9,8 @@ var errNotToReissue = problem.Forbidden(problem.RuleReissue,
 	"Only administrators and the teachers of an active pupil's class replace that pupil's card or password.")
 
 // Reissues reports whether the caller may print and replace the card of an active pupil, and reset the password. The
-// permission follows the present class: for a pupil who moves on Monday, it passes to the new teacher on Monday at
-// 00:00. It never reaches the account of a teacher or an administrator who is a member of a class.
+// permission follows the current class: for a pupil who moves on Monday, it passes to the new teacher on Monday at
+// 00:00. It covers only pupils, even if a teacher or an administrator is a member of the class.
 func (s *Scope) Reissues(pupil uint64) (bool, error) {
 	s.MarkChecked()
 	may, err := s.mayNow(reissue, pupil)
@@ -46,8 +46,9 @@ func (s *Scope) NeedToReplace(kind attendance.PrintedSecret, group uint64) error
 	return s.NeedLinks(group)
 }
 
-// Shown returns a user as the caller may see them. Card and PIN open the gate, so they are masked unless the caller is
-// that user or an administrator, or [Scope.Reissues] the card. The teacher of a club sees 0563537489 as ******7489.
+// Shown returns a user as the caller may see them. Anyone who knows a card number or a PIN can check its holder in, so
+// both are masked. The exceptions are a caller who is that user or an administrator, or for whom [Scope.Reissues] is
+// true. The teacher of a club sees 0563537489 as ******7489.
 func (s *Scope) Shown(u attendance.User) (attendance.User, error) {
 	if s.capacities[administrator] || u.ID == s.Viewer.ID || u.Card == "" && u.MachinePIN == "" {
 		return u, nil

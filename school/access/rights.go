@@ -2,13 +2,14 @@ package access
 
 import "github.com/hadir-school/hadir/attendance"
 
-// rights is the permissions table. It has one row for each capacity: whom a caller reaches, on which days, and what the
-// caller may do. A caller has all permissions of each capacity that applies, and a [Scope] computes its results from
-// this table alone. docs/integrate/rights.md lists the same permissions for users, and a test compares the two.
+// rights is the permissions table. It has one row for each capacity, and each entry of a row reads "for these people,
+// on these days, these actions are allowed". For example, the counsellor may view all pupils on any day. A caller has
+// all permissions of each capacity that applies, and a [Scope] computes its results from this table alone.
+// docs/integrate/rights.md lists the same permissions for users, and a test compares the two.
 //
-// Two other checks come on top. The [Access] of a route admits the caller at all, and so distinguishes a kiosk from a
-// wall display. Package facts has the rules of each kind of fact: only an administrator changes a closed month,
-// pupils only request notes, and approving or correcting needs another person.
+// Two other checks apply, too. The [Access] of a route decides whether the caller may use the route at all, and so
+// distinguishes a kiosk from a wall display. Package facts has the rules for each kind of record: only an administrator
+// changes a closed month, pupils only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
 	administrator: {
 		{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
@@ -21,13 +22,13 @@ var rights = [...][]right{
 		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
 	},
 	frontDesk: {
-		{everyone, presentDay, view | seeRecaps | seeLessons},
+		{everyone, currentDay, view | seeRecaps | seeLessons},
 		{everyone, deskDay, change | setHours | checkIn | tellParents | changeLessons},
 		{activePeople, deskDay, seeGuardians},
 	},
 	principal: {
 		{everyone, anyDay, view | seeRecaps | seeNumbers | seeGuardians | overseeStaff | seeLessons},
-		{everyone, presentDay, setHours},
+		{everyone, currentDay, setHours},
 	},
 	standIn:     {{coveredClasses, coveredDays, view | change | checkIn}},
 	counsellor:  {{pupils, anyDay, view | seeRecaps | seeNumbers | seeGuardians}, {everyone, anyDay, seeLessons}},
@@ -56,8 +57,8 @@ type capacity uint8
 const (
 	administrator   capacity = iota
 	self                     // any user
-	subjectTeacher           // any teacher but the non-teaching staff, while lessons are on
-	homeroomTeacher          // also the head of a department
+	subjectTeacher           // any teacher except the non-teaching staff; matters only while lessons are on
+	homeroomTeacher          // any teacher, for the classes and departments of which she is in charge
 	frontDesk
 	standIn
 	principal
@@ -66,16 +67,16 @@ const (
 	siteDevice  // its token names no group
 	groupDevice // its token names groups
 
-	actingTeacher  // standIn, with a duty that has RunsClass
+	actingTeacher  // a standIn whose duty has RunsClass
 	widerTeacher   // homeroomTeacher, while settings.WiderRights is on
-	widerPrincipal // principal, while it is on
+	widerPrincipal // principal, while settings.WiderRights is on
 )
 
 // capacities records which capacities apply to a caller.
 type capacities [len(rights)]bool
 
-// capacities returns the capacities of the caller on the route. user is the caller in the present state, and groups are
-// those that the token of a device names.
+// capacities returns the capacities of the caller on the route. user is the caller as the current state has it, and
+// groups are the groups that a device's token names.
 //
 // A route can leave a capacity out. On the route that changes a password, the principal is only a user.
 func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties) capacities {
@@ -114,13 +115,13 @@ const (
 	ownGroups                           // the groups of which the caller is in charge, and their members
 	ownClasses                          // ownGroups without the departments
 	deviceGroups                        // the groups that a device's token names, with their members and teachers
-	coveredClasses                      // in which the caller stands in, and their members; see grant.covered
+	coveredClasses                      // a stand-in's classes, and their members; see grant.covered
 	actingClasses                       // the coveredClasses that the caller runs, and their members
 	oneself                             // Scope.Viewer
 )
 
-// hasAny reports whether the set has one of some circles.
-func (w audience) hasAny(circles audience) bool { return w&circles != 0 }
+// hasAny reports whether w contains any of the categories.
+func (w audience) hasAny(categories audience) bool { return w&categories != 0 }
 
 // span selects the days on which a permission applies.
 type span uint8
@@ -134,18 +135,19 @@ const (
 	// recentDays are [Scope.RecentDays]. On Tuesday at 08:00, they begin with the Tuesday before.
 	recentDays
 
-	// twoMonths begin with the last month. On 1 March and on 31 March, they begin with 1 February.
+	// twoMonths are the days from the start of last month on. On 1 March and on 31 March, they begin with 1 February.
 	twoMonths
 
 	// coveredDays are the days of a stand-in's duty, while that duty holds. A stand-in from Monday to Wednesday has all
 	// three days on Tuesday, and none on Sunday or Thursday.
 	coveredDays
 
-	// presentDay is today, and the day of a running night for the people in that night. On Tuesday at 00:30, it is
-	// Tuesday for everyone, and also Monday for a class that has school from Monday 22:00 to 06:00.
-	presentDay
+	// currentDay is today. For the people in a running night (a school session across midnight), it is also the day of
+	// that night. On Tuesday at 00:30, it is Tuesday for everyone, and also Monday for a class that has school from
+	// Monday 22:00 to 06:00.
+	currentDay
 
-	// deskDay is presentDay for today's front desk. The front desk of another day keeps only the night of that day.
+	// deskDay is currentDay for today's front desk. The front desk of another day keeps only the night of that day.
 	// On Tuesday at 00:30, Monday's front desk changes Monday for the night class, and Tuesday for no one.
 	deskDay
 )
@@ -154,28 +156,28 @@ const (
 type action uint32
 
 const (
-	seeLetters      action = 1 << iota // names and attendance codes: ToView
+	seeCodes        action = 1 << iota // names and attendance codes: ToView
 	seeDetails                         // times, notes, corrections and roll calls: ToView
 	seeRecaps                          // totals of attendance codes: ToSeeRecaps
 	seeNumbers                         // NIS and NISN in a recap: ToSeeNumbers
 	change                             // notes, corrections and roll calls: ToChange, ToChangeFor
 	reachBack                          // use change before the recentDays: EarliestDayOf, EarliestDayOfGroup
-	setHours                           // of the site: SetsHours
-	closeMonth                         // for the first time: MayCloseMonth
-	nameStandIns                       // and remove them: MayNameStandIns
-	checkIn                            // in the running session: NeedNow
+	setHours                           // set the hours of the whole school: SetsHours
+	closeMonth                         // close a month for the first time: MayCloseMonth
+	nameStandIns                       // name and remove stand-ins: MayNameStandIns
+	checkIn                            // check a person in for the running session: NeedNow
 	overseeStaff                       // see timesheets, and decide the requests of the staff: ToOverseeStaff
 	seeGuardians                       // SeesGuardians
-	changeGuardians                    // and their links: ChangesGuardians, NeedLinks
+	changeGuardians                    // edit guardians and their links: ChangesGuardians, NeedLinks
 	tellParents                        // see and decide the messages to guardians: TellsParents
-	reissue                            // a pupil's card and password: Reissues, Shown
+	reissue                            // replace a pupil's card and password: Reissues, Shown
 	teach                              // enter and read own lessons: NeedToEnterLesson, SeesLessons
-	seeLessons                         // of any teacher: SeesLessons
-	changeLessons                      // of any teacher: NeedToEnterLesson
-	copyTotals                         // for the report card: ChangesEarlierTotals
+	seeLessons                         // read the lessons of any teacher: SeesLessons
+	changeLessons                      // enter the lessons of any teacher: NeedToEnterLesson
+	copyTotals                         // copy earlier totals from a paper register: ChangesEarlierTotals
 	useRoute                           // all else that a route offers, such as users, files of records and the stream
 
-	view = seeLetters | seeDetails
+	view = seeCodes | seeDetails
 
 	// ordinary is all that a route offers, except guardians, messages, cards, passwords, lessons and earlier totals. A
 	// new scope has the permissions that allow all of it.
@@ -189,12 +191,12 @@ type grant struct {
 	atNight audience       // only if their running session belongs to night
 	night   attendance.Day // 0 if atNight is empty
 
-	// covered are the days for which the grant reaches the coveredClasses; empty for none. It reaches the class of each
-	// duty that has all of these days.
+	// covered is the range of days for which the grant covers a stand-in's classes, or empty. It covers the class of
+	// each stand-in duty that includes all of these days.
 	covered attendance.DayRange
 }
 
-// all returns whom the grant reaches under any condition.
+// all returns the people whom the grant covers under any condition, apart from the coveredClasses.
 func (g grant) all() audience { return g.always | g.inGroup | g.atNight }
 
 // needsNight reports whether the grant reaches some people only during their night.
@@ -229,16 +231,16 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 					g.covered = days
 				}
 			default:
-				g.addPresentDay(r, days, duties)
+				g.addCurrentDay(r, days, duties)
 			}
 		}
 	}
 	return g
 }
 
-// addPresentDay adds a permission for the presentDay or the deskDay, if it covers the days.
-func (g *grant) addPresentDay(r right, days attendance.DayRange, duties Duties) {
-	if !duties.isPresent(days) {
+// addCurrentDay adds a permission for the currentDay or the deskDay, if it covers the days.
+func (g *grant) addCurrentDay(r right, days attendance.DayRange, duties Duties) {
+	if !duties.isCurrent(days) {
 		return
 	}
 	if r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since) {

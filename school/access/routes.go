@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// Each HTTP route declares an [Access]: which kinds of caller may use it, and whose data each kind may access. This is
+// the first, coarse permission check. A [Scope] then checks the particular people and days.
+
 // Kind distinguishes callers by their permissions.
 type Kind uint8
 
@@ -36,8 +39,8 @@ type Reach uint8
 // All reaches, in ascending order.
 const (
 	None  Reach = iota
-	Own         // the caller's
-	Group       // and that of the members of groups for which the caller is responsible
+	Own         // the caller's own data
+	Group       // also the data of the members of the caller's groups
 	All
 )
 
@@ -51,11 +54,11 @@ type Subject uint8
 
 // All subjects.
 const (
-	Nothing  Subject = iota // no person's: a caller may use all of it or nothing
-	Self                    // the caller's
-	Person                  // that of a person whom the request names, by default the caller
-	Record                  // that of the person who checked in
-	OneGroup                // that of the members of a group
+	Nothing  Subject = iota // no person's data: a caller may use all of the route or nothing
+	Self                    // the caller's data
+	Person                  // the data of a person whom the request names, by default the caller
+	Record                  // the data of the person whose check-in the request names
+	OneGroup                // the data of a group's members
 	People                  // a list, which contains what the caller may see
 )
 
@@ -68,11 +71,12 @@ func (s Subject) String() string { return subjectNames[s] }
 type Access struct {
 	Reach   [Kinds]Reach
 	Subject Subject
-	// FrontDesk admits teachers with that duty, with the reach Group. Their scope checks the duty.
+	// FrontDesk also admits the teachers who have front desk duty, with the reach Group. Check lets all teachers pass,
+	// and the duty is verified when their scope is created.
 	FrontDesk bool
 	// OrPrincipal extends FrontDesk to the principal, whatever the settings are.
 	OrPrincipal bool
-	// Principal does the same for the principal, while settings.WiderRights is on.
+	// Principal admits the principal in the same way as FrontDesk, but only while settings.WiderRights is on.
 	Principal bool
 }
 
@@ -123,7 +127,7 @@ func (a Access) admitsPaired() bool {
 	return max(a.Reach[Display], a.Reach[Kiosk], a.Reach[Gate]) != None
 }
 
-// Check refuses a caller without any reach; nil is a guest.
+// Check returns a problem unless the route admits the caller's kind. A nil caller is a guest.
 func (a Access) Check(c *Caller) error {
 	switch kind := c.Kind(); {
 	case a.Reach[kind] != None, (a.FrontDesk || a.Principal) && kind == Teacher:
@@ -154,11 +158,11 @@ func wrongRole(rule problem.Rule) error {
 	return problem.Forbidden(rule, "This needs another role.").Because(ErrNoRights)
 }
 
-// errNoScope is an error in a handler.
+// errNoScope reveals a bug in a handler: it has forgotten to check the caller's permissions.
 var errNoScope = errors.New("handler did not consult its scope")
 
-// Cleared returns an error if the handler of a route about people, or of one that needs a duty, has not consulted its
-// scope.
+// Cleared returns an error if the handler has not checked the caller's permissions through a [Scope], although the
+// route concerns other people or needs a duty. A forgotten check thus fails the request instead of leaking data.
 func (c *Caller) Cleared() error {
 	if c == nil || c.scoped.Load() || (c.access.Subject <= Self && !c.needsDuty()) {
 		return nil

@@ -32,12 +32,12 @@ type Scope struct {
 	caller     *Caller
 	capacities capacities
 	duties     Duties
-	groups     []uint64       // for which a teacher is responsible, or that a device names
+	groups     []uint64       // the groups of which a teacher is in charge, or that a device's token names
 	taught     []taughtPeriod // nil until readOwnPeriods
 
-	grant grant // whom the scope reaches
+	grant grant // the people whom the scope covers
 
-	root    *Scope // of which this scope is a copy, or the scope itself
+	root    *Scope // the original scope, from which ToView and similar methods copy
 	nameErr error  // the first error of NameInClass and NameInSchool; set only in root
 	// knownClass is the group that isClass has last found to be a class; set only in root. A page asks about the same
 	// class for each of its rows.
@@ -131,7 +131,7 @@ func (s *Scope) Reach() Reach {
 	return s.reach()
 }
 
-// reach returns whose data the scope opens. Unlike [Scope.Reach], it does not count as a permission check.
+// reach returns whose data the scope covers. Unlike [Scope.Reach], it does not count as a permission check.
 func (s *Scope) reach() Reach {
 	switch {
 	case s.reaches(everyone):
@@ -144,13 +144,14 @@ func (s *Scope) reach() Reach {
 	return None
 }
 
-// reaches reports whether the scope has one of some circles.
-func (s *Scope) reaches(circles audience) bool { return s.grant.all().hasAny(circles) }
+// reaches reports whether the scope covers any of the categories.
+func (s *Scope) reaches(categories audience) bool { return s.grant.all().hasAny(categories) }
 
 // AllPupils reports whether the caller sees all pupils and classes, with or without the staff.
 func (s *Scope) AllPupils() bool { return s.Everyone() || s.reaches(pupils) }
 
-// SeesOnlyPupilsOf reports whether the caller sees a group only as one of all classes, and so without its staff.
+// SeesOnlyPupilsOf reports whether the caller sees only the pupils of a group, without its staff. That applies to a
+// counsellor, who sees all pupils, in a group that is not her own.
 func (s *Scope) SeesOnlyPupilsOf(group uint64) bool {
 	return s.reaches(pupils) && !s.Everyone() && !slices.Contains(s.groups, group)
 }
@@ -162,7 +163,7 @@ func (s *Scope) MarkChecked() { s.caller.scoped.Store(true) }
 // OwnGroups returns the ids of the groups that the caller's permissions come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
-// reachedGroups returns OwnGroups with the classes that the scope has as that of a stand-in.
+// reachedGroups returns OwnGroups, together with the classes that the scope covers because the caller is a stand-in.
 func (s *Scope) reachedGroups() []uint64 {
 	groups := attendance.Union(s.groups, s.duties.classesOn(s.grant.covered))
 	if s.reaches(actingClasses) {
@@ -214,7 +215,7 @@ func (s *Scope) Sees(user uint64) bool {
 	return s.sees(s.grant.all(), user) || s.covers(s.grant, user)
 }
 
-// sees reports whether a user is in one of some circles. A user who cannot be read is not visible.
+// sees reports whether a user is in any category of the audience w. It returns false if the user cannot be read.
 func (s *Scope) sees(w audience, user uint64) bool {
 	included, err := s.includes(w, user)
 	return included && err == nil
@@ -246,8 +247,8 @@ func (s *Scope) NeedGroup(group uint64) error {
 	return s.refuseGroup(group)
 }
 
-// Visible returns up to limit ids of people whom the caller may see, ascending, after an
-// id. It is for callers who do not see everyone.
+// Visible returns, in ascending order, up to limit ids greater than after of the people whom the caller may see. It is
+// only for callers who do not see everyone.
 func (s *Scope) Visible(after uint64, limit int) []uint64 {
 	s.MarkChecked()
 	if s.reaches(pupils) {
@@ -278,10 +279,11 @@ func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 // IsInPerson reports whether the caller is a person, rather than an API client with that person's token.
 func (s *Scope) IsInPerson() bool { return s.caller.User.ID != 0 && s.caller.APIToken == 0 }
 
-// IsAtSchool reports whether the caller is such a person on the school's network. A hosted server cannot tell.
+// IsAtSchool reports whether the caller is a person (see IsInPerson) on the school's network. It is always false on a
+// hosted server, which cannot distinguish school from home.
 func (s *Scope) IsAtSchool() bool {
 	return s.IsInPerson() && !s.caller.isOutside && !s.Hosting().IsOn()
 }
 
-// Hosting returns how an operator runs the school; zero if it has its own servers.
+// Hosting describes the provider that hosts the school. It is zero if the school has its own servers.
 func (s *Scope) Hosting() hosting.Hosting { return s.caller.Hosting() }

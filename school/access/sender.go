@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A node authorizes a request from its own state, which may be stale. For example, an administrator loses that role on
+// one node, and sends a change to another node a moment later. So each command carries the caller's login session,
+// called the sender, and the state machine checks it again. An action without a command calls [Caller.Confirm] instead.
+
 // Sender returns the session that authorizes the caller. It is zero for a device or an API token.
 func (c *Caller) Sender() attendance.Sender {
 	if c.Child != 0 {
@@ -27,7 +31,7 @@ func (c *Caller) Sender() attendance.Sender {
 // change of that caller can succeed.
 var ErrNoRights = errors.New("caller has no permissions")
 
-// checkSession returns the problem of a caller whose changes the state machine refuses in a state.
+// checkSession returns a problem if the caller's session is invalid in tx. It uses the state machine's own check.
 func (c *Caller) checkSession(tx *store.ReadTx) error {
 	if !c.HasSession() {
 		return nil
@@ -39,15 +43,15 @@ func (c *Caller) checkSession(tx *store.ReadTx) error {
 	return problemOf(reason)
 }
 
-// Confirm returns an error unless the caller has the route's permissions after all earlier decisions. Call it before an
-// action that proposes no command.
+// Confirm uses a strong read to check that the caller still has the route's permissions. Call it before an action that
+// proposes no command.
 func (c *Caller) Confirm(ctx context.Context) error {
 	_, err := c.Read(ctx, Strong, func(*Scope) error { return nil })
 	return err
 }
 
-// ConfirmIfLed checks the caller's permissions after all earlier decisions, before an action that also works without a
-// leader. This node's state then decides.
+// ConfirmIfLed is like [Caller.Confirm], but returns nil if the cluster has no leader. It is for actions that must also
+// work during an outage, when only this node's state can authorize the caller.
 func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	if err := c.Confirm(ctx); !errors.Is(err, cluster.ErrNoLeader) {
 		return err
@@ -55,8 +59,9 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	return nil
 }
 
-// senderOf returns the Sender of a change. Below SenderLevel it is zero, and a strong read confirms the session.
-// The state machine checks tokens at every level.
+// senderOf returns the Sender for a change. While the command level is below SenderLevel, some node cannot decode that
+// field. senderOf then returns zero, and checks the session with a strong read instead. The state machine checks device
+// and API tokens at every level.
 func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance.Sender, error) {
 	if c.Child != 0 { // links exist only at SenderLevel and above
 		return c.Sender(), nil

@@ -20,8 +20,8 @@ import (
 // Claims are the contents of a session token, in the order in which they are encoded.
 type Claims struct {
 	User    uint64
-	Epoch   uint64 // of the user's sessions
-	Global  uint64 // epoch of all sessions
+	Epoch   uint64 // the user's session epoch; raising the stored epoch ends the user's sessions
+	Global  uint64 // the cluster's session epoch; raising the stored epoch ends all sessions
 	Issued  attendance.Millis
 	Expires attendance.Millis
 	ID      attendance.SessionID
@@ -42,7 +42,8 @@ func SessionLife(u attendance.User) time.Duration {
 	return time.Duration(attendance.MaxSessionLife) * time.Millisecond
 }
 
-// expiry returns when a session expires. That is earlier than in its token if the user has become an administrator.
+// expiry returns when a session expires. If the user has become an administrator since the sign-in, the shorter life of
+// an administrator's session applies.
 func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
 	if u.Role != attendance.Admin {
 		return s.Expires
@@ -85,7 +86,7 @@ func (c Claims) Sign(secret []byte) string {
 	return tokenPrefix + base64.RawURLEncoding.EncodeToString(b)
 }
 
-// Signature returns the code that authenticates content under a secret of sessions.
+// Signature returns the HMAC of content under the secret that signs sessions.
 func Signature(secret, content []byte) []byte {
 	h := hmac.New(sha256.New, secret)
 	h.Write([]byte(signatureNote))
@@ -113,7 +114,7 @@ func OpenToken(token string, secrets ...[]byte) (c Claims, ok bool) {
 	return c, false
 }
 
-// userOf returns the user whose session a token is.
+// userOf returns the identity for a session token, or ErrNoSession if the token is invalid or its session has ended.
 func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, error) {
 	secret, err := SessionSecret(tx)
 	if err != nil {
@@ -139,7 +140,8 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	if !user.Active || s.Epoch < user.SessionEpoch || stored.Ended || now >= expires {
 		return identity{}, ErrNoSession
 	}
-	// A token of a later epoch may come from a change of the password that this node lacks.
+	// A token with a later epoch may come from a password change that this node has not applied yet. The stored
+	// password's flag is then out of date.
 	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
 	return identity{
 		User: user, Expires: expires, HasTemporaryPassword: temporary,
@@ -162,8 +164,8 @@ type ListedSignIn struct {
 	Current bool // the request belongs to it
 }
 
-// Sessions returns the valid sessions of a user that are listed, newest first. The caller's own session comes first,
-// listed or not, with the name of its device.
+// Sessions returns the valid sessions of a user that the state lists, newest first. If the user is the caller, the
+// caller's own session comes first, even if it is not stored yet, and device is its device name.
 func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedSignIn, err error) {
 	if err := s.Need(user); err != nil {
 		return nil, err
@@ -191,7 +193,7 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 	return valid, nil
 }
 
-// Claims returns those of the caller's session.
+// Claims returns the claims of the caller's session.
 func (c *Caller) Claims() Claims { return c.claims }
 
 // IsCurrent reports whether a session is the caller's own.

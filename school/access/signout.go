@@ -52,7 +52,8 @@ func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id str
 	return false, err
 }
 
-// SignOutAll ends the sessions of all users. It replaces the secret first: a thief of the secret can sign any epoch.
+// SignOutAll ends the sessions of all users. It first replaces the secret that signs sessions. Raising the session
+// epoch would not be enough, because an attacker who has stolen the secret can sign a token with any epoch.
 func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 	secret, err := NewSecret(c.cluster.Rand)
 	if err != nil {
@@ -63,7 +64,8 @@ func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 		return err
 	}
 
-	// The epoch empties the lists. It has no Sender, because the new secret has ended the caller's session, too.
+	// A new epoch removes the ended sessions from the users' lists. This command has no Sender, because the new secret
+	// has ended the caller's session, too.
 	if key, err = NewKey(c.cluster.Rand); err != nil {
 		return err
 	}

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A stand-in is a teacher who covers another teacher's class, often during that teacher's leave. While her duty lasts,
+// she may view and change the class's attendance on the days of the duty. If the duty has RunsClass, she is also the
+// acting homeroom teacher: she reads the class's reports and guardians, and signs its sheets.
+
 // The refusals of a stand-in in the class that she covers.
 var (
 	errStandIn = problem.Forbidden(problem.RuleStandIn,
@@ -24,8 +28,8 @@ type StandIn struct {
 	ID      uint64
 	Class   attendance.Group
 	Teacher attendance.User // who stands in
-	For     attendance.User // whose leave it covers, or else a teacher of the class; zero for none
-	Namer   attendance.User // zero if unknown
+	For     attendance.User // the teacher on leave, or else a teacher of the class; zero for none
+	Namer   attendance.User // who has named the stand-in; zero if unknown
 }
 
 // StandIns returns the caller's duties as a stand-in on a day, by id.
@@ -91,8 +95,8 @@ func ActingTeachers(tx *store.ReadTx, class uint64, day attendance.Day) (teacher
 
 func (x StandIn) canTeach() bool { return x.Teacher.Active && x.Teacher.Role == attendance.Teacher }
 
-// standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll call,
-// and those of a deleted class.
+// standIns returns the stand-in duties during days of the users that isWanted accepts. It omits users who are no longer
+// active teachers, and duties for a deleted class.
 func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool) ([]StandIn, error) {
 	all, err := enteredStandIns(tx, days, isWanted)
 	if err != nil {
@@ -101,7 +105,7 @@ func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uin
 	return slices.DeleteFunc(all, func(x StandIn) bool { return !x.canTeach() || tx.IsArchived(x.GroupID) }), nil
 }
 
-// enteredStandIns returns the stand-ins of a period among some users, whatever has become of them or their class.
+// enteredStandIns is like standIns, but includes former teachers and deleted classes.
 func enteredStandIns(
 	tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool,
 ) (all []StandIn, _ error) {
@@ -168,8 +172,9 @@ func readStandIn(tx *store.ReadTx, id uint64, duty attendance.Duty) (x StandIn, 
 	return x, nil
 }
 
-// Remaining returns a duty with only the days that its leave still has. So a stand-in ends when the leave is withdrawn,
-// refused, deleted or shortened. If no day remains, Last is before First. A duty without a leave stays as it is.
+// Remaining returns a stand-in's duty, limited to the days of the leave that it covers. So the duty ends when the leave
+// is withdrawn, refused, deleted or shortened. If no day remains, Last is before First. A duty without a leave is
+// returned unchanged.
 func Remaining(tx *store.ReadTx, duty attendance.Duty) (attendance.Duty, error) {
 	leave, err := leaveOf(tx, duty)
 	if err != nil {
@@ -191,7 +196,7 @@ func leaveOf(tx *store.ReadTx, duty attendance.Duty) (attendance.Note, error) {
 	return leave, nil
 }
 
-// during returns a duty with only the days that its leave still has. leave is the result of leaveOf.
+// during limits a duty to the days of its leave, as described at [Remaining]. leave is the result of leaveOf.
 func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 	switch {
 	case duty.NoteID == 0:
@@ -204,7 +209,8 @@ func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 	return duty
 }
 
-// classesOn returns the classes in which one of the present duties has all of some days, ascending.
+// classesOn returns the ids of the classes for which one of the teacher's current stand-in duties includes all of the
+// given days, ascending.
 func (d Duties) classesOn(days attendance.DayRange) (classes []uint64) {
 	for _, duty := range d.standIns {
 		isWhole := duty.Weekday == 0 || days == days.Since.Only()
@@ -221,7 +227,8 @@ func (s *Scope) covers(g grant, user uint64) bool {
 	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
 }
 
-// refuseGroup returns the problem of a group that is out of scope. The usual one would advise a stand-in to become one.
+// refuseGroup returns the problem for a group that is out of scope. The stand-in of that group gets a problem of her
+// own, because the page for the usual problem advises the reader to become a stand-in.
 func (s *Scope) refuseGroup(group uint64) error {
 	return s.refuseStandIn(func(class uint64) bool { return class == group }, errOtherGroup)
 }
@@ -241,9 +248,10 @@ func (s *Scope) refuseStandIn(isConcerned func(class uint64) bool, usual error) 
 	return usual
 }
 
-// AdmitLateRoll restores the duty of a former stand-in for one recent day, in s and for as long as s is valid, and
-// reports whether that duty has ended. It does nothing for any other caller. Only the use case that saves the form of a
-// roll call may use it, and must show nothing that it reads.
+// AdmitLateRoll modifies s so that the caller is again the stand-in of a group on one recent day, if she was the
+// stand-in on that day. It reports whether that duty has ended. It does nothing for any other caller. Only the code
+// that saves the form of a roll call may use it, and nothing that is read through s afterwards may be shown to the
+// caller.
 //
 // A stand-in saves Friday's roll call without a signal, and the phone sends it on Monday. The roll call is stored,
 // although the stand-in can no longer open it.

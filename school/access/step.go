@@ -11,11 +11,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The key of a step is a UUID of version 8. Its first bytes are the same for all steps of a caller, and the others
-// count them. So the activity log can show the thousand steps of an import as one act.
+// A step is one command of a larger change; see [Caller.Step]. Its idempotency key is a UUID of version 8. The first
+// sharedBytes bytes are the same for all steps of one Caller, and the other bytes count the steps. So the activity log
+// can show the thousand steps of an import as one row.
 //
-// The shared bytes are a time that no process repeats, and 30 random bits. They keep the callers apart, also those on
-// other nodes and after a restart.
+// The shared bytes are a timestamp that is unique within the process, and 30 random bits. So they differ between
+// callers, also across nodes and restarts.
 const (
 	stepVersion = 8
 	sharedBytes = 12
@@ -39,8 +40,8 @@ func (c *Caller) nextStepKey() (string, error) {
 	return c.step.String(), nil
 }
 
-// cardSuffix ends the key of a step that issues a printed card. Its event contains the whole user, and so does not show
-// what has changed.
+// cardSuffix ends the key of a step that issues a printed card. The activity log needs this marker, because the step's
+// event contains the whole user, and so does not show what has changed.
 const cardSuffix = ".card"
 
 // CardStep is a [Caller.Step] that issues a printed card to a user.
@@ -59,8 +60,8 @@ func IsCardStep(e attendance.Event) bool {
 	return e.Type == attendance.UserUpdated && strings.HasSuffix(e.Key, cardSuffix) && StepsOf(e.Key) != ""
 }
 
-// StepsOf returns what the key of a [Caller.Step] shares with the other steps of its caller. It returns "" for any
-// other key, and for the steps of the releases up to 0.4.0.
+// StepsOf returns the prefix that the key of a [Caller.Step] shares with the other steps of the same Caller. It returns
+// "" for any other key, and for the steps of the releases up to 0.4.0.
 func StepsOf(key string) string {
 	id, err := uuid.Parse(strings.TrimSuffix(key, cardSuffix))
 	if err != nil || id.Version() != stepVersion {

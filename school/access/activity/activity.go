@@ -33,9 +33,9 @@ type SignIn struct {
 
 const (
 	question = "activity.times"
-	// askTimeout bounds the delay of a claim by a node that hangs.
+	// askTimeout bounds how long a node that hangs can delay an offline check-in.
 	askTimeout = 250 * time.Millisecond
-	// minSweep is the number of sessions from which on idle ones are removed.
+	// minSweep is the number of sessions at which Note first removes the idle ones.
 	minSweep = 10_000
 
 	minute attendance.Millis = 60_000
@@ -62,7 +62,8 @@ func New(peers Peers, log *slog.Logger) *Log {
 	return l
 }
 
-// Note records a request. It is kept for at least attendance.MaxClaimAge after the last one of its session.
+// Note records a request of a session. The session's times are kept for at least attendance.MaxClaimAge after its last
+// request.
 func (l *Log) Note(s SignIn, now attendance.Millis) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,10 +82,13 @@ func (l *Log) Note(s SignIn, now attendance.Millis) {
 	}
 }
 
-// OnlineAt returns the last known request of a session at any node between the time of a claim and its receipt, or 0. It
-// ignores a minute at each end, in which an honest phone loses and regains its connection. It waits for the other nodes.
+// OnlineAt returns the time of a session's last known request to any node between claimed and received, or 0. For
+// example, a phone claims an offline check-in at 06:50, and delivers it at 08:00. A request at 07:20 shows that the
+// phone could have delivered it earlier. OnlineAt ignores a minute at each end, in which an honest phone loses and
+// regains its connection. It waits for the other nodes.
 //
-// The sign-in counts up to the receipt. Otherwise a pupil would only have to sign in again.
+// The sign-in counts as a request, even in the last minute. Otherwise a pupil could hide earlier requests by signing in
+// again.
 func (l *Log) OnlineAt(ctx context.Context, s SignIn, claimed, received attendance.Millis) (last attendance.Millis) {
 	from, until := claimed+minute, received-minute
 	if from < s.Issued && s.Issued < received+minute {

@@ -15,9 +15,9 @@ const questionBacklogs = "activity.backlogs"
 
 // Backlog is a kiosk's report of the card scans that the server lacks.
 type Backlog struct {
-	History string // with which the kiosk has compared its receipts
-	Unsent  int    // new cards, and those that a restore has lost
-	Refused int    // lost cards that the server has refused as invalid
+	History string // id of the event history against which the kiosk has checked its scans; a restore changes it
+	Unsent  int    // new scans, and scans that a restore has lost
+	Refused int    // lost scans that the server has refused as invalid
 	At      attendance.Millis
 }
 

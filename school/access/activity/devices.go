@@ -15,11 +15,12 @@ import (
 
 const (
 	questionDevices = "activity.devices"
-	// devicesTimeout bounds the delay of a page by a node that hangs.
+	// devicesTimeout bounds how long a node that hangs can delay a page.
 	devicesTimeout = 500 * time.Millisecond
-	// maxGap is the silence after which a device that calls again may have a backlog.
+	// maxGap is the longest normal pause between a device's requests. After a longer one, the device may have a
+	// backlog: check-ins that it has stored but not sent yet.
 	maxGap = 2 * minute
-	// MaxDelay is the age from which on the check-in of a device is part of a backlog.
+	// MaxDelay is the longest normal delay of a device's check-in. An older check-in is part of a backlog.
 	MaxDelay attendance.Millis = 30_000
 )
 
@@ -29,12 +30,12 @@ type Heard map[uint64]attendance.Millis
 // Heartbeats contains the time of each device's last contact, for each kind of contact.
 type Heartbeats struct {
 	Heard   Heard // any request
-	Resumed Heard // the end of a silence
+	Resumed Heard // the first request after a pause of more than maxGap
 	Backlog Heard // a late check-in, or a report of unsent ones
 	Fresh   Heard // a check-in without delay
 }
 
-// Merge adds the heartbeats at another node, whose clock is behind by lag.
+// Merge adds the heartbeats from another node, whose clock is behind this node's by lag.
 func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 	for _, pair := range [][2]Heard{
 		{s.Heard, other.Heard}, {s.Resumed, other.Resumed}, {s.Backlog, other.Backlog}, {s.Fresh, other.Fresh},
@@ -60,8 +61,8 @@ type Devices struct {
 	resumed  Heard
 	backlog  Heard
 	fresh    Heard
-	saved    Heard // as in the file, or about to be written
-	isDirty  bool  // saved has yet to be written
+	saved    Heard // the times that last caused a write of the file
+	isDirty  bool  // the file must be written again
 	isSaving bool
 	isClosed bool
 }
@@ -76,7 +77,7 @@ func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 	if err := loadMap(path, d.heard); err != nil {
 		log.Warn("cannot read the last contact times of devices", "file", path, "error", err)
 	}
-	maps.Copy(d.resumed, d.heard) // the file does not say whether they had caught up
+	maps.Copy(d.resumed, d.heard) // Each device may still have had a backlog when this node stopped.
 	maps.Copy(d.saved, d.heard)
 	peers.Answer(questionDevices, func(context.Context, []byte) ([]byte, error) { return json.Marshal(d.own()) })
 	return d
@@ -101,8 +102,8 @@ func (d *Devices) Note(token uint64, now attendance.Millis) {
 	}
 }
 
-// followClock handles times from before the clock was set back. Their age is unknown, so the device counts as just
-// reconnected. The caller holds d.mu.
+// followClock repairs the times of a device that lie in the future, because this node's clock was set back. Their real
+// age is unknown, so the device counts as just reconnected. The caller holds d.mu.
 func (d *Devices) followClock(token uint64, now attendance.Millis) {
 	if d.heard[token] <= now+MaxDelay {
 		return
@@ -188,7 +189,7 @@ func (d *Devices) Last(ctx context.Context) (last Heard, complete bool) {
 	return last, len(others) >= len(status.Nodes)-1
 }
 
-// Close waits for the file, which later requests leave as it is. It may be called again.
+// Close waits until the file is written. Later requests are recorded only in memory. Close may be called again.
 func (d *Devices) Close() {
 	d.mu.Lock()
 	d.isClosed = true

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// maxLag is the number of new events above which reading all users costs less.
+// maxLag is the number of new events above which rebuilding the index is cheaper than applying them.
 const maxLag = 2000
 
 // Index finds pupils by name, so that a row of a list costs no read unless its name occurs twice. The zero value is

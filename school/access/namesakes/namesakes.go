@@ -11,12 +11,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A list with two pupils named Budi must show which is which. [Index.Find] returns the namesakes of a pupil, and
+// [Set.Label] chooses a label that distinguishes the pupil from them, as in "Budi (4711)".
+
 // Among selects the pupils from whom a pupil must be distinguished.
 type Among int
 
 // The selections.
 const (
-	Classmates Among = iota // past, present and planned ones, and active pupils if one of the two never had a group
+	Classmates Among = iota // past, current and planned classmates; any active pupil if either never had a group
 	School                  // also all other active pupils
 )
 
@@ -66,7 +69,7 @@ func (x *Index) Find(tx *store.ReadTx, id uint64, name string, among Among) (s S
 	return s, nil
 }
 
-// includes reports whether a list can show another user in a way that looks like the pupil.
+// includes reports whether other has the same name as pupil, and belongs to the selection.
 func (among Among) includes(tx *store.ReadTx, pupil, other attendance.User) (bool, error) {
 	if !isPupil(other) || names.Key(other.Name) != names.Key(pupil.Name) {
 		return false, nil
@@ -96,8 +99,8 @@ func (among Among) includes(tx *store.ReadTx, pupil, other attendance.User) (boo
 	return false, nil
 }
 
-// Label returns the first of these that the pupil has and no namesake shares: the nickname, the NIS or NISN, and the
-// id. Pupils sign in with those numbers, so without showsNumbers the NIS 4711 is shortened to "…11".
+// Label returns the first of these that the pupil has and no namesake shares: the nickname, the pupil number (NIS or
+// NISN), and the id. Pupils sign in with those numbers, so without showsNumbers the NIS 4711 is shortened to "…11".
 func (s Set) Label(showsNumbers bool) string {
 	labels := []func(attendance.User) string{nickname, lastDigits}
 	if showsNumbers {

@@ -25,8 +25,8 @@ func (n Names) Check(text string) error {
 // Guess reports whether a text is guessable: it is made of the names, with a few other characters at most. Case,
 // accents, spaces and signs do not matter, and neither do words such as guru or 123.
 //
-// For Siti Aminah with the NIP 198503122010012015, "Siti.Aminah123", "bu siti 1985" and "12-03-1985" are guessable.
-// "siti suka kopi tubruk" is not.
+// For Siti Aminah with the staff number (NIP) 198503122010012015, "Siti.Aminah123", "bu siti 1985" and "12-03-1985" are
+// guessable. "siti suka kopi tubruk" is not.
 func (n Names) Guess(text string) bool {
 	if len(text) > maxGuessLen {
 		return false
@@ -41,12 +41,13 @@ func (n Names) Guess(text string) bool {
 	return isMadeOf(bare(text), own, free) || isMadeOf(bare(signsAsLetters.Replace(text)), own, free)
 }
 
-// maxGuessLen bounds the time of Guess, which would reveal that a login exists. No longer text is a first guess.
+// maxGuessLen is the longest text that Guess examines. It bounds the running time, which could otherwise reveal that a
+// login exists. A longer password is never among an attacker's first guesses.
 const maxGuessLen = 100
 
 var signsAsLetters = strings.NewReplacer("@", "a", "$", "s", "!", "i")
 
-// bare returns the letters and digits of a text, small and without accents.
+// bare returns the letters and digits of a text, in lower case and without accents.
 func bare(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
@@ -64,8 +65,8 @@ const (
 
 var wordPattern = regexp.MustCompile(`\pL+|[0-9]+`)
 
-// piecesOf returns what a person may take from a name: all of it, its words, and the parts of a number. The domain of
-// an email address has no words.
+// piecesOf returns the pieces of a name that a person may use in a password: the whole name, its words, and the parts
+// of a number. The domain of an email address is not split into words.
 func piecesOf(name string) []string {
 	local, _, _ := strings.Cut(name, "@")
 	pieces := append(wordPattern.FindAllString(names.Key(local), -1), bare(local), bare(name))
@@ -111,21 +112,23 @@ func birthDates(number string) (all []string) {
 var monthNames = strings.Fields(
 	"januari februari maret april mei juni juli agustus september oktober november desember")
 
-// usualPieces stand beside a name without making it harder to guess.
+// usualPieces are words and numbers that people add to a name, and that make it no harder to guess.
 var usualPieces = slices.Concat(localWords,
 	strings.Fields("123 1234 12345 123456 12345678 bapak ibu pak nip nis nisn npsn"))
 
-// What the other characters of a text cost an attacker. maxCost allows three letters, or four digits such as a year.
+// Each character outside the known pieces has a cost, which estimates the attacker's effort. maxCost allows three
+// letters, or four digits such as a year.
 const (
 	letterCost = 4
 	digitCost  = 3
 	maxCost    = 12
 )
 
-// isMadeOf reports whether a text is a row of own and free pieces, with at least one own piece, and with other
-// characters up to maxCost.
+// isMadeOf reports whether a text is a sequence of pieces from own and free, with at least one piece from own. Other
+// characters may occur, up to a total cost of maxCost.
 func isMadeOf(text string, own, free []string) bool {
-	// The least cost of the first i bytes is in before[i] without an own piece, and in after[i] with one.
+	// This is dynamic programming over the prefixes of text. before[i] is the least cost of the first i bytes without a
+	// piece from own, and after[i] is the least cost with such a piece.
 	before := slices.Repeat([]int{maxCost + 1}, len(text)+1)
 	after := slices.Clone(before)
 	before[0] = 0

@@ -31,8 +31,8 @@ func Check(text string) error {
 	return nil
 }
 
-// commonWords has sorted lists, because an import checks up to 50 000 passwords in one request. They
-// are sorted in place: a copy needs 1.5 MB, and a map 9 MB.
+// commonWords returns sorted lists of common passwords, words and names. They allow a binary search, because an import
+// checks up to 50 000 passwords in one request. They are sorted in place: a copy needs 1.5 MB, and a map 9 MB.
 var commonWords = sync.OnceValue(func() [][]string {
 	lists := slices.Collect(maps.Values(frequency.FrequencyLists))
 	for _, list := range lists {
@@ -70,8 +70,8 @@ func isCommon(text string) bool {
 	return period <= minPassword/2 || strings.Contains(runs, text) || isLocal(text[:period])
 }
 
-// maxFillers is the number of digits and signs around one of localWords that are still easy to guess. A school's own
-// API clients may give each pupil a word and a longer number.
+// maxFillers is the greatest number of digits and signs around one of localWords that is still easy to guess. More are
+// allowed, because a school's API client may give each pupil a password that is a word with a longer number.
 const maxFillers = 4
 
 // isLocal reports whether a text is one of localWords, with a few digits and signs around it.
@@ -103,7 +103,7 @@ func startsLike(text, word string) bool {
 	return true
 }
 
-// ReadNew reads the field password, which can be a new password.
+// ReadNew reads the field password, and records an error in the body unless [Check] accepts it.
 func ReadNew(in *input.Body) (text string, ok bool) {
 	text, ok = in.Text("password", MaxLen)
 	if ok {
