@@ -411,12 +411,12 @@ func TestActLongerThanTheReachIsWholeOnEveryPage(t *testing.T) {
 	c := s.caller(ratna)
 	for _, name := range []string{"Dewi", "Eka", "Fajar"} {
 		s.step(c, pupil(name))
-		s.CheckIn(attendance.In, slices.Repeat([]uint64{ani}, reach*2/3)...)
+		s.CheckIn(attendance.In, slices.Repeat([]uint64{ani}, maxSeqGap*2/3)...)
 	}
 
 	const whole = "Ratna imported the data of Dewi, Eka, Fajar | added 3 people"
 	s.want(changes, whole)
-	s.want(Query{Kind: Changes, Before: s.begin + reach})
+	s.want(Query{Kind: Changes, Before: s.begin + maxSeqGap})
 	if got := s.lines(s.page(Query{Kind: All, At: s.begin + 1, Limit: 1}).Rows); !slices.Equal(got, []string{whole}) {
 		t.Errorf("its first event opens %q", got)
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// fact words the creation, the change or the deletion of a fact.
+// fact describes the creation, change or deletion of a fact, which is a stored record such as a note, a schedule or a
+// duty.
 func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 	_, change, _ := strings.Cut(c.Type.String(), ".")
 	deed := f.Kind().String() + "." + change
@@ -75,7 +76,7 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 	return l
 }
 
-// otherDay returns the words for a day, unless it is that of an event.
+// otherDay formats a day, or returns "" if the event happened on that day.
 func (w *writer) otherDay(e attendance.Event, day attendance.Day) string {
 	if day == w.dayOf(e) {
 		return ""
@@ -94,7 +95,7 @@ func (w *writer) target(a attendance.Assignment) phrase {
 	}
 }
 
-// note words a note, or the notes of a batch.
+// note describes a note about a person's absence, or the notes that one command has stored for several people.
 func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	l, whom := Line{Day: n.First}, w.pupil(n.UserID, n.First)
 	if len(c.parts) > 0 {
@@ -260,7 +261,8 @@ func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint
 		return 0
 	}
 
-	// A partial correction has the time of its entry. Any other fact may be older than its seq.
+	// Ignore the corrections that were entered after the roll call. Only a partial correction records when it was
+	// entered (After). Any other fact may be older than its seq, which is that of its last change.
 	facts = slices.DeleteFunc(facts, func(f attendance.Fact) bool {
 		x, _ := f.Content.(attendance.Correction)
 		return x.After >= seq
@@ -276,7 +278,8 @@ func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint
 	return 0
 }
 
-// messages words a batch of messages, by the last state of each in it. first is the oldest.
+// messages describes a batch of messages to guardians. It counts each message by its last state within the act. first
+// is the oldest message.
 func (w *writer) messages(first attendance.Notice, a *act) Line {
 	last := make(map[uint64]attendance.Notice)
 	for e := range a.events() {

@@ -11,8 +11,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// reach is the greatest number of events from one command of an act to the next.
-const reach = 5_000
+// This file groups events into acts. One request can produce many events: an import of 300 pupils has at least 300
+// commands, with other people's check-ins between them. The events name no request, so the grouping relies on the
+// sender, the idempotency key, and the distance between events.
+//
+// Events are read newest first. So an act grows backwards in time, and its oldest command is the one added last.
+
+// maxSeqGap is the greatest distance, in events, between two consecutive commands of one act.
+const maxSeqGap = 5_000
 
 // The longest pauses between two commands of an act.
 const (
@@ -29,7 +35,7 @@ type command struct {
 // act contains the commands of one request, job or batch of messages.
 type act struct {
 	commands []command // newest first
-	series   series    // zero if no older command can join
+	series   series    // zero if the act is complete, so that no older command can join
 }
 
 func (a *act) newest() *command { return &a.commands[0] }
@@ -75,14 +81,14 @@ type sender struct {
 
 func senderOf(e attendance.Event) sender { return sender{e.Principal, e.Via.ID, e.Node} }
 
-// series contains the properties that the commands of one act share.
+// series identifies the commands that may form one act. They have equal series, and follow each other within pause.
 type series struct {
 	sender
 	name  string
 	pause attendance.Millis
 }
 
-// seriesOf returns the series of a decision, or zero for an act of its own.
+// seriesOf returns the series of a decision event, or zero if its command always forms an act of its own.
 func seriesOf(e attendance.Event) series {
 	if n, ok := contentOf(e).(attendance.Notice); ok && e.Principal.Kind == attendance.SystemPrincipal {
 		return series{name: fmt.Sprint("messages ", n.Day, n.Session, n.Type()), pause: longPause}
@@ -100,8 +106,9 @@ func seriesOf(e attendance.Event) series {
 	request, part, _ := strings.Cut(e.Key, ".")
 	family := familyOf(e, part)
 
-	// A client may choose keys that look like those of steps. Hours and roll calls are never steps, and their sentences
-	// would hide the other commands.
+	// The steps of one request share a prefix of their keys; see access.StepsOf. A client may choose keys that look the
+	// same. Hours and roll calls are never real steps, so they are excluded: a row about them describes only one
+	// command, and would hide the others.
 	if steps := access.StepsOf(e.Key); steps != "" && family != hoursFamily && family != rollFamily {
 		return series{senderOf(e), steps, longPause}
 	}
@@ -117,13 +124,14 @@ func seriesOf(e attendance.Event) series {
 // importKey begins the keys under which an import creates groups and guardians. Its other commands are steps.
 const importKey = "import"
 
-// The families whose acts have the sentence of one command.
+// An act of these families is described by the sentence of just one of its commands.
 const (
 	hoursFamily = "hours" // schedules and their assignments
 	rollFamily  = "roll"  // a roll call and the reports that it approves
 )
 
-// familyOf returns a name for the decisions that one request makes under the keys KEY and KEY.PART, or "".
+// familyOf returns the name of a family: the kinds of command that one request sends together, under the keys KEY and
+// KEY.PART. part is the PART of e's key. It returns "" if e is in no family.
 func familyOf(e attendance.Event, part string) string {
 	isOneOfMany := strings.Trim(part, "0123456789.") == ""
 	switch c := contentOf(e).(type) {
@@ -160,12 +168,12 @@ func familyOf(e attendance.Event, part string) string {
 	return ""
 }
 
-// causes reports whether the event before those of a command is one more of its parts.
+// causes reports whether e is one more part of the command. e must directly precede the command's known events.
 func (c *command) causes(e attendance.Event) bool {
 	if e.Key != "" || e.Index != c.Index {
 		return false
 	}
-	if isOfShift(c.Event) { // A check-in that is decided again keeps its sender.
+	if isOfShift(c.Event) { // A time correction decides check-ins again, and their events keep the original sender.
 		return e.Type != attendance.AuditNoted
 	}
 	if senderOf(e) != senderOf(c.Event) {
@@ -185,7 +193,7 @@ func (c *command) causes(e attendance.Event) bool {
 	switch c.Type {
 	case attendance.MembershipSet, attendance.Promoted, attendance.PromotionUndone:
 		return e.Type == attendance.GroupUpdated
-	case attendance.AuditNoted: // It may end the replacement of a group's links or cards.
+	case attendance.AuditNoted: // The replacement of a group's links or cards ends with an audit note.
 		_, isLink := part.(attendance.Link)
 		return noteOf(c.Event).Holders().Group != 0 && (isLink || e.Type == attendance.UserUpdated)
 	default: // The end of an administrator's sessions revokes the API tokens.
@@ -193,8 +201,8 @@ func (c *command) causes(e attendance.Event) bool {
 	}
 }
 
-// announces reports whether an event is the audit note that precedes a step of the same request. A step is refused
-// if somebody else has been first.
+// announces reports whether e is the audit note that a request has written before step, such as "accept all reviews"
+// before the decision of each review. The step may be a refusal, if another request was faster.
 func announces(e, step attendance.Event) bool {
 	topic := topicOf(noteOf(e))
 	_, isNotice := contentOf(step).(attendance.Notice)
@@ -204,7 +212,7 @@ func announces(e, step attendance.Event) bool {
 		topic == "reviews" && (isReview || refused.Op == attendance.OpResolve)
 }
 
-// mayBeImported reports whether an import makes such a decision.
+// mayBeImported reports whether a decision event is of a type that an import produces.
 func mayBeImported(e attendance.Event) bool {
 	switch e.Type {
 	case attendance.UserCreated, attendance.UserUpdated, attendance.UserDeactivated, attendance.GroupCreated,
@@ -219,10 +227,10 @@ func mayBeImported(e attendance.Event) bool {
 
 // grouper groups events into acts. It receives the events newest first.
 type grouper struct {
-	waiting []*act // by their newest events, descending
-	current *act   // of the latest event
-	open    map[series]*act
-	stepped map[sender]*act // the latest act with steps, or with the keys of an import
+	waiting []*act          // acts that take has not returned yet, newest first
+	current *act            // act of the event that was added last
+	open    map[series]*act // the act that each series has last added to
+	stepped map[sender]*act // each sender's last added act with steps, or with the keys of an import
 }
 
 func (g *grouper) add(e attendance.Event) {
@@ -268,28 +276,30 @@ func (g *grouper) find(e attendance.Event, s series) *act {
 		return nil
 	case s.name == importKey:
 		return a
-	case a.series.name == importKey && access.StepsOf(e.Key) != "": // The import has ended with keys of its own.
+	case a.series.name == importKey && access.StepsOf(e.Key) != "": // The import's steps precede its own keys.
 		a.series = s
 		return a
 	}
 	return nil
 }
 
-// follows reports whether an act is open, and its oldest command is near an earlier event.
+// follows reports whether the earlier event e may join the act: the act is incomplete, and its oldest command follows e
+// closely enough.
 func (a *act) follows(e attendance.Event, pause attendance.Millis) bool {
 	if a == nil || a.series == (series{}) {
 		return false
 	}
-	return a.oldest().Seq-e.Seq <= reach && a.oldest().Elapsed()-e.Elapsed() <= pause
+	return a.oldest().Seq-e.Seq <= maxSeqGap && a.oldest().Elapsed()-e.Elapsed() <= pause
 }
 
-// take removes and returns the newest act, or nil while an event up to the seq unread may still join it.
+// take removes and returns the newest waiting act. It returns nil if there is none, or if an unread event may still
+// join that act. unread is the seq of the next event to read.
 func (g *grouper) take(unread uint64) *act {
 	if len(g.waiting) == 0 {
 		return nil
 	}
 	a := g.waiting[0]
-	mayGrow := a == g.current || a.series != series{} && a.oldest().Seq-unread <= reach
+	mayGrow := a == g.current || a.series != series{} && a.oldest().Seq-unread <= maxSeqGap
 	if mayGrow {
 		return nil
 	}
@@ -297,13 +307,13 @@ func (g *grouper) take(unread uint64) *act {
 	return a
 }
 
-// actsUpTo returns the acts whose newest event is at most last, newest first. It also reads the events after last, so
-// that an act which continues there is left out as a whole.
+// actsUpTo yields the acts whose newest event has a seq of at most last, newest first. It also reads some events after
+// last, so that an act which continues there is omitted as a whole.
 func actsUpTo(tx *store.ReadTx, last uint64) iter.Seq2[*act, error] {
 	return func(yield func(*act, error) bool) {
 		g := grouper{open: make(map[series]*act), stepped: make(map[sender]*act)}
 		m := tx.Meta()
-		for seq := min(last+reach, m.Seq); seq >= max(m.FirstSeq, 1); seq-- {
+		for seq := min(last+maxSeqGap, m.Seq); seq >= max(m.FirstSeq, 1); seq-- {
 			e, err := tx.Event(seq)
 			if err != nil {
 				yield(nil, err)
@@ -329,7 +339,7 @@ func actsUpTo(tx *store.ReadTx, last uint64) iter.Seq2[*act, error] {
 // endOf returns the seq of the newest event in the act of an event.
 func endOf(tx *store.ReadTx, seq uint64) (uint64, error) {
 	// Each round looks further ahead, until the act ends early enough for all its commands to be known.
-	for last := seq + reach; ; last += reach {
+	for last := seq + maxSeqGap; ; last += maxSeqGap {
 		for a, err := range actsUpTo(tx, last) {
 			if err != nil {
 				return 0, err

@@ -107,7 +107,8 @@ func isCheckIn(e attendance.Event) bool {
 	return ok
 }
 
-// isAcceptedLine reports whether an event is an old line of a machine that a person has accepted. It has no key.
+// isAcceptedLine reports whether an event is an old check-in from the log of an attendance machine, which a person has
+// accepted. Such an event has no key.
 func isAcceptedLine(e attendance.Event) bool {
 	tap, _ := e.Detail.(attendance.Tap)
 	return isCheckIn(e) && tap.ByBadge() && e.Key == "" && e.Principal.Kind == attendance.UserPrincipal

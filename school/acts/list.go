@@ -16,7 +16,7 @@ const maxSearched = 50_000
 // Query selects acts.
 type Query struct {
 	Before uint64 // only acts whose newest event is older; 0 for all
-	At     uint64 // an event whose act is the first and is open; 0 for none
+	At     uint64 // seq of an event whose act is listed first, and expanded; 0 for none
 	Since  attendance.Millis
 	Kind   Kind
 	Limit  int
@@ -32,7 +32,8 @@ type Page struct {
 	Rows []Row
 	Next uint64 // Query.Before of the next page; 0 at the end
 
-	// StoppedAt is the time down to which the search has come, if it has ended before the page was full; else 0.
+	// StoppedAt is the time of the last act that was examined, if the search reached maxSearched before the page was
+	// full. Otherwise it is 0.
 	StoppedAt attendance.Millis
 }
 
@@ -93,7 +94,7 @@ func (q Query) find(s *access.Scope, limit uint64) (found []*act, page Page, _ e
 	return found, page, nil
 }
 
-// bounds returns the seqs between which the newest event of an act must be.
+// bounds returns the lowest and the highest seq that the newest event of a selected act may have.
 func (q Query) bounds(tx *store.ReadTx) (first, last uint64, err error) {
 	last = tx.Meta().Seq
 	switch {
@@ -152,7 +153,8 @@ func findNamed(s *access.Scope, text string) (named, error) {
 	return n, nil
 }
 
-// isIn reports whether one of them is the actor of an event, or is concerned by it.
+// isIn reports whether one of the matching users or tokens is the actor of an event, or whether the event is about one
+// of the users.
 func (n named) isIn(e attendance.Event) bool {
 	var isActor bool
 	switch p := actorOf(e); p.Kind {
@@ -166,29 +168,29 @@ func (n named) isIn(e attendance.Event) bool {
 	return isActor || slices.ContainsFunc(concerned(e), func(id uint64) bool { return n.users[id] })
 }
 
-// maxLookBack bounds the events that are read for the earlier version of what the oldest row has changed.
+// maxLookBack bounds how many events earlierVersions reads before the oldest change, to find the previous version.
 const maxLookBack = 30_000
 
-// thing identifies a user, a group, a fact or the parameters.
-type thing struct {
+// entity identifies a user, a group, a fact or the parameters.
+type entity struct {
 	created attendance.EventType
 	kind    attendance.FactKind
 	id      uint64
 }
 
-// thingOf returns the thing of which an event has the whole new version, or zero.
-func thingOf(e attendance.Event) thing {
+// entityOf returns the entity whose complete new version an event contains, or zero.
+func entityOf(e attendance.Event) entity {
 	switch d := e.Detail.(type) {
 	case attendance.UserChange:
-		return thing{created: attendance.UserCreated, id: d.User.ID}
+		return entity{created: attendance.UserCreated, id: d.User.ID}
 	case attendance.GroupChange:
-		return thing{created: attendance.GroupCreated, id: d.Group.ID}
+		return entity{created: attendance.GroupCreated, id: d.Group.ID}
 	case attendance.ParamsChange:
-		return thing{created: attendance.ParamsSet}
+		return entity{created: attendance.ParamsSet}
 	case attendance.Fact:
-		return thing{attendance.FactCreated, d.Kind(), d.ID}
+		return entity{attendance.FactCreated, d.Kind(), d.ID}
 	}
-	return thing{}
+	return entity{}
 }
 
 // showsEarlier reports whether the row of an event compares it with the earlier version.
@@ -200,7 +202,9 @@ func showsEarlier(e attendance.Event) bool {
 	return e.Type == attendance.UserUpdated || e.Type == attendance.GroupUpdated || e.Type == attendance.ParamsSet
 }
 
-// earlierVersions returns what the acts have changed, as it was before, by the seq of the change.
+// earlierVersions returns the previous version of each entity that the acts have changed, by the seq of the change.
+// Events store only new values, so it scans backwards for the previous event about the same entity. A version that is
+// too far back is missing from the result.
 func earlierVersions(tx *store.ReadTx, all []*act) (map[uint64]attendance.Detail, error) {
 	var changes []uint64
 	for _, a := range all {
@@ -210,7 +214,7 @@ func earlierVersions(tx *store.ReadTx, all []*act) (map[uint64]attendance.Detail
 	}
 	slices.Sort(changes)
 
-	earlier, sought := make(map[uint64]attendance.Detail), make(map[thing]uint64)
+	earlier, sought := make(map[uint64]attendance.Detail), make(map[entity]uint64)
 	var seq, floor uint64
 	for len(changes) > 0 || len(sought) > 0 && seq >= floor {
 		if len(sought) == 0 {
@@ -221,7 +225,7 @@ func earlierVersions(tx *store.ReadTx, all []*act) (map[uint64]attendance.Detail
 			return nil, err
 		}
 
-		t := thingOf(e)
+		t := entityOf(e)
 		if change, isSought := sought[t]; isSought {
 			earlier[change] = e.Detail
 			delete(sought, t)

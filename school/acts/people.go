@@ -77,7 +77,8 @@ func (w *writer) membership(c command, m attendance.MembershipChange) Line {
 	return l
 }
 
-// leftBy returns the other group that all users have left by a change, or 0. A move on a later day leaves none yet.
+// leftBy returns the class that all users of m have left because of that change, or 0. It returns 0 for a move that is
+// planned for a later day, because the users have left no class yet.
 func leftBy(m attendance.MembershipChange, parts []attendance.Event) uint64 {
 	for _, e := range parts {
 		c, _ := e.Detail.(attendance.GroupChange)

@@ -10,24 +10,24 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// maxParts is the number of its events that a row lists at a time.
+// maxParts is the greatest number of events that an expanded row lists at a time.
 const maxParts = 40
 
 // Row is one act.
 type Row struct {
 	Line
-	At       attendance.Millis // of its newest event
+	At       attendance.Millis // time of the act's newest event
 	Actor    attendance.Principal
-	Name     string // of an actor who is a user and has one
+	Name     string // the actor's name; "" unless the actor is a user who is not erased
 	Kind     Kind
-	FromHome bool // The events prove that it came through a tunnel. Most events have no trace of their way.
+	FromHome bool // the act is known to have come through a tunnel; most events do not record that
 
-	Event  attendance.Event // Query.At, or else the one that the sentence is about
-	IsOpen bool             // it has Query.At
+	Event  attendance.Event // the event Query.At if IsOpen, and otherwise the one that the sentence describes
+	IsOpen bool             // the act contains the event Query.At
 
 	Parts     []Part // oldest first; none for an act of one event
-	MoreParts int    // that follow them
-	NextPart  uint64 // seq of the first of those
+	MoreParts int    // number of events after Parts
+	NextPart  uint64 // seq of the first event after Parts
 }
 
 // Line is the description of an act or an event.
@@ -56,7 +56,7 @@ func (l *Line) add(details ...string) {
 	}
 }
 
-// row words an act. at is Query.At.
+// row returns the row of an act. at is Query.At.
 func (w *writer) row(a *act, at uint64) Row {
 	lead := a.lead().Event
 	r := Row{Line: w.act(a), At: a.newest().At, Actor: actorOf(lead), Kind: kindOf(lead), Event: lead}
@@ -66,7 +66,7 @@ func (w *writer) row(a *act, at uint64) Row {
 	_, isUse := access.UseFromHome(lead)
 	r.FromHome = isUse || isCheckIn(lead) && lead.Evidence().FromOutside
 
-	// A roll call or a lesson represents its observations.
+	// The list omits the marks of single pupils (observations), because the roll call or the lesson summarizes them.
 	events := slices.DeleteFunc(slices.Collect(a.events()), func(e attendance.Event) bool {
 		_, isObservation := contentOf(e).(attendance.Observation)
 		return isObservation && e.Seq != at
@@ -90,7 +90,8 @@ func (w *writer) row(a *act, at uint64) Row {
 	return r
 }
 
-// lead returns the command that an act is about: its roll call or its new hours, or else the first command.
+// lead returns the main command of an act: its roll call, or its new assignment of a schedule, or else its oldest
+// command.
 func (a *act) lead() *command {
 	for i, c := range slices.Backward(a.commands) {
 		_, isRoll := contentOf(c.Event).(attendance.RollCall)
@@ -102,7 +103,7 @@ func (a *act) lead() *command {
 	return a.oldest()
 }
 
-// act words an act.
+// act describes an act in one line.
 func (w *writer) act(a *act) Line {
 	lead := *a.lead()
 	switch c := contentOf(lead.Event).(type) {
@@ -147,7 +148,8 @@ func (w *writer) act(a *act) Line {
 	return l
 }
 
-// isAboutOne reports whether the other commands of an act only complete its lead, as the class of a new pupil does.
+// isAboutOne reports whether the lead command alone describes the act, because the others only complete it. For
+// example, a new pupil is created, and then put into a class. users is the number of people whom the act concerns.
 func (a *act) isAboutOne(users int) bool {
 	lead := a.lead()
 	switch lead.Type {
@@ -189,7 +191,7 @@ func (w *writer) tally(a *act) []string {
 		}
 	}
 
-	// Each count leaves its map, so the rest is what has no text of its own.
+	// take removes each count from its map. What remains has no text of its own, and is reported as other changes.
 	var l Line
 	l.add(
 		w.count("log.added", take(types, attendance.UserCreated)),
@@ -229,7 +231,7 @@ func take[K comparable](counts map[K]int, key K) int {
 	return n
 }
 
-// event words a decision, or a part as a command without parts.
+// event describes one command. To describe a single part, pass that part as a command without parts.
 func (w *writer) event(c command) Line {
 	e := c.Event
 	var l Line
@@ -283,6 +285,7 @@ func (w *writer) reason(r attendance.Reason) string {
 	return cmp.Or(w.lang.Text("reason."+r.String()), w.lang.Text("why."+r.String()), r.String())
 }
 
+// tap describes a check-in, or a later decision about it.
 func (w *writer) tap(e attendance.Event, t attendance.Tap) Line {
 	whom := plain(w.lang.Text("log.no_holder"))
 	if t.UserID != 0 {

@@ -44,12 +44,14 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 	return l
 }
 
-// isOfItem reports whether a note records the change of an item.
+// isOfItem reports whether an audit note records the change of an item, which is a named value in the replicated state,
+// such as a setting.
 func isOfItem(n attendance.AuditNote) bool {
 	return n.Action == attendance.ItemSetAction || n.Action == attendance.ItemDeletedAction
 }
 
-// ItemKey returns the last word in the key of an item's text: https_authority for secret/https/authority/2.
+// ItemKey returns the suffix of the text key that labels an item. For the item secret/https/authority/2, it is
+// https_authority.
 func ItemKey(item string) string {
 	words := strings.FieldsFunc(strings.TrimPrefix(item, attendance.SecretPrefix), func(r rune) bool {
 		return r < 'a' || r > 'z'
@@ -57,7 +59,8 @@ func ItemKey(item string) string {
 	return strings.Join(words, "_")
 }
 
-// item words the change of an item. Its event has no value, but the item of a switch exists only in one position.
+// item describes the change of an item. The event does not contain the value. The new position of a switch is known
+// nevertheless, because its item exists only while the switch differs from its default.
 func (w *writer) item(e attendance.Event, n attendance.AuditNote) Line {
 	isStoredAs := func(s settings.Setting) bool { return s.IsSwitch() && s.Switch.Item() == n.Subject }
 	if i := slices.IndexFunc(settings.All, isStoredAs); i >= 0 {
@@ -95,8 +98,9 @@ func (w *writer) params(e attendance.Event, after attendance.Params) Line {
 	return l
 }
 
-// scheduleChange returns the words for the hours that a change of a schedule has set, as in "Friday: 07:00–11:00
-// becomes 07:00–11:20". It compares the newest version, if that is new, with the hours that applied on its first day.
+// scheduleChange describes the hours that a change of a schedule has set, as in "Friday: 07:00–11:00 becomes
+// 07:00–11:20". It compares the schedule's newest version with the hours that applied on that version's first day
+// before the change. It returns nil if those hours are equal or unknown.
 func (w *writer) scheduleChange(e attendance.Event, s attendance.Schedule) (details []string) {
 	if len(s.Versions) == 0 {
 		return nil

@@ -45,7 +45,7 @@ func (s Sentence) String() string {
 // phrase is a value in a sentence.
 type phrase struct {
 	Sentence
-	aside string // follows between commas, as a pupil's class does
+	aside string // printed after the value, between commas, such as a pupil's class
 }
 
 func name(text string) phrase  { return phrase{Sentence: Sentence{{Text: text, IsName: true}}} }
@@ -74,8 +74,8 @@ func fill(text string, values ...phrase) (s Sentence) {
 // systemName is the actor of what a node does by itself.
 const systemName = "hadir"
 
-// actorOf returns who has caused an event. The first command of a day may put planned memberships into effect, and its
-// sender has no part in that.
+// actorOf returns who has caused an event. The first command of a day also puts that day's planned memberships into
+// effect. Those events carry the command's sender, but their actor is the system.
 func actorOf(e attendance.Event) attendance.Principal {
 	if e.Type == attendance.GroupUpdated && e.Key == "" {
 		return attendance.Principal{Kind: attendance.SystemPrincipal}
@@ -99,7 +99,7 @@ func (w *writer) ok(err error) bool {
 	return err == nil
 }
 
-// sentence returns the text deed.NAME for the actor of an event, with the values from {1} on.
+// sentence fills the text "deed."+deed. {0} becomes the actor of e, and the values replace {1}, {2} and so on.
 func (w *writer) sentence(e attendance.Event, deed string, values ...phrase) Sentence {
 	text := w.lang.Text("deed." + deed)
 	if p := e.Principal; p.Kind != attendance.DevicePrincipal && slices.Equal(concerned(e), []uint64{p.ID}) {
@@ -132,7 +132,7 @@ func (w *writer) nameOf(id uint64) string {
 	return w.tx.NameInClass(u.ID, u.Name)
 }
 
-// named returns a name, or the text with a key if it is empty.
+// named returns text as a name. If text is empty, it returns the translated text with the key otherwise.
 func (w *writer) named(text, otherwise string) phrase {
 	if text == "" {
 		return plain(w.lang.Text(otherwise))
@@ -158,7 +158,7 @@ func (w *writer) pupil(id uint64, day attendance.Day) phrase {
 	return p
 }
 
-// maxNames is the number of people that a row names. It counts more.
+// maxNames is the greatest number of people that a row lists by name. For more people, it shows their number.
 const maxNames = 3
 
 // users returns the names of a few users, or the number of many.
@@ -213,10 +213,10 @@ func (w *writer) clock(m attendance.Minute) string {
 	return strings.Replace((m % attendance.DayMinutes).String(), ":", w.lang.Text("separator.clock"), 1)
 }
 
-// lower returns a text for the inside of a sentence.
+// lower returns a translated text in lower case, for use inside a sentence.
 func (w *writer) lower(key string) string { return strings.ToLower(w.lang.Text(key)) }
 
-// count returns the text of a number, or "" for 0.
+// count returns the translated text with a key for the number n, or "" if n is 0.
 func (w *writer) count(key string, n int) string {
 	switch n {
 	case 0:

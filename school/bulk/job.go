@@ -20,7 +20,8 @@ const JobKind = "bulk"
 // MaxInRequest is the largest number of people for which a task runs within its request.
 const MaxInRequest = 1000
 
-// jobLevel is the first command level at which all nodes know JobKind.
+// jobLevel is the lowest command level (the version of the commands that all nodes understand) at which all nodes know
+// JobKind.
 const jobLevel = 18
 
 // Origin is the form that has submitted a task. A job keeps it, so that a refused form can be shown with its values.

@@ -84,7 +84,8 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 	return o
 }
 
-// checkPast makes the check with which run begins, for a task that a job will run without the caller's confirmation.
+// checkPast returns an error if the task changes past days that the caller has not confirmed. run makes the same check,
+// but a job has no confirmation, so the check must precede the job.
 func (t Task) checkPast(ctx context.Context, c *access.Caller) error {
 	switch t.Kind {
 	case Promote:
