@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// anyAccuracy bounds the accuracy in a request, in the units of attendance.Location.
+// anyAccuracy is a generous bound for the accuracy in a request, in centimetres. readLocation clamps the value
+// afterwards.
 const anyAccuracy = 1e15
 
 // ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
@@ -18,7 +19,8 @@ func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
 	return req.Body, nil
 }
 
-// ReadKioskCard reads the Body and the Scan of a kiosk, which may leave out the type. Kind is then 0.
+// ReadKioskCard reads a kiosk's request, without its Key, Received and Proofs. A kiosk may omit the field type, and
+// Body.Kind is then 0.
 func ReadKioskCard(in *input.Body) (Request, error) { return readCheckIn(in, true) }
 
 func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
@@ -31,7 +33,7 @@ func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
 	if notCard == nil {
 		b.Badge = card
 	}
-	if isKiosk && text != "" { // It may be a barcode.
+	if isKiosk && text != "" { // A kiosk's text need not be a card: it may be a barcode.
 		req.Scan, req.Format = text, format
 	} else {
 		in.Check(notCard)
@@ -59,7 +61,8 @@ func readKind(in *input.Body) attendance.Kind {
 	return kind
 }
 
-// readCard returns the text of the field card, its format, and the card that it is. All are zero without the fields.
+// readCard returns the fields card and card_format, and the card that they denote. err is set if the text is not a
+// valid card. All results are zero if both fields are absent.
 func readCard(in *input.Body) (text string, format attendance.CardFormat, card attendance.Identifier, err error) {
 	text, hasCard := in.Text("card", attendance.MaxIdentifier)
 	name, hasFormat := in.Text("card_format", attendance.MaxName)
@@ -116,7 +119,7 @@ func readLocation(in *input.Body) attendance.Location {
 	}
 }
 
-// Units of a location.
+// The numbers of decimal places to which degrees and the accuracy in metres are stored.
 const (
 	DegreePlaces   = 7
 	AccuracyPlaces = 2

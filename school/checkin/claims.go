@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A phone without a connection stores its user's check-in, and delivers it later with the time at which it was made.
+// That time is only a claim, because the user controls the phone's clock. This file collects the evidence with which a
+// person decides such a claim. It also groups the claims that a common network outage probably explains.
+
 // withClaim adds two facts to a user's offline check-in: the school session that it belongs to, and a later time at
 // which the phone was online, if any. Other check-ins are returned unchanged, and so is b after an error.
 func (svc *Service) withClaim(
@@ -56,8 +60,8 @@ func (svc *Service) withClaim(
 	return b, nil
 }
 
-// recordMeanwhile returns the user's first record of that kind that reached a node between the time of a claim and its
-// delivery, or nil.
+// recordMeanwhile returns the user's first online record in the same direction (in or out) between the claimed time and
+// the claim's delivery, or nil.
 func recordMeanwhile(tx *store.ReadTx, claim attendance.Tap) (*attendance.Record, error) {
 	q := store.Query{From: claim.Day, To: claim.Day, UserID: claim.UserID, Kind: claim.Kind, Limit: store.MaxPage}
 	page, _, err := tx.Attendances(q)
@@ -72,11 +76,11 @@ func recordMeanwhile(tx *store.ReadTx, claim attendance.Tap) (*attendance.Record
 	return nil, nil
 }
 
-// othersMargin is how far from a claimed time the check-ins of others count.
+// othersMargin is how far before and after the claimed times Others counts check-ins.
 const othersMargin attendance.Millis = 60_000
 
-// Others returns how many records of other users reached a node around the times of some claims, in the whole site. The
-// claims are of one day, and ascending by time.
+// Others returns how many online check-ins of other users the whole school recorded around the times of some claims. A
+// high number suggests that the network worked. The claims must be of one day, ascending by time, and at least one.
 func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
 	first, last := claims[0].Tap, claims[len(claims)-1].Tap
 	q := store.Query{From: last.Day, To: last.Day, Before: store.Cursor{Day: last.Day, At: last.At + othersMargin + 1}, Limit: 50}
@@ -102,7 +106,7 @@ func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
 type Outage struct {
 	Claims      []Review          // ascending by time
 	First, Last attendance.Millis // claimed times
-	Delivered   attendance.Millis // of the last one to arrive
+	Delivered   attendance.Millis // when the last claim arrived
 	Others      int               // see [Others]
 }
 
@@ -114,7 +118,8 @@ func (o Outage) Seqs() (seqs []uint64) {
 	return seqs
 }
 
-// The longest gaps within an outage. A claim that is delivered much later may come from a pupil who has heard of it.
+// The longest gaps between the claimed times, and between the deliveries, within one outage. A claim that is delivered
+// much later may come from a pupil who has only heard of the outage.
 const (
 	claimGap    attendance.Millis = 10 * 60_000
 	deliveryGap attendance.Millis = 60 * 60_000
@@ -145,7 +150,8 @@ func Outages(s *access.Scope, reviews []Review) (all []Outage, err error) {
 	return all, nil
 }
 
-// runs sorts claims by their day and a time, and splits them at each new day, at longer gaps, and after MaxDecisions.
+// runs sorts claims by day and timeOf, and splits them into sequences. A new sequence begins on a new day, after a
+// pause of more than gap, and after MaxDecisions claims.
 func runs(claims []Review, gap attendance.Millis, timeOf func(Review) attendance.Millis) (all [][]Review) {
 	slices.SortStableFunc(claims, func(a, b Review) int {
 		return cmp.Or(cmp.Compare(a.Tap.Day, b.Tap.Day), cmp.Compare(timeOf(a), timeOf(b)))

@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// LikelyDuplicate reports whether this node knows an accepted check-in within the window of
-// a queued one. It is a hint, so an unreadable state means no.
+// LikelyDuplicate reports whether a queued check-in will probably be a duplicate, because this node knows an accepted
+// one within the duplicate window. The result is only a hint, so it is false if the state cannot be read.
 func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry) (likely bool) {
 	b, is := e.Command.Body.(attendance.CheckIn)
 	if !is {
@@ -80,8 +80,8 @@ func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (ma
 	return latest, nil
 }
 
-// Decision returns the decision about a check-in, or where it is queued. who and key
-// identify it.
+// Decision looks up a check-in by its sender (who) and its idempotency key. It returns the decision, or the entry in
+// the queue of any node.
 func (svc *Service) Decision(
 	ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string,
 ) (queue.Found, cluster.Freshness, error) {
@@ -122,9 +122,9 @@ var (
 	errNoCheckIn  = problem.NotFound("The key does not belong to a check-in.")
 )
 
-// mayRead returns an error unless the caller may read check-ins of a principal. A caller who
-// may see a person may read their check-ins. A device may read those that it sent for people
-// in its present groups, and for cards without a user.
+// mayRead returns an error unless the caller may read a check-in that who has sent for user. If the sender is a user,
+// the caller must be allowed to see the sender. If it is a device, the caller must be allowed to see user, unless the
+// check-in is for a card without a holder.
 func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
 	if who.Kind == attendance.UserPrincipal {
 		return s.Need(who.ID)

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school that can be reached from the internet must keep pupils from checking in at home. Such a check-in needs proof
+// of place: a gate code, which a screen at the gate shows for a short time, or a location inside the school's area.
+
 var (
 	errUnprovenPlace = problem.New(problem.CodeUnprovenPlace, "Nothing was recorded. "+
 		"Scan the gate code, send a location inside the school's area, or use the school's Wi-Fi.")
@@ -18,8 +21,8 @@ var (
 		"Nothing was recorded. Scan the gate code, or send a location inside the school's area.")
 )
 
-// NeedsProof reports whether the caller's check-ins need a gate code or a place inside the school's area. A hosted
-// server cannot tell school from home, so there each person's own check-in needs one.
+// NeedsProof reports whether the caller's check-ins need a gate code or a location inside the school's area. A hosted
+// server cannot distinguish school from home, so it requires proof for each person's own check-in.
 func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 	if !c.ThroughTunnel() {
 		return c.Hosting().IsOn() && c.HasSession(), nil

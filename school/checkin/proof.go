@@ -78,7 +78,8 @@ func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
 	return ScreenKey(s.ReadTx, screen)
 }
 
-// ScreenKey returns the key of a gate screen. It comes from the secret of sessions, so SignOutAll replaces it, too.
+// ScreenKey returns the key from which a gate screen computes its codes. It is derived from the secret that signs
+// sessions, so SignOutAll replaces it, too.
 func ScreenKey(tx *store.ReadTx, screen attendance.Token) ([]byte, error) {
 	secret, err := access.SessionSecret(tx)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 // scan with these values. A departure at 10:00 thus stays a departure, even if the backup lacks that day's shortened
 // hours.
 type Receipt struct {
-	History string
+	History string // id of the event history that contains Seq; a restore begins a new history
 	Seq     uint64
 	At      attendance.Millis
 	Holder  uint64          // 0 for an unknown card
@@ -40,10 +40,11 @@ func ReadReceipt(tx *store.ReadTx, out attendance.Outcome) (_ Receipt, ok bool, 
 	return receipt, ok, nil
 }
 
-// answerResent answers a resent card that needs no command. ok is false for any other card.
+// answerResent returns the answer for a resent scan if that needs no new command. Otherwise ok is false.
 //
-// If the state contains the key, that decision stands; a command would be refused, because the receipt has changed the
-// body. If the holder was erased, the card is dropped; a command would store its number again, as an unknown card.
+// There are two such cases. If the state knows the idempotency key, the stored decision is the answer. A command would
+// be refused for reusing the key, because the kiosk has added the receipt's values to the body. If the holder was
+// erased, the scan is rejected. A command would store the card's number again, as an unknown card.
 func answerResent(ctx context.Context, c *access.Caller, req Request) (answer queue.Answer, ok bool, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.MarkChecked() // The key is the caller's own.

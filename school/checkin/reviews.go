@@ -16,13 +16,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The state machine cannot decide every check-in. For example, the card is unknown, the device's clock is suspect, or a
+// phone claims at 08:00 that it checked in offline at 06:50. The state machine then opens a review, which a person
+// accepts or rejects. A review is identified by the seq (sequence number) of the event that opened it.
+
 // Review is an open review: a check-in that could not be decided, or the time that an offline phone claims.
 type Review struct {
 	Event attendance.Event
-	Tap   attendance.Tap // of the event; for a badge that was unknown, with its present holder
+	Tap   attendance.Tap // the check-in; for a card that was unknown, UserID is its current holder
 	Claim bool           // a claimed time is to be decided
-	// Record is the user's first one between the time of a claim and its delivery; nil for none. Below
-	// attendance.SchoolDayLevel, it is the record of the claim, unless that was pruned.
+	// Record is the user's first online record between the claimed time and the delivery, or nil. For a claim from
+	// below attendance.SchoolDayLevel, it is instead the record of the claim, unless that was pruned.
 	Record *attendance.Record
 }
 
@@ -40,10 +44,11 @@ func (r Review) Kind() string {
 	return tapReview
 }
 
-// IsPhoneClaim reports whether the review is an attendance.Claim.
+// IsPhoneClaim reports whether the review is about the time that a phone claims for an offline check-in.
 func (r Review) IsPhoneClaim() bool { return r.Tap.Reason == attendance.OfflineClaim }
 
-// wasAtDesk reports whether the review is about a badge without a holder that the front desk has listed on its day.
+// wasAtDesk reports whether the review is about a card without a holder that arrived on the day of its check-in. The
+// front desk's page has then listed the card.
 func (r Review) wasAtDesk(zone attendance.Zone) bool {
 	delivered, _ := zone.Day(r.Event.At)
 	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
@@ -53,9 +58,9 @@ func (r Review) wasAtDesk(zone attendance.Zone) bool {
 // listing evaluates all claims within this period.
 const claimDays = 62
 
-// Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
-// the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
-// front desk.
+// Reviews returns up to limit open reviews that the caller may see after a seq, oldest first. next is the seq after
+// which the list continues, or 0. Unless all is set, it omits the claims that are older than claimDays or would change
+// no attendance code, and the unknown cards that the front desk has seen.
 func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	oldest := s.Today() - claimDays
@@ -97,7 +102,8 @@ func AllReviews(s *access.Scope, after uint64) ([]Review, error) {
 	return all, err
 }
 
-// needsPerson reports whether a person has to decide a claim. It keeps the register of the day in registers.
+// needsPerson reports whether a person has to decide a claim. registers caches the attendance data of each day between
+// calls.
 func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register, r Review) (bool, error) {
 	day := r.Tap.Day
 	if registers[day] == nil {
@@ -151,7 +157,8 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 	return r, true, nil
 }
 
-// NeedsTime reports whether a review is open, has no time at which its check-in could count, and can be given one.
+// NeedsTime reports whether the caller must supply a time to accept an open review, because the check-in has no usable
+// time of its own.
 func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
 	if !s.IsOpen(seq) || s.Meta().Level < attendance.DoubtLevel {
 		return false, nil
@@ -163,7 +170,7 @@ func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
 	return visible && r.Tap.LacksTime(), nil
 }
 
-// TimeField is the field of a decision that has another time for the check-in.
+// TimeField is the name of the request field with which a decision sets another time for the check-in.
 const TimeField = "timestamp"
 
 // ReadTimedDecision reads the decision about a single review, which may give its check-in another time.
@@ -214,9 +221,9 @@ func Resolve(ctx context.Context, c *access.Caller, key string, body attendance.
 // MaxDecisions is the number of reviews that ResolveAll takes. Their seqs fit into a request body.
 const MaxDecisions = 5_000
 
-// ResolveAll applies one decision to some reviews, ascending by seq. It returns those that it has missed: they have the
-// opposite decision, or the state machine has refused this one. Each review has its own event. After an error, a repeated
-// call decides the rest.
+// ResolveAll applies one decision to some reviews. seqs must be ascending and not empty. It returns the reviews that
+// did not get the decision: they already have the opposite one, or the state machine has refused this one. Each review
+// has its own event. After an error, a repeated call decides the rest.
 func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64, body attendance.Resolve) (missed []uint64, err error) {
 	open, _, err := reviewStates(ctx, c, access.Strong, seqs, body.Accept)
 	if err != nil {
@@ -244,7 +251,7 @@ func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body atte
 	_, err := access.Batch(ctx, c, access.PeopleAtOnce, seqs, func(seq uint64) error {
 		result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
 		if err != nil && result.Outcome.Status == attendance.RejectedStatus {
-			return nil // ResolveAll finds it in the state
+			return nil // ResolveAll reports the refusal, because it reads the reviews again.
 		}
 		return err
 	})
@@ -277,8 +284,8 @@ func reviewStates(ctx context.Context, c *access.Caller, how cluster.Read, seqs 
 	return open, opposite, err
 }
 
-// checkOpen returns a problem for a review that does not exist or was decided, so that a
-// guessed seq creates no event. A known key is proposed in any case: it returns its decision.
+// checkOpen returns a problem for a review that does not exist or was decided, so that a guessed seq creates no event.
+// It lets a retry under a known key pass, so that the retry gets its first decision.
 func checkOpen(ctx context.Context, c *access.Caller, seq uint64, key string) error {
 	return c.Find(ctx, func(s *access.Scope) error {
 		if _, known, err := s.Key(c.Principal(), key); err != nil || known {

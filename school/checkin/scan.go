@@ -10,8 +10,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// inEitherBase returns the card of a scan. An untested reader may write either base, so if the usual reading has no
-// holder and the other has one, the other counts.
+// A kiosk's reader types what it has scanned as plain text. This file determines which badge that text stands for. It
+// may be a card number in decimal or hexadecimal, or the barcode of a pupil number (NIS or NISN).
+
+// inEitherBase returns the card of a scan. A reader whose format is untested may write decimal or hexadecimal digits.
+// So if the usual interpretation, req.Body.Badge, has no holder, inEitherBase tries both bases, and returns the first
+// card that has one.
 func inEitherBase(tx *store.ReadTx, req Request) (attendance.Identifier, error) {
 	usual := req.Body.Badge
 	digits := len(attendance.BareCard(req.Scan))
@@ -30,14 +34,15 @@ func inEitherBase(tx *store.ReadTx, req Request) (attendance.Identifier, error) 
 	return usual, nil
 }
 
-// minNewCardDigits tells an unknown NIS from a new card, which the front desk may link to a pupil.
+// minNewCardDigits is the length from which an unknown number counts as a new card, which the front desk may link to a
+// pupil. A shorter one counts as an unknown pupil number.
 const minNewCardDigits = 7
 
-// badgeOf returns what the text of a kiosk means in the present state. card is what it means in the format of the
-// reader; zero for nothing.
+// badgeOf returns the badge that a kiosk's text stands for. card is the text as a card number in the reader's format,
+// or zero if the text is not a valid card number.
 //
-// Where the school admits barcodes, a text can be the card of one user and the NIS of another. It is then the badge of
-// neither, and its time waits at the front desk.
+// If the school accepts barcodes, a text can be the card of one user and the pupil number of another. The badge is then
+// Ambiguous, and the check-in waits for the front desk.
 func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none attendance.Identifier, err error) {
 	admits, err := people.AdmitsBarcodes(tx)
 	if err != nil {

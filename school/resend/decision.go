@@ -5,8 +5,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// FindDecision returns the seq of the event that has stored the form with a key, or 0 if the state lacks the form.
-// receipt is an earlier result, possibly from another history, or 0. It finds the event after the key has expired.
+// FindDecision returns the seq of the event that has stored the form with an idempotency key, or 0 if the state lacks
+// the form. receipt is the seq that the phone got when it first sent the form, or 0. It may be from before a restore.
+// With it, FindDecision finds the event even after the state has forgotten the key.
 func FindDecision(tx *store.ReadTx, sender attendance.Principal, key string, receipt uint64) (uint64, error) {
 	row, isKnown, err := tx.Key(sender, key)
 	if err != nil {

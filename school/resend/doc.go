@@ -1,6 +1,7 @@
 // Package resend reconciles the forms that teachers' phones resend after a restore with the restored state.
 //
-// A phone keeps acknowledged roll calls and lessons, and resends them when the cluster's epoch changes.
+// Restoring a backup loses everything that was stored after the backup. It also begins a new history of events, with a
+// new epoch. A phone keeps its acknowledged roll calls and lessons, and resends them when it sees the epoch change.
 // [FindDecision] detects a form that the restored state already contains.
 //
 // A restored cluster reuses the ids and sequence numbers of the lost interval, so an id in a form may now refer to

@@ -8,8 +8,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// LessonVersion names the version of a lesson that an event has stored. The name follows from the idempotency key, so
-// it stays the same when a resent form stores that version under another id and seq.
+// LessonVersion returns a name for the version of a lesson that the event with a seq has stored. The name is derived
+// from the sender and the idempotency key. So it stays the same if a restore loses the event, and the resent form
+// stores that version under another id and seq.
 func LessonVersion(tx *store.ReadTx, seq uint64) (string, error) {
 	e, err := tx.Event(seq)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -21,8 +22,8 @@ func LessonVersion(tx *store.ReadTx, seq uint64) (string, error) {
 	return digest(fmt.Sprint(e.Principal, e.Key)), nil
 }
 
-// FindLesson returns the lesson of a day that is in a version. It returns ErrLost if that version was never stored in
-// this history, and also if the lesson was changed or deleted since.
+// FindLesson returns the lesson of a day whose current [LessonVersion] is version. It returns ErrLost if the state has
+// never stored that version, and also if the lesson was changed or deleted since.
 func FindLesson(tx *store.ReadTx, day attendance.Day, version string) (attendance.Fact, error) {
 	for f, err := range tx.Lessons(day.Only(), func(attendance.Slot) bool { return true }) {
 		if err != nil {

@@ -13,7 +13,8 @@ import (
 // ErrLost means that the restored state lacks the group, the teacher or the version of a lesson that a form is about.
 var ErrLost = problem.New(problem.CodeNotNow, "The form is about something that was lost or changed since a restore.")
 
-// Epoch returns the name of a history for browsers. Guests receive it too, so it hides the id of the cluster.
+// Epoch returns the value by which browsers detect a restore. It is a hash of the id of the event history, because that
+// id contains the cluster's id, and guests receive the value too.
 func Epoch(history string) string { return digest(history) }
 
 func digest(text string) string {
@@ -25,7 +26,7 @@ func digest(text string) string {
 type Origin struct {
 	User   uint64
 	Epoch  string
-	ReadAt attendance.Millis // by the clock of the site
+	ReadAt attendance.Millis // when the page was read, by the cluster's clock
 }
 
 // IsCurrent reports whether the page and the state have the same history, so that their ids agree.
@@ -76,8 +77,8 @@ func (o Origin) CheckGroup(tx *store.ReadTx, id uint64) error {
 	return err
 }
 
-// follows reports whether the page was read after a time of the replicated clock. A time in the future comes from a
-// wrong clock that was set back since, and counts as old.
+// follows reports whether the page was read at or after t, a time of the cluster's clock. It also returns true if t is
+// in the future. Such a time comes from a wrong clock that has been set back since, and so counts as old.
 func (o Origin) follows(tx *store.ReadTx, t attendance.Millis) bool {
 	return t <= o.ReadAt || t > tx.Meta().Clock
 }

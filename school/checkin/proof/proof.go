@@ -32,19 +32,21 @@ const (
 	SignatureHeader = "Hadir-Device-Signature"
 )
 
-// stepTime is for how long a screen shows one code.
+// stepTime is how long a screen shows one code.
 const stepTime attendance.Millis = 15_000
 
 const macBytes = 12
 
 var encoding = base64.RawURLEncoding
 
-// ScreenKey returns the key of a gate screen. It depends on the hash instead of the id, which a restore may reuse.
+// ScreenKey returns the key of a gate screen. It depends on the hash of the screen's token rather than on its id,
+// because an id may be reused after a restore.
 func ScreenKey(secret []byte, screen attendance.Token) []byte {
 	return mac(secret, "hadir-gate-1"+string(screen.Hash[:]))
 }
 
-// GateCode returns the code that a screen shows at a time: its id, the number of the step and their MAC, with dots.
+// GateCode returns the code that a screen at the gate shows at a time, for phones to scan. Its form is SCREEN.STEP.MAC,
+// where STEP counts the intervals of stepTime.
 func GateCode(key []byte, screen uint64, at attendance.Millis) string {
 	text := fmt.Sprintf("%d.%d", screen, at/stepTime)
 	return text + "." + encoding.EncodeToString(mac(key, text)[:macBytes])
