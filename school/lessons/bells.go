@@ -65,10 +65,10 @@ func (all Periods) check(name string) error {
 	return nil
 }
 
-// Bells are the bell times of the school. A lesson keeps its own times, so they need no versions.
+// Bells are the bell times of the school. Each lesson stores its own times, so only the current bell times are kept.
 type Bells struct {
 	Week    [7]Periods `json:"week"`    // Monday first
-	Special Periods    `json:"special"` // for special hours, unless the weekday's begin nearer to their start
+	Special Periods    `json:"special"` // for days with special hours, unless the weekday's bells fit better
 }
 
 var storedBells = items.Plain[Bells](access.BellsItem)
@@ -121,8 +121,8 @@ func (b Bells) check() error {
 	return b.Special.check("special")
 }
 
-// On returns the periods of a group on a day. They follow the hours that the group has then: see [classDay.periods].
-// A holiday has none.
+// On returns the periods of a group on a day. They are adjusted to the group's hours on that day; see
+// [classDay.periods]. A holiday has no periods.
 func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, error) {
 	site, own, err := readHours(tx, group, day)
 	if err != nil {

@@ -8,8 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// A course is what a teacher teaches to a group in one subject, also through substitutes. Nothing stores it: this file
-// finds it in the earlier lessons.
+// A course is what one teacher, its owner, teaches to a group in one subject. It includes the lessons of her
+// substitutes. The school enters no timetable, so courses are not stored. This file infers them from earlier lessons,
+// so that a new lesson's form can suggest the subject and the pupils.
 
 const (
 	week        = 7 // days
@@ -20,11 +21,11 @@ const (
 // ownerOf returns the teacher to whose course a lesson belongs.
 func ownerOf(l attendance.Lesson) uint64 { return cmp.Or(l.ForID, l.TeacherID) }
 
-// isByOwner reports whether no substitute has held a lesson.
+// isByOwner reports whether the owner of the course has held the lesson, rather than a substitute.
 func isByOwner(l attendance.Lesson) bool { return ownerOf(l) == l.TeacherID }
 
-// courseTitle returns the subject of the course to which a stored lesson belongs. Only the owner names a course, so a
-// substitute who enters IPA in her hour of Matematika changes nothing.
+// courseTitle returns the subject of the course to which a stored lesson belongs. It prefers the owner's lessons. If a
+// substitute enters "Science" during the owner's mathematics period, the course is still mathematics.
 func courseTitle(s *access.Scope, l attendance.Lesson) (string, error) {
 	if isByOwner(l) {
 		return l.Title, nil
@@ -42,7 +43,8 @@ func courseTitle(s *access.Scope, l attendance.Lesson) (string, error) {
 	return cmp.Or(usualTitle(earlier, l), l.Title), nil
 }
 
-// usualTitle returns the subject of the first of some lessons that is in the weekly slot of l, or else of the first.
+// usualTitle returns the subject of the first lesson in all that has the same weekday and time as l. If there is none,
+// it returns the subject of all[0], or "" for an empty list.
 func usualTitle(all []attendance.Lesson, l attendance.Lesson) string {
 	if len(all) == 0 {
 		return ""
@@ -63,9 +65,9 @@ func inOneSlot(a, b attendance.Lesson) bool {
 	return a.From < b.Until && b.From < a.Until
 }
 
-// recentSince returns the day that lies recentWeeks school weeks before a lesson. A week does not count if a special
-// day left no room for the lesson: a holiday, or the short days of Ramadan for period 8. For a lesson without a group,
-// no week with a special day counts, so the result bounds those of all lessons on its day.
+// recentSince returns the day that lies recentWeeks school weeks before a lesson. It skips a week in which the lesson
+// could not take place: on a holiday, or for period 8 on the short days of Ramadan. If l has no group, it skips every
+// week with a special day on that weekday. That result is early enough for all lessons of l's day.
 func recentSince(s *access.Scope, l attendance.Lesson) (attendance.Day, error) {
 	day := l.Day
 	for weeks := 0; weeks < recentWeeks && day-week >= l.Day-lookBack; {
@@ -102,13 +104,18 @@ func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, e
 	return len(periods) == 0 || (l.HasPeriods && !hasTimes), nil
 }
 
-// leftOut returns the members of the group whom the form of a new lesson shows as NotPart. course has the earlier
-// lessons with pupils, the latest first.
+// leftOut returns the members of the group who probably do not take part in the new lesson l, and whom its form shows
+// as NotPart. For example, a religion lesson has only some pupils of a class. course contains the earlier lessons with
+// pupils, the latest first.
 //
-// The form copies the pupils of the last lesson on the same weekday and time, so a remedial period at another time
-// changes nothing. If that lesson had under half of the pupils of the one before it, the form copies that earlier one:
-// half classes take turns, or the last was a remedial period. At a new time it has all pupils of the course. A member
-// who has joined since is always included.
+// The form copies its pupils from earlier lessons:
+//
+//   - It normally copies the last lesson on the same weekday and time. So a remedial period at another time changes
+//     nothing.
+//   - If that lesson had under half of the pupils of the one before it, the form copies the earlier one. Either two
+//     halves of the class take turns, or the last lesson was a remedial period.
+//   - If the course has no lesson at that time, the form includes all pupils of the course.
+//   - A member who has joined the group since is always included.
 func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) ([]uint64, error) {
 	var between []uint64
 	weekly := slices.DeleteFunc(slices.Clone(course), func(x attendance.Lesson) bool {
@@ -134,7 +141,8 @@ func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) (
 	return members, nil
 }
 
-// interrupts reports whether a lesson has under half of the pupils of one on an earlier day.
+// interrupts reports whether the later of two lessons includes under half of the pupils of the earlier one. It is false
+// for two lessons on the same day.
 func interrupts(last, before attendance.Lesson) bool {
 	these, those := last.Pupils(), before.Pupils()
 	shared := len(these) + len(those) - len(attendance.Union(these, those))

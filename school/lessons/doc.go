@@ -1,8 +1,9 @@
 // Package lessons lets teachers record lessons and activities with their attendance, without a timetable.
 //
-// A pupil's mark in a lesson is an attendance code, or B for a skipped lesson. A B is certain if the pupil is known
-// to have been at school. A course is a combination of teacher, group and subject, and is inferred from earlier
-// lessons.
+// A pupil's mark in a lesson is an attendance code, or B (bolos) for a skipped lesson. A B is certain if the pupil is
+// known to have been at school. A lesson covers one or more periods, which are the numbered times between two bells. An
+// activity, such as a prayer, has times but no periods. A course is a combination of teacher, group and subject, and is
+// inferred from earlier lessons.
 //
 // A teacher chooses from [Suggestions], which are based on the last two school weeks, or from [Groups]. [NewDraft]
 // and [ReadDraft] fill in the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and
@@ -17,8 +18,9 @@
 //   - Totals count time rather than entries. If two teachers record the same lesson, each pupil counts once; see
 //     [Counted].
 //   - A substitute's lesson belongs to the course of the teacher who was replaced.
-//   - A lesson affects attendance codes only through its observations, which are updated and deleted with it. They
-//     never override a check-in, note or correction, so a subject teacher needs no permission to make corrections.
+//   - A lesson affects attendance codes only through its observations: the stored records that a teacher marked a pupil
+//     present, late or absent. They are updated and deleted with the lesson. They never override a check-in, note or
+//     correction, so a subject teacher needs no permission to make corrections.
 //   - Results contain the pupils' names, their attendance codes for one day, and their latest observations. They
 //     expose no notes, check-ins, identifiers or guardians.
 //   - A change carries the version that its form displayed, and is rejected if the lesson has changed since.

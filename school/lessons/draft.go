@@ -20,9 +20,9 @@ const (
 	Present Answer = "present"
 	Late    Answer = "late"
 	Missing Answer = "missing"
-	Sick    Answer = "sick"    // missing, with a request to the homeroom teacher
-	Excused Answer = "excused" // likewise
-	NotPart Answer = "not_part"
+	Sick    Answer = "sick"     // missing, with a request to the homeroom teacher
+	Excused Answer = "excused"  // missing, with a request like that for Sick
+	NotPart Answer = "not_part" // the pupil is in the group, but does not take part in this lesson
 )
 
 var listAnswers = map[attendance.Code]Answer{
@@ -32,19 +32,19 @@ var listAnswers = map[attendance.Code]Answer{
 // Draft contains the data that a lesson's form shows.
 type Draft struct {
 	ID, Seq           uint64 // 0 for a new lesson
-	attendance.Lesson        // without the lists
+	attendance.Lesson        // without the lists of pupils
 	GroupName         string
 	Rows              []Row // by name
-	HasPupils         bool  // the stored lesson lists some
+	HasPupils         bool  // the stored lesson lists at least one pupil
 
 	Periods   Periods  // of the group on that day
 	Subjects  []string // of earlier lessons: the teacher's in this group, the teacher's others, the group's others
 	LastTopic string   // of the last lesson of the course, if the caller may read it
-	Existing  uint64   // the id of another lesson that has the slot already; 0 for none
+	Existing  uint64   // id of a stored lesson with the same teacher and group at that time; 0 for none
 }
 
-// OffersAll reports whether the form has the button "all are present". The whole class may need it,
-// although its part does not.
+// OffersAll reports whether the form shows the button "all are present". It does so if nothing is known about most of
+// the pupils who take part, or about most of the whole class.
 func (d Draft) OffersAll() bool {
 	var rows, class attendance.Rows
 	for _, row := range d.Rows {
@@ -60,22 +60,23 @@ func (d Draft) OffersAll() bool {
 type Row struct {
 	ID     uint64
 	Name   string
-	Letter attendance.Code       // of the session; Unknown if that is not taken
-	Mark   attendance.LessonMark // that the pupil has if missing
+	Letter attendance.Code       // the pupil's attendance code in the school session; Unknown if not taken
+	Mark   attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
 	Answer Answer
 
-	Expected attendance.Expectation // ExpectAway for a row that the stored lesson has
-	Seen     register.Seen          // by another teacher
-	Session  attendance.Mark        // of the session that has the lesson
+	Expected attendance.Expectation // what is known of the pupil; ExpectAway if the stored lesson lists the pupil
+	Seen     register.Seen          // what another teacher has marked
+	Session  attendance.Mark        // the pupil's mark in the school session that contains the lesson
 }
 
-// NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l needs a group, and may have
-// all but the lists. The defaults are the caller, today, the period that runs or comes next, and the subject of the
-// teacher's last lesson with the group: in that weekly slot, or else at any time.
+// NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l must name a group, and must
+// list no pupils. Its other fields are optional. The defaults are the caller, today, and the current or next period.
+// The default subject is that of the teacher's last lesson with the group on that weekday and time, or else at any
+// time.
 //
-// The lesson continues the course of its teacher, or of the one whom it replaces. The members whom that leaves out are
-// NotPart. Those at school are Present. No absence is copied from another lesson. If l.At is set, the rows are about
-// that time.
+// The lesson continues the course of its teacher, or of the teacher whom a substitute replaces. Members who are not in
+// that course are NotPart, and those who are known to be at school are Present. No absence is copied from another
+// lesson. If l.At is set, the rows show what was known at that time.
 func NewDraft(s *access.Scope, l attendance.Lesson) (Draft, error) {
 	l.TeacherID, l.Day = cmp.Or(l.TeacherID, s.Viewer.ID), cmp.Or(l.Day, s.Today())
 	l.State = cmp.Or(l.State, attendance.LessonHeld)
@@ -119,8 +120,9 @@ func readDraft(s *access.Scope, m Marked) (Draft, error) {
 	return d, nil
 }
 
-// fillTimes sets the times of the periods. Without periods, it takes the first that has not ended, or else the last.
-// On a day without bells, it takes the hour that runs.
+// fillTimes sets From and Until from the draft's periods. If the draft names no period, it first chooses one: today the
+// first that has not ended, or else the last, and on another day the first. Without bell times for the periods, it uses
+// the current full hour.
 func (d *Draft) fillTimes(s *access.Scope) {
 	_, minute := s.Params().Zone.Day(s.Now())
 	now := attendance.Minute(minute)
@@ -190,7 +192,8 @@ func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ erro
 	return course, nil
 }
 
-// addSubject adds a subject to those that the form offers, unless it has that one in any case.
+// addSubject adds a subject to those that the form offers, unless it is already among them. The comparison ignores
+// case.
 func (d *Draft) addSubject(title string) {
 	if !slices.ContainsFunc(d.Subjects, func(known string) bool { return strings.EqualFold(known, title) }) {
 		d.Subjects = append(d.Subjects, title)
@@ -257,7 +260,8 @@ var expectedAnswers = map[attendance.Expectation]Answer{
 // AsPart returns the answer that the row shows at first if the pupil takes part in a new lesson.
 func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
-// expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
+// expect sets row.Expected and row.Seen from what is known about the pupil. Outside a school session, as for a prayer
+// at 18:00, it considers only the pupil's leave.
 func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
 	at := s.Now()
 	if stored.ID == 0 && stored.At != 0 {

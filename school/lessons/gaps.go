@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-const gapAfter attendance.Minute = 10 // from the start of a period
+const gapAfter attendance.Minute = 10 // how long after the start of a period a missing lesson becomes a gap
 
 // Gap is a running period in which pupils of a class have no lesson. It only alerts the front desk. It is never stored
 // or counted, because the teacher may be in the room without a signal.
@@ -23,15 +23,16 @@ type Gap struct {
 	Teacher register.Member // in today's session; zero for none
 }
 
-// Gaps returns the gaps of some classes whose lessons the caller may see, and the time at which they may change without
-// an event; 0 for never.
+// Gaps returns the current gaps of those classes whose lessons the caller may see. next is the time at which the result
+// may change even without a new event, or 0.
 //
-// With a period from 08:45 to 09:30, a pupil who owes a lesson waits from 08:55 on, until an entry of any group that
-// fills the period lists the pupil. An entry without pupils, as a cancelled one, serves all members of its group.
+// In a period from 08:45 to 09:30, a pupil who should be in a lesson counts as waiting from 08:55 on. The pupil is
+// served, and stops waiting, when a teacher of any group enters a lesson for that period that lists the pupil. An entry
+// without pupils, such as a cancelled lesson, serves all members of its group.
 //
-// A class has a gap if over a quarter of its pupils wait, so two who are not part of a religion group make none. Fewer
-// suffice if one of them is at school, and most pupils of their usual lesson are in no other: a small elective lacks
-// its entry. A class without a lesson in the last two school weeks has no gaps.
+// A class has a gap if over a quarter of its pupils wait. So two pupils who are not in the religion lesson cause no
+// gap. Fewer pupils suffice if a small elective seems to lack its entry: a waiting pupil is at school, and most pupils
+// of that pupil's usual lesson are not served. A class without any lesson in the last two school weeks has no gaps.
 func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance.Millis, _ error) {
 	if !s.HasLessons() {
 		return nil, 0, nil
@@ -150,8 +151,9 @@ func (w gapFinder) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpe
 	return gap, isOpen, err
 }
 
-// fills reports whether an entry of today counts as the lesson of a period: it covers half of the period, or covers a
-// part and has not ended. A reading from 06:45 to 07:05 leaves the period from 07:00 to 07:40 open.
+// fills reports whether one of today's entries counts as the lesson of a period. It must cover at least half of the
+// period, or cover a part of it and not have ended yet. After 07:05, a reading activity from 06:45 to 07:05 does not
+// fill the period from 07:00 to 07:40.
 func (w gapFinder) fills(entry, period attendance.Slot) bool {
 	shared := min(entry.Until, period.Until) - max(entry.From, period.From)
 	return 2*shared >= period.Until-period.From || (shared > 0 && w.now < entry.Until)
@@ -200,9 +202,9 @@ func (w gapFinder) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 	return served, nil
 }
 
-// usual returns the lesson that some pupils usually have in the period of l; zero for none. It searches the latest week
-// with a lesson of their class or with one of them, and picks the lesson that lists most of them. It skips a teacher
-// who has entered today's lesson.
+// usual returns the lesson that the waiting pupils usually have in the period of l, or zero. It goes back week by week,
+// as far as since, until it finds a lesson of their class or one that lists any of them. In that week, it picks the
+// lesson that lists most of them. It skips a course whose lesson is already entered for today.
 func (w gapFinder) usual(
 	l attendance.Lesson, since attendance.Day, waiting []register.Member,
 ) (usual attendance.Lesson, _ error) {

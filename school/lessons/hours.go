@@ -11,14 +11,20 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school enters one list of bell times for each weekday, but its classes do not always start at the same time. An
+// afternoon shift may start at 12:30, and in Ramadan all classes may start an hour late. This file adjusts the bell
+// times to the hours of one group on one day. For example, if bells that begin at 07:00 belong to a day that starts at
+// 07:00, a start at 08:00 moves every period by an hour.
+
 const (
-	maxAssembly attendance.Minute = 90  // from the start of a day to its period 1
-	minShift    attendance.Minute = 150 // from period 1 to the first period of a second shift
-	nearStart   attendance.Minute = 15  // by which that period may precede the start of its shift
+	maxAssembly attendance.Minute = 90  // longest time from the start of school to period 1, as for a flag ceremony
+	minShift    attendance.Minute = 150 // shortest time from period 1 to the first period of a second shift
+	nearStart   attendance.Minute = 15  // how much earlier than its shift that first period may begin
 )
 
-// readHours returns the facts that the hours of the site and those of a group depend on. The pupils of an elective
-// follow their class, so a department has the hours of the class with most of its members, among those with school.
+// readHours returns the facts that determine the hours of the whole school (site) and of a group (own). The pupils of
+// an elective follow their class. So a department gets the hours of the class that contains most of its members, among
+// the classes that have school on that day.
 func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.JudgeInput, _ error) {
 	site, err := tx.SiteFacts(day.Only().Widen(1))
 	if err != nil {
@@ -54,7 +60,7 @@ func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own at
 	return site, own, nil
 }
 
-// countSharedMembers returns how many members of a group each group has on a day.
+// countSharedMembers returns, by group id, how many members of the given group are in each group on a day.
 func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map[uint64]int, error) {
 	people, err := tx.PeopleDuring(group, day.Only())
 	if err != nil {
@@ -76,7 +82,8 @@ func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map
 	return shared, nil
 }
 
-// usualHours returns the extent of a day without special hours; zero for a day off.
+// usualHours returns the start and end of a day by the weekly schedule, ignoring special days. It is zero for a day
+// off.
 func usualHours(f *attendance.JudgeInput, day attendance.Day) attendance.Hours {
 	if v := f.Version(day); v != nil {
 		return attendance.Extent(v.Week[day.Weekday()])
@@ -86,9 +93,9 @@ func usualHours(f *attendance.JudgeInput, day attendance.Day) attendance.Hours {
 
 // classDay contains the hours that determine the periods of a group on one day.
 type classDay struct {
-	sessions    []attendance.Hours
-	isSpecial   bool
-	usual, site attendance.Hours // see usualHours
+	sessions    []attendance.Hours // the group's sessions on that day
+	isSpecial   bool               // a special day has set them
+	usual, site attendance.Hours   // the usualHours of the group, and of the whole school
 }
 
 // periods returns the periods of the day, from the bells of its weekday and those for special hours.
@@ -116,8 +123,8 @@ func (d classDay) periods(weekday, special Periods) Periods {
 	return bells.within(d.sessions, delay)
 }
 
-// assembly returns the minutes from the site's usual start to period 1, which are negative if period 1 is earlier. It
-// is 0 for bells that are too far from that start to belong to it.
+// assembly returns the minutes from the school's usual start to period 1, which are negative if period 1 is earlier. It
+// returns 0 if the two are more than maxAssembly apart, because the bells then belong to another start.
 func (d classDay) assembly(weekday Periods) attendance.Minute {
 	if d.site.End == 0 || weekday.distance(d.site.Start) > maxAssembly {
 		return 0
@@ -125,7 +132,8 @@ func (d classDay) assembly(weekday Periods) attendance.Minute {
 	return weekday.start() - d.site.Start
 }
 
-// start returns when the first period after period 0 begins. Without one, it is far from all times of a day.
+// start returns when the first period with a number above 0 begins. If there is none, it returns a time that is far
+// from every time of a day.
 func (all Periods) start() attendance.Minute {
 	for _, p := range all {
 		if p.Number > 0 {
@@ -140,8 +148,9 @@ func (all Periods) distance(m attendance.Minute) attendance.Minute {
 	return max(all.start()-m, m-all.start())
 }
 
-// serve reports whether the periods fit a day as they are. Period 1 may begin soon after the start, as after an
-// assembly. Or a second shift has its own numbers, such as 7 to 12, which begin with it and fill most of it.
+// serve reports whether the periods fit a day without being moved. That holds in two cases. Period 1 begins soon after
+// the start of the day, as after an assembly. Or the day is a second shift with its own period numbers, such as 7 to
+// 12, which begin with the shift and fill most of it.
 func (all Periods) serve(day attendance.Hours) bool {
 	if day.Start <= all.start() {
 		return all.distance(day.Start) <= maxAssembly
@@ -183,8 +192,9 @@ type Outside struct {
 	Sessions    []attendance.Hours // empty on a day off
 }
 
-// FindOutside returns nil unless a form would newly put some periods outside the sessions of their group. An activity
-// may be at any time, and so may the lessons of a school without hours. [Save] refuses what cannot be read.
+// FindOutside reports a lesson whose form would put it mostly outside the school sessions of its group. It returns nil
+// if the lesson is inside them, or keeps its stored times. It also returns nil for an activity, a cancelled lesson, and
+// a school without hours. It ignores fields that it cannot parse, because [Save] refuses those.
 func FindOutside(ctx context.Context, c *access.Caller, e Entry) (found *Outside, _ error) {
 	if err := e.fillTimes(ctx, c); err != nil {
 		return nil, err

@@ -31,8 +31,8 @@ type List struct {
 	Days               attendance.DayRange
 	GroupID, TeacherID uint64 // 0 for all
 	WithSubstitutes    bool   // TeacherID also selects the lessons that were held for that teacher
-	UserID             uint64 // who is in one of the lists; 0 for all
-	Subject            string // in any case; "" for all
+	UserID             uint64 // a pupil whom the lesson must list; 0 for all
+	Subject            string // compared without case; "" for all
 	After              uint64 // a cursor that Page has returned; 0 for the first page
 	Limit              int    // 0 for no limit
 }
@@ -49,13 +49,15 @@ func ReadList(q *input.Query) List {
 	}
 }
 
-// The bits of a cursor are those of the day, the start and the id.
+// A cursor packs a lesson's day, its start minute (11 bits) and its id into one number, from the highest bit down. The
+// constants are the shifts of the start and of the day.
 const (
 	idBits  = 30
 	dayBits = idBits + 11
 )
 
-// maxExamined bounds the lessons that a page with a limit examines, apart from the rest of their last day.
+// maxExamined bounds the stored lessons that a page with a limit examines. After that many, the page only finishes the
+// current day.
 const maxExamined = 20_000
 
 // position returns the place of a lesson in a list.
@@ -136,6 +138,8 @@ func (l List) readOf(
 ) (page []Marked, next uint64, _ error) {
 	days := l.Days.Within(attendance.Day(l.After >> dayBits).Onwards())
 	examined, end := 0, attendance.Forever // The page has no lesson on the day end or later.
+	// selects filters by the slot alone, before the lesson is decoded. It lets a lesson on the day end or later pass,
+	// so that the loop below sees it and stops.
 	selects := func(slot attendance.Slot) bool {
 		examined++
 		if l.Limit != 0 && examined == maxExamined {
@@ -156,7 +160,7 @@ func (l List) readOf(
 			return nil, 0, err
 		}
 		m := unmarked(f)
-		if isFull() && m.Day > page[len(page)-1].Day { // Only whole days can be sorted.
+		if isFull() && m.Day > page[len(page)-1].Day { // The sort below needs all lessons of the last day.
 			break
 		}
 		if m.Day >= end {

@@ -32,8 +32,8 @@ func unmarked(f attendance.Fact) Marked {
 	return Marked{ID: f.ID, Seq: f.Seq, Lesson: l}
 }
 
-// Counted returns the marks of some lessons that count in a total, by the id of their lesson. A pupil whom two
-// teachers list at one time has one, by [register.CountOnce].
+// Counted returns the marks that count in a total, by the id of their lesson. If two teachers list a pupil at the same
+// time, only one of the marks counts; see [register.CountOnce].
 func Counted(all []Marked) map[uint64][]Mark {
 	type pupilDay struct {
 		user uint64
@@ -62,7 +62,7 @@ func Counted(all []Marked) map[uint64][]Mark {
 type Marker struct {
 	tx       *store.ReadTx
 	turnouts *store.Turnouts
-	expects  bool // the facts serve attendance.JudgeInput.Expect, which needs the remoteness of check-ins
+	expects  bool // also read whether check-ins were remote, which attendance.JudgeInput.Expect needs
 
 	day      attendance.Day
 	register *store.Register
@@ -75,7 +75,7 @@ type pupil struct {
 	facts attendance.JudgeInput
 }
 
-// NewMarker returns a marker for the lessons of some days. Those of other days cost more.
+// NewMarker returns a marker for the lessons of some days. It also works for other days, but more slowly.
 func NewMarker(s *access.Scope, days attendance.DayRange) *Marker {
 	return &Marker{tx: s.ReadTx, turnouts: s.Turnouts(days, s.Now())}
 }
@@ -108,8 +108,8 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 	return marks, nil
 }
 
-// skipped returns the marks of a lesson that are a sure B. Other lessons of the day can only excuse or confirm a B, so
-// it reads them only for a pupil who would have one.
+// skipped returns the marks of the pupils who have certainly skipped a lesson. The day's other lessons can only excuse
+// or confirm a skip, so it reads them only for a pupil who otherwise counts as having skipped.
 func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 	for _, id := range l.Missing {
 		p, err := m.read(id, l.Day)
@@ -148,7 +148,7 @@ func (m *Marker) attended(l attendance.Lesson, users []uint64) ([]attendance.Les
 	if err != nil {
 		return nil, err
 	}
-	// A draft asks for the marks without its stored lists.
+	// Omit the stored version of l itself. A draft passes l with other lists of pupils.
 	return slices.DeleteFunc(others, func(other attendance.Lesson) bool { return other.Slot == l.Slot }), nil
 }
 
@@ -172,8 +172,9 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 	return p, err
 }
 
-// judge returns the mark of a missing pupil. An absence is unsure while the session's attendance code is unknown: on a
-// day without the gate, a pupil who is missing at a prayer may well be at school.
+// judge computes the mark of a missing pupil. An absence is unsure while the pupil's attendance code for the school
+// session is unknown. For example, on a day without check-ins, a pupil who is missing at a prayer may well be at
+// school.
 func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
 	mark := attendance.JudgeLesson(p.facts, p.ID, l, others)
 	if _, isDuring := p.facts.SessionOf(l.Slot); mark.Code != attendance.Absent || mark.Unsure || !isDuring {

@@ -14,11 +14,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A class may have no roll call when its first lesson begins. The subject teacher can then save that lesson as the roll
+// call, too (the API field as_roll). That is allowed only if the pupils about whom nothing is known outnumber those who
+// are known to be at school.
+
 // errNoRoll means that a lesson cannot be the roll call of its session.
 var errNoRoll = errors.New("class has a roll call or an earlier lesson, or most of its pupils were known")
 
-// takeRoll serves as_roll of the API: it stores a roll call for a stored lesson, and reports whether it could. key is
-// that of the lesson.
+// takeRoll stores a roll call for a stored lesson, and reports whether the lesson qualifies as one. key is the lesson's
+// idempotency key.
 func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool, error) {
 	request := sha256.Sum256([]byte("roll of " + key))
 	_, err := facts.PutRoll(ctx, c, hex.EncodeToString(request[:]), request, m.asRoll)
@@ -28,8 +32,9 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 	return err == nil, err
 }
 
-// asRoll returns the roll call that a lesson implies, or errNoRoll. The attendance codes follow from the lesson's
-// observations, so they change with the lesson. The roll call enters corrections only below ObservationLevel.
+// asRoll returns the roll call that a lesson implies, or errNoRoll. The pupils' attendance codes follow from the marks
+// that the lesson has stored (its observations), so they change with the lesson. Below the command level
+// ObservationLevel, the roll call stores corrections instead.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 	if err := s.AdoptClass(m.Lesson); err != nil {
 		return roll, err

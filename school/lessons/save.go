@@ -20,7 +20,7 @@ import (
 // Saved is a lesson that was stored.
 type Saved struct {
 	Marked
-	IsRoll bool // as_roll has stored a roll call, too
+	IsRoll bool // the lesson was also stored as the class's roll call; see roll.go
 }
 
 // Put creates a lesson (id 0) from a body of the API, or changes the fields that the body has. A retry under the same
@@ -68,11 +68,11 @@ func Delete(ctx context.Context, c *access.Caller, key string, id uint64) error 
 // date, first, last, from, until, subject, topic, state.
 type Entry struct {
 	ID, Seq            uint64 // of the draft; 0 for a new lesson
-	GroupID, TeacherID uint64 // the teacher 0 is the caller, or the one of the stored lesson
-	ForID              uint64
+	GroupID, TeacherID uint64 // a TeacherID of 0 means the caller, or the stored lesson's teacher
+	ForID              uint64 // the teacher whom a substitute replaces; 0 for none
 
 	Date        string
-	First, Last string // empty for an activity; Last is empty for one period
+	First, Last string // period numbers; both empty for an activity, and Last for a single period
 	From, Until string // an empty one follows from the periods
 	Subject     string
 	Topic       string
@@ -94,7 +94,8 @@ func Save(ctx context.Context, c *access.Caller, key string, e Entry) (Saved, er
 		return Saved{}, err
 	}
 
-	// The API would keep the stored times, although they are not those of the new periods.
+	// An empty time means that the new periods have no bell times. Put would then keep the stored time, which belongs
+	// to the old periods.
 	if e.ID != 0 && e.From == "" {
 		return Saved{}, problem.InvalidField("from", invalid.Missing)
 	}
@@ -150,7 +151,8 @@ func (e *Entry) fillTimes(ctx context.Context, c *access.Caller) error {
 	return err
 }
 
-// fields returns the entry as the API spells it. A text that is not understood stays, for the reader to refuse.
+// fields returns the entry as the fields of an API request. A text that cannot be parsed is passed on unchanged, so
+// that put reports it.
 func (e Entry) fields() (map[string]any, error) {
 	fields := map[string]any{
 		"group_id": e.GroupID, "teacher_id": e.TeacherID, "seq": e.Seq, "date": e.Date,

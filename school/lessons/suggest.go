@@ -12,11 +12,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Suggestions returns the lessons that the caller has probably yet to enter for a day, by start. They are those of the
-// caller's courses on that weekday in the last two school weeks. Where the weeks have different lessons at one time,
-// the later week counts. Each suggestion has a slot, periods and a title.
+// Suggestions returns the lessons that the caller probably still has to enter for a day, by start time. It repeats the
+// lessons of the caller's courses on that weekday in the last two school weeks. If those weeks have different lessons
+// at one time, the later week counts. Each suggestion has only a slot, periods and a title.
 //
-// The times of periods are those of the day. A holiday has no periods, and so keeps only the activities.
+// Periods get the bell times of the given day. A holiday has no periods, so only activities are suggested for it.
 func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, _ error) {
 	s.MarkChecked()
 	if !s.HasLessons() {
@@ -65,8 +65,8 @@ type repeated struct {
 	isPossible bool // that day has its periods, and the caller may enter it
 }
 
-// repeat moves the lessons of the caller's courses from an earlier day to another. It leaves out those that are no
-// longer recent.
+// repeat returns the lessons of the caller's courses on the day earlier, as they would be on day. It omits a lesson if
+// earlier is before that lesson's recentSince.
 func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ error) {
 	own, _, err := OwnList(s, earlier).read(s, func(l attendance.Lesson) bool { return ownerOf(l) == s.Viewer.ID })
 	if err != nil {
@@ -113,11 +113,12 @@ func mayEnter(s *access.Scope, l attendance.Lesson) (bool, error) {
 // Offered is a group in which the caller may enter a lesson.
 type Offered struct {
 	Named
-	ForID uint64 // the head whom that lesson must name, because the caller is only a substitute there; otherwise 0
+	ForID uint64 // the head to name as replaced, if the caller is only a substitute there; otherwise 0
 }
 
-// Groups returns the groups in which the caller may enter an own lesson on a day: the classes by grade, and then the
-// departments with pupils. Those of other teachers are among them if these teach there, as in an elective.
+// Groups returns the groups in which the caller may enter her own lesson on a day: the classes by grade, and then the
+// departments with pupils. Another teacher's department, such as an elective, is included if that teacher has held
+// lessons in it, because the caller may substitute for her.
 func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	s.MarkChecked()
 	groups, err := s.AllGroups()
@@ -174,8 +175,8 @@ func hasPupils(s *access.Scope, group uint64, day attendance.Day) (bool, error) 
 	return false, nil
 }
 
-// headToReplace returns the first head of a lesson's group for whom the caller may enter the lesson, or 0. It
-// leaves out a head who has not taught there, because most departments are no electives.
+// headToReplace returns the first head of a lesson's group for whom the caller may substitute, or 0. It skips a head
+// without a recent lesson in the group, because most departments have no lessons at all.
 func headToReplace(s *access.Scope, l attendance.Lesson) (uint64, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
 	if err != nil {

@@ -12,8 +12,8 @@ type Named struct {
 	Name string
 }
 
-// Teachers returns those whom the form of a lesson offers, by name: the active users who teach, and the two that the
-// lesson has. It returns a problem unless the caller may enter the lesson.
+// Teachers returns the teachers whom the form of a lesson offers, by name: all active teaching staff, and the lesson's
+// own TeacherID and ForID. It returns a problem unless the caller may enter the lesson.
 func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 	if err := s.NeedToEnterLesson(l); err != nil {
 		return nil, err

@@ -16,8 +16,9 @@ type Truant struct {
 	Last    Marked // the last of those lessons
 }
 
-// Truants returns the pupils with a sure B in the lessons of some days that the caller may read: those with the most
-// first, and then the latest. Entries about one time count once.
+// Truants returns the pupils who have certainly skipped a lesson on some days, in the lessons that the caller may read.
+// They are sorted by the number of skipped lessons, and then by the latest one, both descending. Several entries for
+// the same time count once.
 func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 	all, err := List{Days: days}.Unmarked(s)
 	if err != nil {
@@ -43,7 +44,7 @@ func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 	}), nil
 }
 
-// SkippedBy returns the lessons in which a pupil has a sure B, with only one of the entries about the same time. It
+// SkippedBy returns the lessons that a pupil has certainly skipped. Several entries for the same time count once. It
 // reads only the lessons of the groups that the pupil was ever in, so a semester takes a few milliseconds.
 func SkippedBy(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, error) {
 	memberships, err := s.MembershipsOf(user)
