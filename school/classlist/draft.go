@@ -25,8 +25,8 @@ type daysByGroup = map[uint64]attendance.DaySet
 // Person is one person in a [Draft].
 type Person struct {
 	user          attendance.User
-	departments   []uint64 // of the school
-	newGroups     []string // names of the groups with the id 0
+	departments   []uint64 // ids of all departments of the school
+	newGroups     []string // names of the joined groups that are not stored yet, and so share the id 0
 	before, after map[store.Part]daysByGroup
 }
 
@@ -156,7 +156,8 @@ func (d *Draft) join(b attendance.Join) error {
 	return nil
 }
 
-// promote moves the stored members of a class, so pupils whom the draft has moved into it stay.
+// promote drafts a promotion, which moves a class's pupils to the next class. It moves only the stored members, so
+// pupils whom the draft has moved into the class stay there.
 func (d *Draft) promote(b attendance.Promote) error {
 	if _, err := d.tx.Group(b.To); err != nil && b.To != 0 {
 		return err
@@ -186,8 +187,8 @@ func (d *Draft) undoPromotion(class uint64) error {
 	return d.transfer(users, p.To, p.From, p.On)
 }
 
-// transfer moves users between two classes from a day on, until the day on which another class follows. The id 0 stands
-// for no class.
+// transfer moves users from one class to another, starting on a day. The move ends where the user's stay in the old
+// class ends. The id 0 stands for no class.
 func (d *Draft) transfer(users []uint64, from, to uint64, on attendance.Day) error {
 	for _, id := range users {
 		p, err := d.Person(id)
@@ -213,8 +214,8 @@ func (d *Draft) transfer(users []uint64, from, to uint64, on attendance.Day) err
 	return nil
 }
 
-// transferable returns a user's stored days in a class. If the class does not exist, it returns the days that no other
-// class has.
+// transferable returns the days that a user can take along from a class: the user's stored days in it. If the class
+// does not exist, it returns the days on which the user is in no other class.
 func (d *Draft) transferable(user, class uint64) (attendance.DaySet, error) {
 	_, err := d.tx.Group(class)
 	if err == nil {

@@ -70,8 +70,8 @@ func (e Edit) Impact(ctx context.Context, tx *store.ReadTx, now attendance.Milli
 	return c.impact()
 }
 
-// reach returns the people and the days to compare. For everyone, the days begin with the first membership, so that a
-// mistyped year costs nothing.
+// reach returns the people and the days to compare. If the edit concerns everyone, the days before the first membership
+// are skipped, so that a mistyped year costs no time.
 func (e Edit) reach(tx *store.ReadTx, today attendance.Day) (users []uint64, days attendance.DayRange, _ error) {
 	days = e.Days.Within(attendance.DayRange{Until: endOfClosedDays(tx, today)})
 	if days.IsEmpty() {
@@ -123,7 +123,8 @@ type comparison struct {
 	codes, minutes map[report]bool         // the reports in which codes change, and those in which minutes do
 }
 
-// add compares one person's days. At 01:00, the night session that began yesterday is not past yet.
+// add compares one person's days before and after the edit. A day counts as past only when its session is over: at
+// 01:00, the night session that began yesterday is not past yet.
 func (c *comparison) add(u attendance.User, before, after attendance.JudgeInput, days attendance.DayRange) {
 	sameCode := func(a, b attendance.Mark) bool { return a.Code == b.Code }
 	sameMinutes := func(a, b attendance.Mark) bool { return a.Late == b.Late && a.LeftEarly == b.LeftEarly }

@@ -117,7 +117,7 @@ func (d *Draft) Impact() (Impact, error) {
 	return Impact{People: people, Closed: closed}, nil
 }
 
-// namesOfSurplus returns the names of the groups in which a has past days that b lacks.
+// namesOfSurplus returns the names of the groups for which a contains past days that b lacks.
 func (d *Draft) namesOfSurplus(p *Person, a, b daysByGroup) (all []string, _ error) {
 	for id, days := range a {
 		if !minus(days, b[id]).Overlaps(d.past) {
@@ -137,7 +137,8 @@ func (d *Draft) namesOfSurplus(p *Person, a, b daysByGroup) (all []string, _ err
 	return all, nil
 }
 
-// changedDays returns the past days on which a person joins or leaves a part of a group.
+// changedDays returns the past days that a person gains or loses in a group. part selects the days as a member or as a
+// teacher.
 func (d *Draft) changedDays(p *Person, part store.Part, group uint64) attendance.DaySet {
 	before, after := p.before[part][group], p.after[part][group]
 	days := minus(before, after)
@@ -147,7 +148,8 @@ func (d *Draft) changedDays(p *Person, part store.Part, group uint64) attendance
 	return days.Within(d.past)
 }
 
-// compareSigners marks the reports that may get another signer, because the teachers of a group change.
+// compareSigners marks the monthly reports that another teacher may have to sign, because the person's days as a
+// teacher change.
 func (d *Draft) compareSigners(p *Person, changed map[report]bool) {
 	for group := range p.after[store.Responsible] {
 		markMonths(changed, group, d.changedDays(p, store.Responsible, group))
@@ -195,7 +197,8 @@ func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error
 	return result, nil
 }
 
-// add counts a day on which the groups differ, if it is a school day. It returns the groups whose reports change.
+// add counts a day on which the person's groups differ between before and after, if it is a school day. It returns the
+// groups whose reports change.
 func (p *PastDays) add(before, after *attendance.JudgeInput, day attendance.Day) []uint64 {
 	from, oldHours := groupsAtSchool(before, day)
 	to, newHours := groupsAtSchool(after, day)
@@ -213,7 +216,8 @@ func (p *PastDays) add(before, after *attendance.JudgeInput, day attendance.Day)
 	p.Last = day.String()
 	p.First = cmp.Or(p.First, p.Last)
 
-	// Other hours or another group's roll call can change the attendance code, which a club's report also shows.
+	// Different hours, or the roll call of a different group, can change the person's attendance code. Then the reports
+	// of all the person's groups change, even that of a club in which the person stays.
 	if !slices.Equal(oldHours, newHours) || !slices.Equal(before.MainGroups(day), after.MainGroups(day)) {
 		return attendance.Union(from, to)
 	}

@@ -26,7 +26,7 @@ func ReadMove(in *input.Body) (m Move) {
 	return m
 }
 
-// readChosenID reads the id that a list of a form has sent; 0 for none.
+// readChosenID reads the id that a form's select element has sent as text; 0 for none.
 func readChosenID(in *input.Body, field string) uint64 {
 	text, ok := in.Text(field, 20)
 	if !ok {
@@ -47,7 +47,7 @@ type Admission struct {
 	Move     Move                // without users; its Class is 0 for none
 	Guardian attendance.Guardian // without the pupil; its Phone is "" for none
 
-	Department uint64 // from Move.On; 0 for none
+	Department uint64 // the user joins it on Move.On; 0 for none
 }
 
 // ReadAdmission reads the fields of [ReadMove], relation, phone and department. The caller ends with in.Done.

@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// changeClasses decides one promotion or undo for each class, under keys derived from the request's. targets contains
-// the next class of each class. A class for which there is nothing to do is an error only if that holds for all.
+// changeClasses proposes the promotion, or the undo of a promotion, in byClass for each class. Each idempotency key is
+// derived from key. targets contains the next class of each class. A class may have nothing to change, such as no
+// members. That is an error only if it applies to all classes.
 func changeClasses(
 	ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body, targets map[uint64]uint64,
 ) error {
@@ -52,8 +53,9 @@ func changeClasses(
 	return nil
 }
 
-// chainsOf groups the classes that targets connects, such as X-1, XI-1 and XII-1. The order of promotions matters only
-// within a chain, where a pupil may be in two classes. Each chain keeps the order of classes.
+// chainsOf groups the classes that targets connects, such as X-1, XI-1 and XII-1. Different chains can be changed
+// concurrently. Within a chain the order matters, because a pupil may be in two of its classes. Each chain keeps the
+// order of classes.
 func chainsOf(classes []uint64, targets map[uint64]uint64) [][]uint64 {
 	return groupBy(classes, func(class uint64) uint64 {
 		var path []uint64

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// SetBadge sets or replaces the card or the PIN of a user. Today's check-ins of it then count for the user.
+// SetBadge sets or replaces a badge of a user, such as a card or a machine PIN. Today's earlier check-ins with that
+// badge then count for the user.
 func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, badge attendance.Identifier) error {
 	if user == 0 {
 		return invalid.New("user_id", invalid.Missing)
@@ -30,8 +31,8 @@ var (
 		"A printed card or a barcode cannot be linked. Correct the day instead.")
 )
 
-// UnknownBadge returns a check-in of an unknown badge by its seq, and the id of the device that sent it. It must be of
-// today or of a running night.
+// UnknownBadge returns the check-in with a seq, and the id of the device that sent it. It returns a problem unless the
+// badge was unknown, and the check-in is from today or from a school session that is still running overnight.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
 	e, err := s.Event(seq)
 	if err != nil {
@@ -42,8 +43,8 @@ func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint6
 	if err != nil {
 		return attendance.Tap{}, 0, err
 	}
-	isPresent := tap.At >= since && tap.Day <= s.Today()
-	if tap.Reason != attendance.UnknownCard || !isPresent || tap.Badge.Value == "" {
+	isCurrent := tap.At >= since && tap.Day <= s.Today()
+	if tap.Reason != attendance.UnknownCard || !isCurrent || tap.Badge.Value == "" {
 		return attendance.Tap{}, 0, errNoUnknownCard
 	}
 	return tap, e.Principal.ID, nil
@@ -67,7 +68,8 @@ func LinkBadge(ctx context.Context, c *access.Caller, key string, seq, user uint
 	}); err != nil {
 		return err
 	}
-	if tap.Badge.Kind.IsScanned() { // A lost card would work again, or one with a code that a pupil has chosen.
+	// Linking would revive a lost printed card, or accept a code that a pupil has made up.
+	if tap.Badge.Kind.IsScanned() {
 		return errNotLinkable
 	}
 	return SetBadge(ctx, c, key, user, tap.Badge)
@@ -75,9 +77,10 @@ func LinkBadge(ctx context.Context, c *access.Caller, key string, seq, user uint
 
 var errNoTestCard = invalid.New("test_card", invalid.Unknown)
 
-// LearnFormat returns the format of a reader from the text that it wrote for an enrolled card. The error is an
-// invalid.Field unless the text fits exactly one user whom the caller may see, in one order of bytes. A text that all
-// formats read alike, such as that of a printed card, leaves the reader its present format.
+// LearnFormat determines the format of a card reader from the text that the reader produced for a known card. Readers
+// write the same card in different ways, such as in decimal or hexadecimal, or with the bytes reversed. The error is an
+// invalid.Field unless the text matches exactly one user whom the caller may see, in one byte order. If the text
+// reveals no format, as with a printed card, the result is present, the reader's current format.
 func LearnFormat(s *access.Scope, present attendance.CardFormat, text string) (attendance.CardFormat, error) {
 	formats := slices.DeleteFunc(attendance.CardFormats(s.Meta().Level), func(f attendance.CardFormat) bool {
 		return !f.Writes(text)

@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// WithoutClass returns the active pupils who are in no class, by name. It leaves out those whose class has graduated,
-// and those who join one on a later day. A school whose classes have no members has none. It checks no permissions.
+// WithoutClass returns the active pupils who are in no class, by name. It omits those whose class has graduated, and
+// those who join a class on a later day. It returns nil if no class has any member. It checks no permissions.
 func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
 	placed, err := placedUsers(tx)
 	if err != nil || placed == nil {

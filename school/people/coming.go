@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Coming is a group with the people for whom the school prepares cards, links, guardians and homeroom teachers.
+// Coming is a group with its upcoming people: those for whom the school prepares cards, guardians' links and homeroom
+// teachers.
 //
 // These people are the group's current and planned members, except those who move on to another class. If most of the
 // current members leave, the list describes the time after they have left. For example, on 28 June, with a promotion on
@@ -16,8 +17,8 @@ import (
 // joins next Monday is already listed today.
 type Coming struct {
 	attendance.Group
-	Since  attendance.Day    // on which most of the present members have left; else today
-	First  attendance.Day    // on which the first of People is a member; at least Since
+	Since  attendance.Day    // the day by which most current members have left; otherwise today
+	First  attendance.Day    // the first day, from Since on, on which the group has a member
 	People []attendance.User // the active members, by name
 	Heads  []attendance.User // the active teachers in charge from Since on, by name
 }
@@ -83,8 +84,9 @@ func (c *Coming) add(tx *store.ReadTx, m store.Membership) error {
 	return nil
 }
 
-// turnover returns the day on which most of today's members have left, or today. An end that is more than NearDays
-// away counts only if other members are planned, because a school may enter the end of each year at its start.
+// turnover returns the day by which most of today's members will have left the group, or today if there is no such day.
+// A day that is more than NearDays away counts only if new members are planned, because a school may enter the end of
+// each school year at its start.
 func turnover(all []store.Membership, today attendance.Day) attendance.Day {
 	var ends []attendance.Day
 	hasPlanned := false
@@ -138,7 +140,7 @@ func ReadinessOf(tx *store.ReadTx, classes ...Coming) (r Readiness, err error) {
 }
 
 func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
-	isReached, err := hasPhone(tx, pupil.ID)
+	hasNumber, err := hasPhone(tx, pupil.ID)
 	if err != nil {
 		return err
 	}
@@ -151,7 +153,7 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 	if pupil.HasBadge() {
 		r.Cards++
 	}
-	if isReached {
+	if hasNumber {
 		r.Guardians++
 	}
 	if hasLink {

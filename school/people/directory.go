@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Lack is something that a pupil needs and does not have.
+// Lack is something that a pupil needs and does not have, such as a card. The administrator's list of people can be
+// filtered by it.
 type Lack string
 
 // The lacks.
@@ -28,7 +29,8 @@ func AllLacks() []Lack { return []Lack{NoClass, NoPhone, NoCard} }
 // Lacks lists what each pupil lacks, by id.
 type Lacks map[uint64][]Lack
 
-// ReadLacks examines the pupils [WithoutClass], and the coming pupils of the classes among some groups.
+// ReadLacks returns what the pupils lack. It examines the pupils from [WithoutClass], and the pupils of the classes in
+// groups.
 func ReadLacks(tx *store.ReadTx, today attendance.Day, groups []Coming) (Lacks, error) {
 	pupils, err := WithoutClass(tx, today)
 	if err != nil {
@@ -46,11 +48,11 @@ func ReadLacks(tx *store.ReadTx, today attendance.Day, groups []Coming) (Lacks, 
 
 	hasGate := settings.Gate.IsOn(tx)
 	for _, u := range pupils {
-		isReached, err := hasPhone(tx, u.ID)
+		hasNumber, err := hasPhone(tx, u.ID)
 		if err != nil {
 			return nil, err
 		}
-		if !isReached {
+		if !hasNumber {
 			lacks[u.ID] = append(lacks[u.ID], NoPhone)
 		}
 		if hasGate && !u.HasBadge() {
@@ -76,7 +78,7 @@ func (all Lacks) Count(l Lack) (n int) {
 // DirectoryFilter selects users for [ReadDirectory].
 type DirectoryFilter struct {
 	UserFilter
-	Class uint64 // keeps its present and planned people; 0 for all
+	Class uint64 // keeps the current and planned members and teachers of this class; 0 for all
 	Lack  Lack   // "" for all
 
 	HasID func(user uint64) bool // nil for all
@@ -100,7 +102,8 @@ type Directory struct {
 	Lacks Lacks             // of all users whom the filter keeps, apart from its Lack
 }
 
-// ReadDirectory returns up to limit users after one. The caller must be an administrator.
+// ReadDirectory returns a page of up to limit users, which follows the user with the id after. The caller must be an
+// administrator.
 func ReadDirectory(s *access.Scope, f DirectoryFilter, after uint64, limit int) (Directory, error) {
 	groups, err := Selection{}.Read(s)
 	if err != nil {

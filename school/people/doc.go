@@ -6,6 +6,9 @@
 // A change that exceeds the maximum command size is split into steps, and only the last step uses the request's key.
 // Until that step is decided, a retry resumes where the previous attempt stopped.
 //
-// A change of memberships that may be backdated begins with [CheckPast]. It checks the whole change once, before the
-// first step, so the caller gets one question and no refusal between two steps.
+// A change of memberships may be backdated, and then needs the user's confirmation. It begins with [CheckPast], which
+// checks the whole change before the first step. So the user is asked once, and never between two steps.
+//
+// A group is a class or a department. A promotion moves the pupils of a class to the next class, or lets them graduate,
+// at the end of a school year.
 package people

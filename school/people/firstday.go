@@ -9,18 +9,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ReadBeforeFirstDay returns a group with its coming people, and reports whether its first day is yet to come: it has
-// only planned members, or attendance does not count yet. First is then that day, or attendance.Undecided.
+// ReadBeforeFirstDay lets a teacher see a class's list before its attendance starts. isBefore reports whether the
+// class's first day is yet to come: it has only planned members, or the school's attendance does not count yet. c.First
+// is then that day, or attendance.Undecided. Otherwise c is zero.
 //
-// The caller must see the group, or be about to take charge of it before that day.
+// The caller must be allowed to see the group, or take charge of it by its first day.
 func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool, _ error) {
-	noRight := s.ToView(s.Today().Only()).NeedGroup(group)
+	refusal := s.ToView(s.Today().Only()).NeedGroup(group)
 	charge, err := s.Membership(group, store.Responsible, s.Viewer.ID)
 	if err != nil {
 		return c, false, err
 	}
-	if noRight != nil && !charge.Days.Overlaps(s.Today().Onwards()) {
-		return c, false, noRight
+	if refusal != nil && !charge.Days.Overlaps(s.Today().Onwards()) {
+		return c, false, refusal
 	}
 
 	g, err := s.Group(group)
@@ -36,10 +37,10 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 
 	isBefore = g.Kind == attendance.Class && len(c.Pupils()) > 0 && c.First > s.Today()
 	untilFirst := attendance.DayRange{Since: s.Today(), Until: c.First + 1}
-	if isBefore && (noRight == nil || charge.Days.Overlaps(untilFirst)) {
+	if isBefore && (refusal == nil || charge.Days.Overlaps(untilFirst)) {
 		return c, true, nil
 	}
-	return Coming{}, false, noRight
+	return Coming{}, false, refusal
 }
 
 // OwnBeforeFirstDay returns the present and the planned classes of a teacher whose first day is yet to come.

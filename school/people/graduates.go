@@ -8,11 +8,11 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Graduates are the active pupils whose class has graduated or will, and who have no later class.
+// Graduates are the active pupils whose class has graduated or is planned to graduate, and who have no later class.
 type Graduates struct {
-	Gone   []uint64       // whose last day has passed
-	Coming int            // the number of the others
-	From   attendance.Day // on which all of those have gone
+	Gone   []uint64       // ids of those whose last day has passed
+	Coming int            // number of those whose last day is still to come
+	From   attendance.Day // the day by which all of the Coming have left
 }
 
 // ReadGraduates returns the graduates. It checks no permissions.
@@ -56,7 +56,7 @@ func (g *Graduates) add(s *access.Scope, id uint64, on attendance.Day) error {
 }
 
 // DeactivateGraduates deactivates the graduates whose last day has passed. The caller must be an administrator. After
-// an error some may be deactivated, and a repeated call serves the others.
+// an error, a repeated call deactivates the rest.
 func DeactivateGraduates(ctx context.Context, c *access.Caller) error {
 	var g Graduates
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {

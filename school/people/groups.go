@@ -53,8 +53,8 @@ func (f GroupFilter) keeps(g attendance.Group, fits func(search, name string) bo
 	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || fits(f.Text, g.Name))
 }
 
-// Groups returns up to limit groups that the caller may see, by id after one, and the id
-// after which the list continues, or 0. Without a text, it may return fewer and still continue.
+// Groups returns, by id, up to limit groups that match f and that the caller may see, starting after the id after. next
+// is the id after which the list continues, or 0. Unless f has a text, a page may be short and still have a next one.
 func Groups(s *access.Scope, f GroupFilter, after uint64, limit int) (groups []attendance.Group, next uint64, err error) {
 	page := func(after uint64) ([]attendance.Group, error) { return groupPage(s, after) }
 	keeps := func(g attendance.Group) bool { return f.keeps(g, grade.Fits) }
@@ -115,7 +115,7 @@ func (e Edit) diff(now []uint64) (add, remove []uint64) {
 	return attendance.Minus(e.Add, now), attendance.Minus(e.Remove, attendance.Minus(e.Remove, now))
 }
 
-// allows reports whether a change that was decided could have been this one.
+// allows reports whether this edit could have added and removed these people. It is used to recognize a retry.
 func (e Edit) allows(added, removed []uint64) bool {
 	if e.Whole != nil {
 		return len(attendance.Minus(added, *e.Whole)) == 0 && len(attendance.Minus(removed, *e.Whole)) == len(removed)
@@ -166,8 +166,8 @@ func (c GroupChange) isZero() bool {
 	return c.Name == "" && c.Kind == 0 && c.Members.isZero() && c.Teachers.isZero()
 }
 
-// plan returns the command that makes the change, perhaps too large for one, and the group
-// as it will be.
+// plan returns the command that makes the change, and the group as it will be afterwards. The command may be too large
+// to propose; see split.
 func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.PutGroup, will Group, err error) {
 	b = attendance.PutGroup{GroupID: g.ID, Name: c.Name, Kind: c.Kind}
 	will = ReadGroup(tx, g)
@@ -187,7 +187,8 @@ func (c GroupChange) plan(tx *store.ReadTx, g attendance.Group) (b attendance.Pu
 	return b, will, nil
 }
 
-// checkPeople reports ids that cannot belong to a group in this way.
+// checkPeople returns a problem, under the name field, for each id that names no user. If teachers is set, it also
+// refuses pupils.
 func checkPeople(tx *store.ReadTx, field string, ids []uint64, teachers bool) error {
 	var wrong []invalid.Field
 	for _, id := range ids {
@@ -211,8 +212,8 @@ func checkPeople(tx *store.ReadTx, field string, ids []uint64, teachers bool) er
 // attendance.MaxCommandBytes with the longest ids and a name.
 const MaxCommandIDs = 350
 
-// split divides a command into parts that are small enough. Removals come first, so that no
-// part fills a group that the whole change does not.
+// split divides a command into parts that are small enough. Removals come first, so that the group never exceeds its
+// maximum size between two parts.
 func split(b attendance.PutGroup) (parts []attendance.PutGroup) {
 	for {
 		part := attendance.PutGroup{GroupID: b.GroupID, Name: b.Name, Kind: b.Kind}
@@ -323,13 +324,14 @@ func decidedChange(tx *store.ReadTx, c *access.Caller, key string) (change atten
 	return change, true, nil
 }
 
-// allows reports whether a change that was decided could have been this one.
+// allows reports whether the decided change d could have come from c. If so, a request with the same key is a retry.
+// Otherwise it has reused the key.
 func (c GroupChange) allows(d attendance.GroupChange) bool {
 	return (c.Name == "" || c.Name == d.Group.Name) && (c.Kind == 0 || c.Kind == d.Group.Kind) &&
 		c.Members.allows(d.AddedMembers, d.RemovedMembers) && c.Teachers.allows(d.AddedTeachers, d.RemovedTeachers)
 }
 
-// steps decides the first parts of a change.
+// steps proposes, in order, the parts of a change that precede its last command. key appears only in errors.
 func steps(ctx context.Context, c *access.Caller, key string, parts []attendance.PutGroup) error {
 	for i, part := range parts {
 		if _, err := c.Step(ctx, part); err != nil {
@@ -342,7 +344,8 @@ func steps(ctx context.Context, c *access.Caller, key string, parts []attendance
 	return nil
 }
 
-// partly returns the problem of a change that failed after it had begun.
+// partly returns the problem of a change that failed after some of its commands had succeeded. Unless err is a refusal,
+// the problem tells the client to retry under key.
 func partly(key string, err error) error {
 	if problem.Of(err).IsRefusal() {
 		return problem.NotDone(key, err)

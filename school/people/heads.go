@@ -40,8 +40,10 @@ func eachActive(tx *store.ReadTx, visit func(attendance.User)) error {
 // Handover passes a group from one teacher to another. Either may be 0 for none. Its other teachers stay.
 type Handover struct{ Group, From, To uint64 }
 
-// HandOver makes some handovers, each from [Coming.Since] of its group on. On 28 June, with a promotion on 12 July, the
-// old teacher keeps the class until 11 July. An unknown group or an unfit teacher changes nothing.
+// HandOver passes groups to other teachers. Each handover takes effect on the day by which most of the group's current
+// members have left, or else today; see [Coming.Since]. On 28 June, with a promotion on 12 July, the old teacher keeps
+// the class until 11 July. If a group or a new teacher is unknown, or the teacher is a pupil, it returns an error and
+// changes nothing.
 func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover) error {
 	var joins []attendance.Join
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -92,7 +94,8 @@ func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 	return joins, nil
 }
 
-// leaving returns the command that removes a user from a part of a group, from a day on.
+// leaving returns the command that ends a user's time in a group, as a member or as a teacher, from a day on. That is a
+// Join with an empty range of days.
 func leaving(group, user uint64, part store.Part, day attendance.Day) attendance.Join {
 	return attendance.Join{
 		GroupID: group, Users: []uint64{user}, AsTeachers: part == store.Responsible,
@@ -100,7 +103,8 @@ func leaving(group, user uint64, part store.Part, day attendance.Day) attendance
 	}
 }
 
-// joinAll decides commands that differ in group, first user or part, under keys derived from key.
+// joinAll proposes the commands in order. It derives each idempotency key from key and from the command's group, first
+// user and AsTeachers, so no two commands may agree in all three.
 func joinAll(ctx context.Context, c *access.Caller, key string, joins []attendance.Join) error {
 	for i, b := range joins {
 		_, err := c.Change(ctx, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0], ".", b.AsTeachers), b)

@@ -17,8 +17,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// SetIdentifier adds an identifier, as a person wrote it, to a command. An empty text removes it. If it is invalid,
-// in has the error. A masked one is left to ChangeUser and CreateUser.
+// SetIdentifier parses an identifier as a person wrote it, and adds it to a command. An empty text removes the
+// identifier. An invalid text is recorded as an error of in. A masked value, such as ******7489, is added as it is, and
+// ChangeUser or CreateUser checks it later.
 func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.IdentifierKind, text string) {
 	// Valid with an error: an empty text removes the identifier, and a masked one stays in the command.
 	id, err := attendance.ParseIdentifier(kind, text)
@@ -28,8 +29,9 @@ func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.Identi
 	b.SetIdentifier(id)
 }
 
-// withoutMasked returns a command without the masked card and PIN that an API client has read from a user and sent
-// back. The masked form of any other number is a problem, because it cannot be stored.
+// withoutMasked removes the masked card and PIN from a command. An API client may read a user, whose card appears as
+// ******7489, and send that user back. It returns a problem if a masked value differs from u's, because such a value
+// cannot be stored.
 func withoutMasked(b attendance.PutUser, u attendance.User) (attendance.PutUser, error) {
 	for _, id := range b.Identifiers {
 		if id.IsMasked() && !u.Masked().Has(id) {

@@ -44,6 +44,7 @@ type Departure struct {
 	LastDay attendance.Day
 }
 
+// joins returns the commands that end the person's memberships after LastDay.
 func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 	all, err := s.MembershipsOf(x.User)
 	if err != nil {
@@ -55,7 +56,7 @@ func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 		}
 		b := leaving(m.Group, x.User, m.Part, x.LastDay+1)
 		if b.Since == s.Today() && m.Days.Overlaps(x.LastDay.Only()) {
-			b.Since = x.LastDay // A change as of today would keep the absence that today already has.
+			b.Since = x.LastDay // A change that starts today would keep the absence that today already has.
 			b.KeepsClasses = s.Meta().Level >= attendance.SecondClassLevel
 		}
 		joins = append(joins, b)
@@ -195,8 +196,9 @@ func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error 
 	return err
 }
 
-// FormerGroups returns the groups that a user left last, if all memberships of the user have an end. It omits a class
-// that has moved up since, because that class now consists of other pupils.
+// FormerGroups returns the groups that a user has left most recently, so that a returning user can rejoin them. It
+// returns nil if a membership continues beyond today. It omits a deleted group, and a class that has been promoted
+// since, because that class now consists of other pupils.
 func FormerGroups(s *access.Scope, user uint64) (groups []attendance.Group, _ error) {
 	all, err := Memberships(s.ReadTx, user)
 	if err != nil {

@@ -10,6 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A link is the secret URL at which a pupil's guardians view the pupil's attendance. A pupil has at most one.
+
 // HasLink reports whether a link for the guardians of a pupil was issued.
 func HasLink(tx *store.ReadTx, pupil uint64) (bool, error) {
 	link, _, err := tx.Link(pupil)

@@ -21,7 +21,7 @@ type Membership struct {
 	Archived bool // the group was deleted
 }
 
-// isStay reports whether the user is a member of a class.
+// isStay reports whether the membership is a stay: a period as a member, rather than a teacher, of a class.
 func (m Membership) isStay() bool { return m.Kind == attendance.Class && m.As == MemberRole }
 
 // How a user belongs to a group.

@@ -39,7 +39,7 @@ type Moved struct {
 	Class attendance.Group
 	On    attendance.Day
 	Picked
-	Unplanned []attendance.User // those of the Users who lose a later class or a last day by the move
+	Unplanned []attendance.User // the Users whose planned class or planned last day the move cancels
 }
 
 // plan returns the result that the move will have.
@@ -75,7 +75,7 @@ func (m *Moved) join() attendance.Join {
 	return attendance.Join{GroupID: m.Class.ID, Users: m.IDs(), DayRange: m.On.Onwards()}
 }
 
-// staysOf returns the classes of a pupil, the latest first.
+// staysOf returns a pupil's memberships in classes that still exist, the latest first.
 func staysOf(tx *store.ReadTx, user uint64) ([]Membership, error) {
 	all, err := Memberships(tx, user)
 	if err != nil {
@@ -119,7 +119,7 @@ func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendan
 // Plans contains a pupil's planned changes that a move cancels.
 type Plans struct {
 	Classes []Membership   // that begin after the move
-	LastDay attendance.Day // at school; 0 for none
+	LastDay attendance.Day // the planned last day at school; 0 for none
 }
 
 // IsEmpty reports whether the move cancels nothing.
@@ -152,8 +152,9 @@ func (m *Moved) add(u attendance.User, stays []Membership, today attendance.Day)
 	}
 }
 
-// MovePupils makes a move in one decision. It skips the pupils who are in the class on its day, so they keep their
-// plans, and a repeated call changes nothing. If they have left it again since, the repeated call returns a problem.
+// MovePupils stores a move with one command. It skips the pupils who are already in the class on the move's day, so
+// they keep their planned changes, and a repeated call changes nothing. If the pupils have left the class again in the
+// meantime, a repeated call under the same key returns a problem.
 func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (Moved, error) {
 	if err := CheckPast(ctx, c, key, m); err != nil {
 		return Moved{}, err
@@ -178,7 +179,8 @@ func movePupils(ctx context.Context, c *access.Caller, key string, m Move) (move
 		return moved, err
 	}
 
-	// The decision is that of an earlier request. That may have run at the same time, or have been undone.
+	// An earlier request has used this key. If it ran concurrently, the pupils are in the class now. If they are not,
+	// its move has been undone since, and this call must not report success.
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		again, err := m.plan(s)
 		if err == nil && len(again.Users) > 0 {

@@ -47,7 +47,8 @@ func SetPassword(ctx context.Context, c *access.Caller, key string, user uint64,
 	return c.Change(ctx, key, attendance.SetPassword{UserID: user, PasswordHash: hash})
 }
 
-// npsnPattern matches the national number of a school, which has no field of its own and stands in the letterhead.
+// npsnPattern matches the national number of a school (NPSN). It has no field of its own, so it is searched for in the
+// letterhead.
 var npsnPattern = regexp.MustCompile(`[0-9]{7,}`)
 
 // OwnNames returns the names and numbers of a user and of the school, of which no password may be made.

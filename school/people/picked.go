@@ -64,7 +64,7 @@ func (p Picked) IDs() (ids []uint64) {
 	return ids
 }
 
-// unlisted returns the active ones among some users who are not listed, as a list with the zero group.
+// unlisted returns the active users among users who are not in listed, by name. The result's Group is zero.
 func unlisted(tx *store.ReadTx, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
 	active, err := PickActive(tx, users)
 	if err != nil {

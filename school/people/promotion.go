@@ -16,15 +16,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// recentDays is how long a promotion belongs to the present change of the school year.
+// recentDays is how many days a promotion counts as part of the current transition to a new school year.
 const recentDays = 180
 
-// YearChange is the state of the current transition to a new school year.
+// YearChange is the state of the current transition to a new school year. During it, each class is promoted: its pupils
+// move up to the next class on a given day, as from VIII-A to IX-A, or they graduate.
 type YearChange struct {
-	Classes []attendance.Group // in the order of a school
-	// Recent are the promotions of this change, which can be undone. They omit pupils who left earlier.
+	Classes []attendance.Group // sorted by grade and name
+	// Recent contains the promotions of this transition, which can be undone. They omit pupils who left earlier.
 	Recent []attendance.Promotion
-	// Strays are those of the recent promotions.
+	// Strays are the pupils who joined or left a class after its recent promotion was decided.
 	Strays []Stray
 	// Suggested has the next class of each class that is yet to be promoted, if its name reveals it; 0 if it graduates.
 	Suggested map[uint64]uint64
@@ -81,7 +82,7 @@ func stillPromoted(tx *store.ReadTx, p attendance.Promotion) ([]uint64, error) {
 	return slices.DeleteFunc(members, func(id uint64) bool { return !slices.Contains(p.Users, id) }), nil
 }
 
-// Classes returns all classes in the order of a school.
+// Classes returns all classes, sorted by grade and name.
 func Classes(s *access.Scope) (classes []attendance.Group, err error) {
 	groups, err := s.AllGroups()
 	if err != nil {
@@ -114,9 +115,10 @@ func suggestTargets(classes []attendance.Group) map[uint64]uint64 {
 	return targets
 }
 
-// Promotions promotes classes on one day. A pupil moves up only once per transition to a new school year: a pupil who
-// moves up on another day of that transition stays, unless Again is set. So X-1 may go to XI-1 on 12 July, and XI-1 to
-// XII-1 on 13 July.
+// Promotions is a request to promote some classes on one day.
+//
+// A pupil moves up only once per transition to a new school year. For example, X-1 is promoted to XI-1 on 12 July, and
+// XI-1 to XII-1 on 13 July. The pupils who entered XI-1 on 12 July stay there, unless Again is set.
 type Promotions struct {
 	Targets map[uint64]uint64 // the next class of each class; 0 if it graduates
 	On      attendance.Day
@@ -161,8 +163,8 @@ func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (P
 }
 
 // PromoteClasses promotes several classes, and returns the pupils who stay because they move up on another day. A class
-// without members is an error only if all are. It marks the exceptions as repeaters. After an interruption,
-// [YearChange.Unfinished] has the rest of the request.
+// without members is an error only if all classes are empty. It records the pupils in p.Except as repeating the year.
+// After an interruption, [YearChange.Unfinished] contains the rest of the request.
 func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) (stayed []uint64, err error) {
 	if err := CheckPast(ctx, c, key, p); err != nil {
 		return nil, err
@@ -190,7 +192,7 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 	return stayed, outcome
 }
 
-// readPlan returns the result of plan after all earlier decisions.
+// readPlan runs plan with a strong read.
 func (p Promotions) readPlan(
 	ctx context.Context, c *access.Caller,
 ) (commands []attendance.Promote, stayed []uint64, err error) {
@@ -243,9 +245,11 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 	return commands, stayed, nil
 }
 
-// deactivatedMembers returns the users who are stored as members of the class that b promotes, but do not belong to it.
-// It returns nil if that applies to all members, because a promotion that moves no pupil is refused. A class that b
-// has already emptied does not count as such, so a repeated command is identical to the first.
+// deactivatedMembers returns the deactivated users who are still stored as members of the class that b promotes. The
+// promotion must leave them out.
+//
+// It returns nil if all members are deactivated, because a promotion that moves no pupil is refused. The exception is a
+// class that b has already emptied of its active pupils: a repeated command must be identical to the first.
 func deactivatedMembers(tx *store.ReadTx, b attendance.Promote, earlier []attendance.Promotion) ([]uint64, error) {
 	stored, err := tx.PeopleDuring(b.From, b.On.Only())
 	if err != nil {
@@ -307,8 +311,9 @@ func movesOf(all []Membership) (moves []move) {
 	return moves
 }
 
-// isOtherPromotion reports whether a move takes a pupil up in the same change of the school year as b, on another day.
-// An import leaves no promotion, so the years of the classes count, too. The state machine handles the same day.
+// isOtherPromotion reports whether the move m already takes the pupil up a year in the same transition as b, but on
+// another day. The state machine handles the same day. A move counts if it matches an earlier promotion. It also counts
+// if it leads to a class of a higher year, because an import moves pupils up without storing a promotion.
 func (m move) isOtherPromotion(b attendance.Promote, earlier []attendance.Promotion) bool {
 	isWithin := func(day, days attendance.Day) bool { return m.on.Only().Widen(days).Has(day) }
 	if m.on == b.On || m.from.ID == b.From && m.to.ID == b.To || !isWithin(b.On, recentDays) {
@@ -345,7 +350,8 @@ func UndoPromotion(ctx context.Context, c *access.Caller, key string, from uint6
 	return err
 }
 
-// UndoPromotions undoes the last promotion of several classes. A class without one is an error only if all are.
+// UndoPromotions undoes the last promotion of several classes. A class without a promotion is an error only if that
+// applies to all classes.
 func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes []uint64) error {
 	if err := CheckPast(ctx, c, key, Undos(classes)); err != nil {
 		return err

@@ -10,11 +10,12 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// repeaters stores the pupils who stay behind on purpose, each with the day of the promotion. A stored promotion cannot
-// distinguish them from pupils who joined the class after it was decided.
+// repeaters stores the pupils who repeat the year on purpose, each with the day of the promotion that they miss.
+// Without it, they would look like pupils who were forgotten because they joined the class after its promotion was
+// decided; see [Stray].
 var repeaters = items.Plain[map[uint64]attendance.Day]("repeaters")
 
-// MarkRepeaters records that some strays repeat the year. It skips all other users.
+// MarkRepeaters records that some users repeat the year. It skips each user who is not a [Stray] that stays behind.
 func MarkRepeaters(ctx context.Context, c *access.Caller, users []uint64) error {
 	marks := make(map[uint64]attendance.Day)
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {

@@ -16,15 +16,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A guardians' link and a printed card are secrets: the link shows a pupil's attendance, and the card checks its holder
+// in. Staff see them when they print them, and can still use them after they have left the school. So this file records
+// who has seen these secrets, and replaces them for a whole group.
+
 var errUnrecorded = problem.New(problem.CodeNoLeader,
 	"Links and cards are shown only while the cluster can record that. Try again when it has a quorum.")
 
-// RecordShown writes to the audit trail that the caller is shown some links or cards of a group. secrets has them by
-// user. After an error they must not be shown: a secret outlives the caller's permission, so each reader has to be
-// known.
+// RecordShown writes to the audit trail that the caller is about to see some links or cards of a group. secrets
+// contains them by user id. After an error, they must not be shown.
 //
-// A session or an API token has one event a day for the same secrets. A teacher who opens the slips at 07:00 and prints
-// them at 13:00 has one event, and needs no quorum at 13:00. A link that is replaced at 10:00 causes a second event.
+// The same secrets cause one event per day and per session or API token. A teacher who views the links at 07:00 and
+// prints them at 13:00 causes one event, and needs no quorum at 13:00. If a link is replaced at 10:00, the second view
+// causes a second event.
 func RecordShown(
 	ctx context.Context, c *access.Caller, kind attendance.PrintedSecret, group uint64, secrets map[uint64]string,
 ) error {
@@ -95,8 +99,8 @@ func hasSecret(tx *store.ReadTx, kind attendance.PrintedSecret, u attendance.Use
 	return HasLink(tx, u.ID)
 }
 
-// ReplaceAll replaces all links or all printed cards of [ReadHolders], or none, and returns the ids of the holders.
-// Under the same key it does so once.
+// ReplaceAll atomically replaces the links or the printed cards of all people from [ReadHolders], and returns their
+// ids. A retry under the same key replaces nothing again.
 func ReplaceAll(
 	ctx context.Context, c *access.Caller, random io.Reader, key string, kind attendance.PrintedSecret, group uint64,
 ) ([]uint64, error) {
@@ -122,8 +126,9 @@ func ReplaceAll(
 	return b.Users, err
 }
 
-// ClassesKnownTo returns the classes whose links and cards a user may have seen. For an administrator these are all.
-// For a teacher they are the present classes of the pupils whom she has had: after VII A has moved up, that is VIII A.
+// ClassesKnownTo returns the classes whose links and cards a user may have seen. For an administrator, these are all
+// classes. For a teacher, they are the current classes of the pupils whom she has had: after VII A has been promoted,
+// that is VIII A.
 func ClassesKnownTo(s *access.Scope, u attendance.User) ([]attendance.Group, error) {
 	classes, err := Classes(s)
 	if err != nil || u.Role == attendance.Admin {

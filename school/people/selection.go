@@ -13,17 +13,18 @@ import (
 // Selection selects the people for whom cards or links are made and printed.
 type Selection struct {
 	Group uint64                 // 0 for all groups
-	User  uint64                 // one present or planned member of Group; 0 for its list
+	User  uint64                 // only this current or planned member of Group; 0 for all members
 	Keeps func(user uint64) bool // narrows the lists; nil keeps all
 
-	// Picked narrows the lists to an administrator's choice; nil keeps all. Those who are in no list follow in one with
-	// the zero group.
+	// Picked contains the ids of the people whom an administrator has chosen; nil keeps all. Chosen people who are in
+	// none of the selected groups are returned in a last list, whose Group is zero.
 	Picked []uint64
 }
 
-// Read returns the selected people by group. An administrator gets the [Coming] people, and can also narrow one group
-// to its present members. Other callers get the present members, because their permissions depend on the present class.
-// The caller checks the permission for the group.
+// Read returns the selected people by group, and lists each person only once. An administrator gets the [Coming]
+// people. If both Group and Keeps are set, an administrator also gets the current members who will leave the group.
+// Other callers get the current members, because their permissions depend on the current class. Read does not check the
+// permission for the group.
 func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
 	groups, err := sel.groups(s)
 	if err != nil {

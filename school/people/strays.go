@@ -13,8 +13,10 @@ import (
 )
 
 // Stray is a pupil who joined or left a class after its promotion was decided. A promotion moves the members that the
-// class has when it is decided. A pupil who joins afterwards stays behind, like one who repeats the year. A pupil who
-// is taken out of the class afterwards still enters the next one.
+// class has when it is decided.
+//
+// For example, on 20 June the promotion of VII A is planned for 12 July. A pupil who joins VII A on 25 June stays
+// behind in it, like one who repeats the year. A pupil who is taken out of VII A on 25 June still enters VIII A.
 type Stray struct {
 	attendance.User
 	Promotion attendance.Promotion
@@ -57,7 +59,7 @@ func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 	return all, nil
 }
 
-// RecentStrays returns the strays of the present change of the school year.
+// RecentStrays returns the strays of the current transition to a new school year.
 func RecentStrays(s *access.Scope) ([]Stray, error) { return Strays(s.ReadTx, s.Today()-recentDays+1) }
 
 func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, is bool, _ error) {
@@ -74,7 +76,8 @@ func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, 
 		return stray, false, err
 	}
 
-	created, _ := tx.Params().Zone.Day(from.CreatedAt) // A class that moves up on this day has no day before.
+	// A class that is created on the day of its promotion has no members the day before.
+	created, _ := tx.Params().Zone.Day(from.CreatedAt)
 	stays := slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() })
 	isBehind := slices.ContainsFunc(stays, func(m Membership) bool {
 		return m.ID == p.From && m.Has(p.On-1) && m.Has(p.On)
@@ -85,8 +88,8 @@ func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, 
 	return Stray{User: u, Promotion: p, From: from, HasLeft: hasLeft}, isBehind || hasLeft, nil
 }
 
-// Settlement contains the ids of strays who are to follow their class. Those who stay behind move up with it, and those
-// who have left it lose the next class. Other users are skipped.
+// Settlement contains the ids of the strays to repair. Those who would stay behind move up with their class. Those who
+// have left their class are removed from the next class. Other users are skipped.
 type Settlement []uint64
 
 func (users Settlement) plan(s *access.Scope) ([]attendance.Body, error) {
@@ -133,7 +136,8 @@ func SettleStrays(ctx context.Context, c *access.Caller, key string, users Settl
 	return nil
 }
 
-// settle returns the commands for some strays. A promotion is repeated for them, so that its undo includes them.
+// settle returns the commands that repair some strays. For those who stay behind, it repeats the promotion rather than
+// moving them, so that an undo of the promotion includes them.
 func settle(tx *store.ReadTx, strays []Stray) (commands []attendance.Body, _ error) {
 	for _, class := range groupBy(strays, func(s Stray) uint64 { return s.Promotion.From }) {
 		p := class[0].Promotion

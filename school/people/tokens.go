@@ -16,8 +16,8 @@ import (
 // MaxTokenGroups bounds the groups of a device token, so that the command fits.
 const MaxTokenGroups = 100
 
-// Tokens returns up to limit device tokens by id after one, and the id after which the
-// list continues, or 0.
+// Tokens returns, by id, up to limit tokens that follow the id after. next is the id after which the list continues, or
+// 0.
 func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token, next uint64, err error) {
 	return filtered(
 		func(after uint64) ([]attendance.Token, error) { return tx.Tokens(after, store.MaxPage) },
@@ -88,13 +88,14 @@ func tokenScope(in *input.Body) attendance.TokenScope {
 	return scope
 }
 
-// Names of the sources of a machine's direction.
+// Names of the two ways in which an attendance machine's check-ins get their direction (in or out): from the person's
+// schedule, or from a button on the machine.
 const (
 	bySchedule = "schedule"
 	byButton   = "button"
 )
 
-// Direction returns what decides the direction of a machine's lines; "" for another device.
+// Direction returns "schedule" or "button" for the token of an attendance machine, and "" for any other token.
 func Direction(t attendance.Token) string {
 	switch {
 	case t.Scope != attendance.MachineScope:
@@ -131,9 +132,10 @@ func (p *People) newSecret(b attendance.PutToken) (secret string, hash [32]byte,
 	return access.NewDeviceSecret(p.Rand)
 }
 
-// CreateToken creates a device token, or an API token of the caller. Without groups a device acts for everyone. The
-// secret is a pairing code if the scope needs one, and "" for a machine or if an earlier
-// request under the key created the token.
+// CreateToken creates a device token, or an API token of the caller. A device without groups acts for everyone.
+//
+// For a scope that needs pairing, secret is the pairing code. It is "" for an attendance machine, which is identified
+// by its serial number. It is also "" for a retry under the same key, because only the secret's hash is stored.
 func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, b attendance.PutToken) (
 	t attendance.Token, secret string, err error,
 ) {

@@ -23,8 +23,9 @@ type People struct {
 	Hash func(ctx context.Context, password string) (string, error)
 }
 
-// filtered returns up to limit items that a filter keeps, in the order of their ids, and
-// the id after which the list continues, or 0. Unless it is a search, it may return fewer and still continue.
+// filtered reads items with page, in the order of their ids, and returns up to limit items that keeps accepts. next is
+// the id after which the list continues, or 0. Unless isSearch is set, it stops after input.MaxPages pages, so the
+// result may be short although next is set.
 func filtered[T any](
 	page func(after uint64) ([]T, error), keeps func(T) bool, id func(T) uint64, after uint64, limit int,
 	isSearch bool,
@@ -94,9 +95,9 @@ func (f UserFilter) check(s *access.Scope) error {
 	return s.NeedGroup(f.Group)
 }
 
-// Users returns up to limit users whom the caller may see, by id after one, and the id
-// after which the list continues, or 0. Without a text, it may return fewer and still continue.
-// The users are as [access.Scope.Shown] returns them.
+// Users returns, by id, up to limit users who match f and whom the caller may see, starting after the id after. next is
+// the id after which the list continues, or 0. Unless f has a text, a page may be short and still have a next one. The
+// users are masked as by [access.Scope.Shown].
 func Users(s *access.Scope, f UserFilter, after uint64, limit int) (users []attendance.User, next uint64, err error) {
 	if err := f.check(s); err != nil {
 		return nil, 0, err
@@ -121,7 +122,8 @@ func shownPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, 
 	return page, nil
 }
 
-// userPage returns a full page of visible users, or only those whom the indexes have for a filter.
+// userPage returns up to store.MaxPage visible users that follow the id after. It uses an index for the filter's group
+// or identifier if it can, but does not apply the rest of the filter.
 func userPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, error) {
 	var ids []uint64
 	switch group := f.Group; {
