@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Topics on which each node publishes a number of check-ins in its queue.
+// Topics on which each node publishes how many check-ins in its queue are waiting, and how many are set aside.
 const (
 	WaitingTopic  = "outbox"
 	setAsideTopic = "set_aside" // unknown to 0.2.0
@@ -44,14 +44,15 @@ type Monitor struct {
 	cfg Config
 
 	mu    sync.Mutex
-	last  Reasons   // the latest ones of the queues
-	ended time.Time // when they were first seen to be gone; zero while they hold
+	last  Reasons   // the last reasons from ofQueues; kept until this node has caught up
+	ended time.Time // when ofQueues first returned no reason; zero while it returns one
 }
 
 // New returns a monitor. The other nodes count this one as away until Run is called.
 func New(c Config) *Monitor { return &Monitor{cfg: c} }
 
-// Run publishes this node's queue, and notes reasons that hold while nothing asks for them, until ctx ends.
+// Run publishes the size of this node's queue until ctx ends. It also calls Reasons regularly, so that the monitor
+// notices a backlog even while no request asks.
 func (m *Monitor) Run(ctx context.Context) {
 	for {
 		depth := m.cfg.Depth()
@@ -70,14 +71,15 @@ func (m *Monitor) publish(topic string, count uint64) {
 	}
 }
 
-// Reasons returns why check-ins may be missing from a read that begins now. Call it before the read: afterwards a queue
-// may be empty whose check-ins the read has missed.
+// Reasons returns why check-ins may be missing from a read that begins now. Call it before the read. Otherwise a queue
+// could be emptied between the read and the call, and its check-ins would be missing without a reason.
 func (m *Monitor) Reasons() Reasons {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	status := m.cfg.Node.Status()
 
-	// The decisions that have emptied a queue reach this node a moment later.
+	// The decisions that have emptied a queue reach this node a moment later. So the queues' reasons are kept until the
+	// state is known to be newer than the time at which they ended.
 	switch present := m.ofQueues(status); {
 	case present != 0:
 		m.last, m.ended = present, time.Time{}

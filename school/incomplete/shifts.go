@@ -7,8 +7,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ShiftIndex lists the days from or to which the pending time corrections would move records. For a correction without
-// a proposed time, it lists the days to which the records may belong; see possibleDays.
+// If the cluster's clock was wrong, check-ins have wrong times until a person accepts a time correction (an
+// attendance.Shift). For example, a clock that is one day behind stores Tuesday's check-ins under Monday, so the
+// attendance of both days is unreliable. This file finds such days.
+
+// ShiftIndex lists the days from or to which the pending time corrections would move records. If the amount of a
+// correction is unknown, it lists the days to which the records may belong; see possibleDays.
 //
 // The zero value is ready for use. It is not safe for concurrent use.
 type ShiftIndex struct {
@@ -117,8 +121,9 @@ func scanShifts(tx *store.ReadTx, shifts ...attendance.Shift) (*shiftScan, error
 // maxDaysBeforeStep bounds possibleDays for a clock that was years behind.
 const maxDaysBeforeStep = 7
 
-// possibleDays returns the days to which the records of a correction without a proposed time may belong. They end with
-// the day of the clock step that created the correction. The range is empty for all other corrections.
+// possibleDays returns the days to which the records of a correction with an unknown amount (By is 0) may belong. They
+// end with the day of the clock step, or jump, that created the correction. The range is empty for all other
+// corrections.
 //
 // On Tuesday a PC starts with Monday 15:20, stores some check-ins and restarts. Its clock is then set to Tuesday 06:50.
 // Those check-ins may belong to Monday or Tuesday, but not to Wednesday.
@@ -162,7 +167,8 @@ func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
 
 func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
 	times := []attendance.Millis{tap.At, tap.At + by}
-	// A check-in that the wrong clock sent to review gets either its corrected time of receipt or its device's time.
+	// A check-in with a device's own time may be under review because of the wrong clock. After the correction, it gets
+	// either its corrected time of receipt (Claim) or the device's time.
 	if tap.OwnTime && (tap.Reason == attendance.ClockSuspect || tap.Reason == attendance.TooOld) {
 		times = []attendance.Millis{tap.At, tap.Claim + by, min(tap.ClientTime, tap.Claim+by)}
 	}

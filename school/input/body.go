@@ -40,8 +40,8 @@ func NewBody(fields map[string]any) (*Body, error) {
 	return b, nil
 }
 
-// ParseBody returns the object that a text is. readErr is the error of reading the text. Done reports it, and also a
-// text that is no object.
+// ParseBody parses text as a JSON object. readErr is the error, if any, from reading the text. Done reports that error,
+// and also reports a text that is not an object.
 func ParseBody(text []byte, readErr error) *Body {
 	b := &Body{err: readErr}
 	if readErr == nil {
@@ -87,7 +87,7 @@ func (b *Body) parse(text []byte) error {
 	return nil
 }
 
-// cutValue splits valid JSON after the value, or the name of a field, with which it begins.
+// cutValue splits valid JSON after its first value or field name. rest begins with the delimiter that follows.
 func cutValue(text []byte) (value, rest []byte) {
 	depth, quoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -108,7 +108,7 @@ func cutValue(text []byte) (value, rest []byte) {
 	return text, nil
 }
 
-// unquote returns the string that a JSON value is; ok is false if it is none.
+// unquote decodes a JSON string. ok is false for any other JSON value.
 func unquote(value []byte) (s string, ok bool) {
 	if value[0] != '"' {
 		return "", false
@@ -146,7 +146,7 @@ func (b *Body) Check(err error) {
 	}
 }
 
-// Require records a missing field unless present.
+// Require records that a field is missing, unless present is true or the field already has an error.
 func (b *Body) Require(field string, present bool) {
 	if !present && !b.IsWrong(field) {
 		b.Wrong(field, invalid.Missing)
@@ -176,7 +176,7 @@ func (b *Body) Has(field string) bool {
 // Drop removes a field, so that Done ignores it.
 func (b *Body) Drop(field string) { delete(b.raw, field) }
 
-// Raw returns a field as it is. null counts as absent.
+// Raw returns the JSON text of a field, and marks the field as read. null counts as absent.
 func (b *Body) Raw(field string) (json.RawMessage, bool) {
 	v, ok := b.raw[field]
 	if ok {
@@ -275,8 +275,8 @@ func (b *Body) IDs(field string, maxItems int) (ids []uint64, ok bool) {
 	return slices.Compact(ids), items != nil
 }
 
-// Objects calls read with each of the up to maxItems objects in a list, which is from Raw. It records the fields in the
-// errors of read under their path, as in "sessions[0].start".
+// Objects calls read for each object in list, which is a field's value from Raw with at most maxItems items. It records
+// the invalid fields that read reports under their full path, as in "sessions[0].start".
 func (b *Body) Objects(field string, list json.RawMessage, maxItems int, read func(*Body) error) {
 	for i, text := range b.items(field, list, maxItems) {
 		var item Body

@@ -202,7 +202,7 @@ func (p *Problem) Error() string { return string(p.Code) + ": " + p.Detail }
 // Unwrap returns the cause.
 func (p *Problem) Unwrap() error { return p.Cause }
 
-// Because returns the problem with its cause.
+// Because sets the problem's cause, and returns p. It modifies p, so it must not be called on a shared problem.
 func (p *Problem) Because(err error) *Problem {
 	p.Cause = err
 	return p
@@ -295,7 +295,7 @@ var known = []Known{
 	{store.ErrNotFound, CodeNotFound, "It does not exist."},
 	{store.ErrClosed, CodeClosing, ""},
 	{store.ErrCorrupt, CodeStorage, detailOther},
-	// Code for which time matters reports what is certain before this.
+	// Code that needs to tell the client whether anything was stored handles a timeout itself. These are the fallbacks.
 	{context.DeadlineExceeded, CodeOverloaded, "The request took too long. Try again in a moment."},
 	{context.Canceled, CodeOverloaded, "The request took too long. Try again in a moment."},
 }
@@ -317,7 +317,8 @@ func Of(err error) *Problem {
 	return New(CodeInternal, "Look up the request id in the log of this node.").Because(err)
 }
 
-// ErrTimeUnknown keeps a device from taking a time that is in doubt. The device keeps its check-ins, and tries again.
+// ErrTimeUnknown is the response to a device that asks for the time while this server's clock is in doubt. The device
+// keeps its check-ins, and tries again.
 var ErrTimeUnknown = New(CodeNotReady, "The time of this server is unknown. An administrator has to set its clock.")
 
 // NotDone returns the problem of a change that was not made, or may not have been, with

@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file converts between the parameters and their values.
+// This file converts between the fields of attendance.Params and the [Value] that a form shows. Each set function
+// reports whether the typed value is valid.
 
 func getSchool(v *Values) Value { return Value{Text: v.School} }
 
@@ -19,7 +20,8 @@ func setSchool(v *Values, to Value) bool {
 
 func getZone(v *Values) Value { return Value{Text: v.Zone.Name} }
 
-// setZone runs only for another name. The offsets of the present zone stay, because they have placed records into days.
+// setZone is called only if the name has changed. An unchanged zone keeps its stored UTC offsets, because those have
+// determined the days of existing records.
 func setZone(v *Values, to Value) bool {
 	if to.Text == "" || to.Text == "Local" { // These load UTC and the zone of this machine.
 		return false
@@ -40,7 +42,8 @@ func getCountsFrom(v *Values) Value {
 	return Value{Text: text}
 }
 
-// setCountsFrom removes the date for an empty text. An undecided school then keeps waiting.
+// setCountsFrom sets the first day on which attendance counts. An empty text removes the date, so that all days count.
+// A school that has not decided on its first day yet stays undecided.
 func setCountsFrom(v *Values, to Value) bool {
 	if to.Text == "" {
 		if v.CountsFrom != attendance.Undecided {
@@ -73,7 +76,8 @@ func setCoordinateDays(v *Values, to Value) bool {
 	return setLimit(&v.CoordinateDays, to, attendance.MaxCoordinateDays)
 }
 
-// limit has no text while data is held, so that only a number that was typed counts as a choice.
+// limit returns the value of a retention limit. While old data is held (see IsHeld), the field is empty, so that only a
+// number that the administrator has typed counts as a choice.
 func (v *Values) limit(n uint32) Value {
 	if v.IsHeld {
 		return Value{Unit: "unlimited"}
@@ -112,7 +116,8 @@ var Units = []Unit{{"day", attendance.DayMillis}, {"hour", 3_600_000}, {"minute"
 
 var seconds = Unit{"second", 1_000}
 
-// duration returns the row of a parameter. Its value has the largest unit that leaves no remainder.
+// duration returns the Setting for a duration in attendance.Params. It is shown in the largest unit that leaves no
+// remainder.
 func duration(name string, field func(*Values) *attendance.Millis) Setting {
 	get := func(v *Values) Value {
 		m := *field(v)

@@ -27,8 +27,9 @@ func (v Value) IsYes() bool { return v == YesOrNo(true) }
 type Values struct {
 	attendance.Params
 
-	// IsHeld is set while old data is kept without a limit. The section Retention then has no values, and takes either
-	// all or none.
+	// IsHeld is set while the deletion of old data is suspended, because the school was upgraded from a release that
+	// kept everything, and has not chosen its limits yet. The settings of the section Retention are then empty, and a
+	// change must fill in either all of them or none.
 	IsHeld bool
 
 	on  []Switch
@@ -51,7 +52,8 @@ func Read(tx *store.ReadTx, now attendance.Millis) (Values, error) {
 	return v, nil
 }
 
-// AwaitsChoice reports whether old data is held, or will be when the command level rises.
+// AwaitsChoice reports whether the school has yet to choose how long to keep old data; see [Values.IsHeld]. It is also
+// true during the upgrade that will suspend the deletion.
 func AwaitsChoice(tx *store.ReadTx) (bool, error) {
 	isOld, err := tx.PredatesRetention()
 	if err != nil {
@@ -63,8 +65,9 @@ func AwaitsChoice(tx *store.ReadTx) (bool, error) {
 // Of returns the value of a setting.
 func (v Values) Of(s Setting) Value { return s.get(&v) }
 
-// With returns the settings with some others, by name, or a problem with all invalid ones. A value that equals the
-// present one leaves a default unset, so that the change works at every command level.
+// With returns the settings with the typed values applied, or a problem that lists all invalid values. typed is indexed
+// by the setting's name. A value that equals the current one is skipped. So a default stays unset in the parameters,
+// and older nodes can still decode the command.
 func (v Values) With(typed map[string]Value) (Values, error) {
 	isChoice := func(s Setting) bool { return s.Section == Retention && typed[s.Name].Text != "" }
 	next := v
@@ -114,8 +117,8 @@ func (v Values) Changes(next Values) (all []Change) {
 	return all
 }
 
-// Commands returns the commands that lead to next. The parameters come last: a form that is sent again after a failure
-// then still matches the stored ones.
+// Commands returns the commands that change the settings from v to next. The command for the parameters comes last. If
+// an earlier command fails, the form can be sent again, because it still matches the stored parameters.
 func (v Values) Commands(next Values) (all []attendance.Body) {
 	hasParams := false
 	for _, c := range v.Changes(next) {
