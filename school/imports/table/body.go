@@ -13,21 +13,25 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file learns what the rows of a table look like, so that the finder can tell a row from a total or a signature.
+// For example, if the rows have 10-digit numbers in column B, then a further line with such a number in column B is a
+// row, even if its name cell contains "Kepala" (head), which is a word of signatures.
+
 // shape is a bit set of the formats of keys. A key is a value that distinguishes rows, such as a number or a date.
 // Titles and signatures have no key, and a total's key is a count or a sum.
 type shape uint32
 
 // Bit n, from 3, is a number or a date with n digits.
 const (
-	address shape = 1 << iota // of email
+	address shape = 1 << iota // an email address
 	login                     // a word in lower case
 	small                     // a number of one or two digits
 
 	numeric = ^(address | login | small)
-	long    = ^shape(1<<5-1) | address // too long for a count of people
+	long    = ^shape(1<<5-1) | address // an email address, or five or more digits: never a count of people
 )
 
-// shapeOf returns the shape of a value, or 0 if it is no key.
+// shapeOf returns the shape of a value, or 0 if the value is not a key.
 func shapeOf(text string) shape {
 	if text == "" || len(text) > maxQuote {
 		return 0
@@ -56,12 +60,12 @@ func shapeOf(text string) shape {
 // body describes what a table's rows look like, to distinguish them from the other lines below a header.
 type body struct {
 	header header
-	known  []profile // the columns with a field, from the left
-	titles map[string]bool
-	err    error // of all further rows
+	known  []profile       // the columns with a field, from the left
+	titles map[string]bool // the Key of each column title
+	err    error           // if set, every further row gets this error
 
 	rows   int
-	number int // the running number of the last row
+	number int // the running number (1, 2, 3, …) of the last row
 }
 
 // profile summarizes the values of a column.
@@ -84,13 +88,13 @@ func newBody(h header) *body {
 	return b
 }
 
-// within returns the known columns that a line reaches.
+// within returns the known columns up to the last cell of a line.
 func (b *body) within(l Line) []profile {
 	n, _ := slices.BinarySearchFunc(b.known, len(l.Cells), func(p profile, n int) int { return p.index - n })
 	return b.known[:n]
 }
 
-// learn notes the values of a row.
+// learn adds the values of a row to the profiles of the columns.
 func (b *body) learn(l Line) {
 	b.rows++
 	for i, p := range b.within(l) {
@@ -111,7 +115,8 @@ func amount(text string) float64 {
 	return 0
 }
 
-// counter returns the first column if it has no field, as "No." has none, or else -1.
+// counter returns the index of the column that may contain running numbers, or -1. That is the header's first column,
+// such as "No.", provided that it has no field.
 func (b *body) counter() int {
 	if len(b.header.columns) == 0 || b.header.columns[0].Field != "" {
 		return -1
@@ -119,13 +124,14 @@ func (b *body) counter() int {
 	return b.header.columns[0].Index
 }
 
-// runningNumber returns the number of a line in the first column, or 0.
+// runningNumber returns the running number of a line, or 0.
 func (b *body) runningNumber(l Line) int {
 	n, _ := index(strings.TrimSuffix(l.Cell(b.counter()).Text, "."))
 	return n
 }
 
-// values returns the number of known columns in which a line has a value of its own.
+// values returns the number of known columns in which a line has a value. It omits values that a merged cell repeats
+// from the line above.
 func (b *body) values(l Line) int {
 	return count(b.within(l), func(p profile) bool { return isOwn(l.Cells[p.index]) })
 }
@@ -135,14 +141,15 @@ func (b *body) hasKey(l Line, shapes shape) bool {
 	return slices.ContainsFunc(b.within(l), func(p profile) bool { return shapeOf(l.Cells[p.index].Text)&shapes != 0 })
 }
 
-// sharesKey reports whether a line has one of these shapes in a column where a row has it, too.
+// sharesKey reports whether a line has one of these shapes in a column in which an earlier row has the same shape.
 func (b *body) sharesKey(l Line, shapes shape) bool {
 	return slices.ContainsFunc(b.within(l), func(p profile) bool {
 		return shapeOf(l.Cells[p.index].Text)&p.shapes&shapes != 0
 	})
 }
 
-// hasOwnKey reports whether a line has a key like those of the rows that is neither their count nor their sum.
+// hasOwnKey reports whether a line has a key that is shaped like the keys of the earlier rows, and that is not a total.
+// A number may be a total if it is at most the number of rows, or equals the sum of its column.
 func (b *body) hasOwnKey(l Line) bool {
 	return slices.ContainsFunc(b.within(l), func(p profile) bool {
 		text := l.Cells[p.index].Text
@@ -173,7 +180,7 @@ func (b *body) hasCount(l Line) bool {
 // isMargin reports whether a column lies to the left of all known ones.
 func (b *body) isMargin(column int) bool { return len(b.known) > 0 && column < b.known[0].index }
 
-// covers reports whether a merged cell covers several columns with a title.
+// covers reports whether c, a merged cell that begins in the given column, spans at least two columns of the header.
 func (b *body) covers(column int, c Cell) bool {
 	columns := b.header.columns
 	i, _ := slices.BinarySearchFunc(columns, column, func(c Column, n int) int { return cmp.Compare(c.Index, n) })

@@ -58,10 +58,10 @@ func trim(s string) string {
 	})
 }
 
-// invisible has the marks that come with text from web pages and chats: zero width, and direction.
+// invisible contains the zero-width and direction marks that come with text copied from web pages and chats.
 const invisible = "\u200b\u200e\u200f\u202a\u202c\u2060\ufeff"
 
-// textCell returns a cell of a text file. Exports write ="0012" to keep the zeros.
+// textCell returns the cell for a text. It removes the formula ="0012", which exports write to keep leading zeros.
 func textCell(s string) Cell {
 	s = trim(s)
 	if len(s) >= 3 && strings.HasPrefix(s, `="`) && strings.IndexByte(s[2:], '"') == len(s)-3 {

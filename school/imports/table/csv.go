@@ -76,7 +76,7 @@ type csvReader struct {
 	text      string // what is left
 	separator byte
 	line      int // lines read
-	reread    int // bytes that were read in vain, beyond the line of a stray mark
+	reread    int // bytes that must be parsed again because of stray quotation marks
 	cells     []Cell
 }
 
@@ -161,7 +161,8 @@ func (r *csvReader) skipSpaces(s string) string {
 	return s
 }
 
-// split appends the fields of one line. It keeps a stray mark as a character, and stops behind the limit of columns.
+// split appends the fields of one line to cells. It keeps a stray quotation mark as a character, and stops once there
+// are more than maxColumns cells.
 func (r *csvReader) split(cells []Cell, line string) []Cell {
 	for len(cells) <= maxColumns {
 		field, rest, ok := r.field(line)
@@ -178,8 +179,13 @@ func (r *csvReader) split(cells []Cell, line string) []Cell {
 	return cells
 }
 
-// joinsRecords reports whether two stray marks have made one record of several. Its first line and a further one then
-// have the same number of fields, and a key in the same column. The lines of an address do not.
+// joinsRecords reports whether two stray quotation marks have joined several lines into one record, as they do here:
+//
+//	1001,"Budi,7A
+//	1002,Sari",7A
+//
+// The first line and a later line then have the same number of fields, and a key of the same shape in the same column.
+// A real multi-line value, such as a postal address, does not pass this test.
 func (r *csvReader) joinsRecords(record string) bool {
 	first, rest, _ := strings.Cut(record, "\n")
 	if rest == "" {

@@ -18,6 +18,12 @@
 // [SheetRules] let the caller state that a sheet has no header. [Scan] reads the bare lines of a file.
 // [Decode] returns the text of a file that is not a table.
 //
+// # Terms
+//
+// A line is any row of a sheet, or any record of a text file. A [Row] is a line that contains data. A header is the
+// one to three lines with the column titles. A field is the caller's name for the meaning of a column, and a known
+// column is one that has a field. A key is a value that tells rows apart, such as a pupil's number or a date.
+//
 // # Formats
 //
 // The format is detected from the content: XLSX, HTML or delimited text. Other formats are rejected with an error

@@ -6,34 +6,47 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file classifies the lines of a sheet from top to bottom. A school's list rarely consists of a header and rows
+// alone:
+//
+//	DAFTAR SISWA              a title
+//	No  NIS   Nama            the header, which begins a table
+//	1   1001  Budi            a row
+//	KELAS VII B               a heading, which begins another table with the same columns
+//	1   1002  Sari            a row
+//	Jumlah: 2                 a total
+//	Mengetahui, Kepala ...    a signature
+//
+// Some lines can be classified only by what follows them. The finder holds such lines until the next row or header.
+
 const (
 	maxAbove   = 100 // lines with content above the first header of a sheet
-	maxBetween = 12  // titles of a table that follows another
-	maxHeld    = 500 // cells of a line above the first header
+	maxBetween = 12  // held lines between two tables
+	maxHeld    = 500 // cells that are kept of each line above the first header
 )
 
 // finder finds the tables of a sheet, or of some of its columns.
 type finder struct {
 	*reader
 	name    string
-	offset  int // the column of the sheet in which its lines begin
+	offset  int // index of the first sheet column that this finder sees
 	tables  []*Table
 	skipped []Skip
 
-	queue    []Line       // A line is classified once its possible header lines, and one row, have arrived.
+	queue    []Line       // lookahead: enough lines for the longest header and one row
 	expected int          // number of the next line, if there is no gap
-	held     []held       // the lines since the last row
-	block    invalid.Code // the totals, signatures or notes that have begun since the last row, or ""
+	held     []held       // the unclassified lines since the last row
+	block    invalid.Code // whether totals, signatures or notes have begun since the last row; else ""
 
 	body  *body   // of the last table; nil before the first header
-	known Columns // of the last table, those with a field
+	known Columns // the last table's columns that have a field, followed by those with only Keep
 
 	noHeader bool   // see SheetRules
-	nearest  *Table // the line above the first header that is most like one
+	nearest  *Table // the line that most resembles a header, until a header is found
 	score    []int  // of nearest
 
 	tried int   // lines that noteLateHeader has examined
-	late  error // the header is below more than maxAbove lines
+	late  error // set if the first header is below more than maxAbove lines
 
 	sides  []*finder // for tables that stand side by side; they receive all lines
 	isSide bool
@@ -42,7 +55,7 @@ type finder struct {
 // held is a line whose classification is pending. It is a title if a header follows.
 type held struct {
 	Line
-	why invalid.Code // the reason to skip it otherwise; "" if it is a row
+	why invalid.Code // why the line is skipped if no header follows; "" if it is then a row
 }
 
 func (f *finder) add(l Line) {
@@ -52,7 +65,8 @@ func (f *finder) add(l Line) {
 	}
 }
 
-// noteLateHeader looks for a header that sorting has moved far down. Only lines without a key are worth the time.
+// noteLateHeader sets f.late if l is a header. Sorting a whole sheet can move its header far down. To save time, it
+// examines only lines without a key.
 func (f *finder) noteLateHeader(l Line) {
 	isKey := func(c Cell) bool { return shapeOf(c.Text)&(numeric|address) != 0 }
 	if f.late != nil || f.tried > maxAbove || slices.ContainsFunc(l.Cells, isKey) {
@@ -100,13 +114,13 @@ func (f *finder) step() {
 		f.noteNearest(l)
 		f.held = append(f.held, held{excerpt(l), invalid.Title})
 	default:
-		f.judge(l)
+		f.classify(l)
 	}
 	f.expected = f.queue[used-1].next()
 	f.queue = slices.Delete(f.queue, 0, used)
 }
 
-// hasKey reports whether a line has a key, and so is no header.
+// hasKey reports whether a line has a key, and therefore cannot be a header.
 func (f *finder) hasKey(l Line) bool {
 	for i, side := range f.sides {
 		if side.hasKey(f.cut(l, i)) {
@@ -116,7 +130,7 @@ func (f *finder) hasKey(l Line) bool {
 	return f.body != nil && (f.body.hasKey(l, numeric|address) || f.body.sharesKey(l, small))
 }
 
-// excerpt bounds the memory of a line.
+// excerpt returns a shortened copy of a line, to bound the memory of held lines.
 func excerpt(l Line) Line {
 	l.Cells = slices.Clone(l.Cells[:min(len(l.Cells), maxHeld)])
 	for i, c := range l.Cells {
@@ -125,8 +139,8 @@ func excerpt(l Line) Line {
 	return l
 }
 
-// judge classifies a line below a header. The cases are ordered from the most to the least certain.
-func (f *finder) judge(l Line) {
+// classify decides what a line below a header is. The cases are ordered from the most to the least certain.
+func (f *finder) classify(l Line) {
 	b := f.body
 	switch {
 	case isNumbering(l) && !b.sharesKey(l, small):
@@ -181,7 +195,7 @@ func (f *finder) hold(l Line, why invalid.Code) {
 	f.release(max(0, len(f.held)-maxBetween))
 }
 
-// release takes the first n held lines for what they are without a header below.
+// release classifies the first n held lines, given that no header follows them. Each becomes a row or is skipped.
 func (f *finder) release(n int) {
 	for _, h := range f.held[:n] {
 		if h.why == "" {
@@ -204,7 +218,8 @@ func (f *finder) takeTitles(n int) (titles []string) {
 	return titles
 }
 
-// startTable begins the table below the header at the start of the queue, unless that repeats the last one.
+// startTable begins a table with the header at the start of the queue. If the header merely repeats the previous one,
+// as at a page break, the previous table continues.
 func (f *finder) startTable(h header) {
 	l := f.queue[0]
 	f.block = ""
@@ -247,7 +262,8 @@ func (f *finder) startTable(h header) {
 
 func mayBeTitle(h held) bool { return slices.ContainsFunc(h.Cells, hasLetter) }
 
-// takeStrays removes the held lines that are like the first row below a header. Sorting moves a header among its rows.
+// takeStrays removes and returns the held lines that resemble the first row below the header h. Such lines are rows
+// that ended up above the header when the whole sheet was sorted.
 func (f *finder) takeStrays(h header) (strays []Line) {
 	b := newBody(h)
 	var first Line
@@ -282,7 +298,8 @@ func (f *finder) addTable(t *Table) {
 	f.columns += len(t.Columns)
 }
 
-// isOtherHeader reports whether a line is a header that Schema.IsHeader has refused. Half of its cells are titles.
+// isOtherHeader reports whether a line looks like a header, although Schema.IsHeader has refused it. That is the case
+// if at least two of its cells, and at least half of them, are column titles.
 func (f *finder) isOtherHeader(l Line) bool {
 	if f.body.hasKey(l, numeric|address) || f.body.runningNumber(l) > 0 || !f.hasTitle(l) {
 		return false
@@ -294,7 +311,8 @@ func (f *finder) isOtherHeader(l Line) bool {
 	return titles >= 2 && 2*titles >= count(l.Cells, isOwn)
 }
 
-// startOther handles a header that lacks a column. The lines below it must not be read by the last header.
+// startOther handles a line for which isOtherHeader is true. A line with a word such as "Jumlah" (total) begins the
+// totals. Otherwise all further rows of the table get an error, because their columns may differ from its header.
 func (f *finder) startOther(l Line) {
 	if slices.ContainsFunc(l.Cells, func(c Cell) bool { return isSum(c.Text) }) {
 		f.startBlock(l, invalid.Total)
@@ -321,6 +339,7 @@ func (f *finder) addRow(l Line) {
 	f.keep(l)
 }
 
+// startSection begins a table that has these headings and the columns of the last table.
 func (f *finder) startSection(headings []string) {
 	last := f.tables[len(f.tables)-1]
 	if len(last.Rows) == 0 { // The first heading stands directly below the header.

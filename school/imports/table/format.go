@@ -11,7 +11,7 @@ import (
 
 // otherFormat is an unsupported file format. It is detected only so that the error can name it.
 type otherFormat struct {
-	mark string
+	mark string // identifies the format; each list below says where it is looked for
 	code invalid.Code
 	name string // the same in all languages; "" if the code needs none
 }
@@ -25,7 +25,7 @@ func (f otherFormat) err() error {
 
 const oldExcel = "Excel 97-2003 (.xls)"
 
-// signatures are marked by the first bytes of the file.
+// signatures are the formats whose mark is at the start of the file.
 var signatures = []otherFormat{
 	{"%PDF-", invalid.NoTable, "PDF"},
 	{`{\rtf`, invalid.NoTable, "RTF"},
@@ -48,7 +48,7 @@ var signatures = []otherFormat{
 	{"\x00\x00\xfe\xff", invalid.Encoding, ""},
 }
 
-// streams are marked by the name of a stream in a compound file, the container of Office before 2007.
+// streams are the formats whose mark is the name of a stream in a compound file, the container of Office before 2007.
 var streams = []otherFormat{
 	{"EncryptedPackage", invalid.Protected, ""},
 	{"WordDocument", invalid.NoTable, "Word"},
@@ -56,7 +56,7 @@ var streams = []otherFormat{
 	{"", invalid.OtherFormat, oldExcel},
 }
 
-// archives are marked by the start of a name in a ZIP file.
+// archives are the formats whose mark begins the name of an entry in a ZIP file.
 var archives = []otherFormat{
 	{"xl/workbook.bin", invalid.OtherFormat, "Excel Binary (.xlsb)"},
 	{"word/", invalid.NoTable, "Word"},
@@ -68,7 +68,7 @@ var archives = []otherFormat{
 	{"", invalid.Archive, "ZIP"},
 }
 
-// markups are marked by a text near the start of a file that begins with a tag.
+// markups are the XML formats, whose mark occurs near the start of the file.
 var markups = []otherFormat{
 	{"<workbook", invalid.OtherFormat, "XML Spreadsheet 2003"},
 	{":workbook ", invalid.OtherFormat, "XML Spreadsheet 2003"},

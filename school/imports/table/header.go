@@ -5,11 +5,19 @@ import (
 	"strings"
 )
 
+// This file recognizes headers, which may span up to three lines. In this header, the columns get the titles "Nama",
+// "Data Ayah Nama" and "Data Ayah HP":
+//
+//	Nama | Data Ayah |
+//	     | Nama      | HP
+//
+// "Data Ayah" (father's data) is an upper title. "Nama" and "HP" (mobile phone) are its lower titles.
+
 const maxHeaderRows = 3
 
 // header is the header of a table.
 type header struct {
-	rows    int // 0 if there is none
+	rows    int // number of lines; 0 if no header was found
 	width   int // see Line
 	columns Columns
 }
@@ -38,11 +46,13 @@ func (r *reader) findHeader(lines []Line) header {
 	return header{}
 }
 
-// isColon reports whether a cell follows a label, as in "Nama | : | Budi".
+// isColon reports whether a cell begins with a colon. Its line then has a label and a value, as in "Nama | : | Budi",
+// and is not a header.
 func isColon(c Cell) bool { return strings.HasPrefix(c.Text, ":") }
 
-// continuesHeader reports whether a line has the lower titles for the lines above it. Merged cells show that. A file
-// without them has empty cells in their place.
+// continuesHeader reports whether l contains the lower titles of the header that begins with the lines above. A title
+// that is merged across both lines proves it. Without merged cells, the decision depends on which cells are empty and
+// which are known titles.
 func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 	switch {
 	case l.Number != above[len(above)-1].next() || isNumbering(l) || count(above[0].Cells, hasText) < 2:
@@ -61,8 +71,8 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 		return true
 	}
 
-	standsAlone := false // a known title has nothing below it
-	hasLower := false    // a title has a known title or a hint below it
+	standsAlone := false // a known upper title has an empty cell below it
+	hasLower := false    // an upper title has a known title or a hint below it
 	for i, c := range upper {
 		lower := l.Cell(c.Index).Text
 		spans := l.Cell(c.Index+1).Text != "" && (i+1 == len(upper) || upper[i+1].Index > c.Index+1)
@@ -71,7 +81,7 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 			standsAlone = standsAlone || c.Field != ""
 		case r.explains(lower, c):
 			hasLower = true
-		case c.Field != "" && !spans: // It is a value.
+		case c.Field != "" && !spans: // The lower cell is a value, so l is a row.
 			return false
 		}
 	}
@@ -87,8 +97,9 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 	return standsAlone || hasRepeatedField(own) && !r.IsHeader(upper)
 }
 
-// hasOnlyTitles reports whether a line between a header and its rows has unknown titles, such as "PEG ID" below
-// "NUPTK". It has no key and no digit, nothing in the first column, and no name where the rows have theirs.
+// hasOnlyTitles reports whether l, the line below the header h, consists of further titles that the caller need not
+// know, such as "PEG ID" below "NUPTK". Such a line has no key, no digit, nothing in the first column, and no name in
+// the column where the rows below have their names.
 func (r *reader) hasOnlyTitles(h header, l Line, below []Line) bool {
 	isValue := func(c Cell) bool { return shapeOf(c.Text) != 0 || strings.ContainsFunc(c.Text, isDigit) }
 	if len(h.columns) == 0 || isOwn(l.Cell(h.columns[0].Index)) || !slices.ContainsFunc(l.Cells, hasLetter) ||
@@ -168,8 +179,9 @@ func (r *reader) parseHeader(lines []Line) header {
 	return h
 }
 
-// titlesAt returns the titles of a column from the top, and whether it shares an upper one with a neighbour. An upper
-// title reaches to the right while there are titles below and none beside it. groups has that state.
+// titlesAt returns the titles of a column from top to bottom, and reports whether the column shares an upper title with
+// a neighbour. An upper title extends to the right across empty cells, as long as those have a lower title. The caller
+// passes the columns from left to right, and groups carries each line's current upper title between the calls.
 func titlesAt(lines []Line, column int, groups []string) (titles []string, isShared bool) {
 	hasLower := func(row, column int) bool {
 		return slices.ContainsFunc(lines[row+1:], func(l Line) bool { return isOwn(l.Cell(column)) })

@@ -30,7 +30,8 @@ type htmlReader struct {
 	hasTable      bool
 }
 
-// scanHTML reads a web page. Exports often state a wrong charset, so a statement counts only against a guess.
+// scanHTML reads a web page. Exports often declare a wrong charset, so the declaration is ignored if the content is
+// valid UTF-8. Otherwise a charset that this package cannot decode is an error.
 func (s *scanner) scanHTML(text string, isUTF8 bool) error {
 	if m := statedCharset.FindStringSubmatch(head(text)); m != nil && !isUTF8 && !knownCharset.MatchString(m[1]) {
 		return refuse(invalid.Encoding)
@@ -38,7 +39,7 @@ func (s *scanner) scanHTML(text string, isUTF8 bool) error {
 	r := htmlReader{scanner: s, line: Line{Number: 1}}
 	z := html.NewTokenizer(strings.NewReader(text))
 	z.SetMaxBuf(maxToken)
-	isCode := false // the next text is not shown
+	isCode := false // the next text is inside a style, script or title element
 	for {
 		var err error
 		switch kind := z.Next(); kind {

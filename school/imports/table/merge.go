@@ -28,8 +28,8 @@ func (s *scanner) addRange(to *merges, m merge) error {
 	return nil
 }
 
-// emitMerged emits a line as a spreadsheet shows it. The first column of a range repeats its value in each line that
-// has content of its own, and its other columns are empty.
+// emitMerged applies the merged ranges to a line, and emits it. The first column of a range repeats the range's value
+// in each of its lines, and its other columns are empty. A line that contains only repeated values is dropped.
 func (s *scanner) emitMerged(all *merges, l Line) error {
 	for ; len(all.waiting) > 0 && all.waiting[0].top <= l.Number; all.waiting = all.waiting[1:] {
 		m := all.waiting[0]
@@ -69,7 +69,7 @@ func extend(cells []Cell, length int) []Cell {
 
 func hasText(c Cell) bool { return c.Text != "" }
 
-// isOwn reports whether a cell has content that it does not repeat from the line above.
+// isOwn reports whether a cell has its own content, rather than a value that a merged range repeats from above.
 func isOwn(c Cell) bool { return c.Text != "" && !c.Merged }
 
 func count[T any](items []T, counts func(T) bool) (n int) {

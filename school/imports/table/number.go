@@ -9,6 +9,10 @@ import (
 	"time"
 )
 
+// This file converts the numbers that a workbook stores into text, according to the cell's format. For example, the
+// stored number 46251 is the date 2026-08-17 under the format "dd/mm/yyyy", and 99001017 is 0099001017 under the format
+// "0000000000".
+
 // precision is the number of digits that a spreadsheet keeps.
 const precision = 15
 
@@ -16,8 +20,8 @@ const precision = 15
 type numberFormat struct {
 	kind     Kind   // Number, Date or Clock
 	elapsed  bool   // the hours of a Clock go beyond a day
-	percent  bool   // the value is shown in hundredths
-	pattern  []rune // of the whole part: literal characters, zeroDigit and anyDigit
+	percent  bool   // the value is shown as a percentage
+	pattern  []rune // for the digits before the decimal point: literals, zeroDigit and anyDigit
 	decimals int    // shown even if they are zero
 }
 
@@ -56,7 +60,7 @@ func builtinFormat(id int) *numberFormat {
 // formatToken matches a quoted text, a bracket, a character with its escape, a word, or any other character.
 var formatToken = regexp.MustCompile(`(?is)"[^"]*"|\[[^\]]*\]|[\\_*].|general|am/pm|e[+-]|.`)
 
-// parseFormat parses the first section of a format code, which is that of positive numbers.
+// parseFormat parses the first section of a format code, which applies to positive numbers.
 func parseFormat(code string) *numberFormat {
 	if len(code) > 255 { // the limit of Excel
 		return general
@@ -73,7 +77,7 @@ func parseFormat(code string) *numberFormat {
 		case strings.HasPrefix(lower, "[h") || lower == "[m]" || lower == "[mm]":
 			return elapsedFormat
 		case strings.HasPrefix(token, "[<") || strings.HasPrefix(token, "[>") || lower == "e+" || lower == "e-":
-			symbols += "," // Conditions and exponents are dress, like separators of thousands.
+			symbols += "," // As with separators of thousands, the pattern is then ignored.
 		case token[0] == '[' || token[0] == '_' || token[0] == '*' || lower == "am/pm":
 		case token == "0" && isDecimal:
 			f.decimals++
@@ -140,7 +144,8 @@ func plain(value float64) string {
 	return strconv.FormatFloat(rounded, 'f', -1, 64)
 }
 
-// fill writes digits into the pattern, from the right. The first place takes all that are left.
+// fill writes digits into the pattern, aligned to the right. The leftmost place takes any surplus digits. For example,
+// the pattern 00.00.000 turns 2627001 into 26.27.001.
 func (f *numberFormat) fill(digits string) string {
 	places := count(f.pattern, func(r rune) bool { return r < 0 })
 	if places == 0 {

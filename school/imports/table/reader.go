@@ -90,7 +90,8 @@ func (r *reader) endSheet() error {
 	return r.checkLimits()
 }
 
-// ask returns the result of Schema.Field for a text that may be a title.
+// ask returns the cached result of Schema.Field for a text. It returns "" for a text that is too long or purely
+// numeric.
 func (r *reader) ask(text string) string {
 	if len(text) > maxTitle || strings.Trim(text, "0123456789-/.,: ") == "" {
 		return ""
@@ -119,7 +120,8 @@ func (r *reader) isTitle(c Cell) bool { return r.fieldOf(c.Text) != "" }
 
 func (r *reader) hasTitle(l Line) bool { return slices.ContainsFunc(l.Cells, r.isTitle) }
 
-// noteNearest keeps the line with the most known titles, and among equals the first that has the most words.
+// noteNearest updates f.nearest, the line that most resembles a header. That is the line with the most known titles
+// and, among equals, the first with the most cells that contain letters. The lines below it supply its samples.
 func (f *finder) noteNearest(l Line) {
 	score := []int{count(l.Cells, f.isTitle), count(l.Cells, hasLetter)}
 	if score[1] < 2 || slices.ContainsFunc(l.Cells, isColon) {
@@ -133,7 +135,7 @@ func (f *finder) noteNearest(l Line) {
 	f.nearest = &Table{Sheet: l.Sheet, Line: l.Number, Columns: f.parseHeader([]Line{l}).columns}
 }
 
-// sample adds the values of a line to the samples of the columns. The line begins in the column offset.
+// sample adds the values of a line to the samples of the columns. offset is the sheet column of the line's first cell.
 func sample(columns Columns, l Line, offset int) {
 	for i := range columns {
 		c := &columns[i]

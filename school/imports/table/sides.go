@@ -6,11 +6,18 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file handles tables that stand side by side, as on a sheet that prints two classes on one page:
+//
+//	No | NIS | Nama | No | NIS | Nama
+//
+// Each of these tables is called a side. A side gets its own finder, which sees only that side's columns.
+
 // maxSides bounds the tables that stand side by side.
 const maxSides = 60
 
-// starts returns the first column of each of the tables that share a header, or nil if it has only one. Each begins
-// with the same title: the first one of the header, or else the first known one, if only one table has running numbers.
+// starts returns the first column of each side of a header, or nil if the header belongs to a single table. All sides
+// begin with the same title. It tries the header's first title, and then its first known title, because only the
+// leftmost side may have a "No" column.
 func (r *reader) starts(columns Columns) []int {
 	known := slices.IndexFunc(columns, func(c Column) bool { return c.Field != "" })
 	if known < 0 {
@@ -22,8 +29,7 @@ func (r *reader) starts(columns Columns) []int {
 	return r.startsAt(columns, known)
 }
 
-// startsAt returns the first column of each table in a shared header, if they all begin with the title of the column
-// first.
+// startsAt is like starts, but splits the header wherever the title of columns[first] occurs again.
 func (r *reader) startsAt(columns Columns, first int) []int {
 	var parts []Columns
 	key, from := Key(columns[first].Title), 0
@@ -47,8 +53,9 @@ func (r *reader) startsAt(columns Columns, first int) []int {
 	return starts
 }
 
-// isOwnTable reports whether some columns are a table beside those on their left. A running number or an empty column
-// sets them apart. Without one, a field that only they have may be meant for both.
+// isOwnTable reports whether the columns in part form a separate table from the columns on their left. A column of
+// running numbers or an empty column between them shows that they do. Without such a gap, an extra field in part may
+// apply to both, as "Kelas" does in "NIS | Nama | NIS | Nama | Kelas".
 func (r *reader) isOwnTable(part, left Columns) bool {
 	isApart := part[0].Field == "" || part[0].Index > left[len(left)-1].Index+1
 	switch {
@@ -70,8 +77,8 @@ func (c Columns) fields() (all []string) {
 	return all
 }
 
-// arrangeSides starts a finder for each of several tables below a header, and ends them at a header that reaches
-// across them.
+// arrangeSides starts a finder for each side of the header h. It ends the current sides if h does not fit their
+// columns.
 func (f *finder) arrangeSides(h header) {
 	if h.rows == 0 || f.isSide {
 		return

@@ -12,16 +12,17 @@ import (
 // Schema describes the tables that a caller looks for.
 type Schema struct {
 	// Field returns the meaning of a title: a name of the caller's choice, Ignore, or "" if the title is unknown. It is
-	// also called for other cells, to find further headers. In a header of two rows it is asked for both titles
-	// together ("Data Ayah Nama"), and if that is unknown, for the lower one. A column that is known only by its lower
-	// title yields to another one with the same field.
+	// also called for other cells, to find further headers. For a header of two lines, it is called with both titles
+	// together ("Data Ayah Nama"), and if that is unknown, with the lower title. A column that is known only by its
+	// lower title loses its field if another column has the same field.
 	Field func(title string) string
 	// IsHeader reports whether a table with these columns can be read.
 	IsHeader func(Columns) bool
 	// Adjust may change the Field of a table's columns before its rows are read. It may be nil.
 	Adjust func(*Table)
-	// FitsRelative reports whether these columns, if a header repeats them, may be about a person's relative.
-	// They are then a table of their own only if something sets them apart. It may be nil.
+	// FitsRelative reports whether these columns may describe a relative, as a second "Nama | NIK" may describe a
+	// pupil's father. Such columns form a separate table only if they repeat all fields of the table on their left, and
+	// an empty column or running numbers set them apart. It may be nil.
 	FitsRelative func(Columns) bool
 	// MaxRows limits the rows of all tables together. 0 means the limit of the package.
 	MaxRows int
@@ -83,10 +84,10 @@ type File struct {
 	Tables  []*Table
 	Skipped []Skip  // in the order of the file
 	Sheets  []Sheet // all tabs of a workbook; nil for other formats
-	// Nearest is set if there is no table. It has the columns of the line that is most like a header, and no rows.
-	// It is nil for a file without content.
+	// Nearest is set if there is no table. It has the columns of the line that most resembles a header, and no rows. It
+	// is nil for a file without content.
 	Nearest *Table
-	// Unread contains the line that is most like a header for each sheet with content and without a table.
+	// Unread contains a table like Nearest for each sheet that has content but no table.
 	Unread []*Table
 }
 
@@ -105,7 +106,7 @@ type Column struct {
 	Index   int      // from 0
 	Title   string   // on one line; in a header of two rows, both titles
 	Field   string   // "" if the column is ignored
-	Keep    bool     // Schema.Adjust sets it to get the texts of an ignored column; they do not make a line a row
+	Keep    bool     // set by Schema.Adjust to keep an ignored column's cells; they alone never make a row
 	Samples []string // its first different values, at most three, shortened
 }
 
@@ -160,7 +161,7 @@ type Skip struct {
 	Why   invalid.Code // its text has no arguments
 }
 
-// Read returns the tables of a file. A file without a table is no error: File.Nearest shows what its header lacks.
+// Read returns the tables of a file. A file without a table is not an error: File.Nearest shows what its header lacks.
 func Read(content []byte, schema Schema) (*File, error) {
 	schema.MaxRows = cmp.Or(schema.MaxRows, MaxRows)
 	r := &reader{Schema: schema, fields: make(map[string]string)}

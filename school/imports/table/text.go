@@ -56,8 +56,8 @@ func decode(content []byte) string {
 	return b.String()
 }
 
-// utf16Order returns the byte order of UTF-16, or nil for other content. Without a mark, the zero bytes of ASCII
-// characters show it.
+// utf16Order returns the byte order of UTF-16 content, or nil for other content. Without a byte order mark, the
+// position of the zero bytes in ASCII characters shows the order.
 func utf16Order(content []byte) binary.ByteOrder {
 	switch {
 	case bytes.HasPrefix(content, []byte("\xff\xfe")):
@@ -111,8 +111,8 @@ func fromUTF16(content []byte, order binary.ByteOrder) string {
 	return b.String()
 }
 
-// isWindows1252 reports whether a line is plausible in Windows-1252. Any bytes can be decoded that way, but those of
-// DOS, the Macintosh, other scripts and damaged UTF-8 yield characters that no name has.
+// isWindows1252 reports whether a line is plausible in Windows-1252. Any bytes can be decoded that way, but text in
+// another encoding, or damaged UTF-8, then yields characters that do not occur in names.
 func isWindows1252(line string) bool {
 	var previous rune
 	accented := 0 // letters in a row

@@ -7,7 +7,8 @@ import (
 	"unicode"
 )
 
-// This file has the words by which lines that are no rows are recognized, in Indonesian and English.
+// This file recognizes the lines that are not rows by their Indonesian or English words: headings ("Kelas VII A"),
+// signatures ("Mengetahui, Kepala Sekolah"), notes ("Catatan:") and totals ("Jumlah siswa: 36").
 
 // phrase returns a pattern for the start of a text, in any case.
 func phrase(alternatives ...string) *regexp.Regexp {
@@ -28,10 +29,10 @@ var (
 		`(approved|prepared|signed|acknowledged) by`,
 	)
 	signature = phrase(
-		// An office, without a name behind a colon.
+		// A job title, such as "Kepala Sekolah". If a colon follows, the line is a label instead.
 		`(pl[th]\.? |a\.n\.? )?(kepala|wakil kepala|waka|kepsek|wali ?kelas|guru (kelas|mapel|mata|bk|piket))\b[^:]*$`,
 		`(operator|ketua|pengawas|tata usaha|principal|head ?(master|teacher)|(homeroom|class) teacher)\b[^:]*$`,
-		// The number below a name, and the dots in place of one.
+		// The employee number below the signer's name, or a dotted line in place of the name.
 		`(nip|nuptk|niy|nbm|nrp|nik|nipy|nipppk)[\s.:\d…_-]*$`, `[(\s]*([._-]{4,}|…)[\s._…)-]*$`,
 		// A place and a date.
 		`[\pL .…]+,[\s.…_]*(\d{1,2}[\s/-]+)?(\pL+|\d{1,2})?[\s.…_/-]+(19|20)[\d.…]{2,}(\n|$)`,
@@ -46,7 +47,7 @@ var (
 // maxPhrases bounds the cells of a line of signatures or notes.
 const maxPhrases = 6
 
-// texts returns the starts of the first cells with content. It returns more than maxPhrases only if the line has more.
+// texts returns the first maxQuote bytes of each cell with its own content. It stops after maxPhrases+1 cells.
 func texts(l Line) (all []string) {
 	for _, c := range l.Cells {
 		if isOwn(c) && len(all) <= maxPhrases {
@@ -68,7 +69,8 @@ func isApproval(l Line) bool { return slices.ContainsFunc(texts(l), approval.Mat
 
 func isNote(l Line) bool { return note.MatchString(texts(l)[0]) }
 
-// Words of the labels of totals.
+// These words make up the label of a total. sumWords mean "total", partWords mean "male" or "female", and fillWords may
+// accompany either.
 var (
 	sumWords  = strings.Fields("jumlah jml jmlh total totals subtotal rekap rekapitulasi")
 	partWords = strings.Fields("laki lakilaki perempuan pria wanita putra putri l p lk pr male female boys girls")
@@ -98,7 +100,7 @@ func isLabel(text string) bool {
 
 func isGrade(word string) bool { return strings.Trim(word, "ivx") == "" }
 
-// isSum reports whether a text is a label of a whole.
+// isSum reports whether a text labels an overall total, such as "Jumlah siswa", rather than the count of one sex.
 func isSum(text string) bool {
 	return slices.ContainsFunc(words(text), func(word string) bool { return slices.Contains(sumWords, word) }) &&
 		isLabel(text)
@@ -106,8 +108,8 @@ func isSum(text string) bool {
 
 func hasLetter(c Cell) bool { return !c.Merged && strings.ContainsFunc(c.Text, unicode.IsLetter) }
 
-// isTotal reports whether a line is a total. A person may have the name of a label, but also has a key, or a running
-// number without a count.
+// isTotal reports whether a line is a total. A name can look like a label: "Putri" means "girls", and is also a common
+// name. A person's line differs in that it has a key, or a running number and no count.
 func (b *body) isTotal(l Line) bool {
 	first := slices.IndexFunc(l.Cells, hasLetter)
 	if first < 0 || b.rows == 0 && b.values(l) > 1 || !isLabel(l.Cells[first].Text) || b.hasOwnKey(l) {

@@ -16,17 +16,18 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// workbook reads an XLSX file.
+// workbook reads an XLSX file, which is a ZIP archive of XML files called parts. Most text cells contain only an index
+// into one list of shared texts.
 type workbook struct {
 	*scanner
 	parts    map[string]*zip.File // by name in lower case
 	buffer   *bufio.Reader        // for one part at a time
-	unpacked uint64
+	unpacked uint64               // total size of the parts that were read
 
-	is1904  bool
+	is1904  bool            // dates count days from 1904 instead of 1900
 	formats []*numberFormat // by style
 	texts   strings.Builder // all shared texts
-	ends    []uint32        // of each shared text
+	ends    []uint32        // offset in texts at which each shared text ends
 }
 
 // relation is a reference from one part to another.
@@ -205,7 +206,7 @@ func (w *workbook) readSheetList(part string) (ids []string, err error) {
 
 func isTrue(attribute string) bool { return attribute == "1" || attribute == "true" }
 
-// shorten returns a copy of at most size bytes and an ellipsis, which keeps no longer text in memory.
+// shorten cuts s to size bytes plus an ellipsis. It returns a copy, so that the longer original can be freed.
 func shorten(s string, size int) string {
 	return strings.Clone(strings.ToValidUTF8(input.Shorten(s, size), string(utf8.RuneError)))
 }
@@ -242,7 +243,7 @@ func (w *workbook) readStyles(part string) error {
 	})
 }
 
-// index parses a small number without a sign.
+// index parses an unsigned decimal number of at most nine digits.
 func index[T string | []byte](text T) (n int, ok bool) {
 	if len(text) == 0 || len(text) > 9 {
 		return 0, false
