@@ -22,8 +22,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// maxInFlight is the number of people that are decided at a time: enough to share log entries, few enough to leave
-// room for check-ins.
+// This file carries out a plan (plan.go) by proposing commands. It stores the users and their guardians, changes their
+// groups, and finally deactivates the users who are missing from the file.
+
+// maxInFlight is the number of rows whose commands are proposed concurrently: enough to share Raft log entries, and few
+// enough to leave room for check-ins.
 const maxInFlight = 16
 
 // maxHashing is the number of passwords that are hashed at a time. A sign-in waits for at most one of them.
@@ -40,8 +43,8 @@ type run struct {
 	until    time.Time     // no command begins after it; zero for never
 	changed  atomic.Bool   // a command has taken effect
 
-	ignoresSheets bool             // the file has sheets that are not read
-	impact        classlist.Impact // of the plan
+	ignoresSheets bool             // the file has unread sheets that the user has not left out
+	impact        classlist.Impact // what the plan changes on past days
 }
 
 func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
@@ -66,7 +69,8 @@ func (r *run) makePlan(ctx context.Context, entries []entry) error {
 func (r *run) apply(ctx context.Context, report *Report) error {
 	var first, last []*work
 	for _, w := range r.rows {
-		if w.ID == r.caller.User.ID && w.put.Role != 0 { // the import ends with the caller's role
+		// A change of the caller's own role comes last, because it ends the permission to import.
+		if w.ID == r.caller.User.ID && w.put.Role != 0 {
 			last = append(last, w)
 		} else {
 			first = append(first, w)
@@ -114,7 +118,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 		report.KeptActive = len(r.missing)
 		return nil
 	}
-	// The groups first: the next run looks only at active users.
+	// The users leave their groups first. If the job stops in between, its next run finds only users who are active.
 	if err := r.move(ctx, r.missing, report); err != nil {
 		return err
 	}
@@ -128,8 +132,8 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 	return err
 }
 
-// each calls f for the rows that are not refused, several at a time. An error that a retry cannot help refuses the
-// row. After any other no call begins, and those that have begun continue, so that their outcome is known.
+// each calls f for the rows that are not refused, several at a time. If f returns a refusal, only that row is refused.
+// After any other error, no further call begins. The running calls finish, so that their outcome is known.
 func each(ctx context.Context, rows []*work, f func(context.Context, *work) error) error {
 	group, going := errgroup.WithContext(ctx)
 	group.SetLimit(maxInFlight)
@@ -155,7 +159,8 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 	return group.Wait()
 }
 
-// refusal returns the problem of an error, and reports whether it concerns only some rows, and a retry cannot help.
+// refusal converts err to a problem. It reports true if the error concerns only the rows of one command, and a retry
+// cannot help.
 func refusal(err error) (p *problem.Problem, refused bool) {
 	if err == nil || errors.Is(err, access.ErrNoRights) {
 		return nil, false
@@ -164,7 +169,7 @@ func refusal(err error) (p *problem.Problem, refused bool) {
 	return p, p.IsRefusal()
 }
 
-// step decides a command, except in a dry run, and returns the id in its outcome.
+// step proposes a command and returns the id in its outcome. It does nothing in a dry run.
 func (r *run) step(ctx context.Context, body attendance.Body) (uint64, error) {
 	if r.DryRun {
 		return 0, nil
@@ -199,7 +204,7 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 	return nil
 }
 
-// put decides the command of a row, and returns the id of a new user.
+// put proposes the PutUser command of a row, and returns the id if it creates a user.
 func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 	if w.key == "" || r.DryRun {
 		return r.step(ctx, w.put)
@@ -214,8 +219,8 @@ func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 }
 
 // move changes the memberships of the rows that are not refused, and creates the groups that they need. Users join
-// before they leave: the command that joins a class also leaves the old one, so a pupil always has exactly one.
-// Second classes follow, which that command would leave, too.
+// before they leave: the command that joins a class also leaves the old class, so a pupil is never without one. Second
+// classes are added after the joins, which would otherwise end them.
 func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 	byMove := make(map[move][]*work)
 	for _, w := range rows {
@@ -285,7 +290,8 @@ func (m move) command(users []uint64, on attendance.Day) attendance.Body {
 	}
 }
 
-// stay returns the days in the group from the day of the move on.
+// stay returns the days that a user spends in the group, starting with the day of the move. The range is empty if the
+// user leaves.
 func (m move) stay(on attendance.Day) attendance.DayRange {
 	if m.leave {
 		return attendance.DayRange{Since: on, Until: on}
@@ -311,8 +317,9 @@ func importKey(text string) string {
 	return fmt.Sprintf("import.%x", sum[:16])
 }
 
-// createOnce creates a user or a group under an idempotency key, and returns its id. If the key was used before,
-// isUnchanged reports whether the earlier result still serves. After a deletion or a new name, it creates another one.
+// createOnce creates a user or a group under an idempotency key, and returns its id. If the key was used before, it
+// returns the earlier id, provided that isUnchanged reports true. If the earlier user or group was deleted or renamed
+// since, it creates another one.
 func (r *run) createOnce(
 	ctx context.Context, key string, b attendance.Body, isUnchanged func(*access.Scope, uint64) (bool, error),
 ) (uint64, error) {

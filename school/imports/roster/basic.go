@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file implements the basic import, which accepts only a fixed set of columns and runs within its HTTP request.
+// The package comment lists its rules.
+
 // Limits of a basic import.
 const (
 	MaxBasicBytes = 2 << 20
@@ -60,8 +63,8 @@ type BasicRow struct {
 	Reason string `json:"reason,omitempty"`
 }
 
-// RunBasic runs a basic import while the caller waits. It begins no change after 20 s. If it stops after a change, the
-// report says why; before the first one the reason is the error.
+// RunBasic runs a basic import while the caller waits. It begins no change after 20 seconds. If it stops early after it
+// has changed something, the report contains the reason. If it stops before any change, it returns an error.
 func (m *Importer) RunBasic(ctx context.Context, c *access.Caller, content []byte, dryRun bool) (BasicReport, error) {
 	r := m.newRun(c, func(int, int) {})
 	r.Options = Options{DryRun: dryRun, basic: true}
@@ -138,8 +141,8 @@ func basicField(title string) string {
 	return ""
 }
 
-// parseBasic reads the entries of a basic import. Its report has no warnings and no skipped lines, so both refuse a
-// row.
+// parseBasic reads the entries of a basic import. A BasicReport cannot show warnings or skipped lines, so each of those
+// becomes a refused row.
 func parseBasic(content []byte) (entries []entry, err error) {
 	file, err := table.Read(content, table.Schema{
 		Field: basicField, IsHeader: func(c table.Columns) bool { return c.Has(nameField) }, MaxRows: maxBasicRows,

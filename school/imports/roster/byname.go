@@ -11,8 +11,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file matches a line by its name, after its numbers have matched no user. For example, a school starts in July
-// from a list of names and classes, and the export of September is the first list with numbers.
+// This file matches a line by its name, after its numbers (NIS, NISN and so on) have matched no user. For example, a
+// school starts in July from a list of names and classes, and the export of September is the first list with numbers.
+//
+// Namesakes are people with the same nameKey. A line fits a user if its role, sex, identifiers, class and guardians
+// allow it to describe that user; see entry.fits.
 
 // candidate is an active user whom no line identifies by a number.
 type candidate struct {
@@ -43,7 +46,7 @@ type namedPlace struct {
 // maxPairs bounds the comparisons between the lines and the users that share one name.
 const maxPairs = maxCompared * maxCompared
 
-// findUnmatched reads the whole file first, so that the order of its lines decides no match.
+// findUnmatched fills p.unmatched from the whole file, so that no match depends on the order of the lines.
 func (p *planner) findUnmatched(entries []entry) error {
 	p.unmatched = unmatched{
 		lines: make(map[string][]*entry), byName: make(map[string][]candidate),
@@ -91,9 +94,10 @@ func (u unmatched) isTooCommon(key string) bool {
 	return len(u.lines[key])*len(u.byName[key]) > maxPairs
 }
 
-// assignLeftovers continues an import that stopped after it had created namesakes, and before it had put them into
-// their classes. Each such pupil fits every line with the name. But the pupils differ in nothing, so each line that
-// lacks its pupil may take any of them. Both then leave the unmatched.
+// assignLeftovers handles the namesakes that an interrupted import has created, but has not yet put into their classes.
+// For example, two pupils named Budi have no class, and the file has a Budi in 7A and a Budi in 7B. Each pupil fits
+// both lines, so matchByName would refuse both. But the two pupils are identical, so any pairing is correct. It records
+// the pairs in leftovers, and removes their lines and users from the unmatched ones.
 func (p *planner) assignLeftovers(key string) error {
 	u := p.unmatched
 	if len(u.lines[key]) < 2 || !slices.ContainsFunc(u.byName[key], candidate.isBlank) {
@@ -146,13 +150,15 @@ func (p *planner) findLeftover(e *entry, namesakes []candidate) (at int, err err
 	return at, nil
 }
 
-// isBlank reports whether a candidate has never had a group, and has nothing by which to check in.
+// isBlank reports whether a candidate has never been in a group, and has no identifier, printed card or nickname.
 func (c candidate) isBlank() bool {
 	return c.isUnplaced && len(c.Identifiers()) == 0 && c.PrintedCard == "" && c.Nickname == ""
 }
 
-// isShifted reports whether the lines with one name may be those of the next school year: one line fits a namesake,
-// and another fits none unless a namesake moves up a grade. The classes then do not tell who is who.
+// isShifted reports whether the lines with one name may belong to the next school year, in which case classes cannot
+// identify the namesakes. For example, the school has a Budi in 7A and a Budi in 8A, and the file has 8A and 9A. The
+// line with 8A fits the older Budi, but probably describes the younger one. The sign is that one line fits a namesake,
+// and another line fits only if a namesake moves up a grade.
 func isShifted(lines []*entry, namesakes []candidate) bool {
 	var hasMatch, hasPromoted bool
 	for _, e := range lines {
@@ -202,7 +208,8 @@ func (d directory) holders(e *entry) (all []*attendance.User) {
 }
 
 // matchByName returns the only user who fits a line, or the zero value. It refuses the line if two users fit it, if two
-// lines fit the user, or if only the class could tell: a guess could give one child the days of another.
+// lines fit the user, or if the line lacks the class that would confirm the match. A wrong guess would give one child
+// the attendance records of another.
 func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 	if e.lostNumber() {
 		return none, nil
@@ -273,7 +280,8 @@ func (e *entry) fitsNextYear(c candidate) bool {
 
 // agreesWith reports whether the role, the identifiers and the sex of a line allow it to be about a candidate.
 func (e *entry) agreesWith(c candidate) bool {
-	// A name alone never sets the password of a teacher who can sign in, and adds only a teacher's first number.
+	// For a teacher who can already sign in, a match by name alone must not grant access to the account. So it never
+	// sets the password, and adds a sign-in identifier only if the teacher has no number yet.
 	setsPassword := c.SignInName() != "" && e.password != ""
 	addsSignIn := c.SignInName() != "" && !awaitsNumber(*c.User) && e.user.SignInName() != ""
 	if c.Role == attendance.Teacher && (setsPassword || addsSignIn) {
@@ -316,8 +324,8 @@ func (e *entry) place() grade.Class {
 // hasNumber reports whether a user has an identifier of one of the matchKinds.
 func hasNumber(u attendance.User) bool { return u.SignInName() != "" || u.Dapodik != "" }
 
-// awaitsNumber reports whether a stored user has no identifier that a school's list would contain. A user name such as
-// sri.rahayu does not count, because a password slip gives one to every person without a number.
+// awaitsNumber reports whether a stored user has no identifier that a school's list would contain. A generated user
+// name such as sri.rahayu does not count: hadir gives one to each person who gets a printed password and has no number.
 func awaitsNumber(u attendance.User) bool {
 	if people.HasGeneratedLogin(u) {
 		u.Login = ""

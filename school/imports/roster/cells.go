@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file reads single cells, and undoes or detects what spreadsheets do to identifiers. For example, the NISN
+// 0099001017 arrives as 99001017, and gets its zeros back. An 18-digit NIP arrives as 1.98E+17, and is reported as
+// rounded, because its digits are lost.
+
 // isDate reports whether a workbook stores a date or a time of day in a cell.
 func isDate(c table.Cell) bool { return c.Kind == table.Date || c.Kind == table.Clock }
 
@@ -42,7 +46,8 @@ func unwrap(text string) string {
 // marks a cell as text.
 func unmark(text string) string { return strings.TrimLeft(unwrap(text), "'‘’`´ ") }
 
-// compact returns the small letters and the digits of a text.
+// compact returns the compact form of a text: only its letters, in lower case, and its digits. For example, "No. Induk"
+// becomes "noinduk".
 func compact(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsNumber(r) {
@@ -72,7 +77,7 @@ const months = `(jan|feb|peb|mar|apr|mei|may|jun|jul|agu|ags|agt|aug|sep|okt|oct
 var (
 	// monthDate matches how a spreadsheet shows 7-1 or 7/26 after it has taken them for a date.
 	monthDate = regexp.MustCompile(`(?i)^(\d{1,2}[- ]` + months + `([- ]\d{2,4})?|` + months + `[- ]\d{1,2})$`)
-	// label matches the name of a number in front of it, as below a signature.
+	// label matches a label in front of a number, as in "NIP. 1980…".
 	label = regexp.MustCompile(`(?i)^(?:nisn?|nipd?|ni ?ppp?k|nuptk)(?:[.: ]+|$|(\d{10}))`)
 	// decimals matches an integer with separators of thousands or decimal places. Dots alone may be part of a NIS.
 	decimals = regexp.MustCompile(`^(?:(\d+)[.,]00?|(\d{1,3}(?:,\d{3})+)(?:\.00?)?|(\d{1,3}(?:\.\d{3})+),00?)$`)
@@ -80,9 +85,9 @@ var (
 	exponent = regexp.MustCompile(`^(\d)(?:[.,](\d+)[eE]\+?|[eE]\+)(\d{1,3})$`)
 	// rounded matches what a spreadsheet leaves of a long number: it keeps 15 digits.
 	rounded = regexp.MustCompile(`^\d{15}0{3,}$`)
-	// ownNumber is the shape of a number that a school chooses.
+	// ownNumber matches the form of a number that a school assigns itself, such as 26.27/001.
 	ownNumber = regexp.MustCompile(`^[\w./-]*\d[\w./-]*$`)
-	// stateNIP matches a NIP of the state, whose digits may be grouped, and any words around it.
+	// stateNIP matches a civil servant's 18-digit NIP, whose digits may be grouped, and any words around it.
 	stateNIP   = regexp.MustCompile(`^\D*(\d[.-]*){18}\D*$`)
 	twoLetters = regexp.MustCompile(`\pL{2}`)
 )
@@ -163,7 +168,8 @@ func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error
 	return id.Value, nil
 }
 
-// hasStrayWord reports whether a cell has a word beside its number, which was dropped from the value or joined with it.
+// hasStrayWord reports whether a cell contains a word besides its number, as in "1234 pindahan". Parsing has then
+// dropped the word from value, or joined it to the number.
 func hasStrayWord(kind attendance.IdentifierKind, c table.Cell, value string) bool {
 	if kind != attendance.NIS && kind != attendance.NIP && kind != attendance.MachinePIN {
 		return false
@@ -203,12 +209,13 @@ func padded(digits string, length int) string {
 	return strings.Repeat("0", length-len(digits)) + digits
 }
 
-// separators match what stands between two numbers in one cell, the clearest first.
+// separators match the text between two numbers in one cell, from the least to the most ambiguous.
 var separators = []*regexp.Regexp{
 	regexp.MustCompile(`\s*[\r\n|;]\s*|\s+/\s*|/\s+|,\s+|\s+-\s+`), regexp.MustCompile(`/`), regexp.MustCompile(` `),
 }
 
-// splitNumbers returns the NIS and the NISN of a cell that may have both. nisnFirst is the order of the title.
+// splitNumbers returns the NIS and the NISN of a cell that may contain both, such as "1234 / 0099001017". nisnFirst
+// means that the column title names the NISN first.
 func splitNumbers(c table.Cell, nisnFirst bool) (nis, nisn table.Cell) {
 	text := strings.TrimSpace(c.Text)
 	for _, separator := range separators {

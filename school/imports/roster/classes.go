@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
+// This file parses class names. In "VII A", the year (grade) is VII and the section is A. Files spell a class in many
+// ways, split it across two columns, or list several classes in one cell.
+
 var (
 	// fullDate matches a date in digits, and the bare number that a spreadsheet stores for one.
 	fullDate = regexp.MustCompile(`^(\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d\d|\d{1,2}/\d{1,2}/\d\d|` +
@@ -19,9 +22,9 @@ var (
 	// listSeparator matches what people put between classes, besides "|". A single name may have it, too.
 	listSeparator = regexp.MustCompile(`(?i)\s*(?:[,;&\r\n]|\bdan\b|\band\b)+\s*`)
 	slash         = regexp.MustCompile(`\s*/\s*`)
-	// section matches the part of a class that tells it from the others of its year.
+	// section matches the section of a class, such as "A" or "2".
 	section = regexp.MustCompile(`^(\pL|\d{1,2})$`)
-	// homeroom matches the duty of a homeroom teacher among others, and captures the class.
+	// homeroom finds "wali kelas" (homeroom teacher) in a list of duties, and captures the class that follows.
 	homeroom = regexp.MustCompile(`(?i)\b(?:wali\s*kelas|walas|wali\s*kls)\b[\s:.(]*([^,;|)\r\n]*)`)
 )
 
@@ -50,8 +53,8 @@ func readGroups(field, text string) (all []string, err error) {
 	return all, nil
 }
 
-// readClasses returns the names of the classes in a cell. Other separators than "|" count only between names that
-// begin with a year.
+// readClasses returns the names of the classes in a cell. "|" always separates classes. Other separators, such as a
+// comma, do so only if every part begins with a year, as in "VII A, VII B".
 func readClasses(c table.Cell) ([]string, error) {
 	text := unmark(c.Text)
 	if isDate(c) || monthDate.MatchString(text) || fullDate.MatchString(text) {
@@ -100,7 +103,8 @@ func withYear(year, name string) string {
 	return year + " " + name
 }
 
-// splitYear returns the class in a cell of EMIS, such as "Kelas 7 - VII A". It is "" for a pupil who has only a year.
+// splitYear returns the class in a cell that begins with the year, as in exports from EMIS. For "Kelas 7 - VII A", it
+// returns "VII A". It returns "" for "Kelas 7 -", and any other text unchanged.
 func splitYear(text string) string {
 	year, name, _ := strings.Cut(text+" ", " - ")
 	name = strings.TrimSpace(name)

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
+// This file maps column titles to fields. For example, "Nama Siswa" and "Nama Lengkap" both map to the field "name". If
+// several columns map to one field, the column with the most certain title is read.
+
 // The fields that a column can have, besides the kinds of identifier.
 const (
 	nameField      = "name"
@@ -46,8 +49,8 @@ const (
 // form, and separated by spaces.
 type field struct {
 	name       string
-	titles     string // that leave no doubt
-	alsoTitles string // that count unless another column has one of those
+	titles     string // the titles that leave no doubt
+	alsoTitles string // weaker titles, which count only if no column has one from titles
 }
 
 // fields has all fields, in the order in which a person chooses among them.
@@ -90,7 +93,8 @@ var fields = []field{
 	{leftField, "keluarkarena", "alasankeluar jeniskeluar"},
 }
 
-// newClassTitles are those of the class into which a list moves its pupils. They yield to any other title of a class.
+// newClassTitles mean "new class", as in a list that moves pupils. Such a column is read as the class only if the table
+// has no other class column.
 const newClassTitles = "kelasbaru klsbaru rombelbaru kelastujuan rombeltujuan kelasberikutnya naikkekelas kekelas " +
 	"pindahkekelas penempatankelas newclass nextclass"
 
@@ -109,7 +113,7 @@ const (
 	possible certainty = iota + 1
 	likely
 	certain
-	stated
+	stated // chosen by the user in the Mapping
 )
 
 // meaning is the field to which a column title maps, and how certain that is.
@@ -133,7 +137,7 @@ var meanings = func() map[string]meaning {
 	for title := range strings.FieldsSeq(newClassTitles) {
 		all[title] = meaning{classField, possible}
 	}
-	// These words have other meanings in a list.
+	// The names of these fields are not accepted as titles, because a list may mean something else by them.
 	delete(all, leftField)
 	delete(all, yearField)
 	delete(all, postField)
@@ -145,7 +149,8 @@ var meanings = func() map[string]meaning {
 
 var (
 	remark = regexp.MustCompile(`^(.+?)\s*[(\[](.*)[)\]][\s*:]*$`)
-	// others are the words of a title that is about a relative, or about the past.
+	// others are the words that make a title refer to a relative, to the past or to another name, as in "Nama Ayah"
+	// (father's name) and "Kelas Lama" (old class).
 	others = strings.Fields("ayah ibu wali ortu tua orangtua suami istri lama asal sebelumnya panggilan arab father " +
 		"mother parent guardian old previous")
 )
@@ -191,7 +196,7 @@ func meaningWithRemark(title string) meaning {
 
 func isOther(word string) bool { return slices.Contains(others, word) }
 
-// isAboutOther reports whether a known title stands below that of a relative, as in "Data Ayah Nama".
+// isAboutOther reports whether a known title follows one of the words in others, as in "Data Ayah Nama".
 func isAboutOther(title string) bool {
 	words := strings.Fields(strings.ToLower(title))
 	at := slices.IndexFunc(words, isOther)
@@ -205,7 +210,7 @@ func identifies(field string) bool {
 		slices.Contains([]string{nuptkField, nisNISNField, nisnNISField, nipNUPTKField}, field)
 }
 
-// titleKey returns the form in which a Mapping and a file have the same title.
+// titleKey returns the normalized form in which the titles of a Mapping are compared with the titles of a file.
 func titleKey(title string) string { return strings.ToLower(shorten(clean(title))) }
 
 // column is a column of one table.
@@ -214,8 +219,8 @@ type column struct {
 	meaning
 }
 
-// nameColumns returns the columns of a header with unique titles. One that occurs again ends with its position, as in
-// "Nama #7".
+// nameColumns returns the columns of a header, and makes their titles unique. A repeated title gets its position
+// appended, as in "Nama #7".
 func nameColumns(found table.Columns) []column {
 	columns, seen := make([]column, len(found)), make(map[string]bool)
 	for i, c := range found {
@@ -239,7 +244,8 @@ func (l layout) has(fields ...string) bool {
 	})
 }
 
-// helpers are the fields that only add to others. The first column with one of them counts.
+// helpers are the supplementary fields. If two equally certain columns map to one of them, the first is read. For any
+// other field, or if the user has stated both columns, that is an error.
 var helpers = append(
 	[]string{
 		statusField, leftField, yearField, sectionField, dutyField, postField, maleField, femaleField, newRoleField,
@@ -247,7 +253,7 @@ var helpers = append(
 	guardianFields...,
 )
 
-// newLayout gives each field to its most certain column. The layout is complete also with an error.
+// newLayout assigns each field to its most certain column. The layout is valid even if it also returns an error.
 func newLayout(columns []column) (layout, error) {
 	l, tied := make(layout), make(map[string]int)
 	for i, c := range columns {
@@ -261,7 +267,7 @@ func newLayout(columns []column) (layout, error) {
 			tied[c.field] = i
 		}
 	}
-	// In "Kelas" and "Rombel", the first is the year.
+	// If a table has both "Kelas" and "Rombel" (study group), then "Kelas" is the year, and "Rombel" is the class.
 	if second, isTied := tied[classField]; isTied && columns[second].certainty != stated && !l.has(yearField) {
 		for _, pair := range [][2]int{{l[classField], second}, {second, l[classField]}} {
 			year, class := compact(columns[pair[0]].title), compact(columns[pair[1]].title)
@@ -271,12 +277,13 @@ func newLayout(columns []column) (layout, error) {
 			}
 		}
 	}
-	// In "Tingkat" and "Paralel", the year takes the place of the class.
+	// If a table has only "Tingkat" (year) and "Paralel" (section), the year is read as the class, and readSection
+	// completes it.
 	if at, found := l[yearField]; found && l.has(sectionField) && !l.has(classField, yearClassField) {
 		l[classField] = at
 		delete(l, yearField)
 	}
-	// A list of classes names their homeroom teachers.
+	// A table with classes and "Wali Kelas" (homeroom teacher), but without names, is a list of those teachers.
 	if at, found := l[homeroomField]; found && !l.has(nameField) && l.has(classField) && !l.hasPupilNumbers() &&
 		columns[at].certainty != stated {
 		l[nameField] = at

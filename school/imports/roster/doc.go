@@ -10,6 +10,14 @@
 // [Mapping] overrides each of these guesses, and chooses the sheets (sheets.go). Prefer a new choice to a new guess: a
 // title that gains a meaning changes what a school's unchanged file does.
 //
+// People are identified by these numbers:
+//
+//	NISN     a pupil's national number, with 10 digits
+//	NIS      a pupil's number within the school
+//	NIP      an employee's number, with 18 digits for a civil servant
+//	NUPTK    a teacher's national number, with 16 digits
+//	dapodik  a pupil's id in Dapodik
+//
 // A basic import (basic.go) follows the rules of release 0.1.0: the only columns are name, email, role, password and
 // groups; the email address identifies a user; and groups must already exist. It runs within its request, because its
 // report must state which rows were applied if it stops early.

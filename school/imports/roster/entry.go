@@ -20,38 +20,39 @@ type entry struct {
 	sheet string
 	line  int
 	user  attendance.User // fields of empty and of invalid cells are zero
-	// written has the identifiers that user has in another form or not at all. A person may be stored with them.
+	// written contains identifiers as the file spells them, where parsing has changed or dropped them in user. They are
+	// kept for matching, because a stored user may have exactly this spelling.
 	written  []attendance.Identifier
-	isNUPTK  bool // the login is one, which replaces no other
+	isNUPTK  bool // user.Login is a NUPTK, which never replaces a stored login
 	password string
 
-	listRole  attendance.Role // of the list as a whole; 0 if it says nothing
-	needsRole bool            // the list may be of staff
+	listRole  attendance.Role // default role of the whole list; 0 for none
+	needsRole bool            // the line may describe staff, so its role must not default to student
 	// newRole is the role of the person if the line creates one. It is never administrator.
 	newRole     attendance.Role
 	newRoleCell string
 
-	post          string
+	post          string // job title
 	hasPostColumn bool
 
 	classes        []string
-	classCell      string // as it is written, since a class may exist with that name
+	classCell      string // the cell's raw text, which may be the exact name of a stored class
 	wrongClass     error
 	parsedClass    grade.Class // the first of the classes; the planner sets it
-	isSheetClass   bool        // the class is that of a whole table, and so applies only to pupils
+	isSheetClass   bool        // the class comes from a heading or a sheet, and applies only to pupils
 	isStatedClass  bool        // the user has stated that class
 	hasClassColumn bool
-	lostClass      bool // its empty cell may have been merged with the one above
+	lostClass      bool // the class cell is empty, and may have been merged with the cell above
 	// classlessHeader is the line of the header if the table names no classes and no groups, or else 0.
 	classlessHeader int
 	groups          []string
 
-	guardians []attendance.Guardian // those with a number first
+	guardians []attendance.Guardian // those with a phone number first
 
 	isStray  bool // see markStrays
-	hasLeft  bool
+	hasLeft  bool // the file says that the person has left the school
 	warnings []warning
-	wrong    error // has an invalid.Field, or is nil
+	wrong    error // why the line is refused; contains an invalid.Field
 	weak     error // the password is a common one, which matters only if it is set
 }
 
@@ -64,7 +65,8 @@ type warning struct {
 // cells contains the cells of a line by field, without the empty ones.
 type cells map[string]table.Cell
 
-// text returns the text of a cell that is no name, or "" if it stands for none.
+// text returns the cleaned text of a field's cell, or "" for a placeholder such as "-". It is not for names, which may
+// begin with an apostrophe.
 func (c cells) text(field string) string {
 	if text := unmark(c[field].Text); !isNone(text) {
 		return text
@@ -92,15 +94,16 @@ func (e *entry) set(kind attendance.IdentifierKind, value string) {
 	e.user = attendance.PutUser{Identifiers: []attendance.Identifier{{Kind: kind, Value: value}}}.Apply(e.user)
 }
 
-// drop leaves out an identifier that the line has.
+// drop removes an identifier from the line, with a warning.
 func (e *entry) drop(id attendance.Identifier, code invalid.Code) {
 	e.leaveOut(id.Value, invalid.New(id.Kind.String(), code))
 	e.written = append(e.written, id)
 	e.set(id.Kind, "")
 }
 
-// canSpare reports whether the line identifies its person without an identifier. A number of the school or of the
-// state is never spared: with a conflict in it, the line may be about somebody else.
+// canSpare reports whether the line can be imported without its identifier of this kind. That holds for cards and
+// machine PINs, and for an email address if the line has another identifier. It never holds for a number such as the
+// NIS: if that conflicts, the line may describe another person.
 func (e *entry) canSpare(kind attendance.IdentifierKind) bool {
 	u := e.user
 	return kind.IsBadge() || (kind == attendance.Email && cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Dapodik) != "")
@@ -200,7 +203,8 @@ func (e *entry) readIdentifiers(c cells) {
 	}
 }
 
-// split replaces the cells that have two numbers by one for each. A column of its own comes first.
+// split replaces each cell that contains two numbers, such as "NIS / NISN", by one cell for each number. A value in the
+// number's own column takes precedence.
 func (e *entry) split(c cells) {
 	put := func(field string, content table.Cell) {
 		if c[field].Text == "" {
@@ -220,7 +224,8 @@ func (e *entry) split(c cells) {
 		put(nuptkField, nuptk)
 	}
 
-	// Under the title of one number, only a whole NISN shows that a cell has two.
+	// A column titled only "NIS" or "NISN" may contain both as well. It is split only if one part has all 10 digits of
+	// a NISN.
 	for field, other := range map[string]string{"nis": "nisn", "nisn": "nis"} {
 		if c[other].Text != "" || !strings.ContainsAny(c[field].Text, "/|;, \n") {
 			continue
@@ -279,7 +284,8 @@ func (e *entry) readNewRole(c cells) {
 	}
 }
 
-// readPassword takes a password as it is. It leaves out a hash and a short password, and quotes neither.
+// readPassword reads a password literally. It leaves out a password hash or a short password with a warning, which
+// never quotes the cell.
 func (e *entry) readPassword(c cells) error {
 	if e.password = strings.TrimSpace(c[passwordField].Text); e.password == "" || e.password == "-" {
 		e.password = ""
@@ -392,7 +398,8 @@ func (e *entry) readDuty(text string) {
 	}
 }
 
-// dropShared leaves out the addresses, cards and PINs that the lines of several people have.
+// dropShared leaves out each email address, card and PIN that the file gives to more than one person, unless the line
+// needs it as its only identifier.
 func dropShared(entries []entry) {
 	for _, kind := range []attendance.IdentifierKind{attendance.Email, attendance.Card, attendance.MachinePIN} {
 		first, shared := make(map[string]string), make(map[string]bool) // by folded value

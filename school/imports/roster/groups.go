@@ -10,11 +10,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file resolves the names of classes and departments in a file to groups, and warns of likely mistakes. A
+// department is any group that is not a class, such as the staff.
+
 // groupIndex finds groups by name.
 type groupIndex struct {
-	byName    map[string][]*attendance.Group // by folded name
-	byClean   map[string][]*attendance.Group // those whose name has stray spaces, by folded name without them
-	byMeaning map[grade.Class][]*attendance.Group
+	byName    map[string][]*attendance.Group      // by folded name
+	byClean   map[string][]*attendance.Group      // those whose name has stray spaces, by folded name without them
+	byMeaning map[grade.Class][]*attendance.Group // classes by parsed name, so that "7A" finds "VII A"
 	byID      map[uint64]*attendance.Group
 	staff     *attendance.Group  // the department that teachers join; nil for none
 	deleted   []attendance.Group // the archived departments
@@ -60,8 +63,9 @@ func (p *planner) readGroups(entries []entry) error {
 // staffName is the name of the department that an import creates for teachers.
 const staffName = "Guru"
 
-// findStaff finds the staff's department: the one with the name staffName, else the one with the most teachers and no
-// pupil, else a new one, unless the school has deleted one with that name. A basic import has none.
+// findStaff sets p.staff, the department that teachers join. It prefers the department named staffName, and then the
+// one with the most teachers and no pupil. Otherwise it plans a new one, unless the school has deleted a department
+// named staffName. A basic import leaves p.staff nil.
 func (p *planner) findStaff() error {
 	if p.basic {
 		return nil
@@ -126,8 +130,10 @@ func (p *planner) countStaff(group uint64) (teachers int, err error) {
 	return teachers, nil
 }
 
-// joinsStaff reports whether the user of a row is a new teacher, or stands in a list of teachers, and has never been a
-// member of a department nor gets one from the row. So a teacher who was taken out of the department stays out.
+// joinsStaff reports whether the user of a row must join p.staff. That applies to new teachers, and to the people in a
+// list of teachers. It does not apply if the row names a department, or if the user has ever belonged to one, so a
+// teacher who was removed from the department stays out. all contains the user's stored memberships, and want contains
+// the groups that the row names.
 func (p *planner) joinsStaff(w *work, e *entry, all []store.Membership, want []move) bool {
 	isNew := w.old.ID == 0 && w.Role == attendance.Teacher.String()
 	isListed := e.listRole == attendance.Teacher && w.Role != attendance.Student.String()
@@ -166,8 +172,8 @@ func (x groupIndex) named(name string) []*attendance.Group {
 	return x.byClean[attendance.Fold(name)]
 }
 
-// preferExisting gives a row a class that exists, if its cell has no valid name, or spells that class differently.
-// "VII A" means 7A, unless a class has exactly that name.
+// preferExisting replaces a row's class by a known class that is spelled differently: "VII A" becomes "7A", unless a
+// class is named exactly "VII A". It also accepts a cell that could not be parsed, if a stored group has that name.
 func (x groupIndex) preferExisting(e *entry) {
 	isUnread := len(e.classes) == 0 && e.classCell != "" && e.classCell != "-"
 	if same := x.named(clean(e.classCell)); isUnread && len(same) > 0 && same[0].ID != 0 {
@@ -183,7 +189,8 @@ func (x groupIndex) preferExisting(e *entry) {
 	}
 }
 
-// checkNewGroup warns, in the first row that names it, of a new group that may be a mistake.
+// checkNewGroup warns if a new group looks like a mistake, such as a class named "Lulus" (graduated). Only the first
+// row that names the group gets the warning.
 func (p *planner) checkNewGroup(e *entry, g *attendance.Group) {
 	if g.ID != 0 || p.checked[g] {
 		return
@@ -203,7 +210,8 @@ func (p *planner) checkNewGroup(e *entry, g *attendance.Group) {
 	}
 }
 
-// checkClass warns of a student who gets no class: in the row if its cell is empty, and else once for the table.
+// checkClass warns of a student who gets no class. The warning is on the row if its class cell is empty. If the table
+// has no class column, it is on the header, once.
 func (p *planner) checkClass(w *work, e *entry) {
 	header := Row{Sheet: e.sheet, Line: e.classlessHeader}
 	switch {
@@ -219,7 +227,8 @@ func (p *planner) checkClass(w *work, e *entry) {
 	}
 }
 
-// checkPromotions warns of a student who joins a class whose promotion on a later day is decided already.
+// checkPromotions warns if a student joins a class whose promotion to the next year is already planned. That promotion
+// does not include the student.
 func (p *planner) checkPromotions(w *work, e *entry) {
 	for _, later := range p.promotions {
 		joins := func(m move) bool { return m.group.ID == later.From && m.part == store.Member && !m.leave }
@@ -229,7 +238,8 @@ func (p *planner) checkPromotions(w *work, e *entry) {
 	}
 }
 
-// isCoveredBy reports whether the class of a heading is only a year, in which the user has a class already.
+// isCoveredBy reports whether a heading names only a year, and the user already has a class in that year. For example,
+// a pupil of 7B stays in 7B under the heading "Kelas 7".
 func (e *entry) isCoveredBy(have []move) bool {
 	return !e.isStatedClass && isYear(e.classes[0]) && slices.ContainsFunc(classNames(have), func(name string) bool {
 		return grade.Parse(name).Year == grade.Parse(e.classes[0]).Year

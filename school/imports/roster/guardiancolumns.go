@@ -12,25 +12,26 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file reads the guardians in a list of pupils. Their cells never decide whether a line is a person, and never
-// refuse it.
+// This file reads the names and phone numbers of guardians from a list of pupils. These cells never make a line count
+// as a person, and an invalid one causes only a warning. In titles, "ayah" is the father, "ibu" the mother, "orang tua"
+// either parent, and "wali" another guardian.
 
-// The fields of numbers whose titles name no owner. Mapping.PhoneOwner does.
+// These are the fields of phone columns whose title names no owner, such as "HP". Mapping.PhoneOwner supplies it.
 const (
 	phoneField     = "phone"
-	telephoneField = "telephone" // counts if the line has no phone
+	telephoneField = "telephone" // a landline; used only if the line has no number in phoneField
 )
 
-// PupilsOwn is the Mapping.PhoneOwner of numbers that are not to be used.
+// PupilsOwn is the Mapping.PhoneOwner that says that the numbers belong to the pupils. They are not imported.
 const PupilsOwn = "pupil"
 
 // PhoneOwners returns the values of Mapping.PhoneOwner.
 func PhoneOwners() []string { return []string{"parent", "father", "mother", "guardian", PupilsOwn} }
 
-// relations has the order in which guardians take the two places of a pupil.
+// relations lists the relations by priority, because a pupil can have only attendance.MaxGuardians guardians.
 var relations = []attendance.Relation{attendance.Father, attendance.Mother, attendance.Parent, attendance.OtherRelation}
 
-// nameFieldOf and phoneFieldOf have the fields about each relation.
+// nameFieldOf and phoneFieldOf contain the name field and the phone field of each relation.
 var (
 	nameFieldOf = [...]string{
 		attendance.Parent: "parent_name", attendance.Father: "father_name", attendance.Mother: "mother_name",
@@ -52,7 +53,7 @@ var guardianFields = func() (all []string) {
 
 func isGuardianField(field string) bool { return slices.Contains(guardianFields, field) }
 
-// titleWord matches a word at the start of a compact title. The name of its group is its meaning.
+// titleWord matches a word at the start of a compact title. The name of the matching capture group is its meaning.
 var titleWord = regexp.MustCompile(`^(?:` + strings.Join([]string{
 	`(?P<father>ayah|bapak|fathers?)`, `(?P<mother>ibu|mothers?)`, `(?P<parent>orangtua|ortu|parents?)`,
 	`(?P<wali>wali)`, `(?P<guardian>guardians?)`, `(?P<pupil>siswa|murid|santri|pesertadidik|students?|pupils?)`,
@@ -89,7 +90,7 @@ func guardianMeaning(title string) meaning {
 
 	relation, named := relationIn(has)
 	isPhone := has["chat"] || has["mobile"] || has["landline"] || (has["number"] && named)
-	sure := likely // Of several numbers of one guardian, the one for chats counts.
+	sure := likely // If a guardian has several phone columns, WhatsApp wins over mobile, and mobile over landline.
 	if has["chat"] {
 		sure = certain
 	} else if !has["mobile"] {
@@ -123,7 +124,8 @@ func relationIn(has map[string]bool) (attendance.Relation, bool) {
 	}
 }
 
-// askWhose notes the columns of a list that have numbers without an owner. It drops them unless the mapping names one.
+// askWhose records the phone columns of a list whose title names no owner, so that the user can be asked. It removes
+// them from the layout unless Mapping.PhoneOwner names a guardian.
 func (p *parser) askWhose(l *list) {
 	var isGuardians bool
 	l.phoneOwner, isGuardians = attendance.ParseRelation(p.PhoneOwner)
@@ -145,7 +147,8 @@ func (p *parser) askWhose(l *list) {
 // family contains a line's guardian for each relation.
 type family [len(nameFieldOf)]attendance.Guardian
 
-// readGuardians reads the guardians of a line. owner is that of the numbers without one.
+// readGuardians reads the guardians of a line. owner is the guardian who gets a phone number whose column names no
+// owner.
 func (e *entry) readGuardians(c cells, l layout, owner attendance.Relation) {
 	var f family
 	for _, r := range relations {
@@ -162,7 +165,7 @@ func (e *entry) readGuardians(c cells, l layout, owner attendance.Relation) {
 	}
 	f.combine(l)
 
-	// Those with a number come first.
+	// Guardians with a phone number come first.
 	for _, hasPhone := range []bool{true, false} {
 		for _, r := range relations {
 			if g := f[r]; (g.Phone != "") == hasPhone && (g.Name != "" || hasPhone) {
@@ -191,7 +194,7 @@ func (f *family) combine(l layout) {
 			move(from, to)
 		}
 	}
-	// EMIS repeats the father as the wali.
+	// Exports from EMIS repeat the father in the "wali" columns.
 	for _, from := range []*attendance.Guardian{parent, other} {
 		for _, to := range []*attendance.Guardian{father, mother} {
 			if from.Name != "" && sameName(from.Name, to.Name) {
@@ -199,7 +202,7 @@ func (f *family) combine(l layout) {
 			}
 		}
 	}
-	// The number of either parent stands beside both names.
+	// A list may name both parents, and give one number without saying whose it is. They become one guardian.
 	if parent.Name == "" && parent.Phone != "" && father.Phone == "" && mother.Phone == "" {
 		both := father.Name + mother.Name
 		if father.Name != "" && mother.Name != "" {
@@ -211,7 +214,7 @@ func (f *family) combine(l layout) {
 	}
 }
 
-// bothParents stands between the names of a father and a mother who share one guardian's place.
+// bothParents separates the names of a father and a mother who are stored as one guardian.
 const bothParents = " / "
 
 // deceased matches what a list has in place of the name of a parent who has died.
@@ -230,7 +233,7 @@ func (e *entry) readGuardianName(field string, c cells) string {
 	return name
 }
 
-// readPhone returns the number in a cell. Of several it takes the first, with a warning.
+// readPhone returns the phone number in a cell. If the cell has several, it returns the first, and warns of the others.
 func (e *entry) readPhone(field string, c cells) attendance.PhoneNumber {
 	text := c[field].Text
 	if strings.HasPrefix(text, `="`) {
@@ -261,7 +264,8 @@ func checkResult(field string, c table.Cell) error {
 // maxSiblings is the number of pupils who may share a number without a warning.
 const maxSiblings = 5
 
-// checkSharedPhones warns of each number that many lines have. Operators fill a required cell with their own.
+// checkSharedPhones warns once of each phone number that more than maxSiblings lines have. School staff often enter
+// their own number when a form requires one.
 func checkSharedPhones(entries []entry) {
 	lines := make(map[attendance.PhoneNumber]int)
 	each := func(f func(*entry, attendance.PhoneNumber)) {

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file merges the guardians of a line with those that a pupil already has. A pupil has at most
+// attendance.MaxGuardians. For example, if the father is stored without a phone number and the file has one, the stored
+// father gets that number.
+
 // guardiansField stands for all guardians of a pupil, in Row.Changed and in warnings.
 const guardiansField = "guardians"
 
@@ -58,7 +62,8 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 	return nil
 }
 
-// samePerson has the signs that a guardian of a file is a stored one, the strongest first.
+// samePerson contains the tests of whether g, a guardian in the file, is the stored guardian. The strongest comes
+// first.
 var samePerson = []func(stored, g attendance.Guardian) bool{
 	func(stored, g attendance.Guardian) bool { return g.Name != "" && sameName(stored.Name, g.Name) },
 	func(stored, g attendance.Guardian) bool {
@@ -73,8 +78,8 @@ var samePerson = []func(stored, g attendance.Guardian) bool{
 	},
 }
 
-// mergeGuardians returns the guardians that a pupil has after an import, and those of the file whose number has no
-// place. An empty cell keeps what is stored.
+// mergeGuardians returns the guardians that a pupil has after an import. unplaced contains the file's guardians who
+// have a phone number, but for whom no slot is left. An empty cell keeps the stored value.
 func mergeGuardians(
 	stored []attendance.Fact, file []attendance.Guardian,
 ) (slots []slot, unplaced []attendance.Guardian) {
@@ -94,7 +99,8 @@ func mergeGuardians(
 	}
 
 	for _, g := range file {
-		// A number is worth more than a name that the file has, too.
+		// If all slots are taken, a guardian with a phone number replaces one without, provided that the file also
+		// contains the replaced guardian.
 		spare := -1
 		for at, s := range slots {
 			if s.Phone == "" && (s.inFile || slices.Contains(strings.Split(g.Name, bothParents), s.Name)) {
@@ -114,8 +120,8 @@ func mergeGuardians(
 	return slots, unplaced
 }
 
-// update sets what a file has about the guardian. A landline replaces no mobile number, and a column about either
-// parent renames no father and no mother.
+// update copies the file's values into the slot. A landline never replaces a mobile number. A guardian whose relation
+// is only "parent" never changes the name or the relation of a more specific one, such as the father.
 func (s *slot) update(g attendance.Guardian) {
 	s.inFile = true
 	if g.Phone.IsMobile() || !s.Phone.IsMobile() {
@@ -134,7 +140,7 @@ type guardianChange struct {
 	attendance.Guardian
 }
 
-// putGuardians stores the guardians of a row. A refusal is a warning, because the pupil is stored.
+// putGuardians stores the guardians of a row. A refusal is only a warning, because the pupil is already stored.
 func (r *run) putGuardians(ctx context.Context, w *work) error {
 	for _, change := range w.guardians {
 		change.UserID = w.ID
@@ -152,8 +158,8 @@ func (r *run) putGuardians(ctx context.Context, w *work) error {
 	return nil
 }
 
-// putGuardian stores a guardian, unless another import has just done that. The key has no part of the name or the
-// number, because events show it.
+// putGuardian stores a guardian, unless a concurrent import has just done that. The idempotency key contains neither
+// the name nor the phone number, because events expose the key.
 func (r *run) putGuardian(ctx context.Context, c guardianChange) error {
 	put := attendance.PutFact{ID: c.id, Seq: c.seq, Content: c.Guardian}
 	if r.DryRun || c.id != 0 {

@@ -12,7 +12,8 @@ import (
 var errImpactGrew = errors.New("the import would change past days or a closed month that its check did not show: " +
 	"check the file again")
 
-// readImpact returns what the plan changes before today.
+// readImpact returns how the plan changes the class lists of past days. Only an import that is backdated with
+// Options.On changes any.
 func (r *run) readImpact(tx *store.ReadTx, today attendance.Day) (classlist.Impact, error) {
 	if r.On >= today {
 		return classlist.Impact{}, nil

@@ -39,12 +39,13 @@ type Importer struct {
 type Options struct {
 	DryRun bool           `json:"dry_run"`
 	On     attendance.Day // first day in the new groups; 0 for today
-	// DeactivateMissing takes the file for the complete list of its roles. Users whom it lacks leave their groups and
-	// are deactivated, students whom it has are activated, and an empty class means none.
+	// DeactivateMissing treats the file as the complete list of the roles that occur in it. Users who are missing from
+	// the file leave their groups and are deactivated. Deactivated students in the file are activated, and an empty
+	// class cell removes the user from all classes.
 	DeactivateMissing bool
 	GeneratePasswords bool // for users without one
-	// ReplacePasswords also sets the passwords of users who have one: those of the file, and generated ones except for
-	// administrators.
+	// ReplacePasswords also sets the passwords of users who already have one. A generated password never replaces an
+	// administrator's password, but a password from the file does.
 	ReplacePasswords bool
 	// KeepFile keeps the file in the result, for Confirm and Recheck. A header that needs a Mapping is then reported in
 	// the result, too.
@@ -60,13 +61,14 @@ type Options struct {
 // spec contains the parameters of a job.
 type spec struct {
 	Options
-	Secret []byte            // of the generated passwords
+	Secret []byte            // from which the generated passwords are derived
 	Began  attendance.Millis // replicated clock before the first run
 	// Previewed is the number of deactivations that a person has seen and confirmed; nil without a preview.
 	Previewed *int `json:",omitempty"`
 	// Confirmed contains the changes of past days that a person has accepted; nil without a preview.
 	Confirmed *classlist.Confirmation `json:",omitempty"`
-	// MinIndex makes a dry run on another node reflect the decisions that the receiving node knew.
+	// MinIndex is the Raft index that the node had seen when it received the request. A dry run on another node waits
+	// for it.
 	MinIndex uint64 `json:",omitempty"`
 }
 
@@ -78,7 +80,7 @@ type Result struct {
 	File     []byte            `json:"file,omitempty"`
 	Mapping  Mapping           `json:"mapping,omitzero"`
 	Examples map[string]string `json:"examples,omitempty"` // the first value of a column, by title
-	Fault    *Diagnostic       `json:"fault,omitempty"`    // of a header; the report then has only columns
+	Fault    *Diagnostic       `json:"fault,omitempty"`    // an invalid header; the report then has no rows
 }
 
 // ErrUnconfirmed means that an import deactivates more than a fifth of the school, and the caller has not confirmed
@@ -122,8 +124,8 @@ func (m *Importer) kept(ctx context.Context, c *access.Caller, dryRun jobs.Job) 
 	return result, s, nil
 }
 
-// Recheck starts a dry run with KeepFile again, with another mapping. It drops the stated columns whose titles the file
-// no longer has, because a first line has become a person or a header.
+// Recheck repeats a dry run that had KeepFile, with another mapping. It drops the mapping's columns whose titles no
+// longer exist. That happens when SheetChoice.NoHeader changes, which switches between real titles and "#1", "#2".
 func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Job, how Mapping) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
@@ -204,7 +206,7 @@ func (m *Importer) today(tx *access.Scope) attendance.Day {
 	return tx.DayAt(attendance.MillisOf(m.Clock.Now()))
 }
 
-// Recent returns the imports that are kept and can be reached, newest first, without dry runs.
+// Recent returns the imports that the reachable nodes still keep, newest first. It omits dry runs.
 func (m *Importer) Recent(ctx context.Context) []jobs.Job {
 	all, _ := m.Jobs.List(ctx)
 	return slices.DeleteFunc(all, func(job jobs.Job) bool {
@@ -213,8 +215,8 @@ func (m *Importer) Recent(ctx context.Context) []jobs.Job {
 	})
 }
 
-// Result returns the result of an import that is done. An API token gets no passwords of administrators, because they
-// would outlast it.
+// Result returns the result of a finished import. A caller with an API token gets no passwords of administrators,
+// because those would still work after the token is revoked.
 func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r Result, err error) {
 	body, err := m.Jobs.Result(ctx, id)
 	if err != nil {

@@ -102,8 +102,9 @@ func (l *list) dropUnfit(statedRole attendance.Role) {
 	}
 }
 
-// hasOnlyBranches reports whether classes lack their year, but none is a section such as "A". A year column completes
-// such classes only if the user has stated it, because a school may already have stored them without the year.
+// hasOnlyBranches reports whether the class column has names without a year, such as the branch of study "Teknik
+// Mesin", and no bare section such as "A". A year column completes such classes only if the user has stated it, because
+// a school may already have stored them without the year.
 func (l *list) hasOnlyBranches() bool {
 	lacksYear := func(text string) bool { return !isNone(text) && !hasYear(text) }
 	isSection := func(text string) bool { return section.MatchString(unmark(text)) }

@@ -15,15 +15,17 @@ import (
 // Mapping contains what the user has stated about a file. It takes precedence over every guess. With the zero value,
 // the file's titles determine everything.
 type Mapping struct {
-	// Columns has a field or Ignore by the title of a column, as Column has it. Other columns keep their meaning.
+	// Columns maps the title of a column, as Column.Title reports it, to a field or Ignore. Other columns keep their
+	// guessed meaning.
 	Columns map[string]string `json:",omitempty"`
 	// Sheets contains choices by the name of a sheet, or by AllSheets. The name "" stands for the only sheet of a file.
 	Sheets map[string]SheetChoice `json:",omitempty"`
-	// Role is that of new people whose line has none: student or teacher.
+	// Role is the role of new people whose line has none: student or teacher.
 	Role attendance.Role `json:",omitempty"`
 	// IgnoreHeadings takes nothing from the names of sheets, or from the lines above a header.
 	IgnoreHeadings bool `json:",omitempty"`
-	// PhoneOwner is one of PhoneOwners: whose number a column such as "HP" has. Without it, that column is not read.
+	// PhoneOwner is one of PhoneOwners. It states whose numbers are in a column with a title such as "HP" (mobile
+	// phone). If it is empty, that column is not read.
 	PhoneOwner string `json:",omitempty"`
 }
 
@@ -79,7 +81,8 @@ func decodeStrictly(text string, into any) bool {
 	return json.Valid([]byte(text)) && decoder.Decode(into) == nil
 }
 
-// level returns the command level from which every node understands the mapping. Any node may run the job.
+// level returns the command level that the cluster needs for this mapping. Any node may run the job, so all nodes must
+// be new enough to understand it.
 func (m Mapping) level() uint32 {
 	statesNewRole := slices.Contains(slices.Collect(maps.Values(m.Columns)), newRoleField)
 	switch {

@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file finds the stored user whom a row describes, by the row's identifiers. Spreadsheets alter numbers, so
+// similar numbers are compared, too. For example, a row with the NIS 123 matches the user with the NIS 00123, provided
+// that the names agree.
+
 // matchKinds are the identifiers by which a row is matched with a user, the most reliable first.
 var matchKinds = []attendance.IdentifierKind{
 	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
@@ -27,8 +31,9 @@ type holding struct {
 // directory indexes the stored users, so that they can also be found by similar numbers and names.
 type directory struct {
 	users  []attendance.User
-	byStem map[string][]holding
-	// byName and inactive contain the first active and the first deactivated users, by nameKey.
+	byStem map[string][]holding // by people.NumberStem
+	// byName contains the active users by nameKey, and inactive the deactivated ones; at most maxNamesakes for each
+	// key.
 	byName, inactive map[string][]*attendance.User
 }
 
@@ -64,7 +69,8 @@ func readDirectory(tx *store.ReadTx) (directory, error) {
 	return d, nil
 }
 
-// readings returns the identifiers that match a user: the stored ones, and what those mean in a cell.
+// readings returns the identifiers by which a row can match u: the stored ones, and what each would become if it were
+// parsed from a cell. It omits cards and PINs.
 func readings(u attendance.User) []attendance.Identifier {
 	stored, c := u.Identifiers(), make(cells)
 	for _, id := range stored {
@@ -88,8 +94,8 @@ func (d directory) alike(id attendance.Identifier) (found []holding) {
 	return found
 }
 
-// byNameAnd returns the user who has a name, and a number like an identifier, or nil. Of two, it prefers the active
-// one, and then the one with exactly that identifier.
+// byNameAnd returns the user who has this name and the same number as id, in any spelling, or nil. Among several, it
+// prefers an active user, and then the user with exactly that identifier.
 func (d directory) byNameAnd(name string, id attendance.Identifier) (best *attendance.User) {
 	for _, h := range d.alike(id) {
 		isBetter := best == nil || (h.user.Active && !best.Active) || (h.user.Active == best.Active && h.user.Has(id))
@@ -116,7 +122,8 @@ func (e *entry) differsFrom(u *attendance.User) bool {
 	})
 }
 
-// match returns the user whom a row is about, or the zero value. It leaves out an address that another user has.
+// match returns the user whom a row describes, or the zero value. If the row's email address belongs to another person,
+// it drops the address from the row, provided that the row has another identifier.
 func (p *planner) match(e *entry) (attendance.User, error) {
 	for _, kind := range matchKinds {
 		id := e.identifier(kind)
@@ -152,17 +159,17 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 	return p.matchByName(e)
 }
 
-// mayRename reports whether the numbers and the role of a row allow another name for the user whom one identifier
-// matches. checkPerson compares the rest.
+// mayRename reports whether the row may give u another name, judging by the row's numbers and role. by is the kind of
+// the identifier that matched u. checkPerson compares the remaining attributes.
 func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool {
 	isNew := func(id attendance.Identifier) bool { return !people.SameNumber(u.Identifier(id.Kind), id.Value) }
 	ids := e.user.Identifiers()
 	switch {
-	case by == attendance.Dapodik: // never typed
+	case by == attendance.Dapodik: // This id is never typed by hand, so it has no typing errors.
 		return true
 	case !u.Active || u.Role == attendance.Admin || e.lostNumber():
 		return false
-	case u.Role == attendance.Teacher: // a pupil may have the address of a parent who teaches
+	case u.Role == attendance.Teacher: // A pupil's row may have the email address of a parent who teaches.
 		isTeacher := by == attendance.NIP || e.user.Role == u.Role || e.newRole == u.Role || e.listRole == u.Role
 		return isTeacher && e.password == "" && !slices.ContainsFunc(ids, isNew)
 	case e.isStaff():
@@ -179,8 +186,9 @@ func (e *entry) isStaff() bool {
 	return e.user.Role == 0 && e.newRole != attendance.Student && (e.listRole == attendance.Teacher || e.needsRole)
 }
 
-// keepStored gives a row the name and the identifiers of its user where the file has only another form of them. So
-// people still sign in with what they know. Leading zeros that the file has regained are a change.
+// keepStored restores u's stored name and identifiers in a row that only spells them differently, so that people can
+// still sign in with what they know. For example, a stored NIS 00123 stays if the file has 123. But a stored 123
+// becomes 00123 if the file has the zeros.
 func (p *planner) keepStored(e *entry, u attendance.User) {
 	if clean(u.Name) == e.user.Name {
 		e.user.Name = u.Name
@@ -208,7 +216,7 @@ func (p *planner) keepStored(e *entry, u attendance.User) {
 	})
 }
 
-// dropTaken leaves out the identifiers that another user has and a row can spare.
+// dropTaken removes from a row the identifiers that belong to another user, where canSpare allows it.
 func (p *planner) dropTaken(e *entry, user uint64) {
 	for _, id := range e.user.Identifiers() {
 		if e.canSpare(id.Kind) && p.isTaken(id, user) {
@@ -224,7 +232,7 @@ func (p *planner) isTaken(id attendance.Identifier, except uint64) bool {
 	return p.tx.Taken(probe.user) != 0
 }
 
-// claim refuses a row if an earlier one has the same user or one of its identifiers.
+// claim records the user and the identifiers of a row. It refuses the row if an earlier row has claimed any of them.
 func (p *planner) claim(w *work, row attendance.User) error {
 	keys := func(id attendance.Identifier) []string {
 		if !isDigits(id.Value) {

@@ -84,8 +84,8 @@ func isSameWord(a, b string) bool {
 	return isWithin(x, y, 2)
 }
 
-// isWithin reports whether so many mistakes turn one word into another. A mistake adds, drops or replaces a letter, or
-// swaps two.
+// isWithin reports whether at most the given number of mistakes turn a into b. A mistake adds, drops or replaces a
+// letter, or swaps two neighbouring letters.
 func isWithin(a, b []rune, mistakes int) bool {
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
 		a, b = a[1:], b[1:]
@@ -112,7 +112,7 @@ func isAbbreviated(a, b string) bool {
 	return isInitial || muhammad.MatchString(a) && muhammad.MatchString(b)
 }
 
-// sharedFirstNames stand before the own names of many pupils of a class.
+// sharedFirstNames are first names so common that they do not tell classmates apart.
 var sharedFirstNames = strings.Fields("ahmad achmad akhmad abdul siti sri nur nurul putri dwi tri andi raden " +
 	"ni gede putu wayan made kadek nyoman komang ketut luh gusti ida anak agung la wa ode maria")
 

@@ -32,6 +32,7 @@ func (p *planner) checkNew(e *entry) error {
 		}
 	}
 
+	// If an invalid identifier was left out of the line, it may have been the one that identifies a stored namesake.
 	mayHaveLostNumber := func(u *attendance.User) bool { return u.SignInName() != "" && !e.differsFrom(u) }
 	if slices.ContainsFunc(p.stored.byName[nameKey(e.user.Name)], mayHaveLostNumber) {
 		return e.lostIdentifier()
@@ -75,8 +76,8 @@ func (p *planner) addCreated(w *work, e *entry) {
 	w.key = importKey(fmt.Sprintf("user %q %q %q %s %d", w.Place(), w.Name, w.Class, w.Role, namesakes))
 }
 
-// checkCreated warns of the new users who may be stored already, and once of all those who cannot sign in. It runs
-// after all lines have been matched.
+// checkCreated warns of each new user who may already be stored. It adds one more warning that counts the new users who
+// cannot sign in. It runs after all lines have been matched.
 func (p *planner) checkCreated() {
 	withoutLogin, numberless := 0, p.indexNumberless()
 	for w, e := range p.created {
@@ -142,7 +143,8 @@ func (p *planner) indexNumberless() nameIndex {
 	return index
 }
 
-// near returns at most maxCompared candidates who share the start of a word with a name. The rarest start comes first.
+// near returns at most maxCompared candidates whose names share one of the wordStarts with name. Those who share the
+// rarest start come first.
 func (x nameIndex) near(name string) (found []candidate) {
 	starts := wordStarts(name)
 	slices.SortStableFunc(starts, func(a, b string) int { return cmp.Compare(len(x[a]), len(x[b])) })

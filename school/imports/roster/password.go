@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 )
 
-// passwordHash matches what other programs store in place of a password. Its owner could not sign in with it, and each
-// reader of the file could.
+// passwordHash matches the password hashes that other applications export. If one were imported as a password, its
+// owner could not sign in with the real password, but anyone who has the file could sign in with the hash.
 var passwordHash = regexp.MustCompile(`^'?(` + strings.Join([]string{
 	// This is the form of crypt, bcrypt, argon2 and phpass.
 	`\$[\w-]{1,16}(,\w+=\d+)?\$\S{20,}`,
@@ -28,7 +28,7 @@ var passwordHash = regexp.MustCompile(`^'?(` + strings.Join([]string{
 	`AQAAAA[\w+/]{70,}=*`,
 }, "|") + `)$`)
 
-// generate returns the password for a place in the file.
+// generate returns the generated password for the row at a place; see Row.Place. Each run of a job gets the same one.
 func (s spec) generate(place string) string {
 	mac := hmac.New(sha256.New, s.Secret)
 	mac.Write([]byte(place))
@@ -47,7 +47,7 @@ func (r *run) planPassword(ctx context.Context, w *work) (generated string, err 
 		generated = r.generate(w.Place())
 		text = generated
 		replace = w.oldHash == "" || (r.ReplacePasswords && w.old.Role != attendance.Admin)
-		mayHave = mayHave && !r.DryRun && w.old.UpdatedAt >= r.Began // from an earlier run of this job
+		mayHave = mayHave && !r.DryRun && w.old.UpdatedAt >= r.Began // An earlier run of this job may have set it.
 	}
 	r.hashing <- struct{}{}
 	defer func() { <-r.hashing }()
@@ -59,7 +59,7 @@ func (r *run) planPassword(ctx context.Context, w *work) (generated string, err 
 	switch {
 	case !replace:
 		return "", nil
-	case w.ID == r.caller.User.ID: // it would end the session that waits for the report
+	case w.ID == r.caller.User.ID: // A new password would end the session that waits for the report.
 		return "", invalid.New("password", invalid.OwnAccount)
 	case !r.DryRun:
 		w.put.PasswordHash, err = r.Hash(ctx, text)

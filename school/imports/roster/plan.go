@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file compares the entries of a file with the stored users, and plans the changes without making them. For
+// example, if the file has Budi in 8A and he is stored in 7A, his work contains two moves: join 8A, and leave 7A.
+// apply.go carries out the plan.
+
 // work contains the planned changes for one person, and their progress.
 type work struct {
 	Row
@@ -19,7 +23,7 @@ type work struct {
 	put      attendance.PutUser
 	key      string // the idempotency key of put; "" unless it creates a user without a number
 	password string // from the file, if it is to be set
-	slip     bool   // the password is a generated one
+	slip     bool   // the password is generated, and will be printed on a slip
 	moves    []move
 	warnings []warning
 
@@ -28,13 +32,13 @@ type work struct {
 
 	isPut     bool // put is done
 	movesDone int
-	uncertain bool // a command may have been decided
+	uncertain bool // a command has an unknown outcome
 }
 
 // move is a change of a membership on the day of the import.
 type move struct {
 	group *attendance.Group // its id is 0 until it is created
-	part  store.Part
+	part  store.Part        // member, or responsible teacher
 	leave bool
 	// second marks a class that a student joins today without leaving the others.
 	second bool
@@ -44,7 +48,7 @@ type move struct {
 type plan struct {
 	groups  []*attendance.Group // that exist or that the file names
 	rows    []*work
-	leavers []Diagnostic
+	leavers []Diagnostic // the lines of people who have left the school, which are skipped
 	// warnings are those about no single row.
 	warnings []Diagnostic
 	missing  []*work // active users to deactivate
@@ -63,10 +67,10 @@ type planner struct {
 	keys    map[string]string          // place in the file, by key of an identifier
 	matched map[uint64]string          // place in the file, by user
 	lines   map[string][]*entry        // those of people who have not left, by nameKey
-	checked map[*attendance.Group]bool // by checkNewGroup
-	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
+	checked map[*attendance.Group]bool // the new groups that checkNewGroup has seen
+	roles   map[attendance.Role]bool   // the roles in the file; 0 for people who are students only by default
 
-	classmates map[namedPlace][]*entry // the entries of lines, divided by class
+	classmates map[namedPlace][]*entry // like lines, but by name and class
 	unmatched  unmatched
 	created    map[*work]*entry
 	promotions []attendance.Promotion // the last one of each class
@@ -74,7 +78,7 @@ type planner struct {
 	classless string // place of the last header that checkClass has warned of
 	needsRole bool   // The plan has a warning that rows lack their role.
 
-	lacksGuardians bool // The plan has a warning that the cluster cannot store them.
+	lacksGuardians bool // The plan has a warning that the cluster cannot store guardians yet.
 }
 
 func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (_ *plan, err error) {
@@ -143,7 +147,8 @@ func (p *planner) addRow(e *entry) error {
 	return nil
 }
 
-// addLeavers reports the lines of people who have left. Such a person may also have a line as an active one.
+// addLeavers reports the lines of people who have left the school as skipped. It warns if such a person stays active,
+// unless the file also has a current line for that person.
 func (p *planner) addLeavers(entries []entry) {
 	deactivated := make(map[uint64]bool)
 	for _, w := range p.missing {
@@ -165,7 +170,7 @@ func (p *planner) addLeavers(entries []entry) {
 	}
 }
 
-// possibleUsers returns the users with the name of a line whom its numbers or its class match.
+// possibleUsers returns the users who have the name of a line, and who also match one of its numbers or its class.
 func (p *planner) possibleUsers(e *entry) (all []*attendance.User) {
 	for _, kind := range matchKinds {
 		if u := p.stored.byNameAnd(e.user.Name, e.identifier(kind)); u != nil {
@@ -264,7 +269,7 @@ func (p *planner) checkUser(w *work, e *entry, u attendance.User) error {
 	return nil
 }
 
-// diff sets the command that gives the user the fields of a row.
+// diff fills w.put with the fields in which row differs from the stored user, and records them for the report.
 func (w *work) diff(row attendance.User) {
 	w.put.UserID, w.Status = w.old.ID, Unchanged
 	if w.old.ID == 0 {
@@ -298,8 +303,8 @@ func (w *work) diff(row attendance.User) {
 	}
 }
 
-// namedGroups returns the groups that a row names, as the moves that join them. own are the classes among them that
-// the column class names.
+// namedGroups returns a joining move for each group that a row names. own is the subset for the classes that come from
+// the class column, rather than from the groups column.
 func (p *planner) namedGroups(e *entry, role attendance.Role) (named, own []move, err error) {
 	for i, name := range slices.Concat(e.classes, e.groups) {
 		field := groupsField
@@ -332,7 +337,8 @@ func (p *planner) namedGroups(e *entry, role attendance.Role) (named, own []move
 	return named, own, nil
 }
 
-// planMoves adds a user to the named groups. If the column class names any, the user leaves all unnamed classes.
+// planMoves plans that a user joins the groups that the row names. If the class column names a class, the user also
+// leaves every class that the row does not name.
 func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 	all, err := p.tx.MembershipsOf(w.ID)
 	if err != nil {
@@ -401,7 +407,7 @@ func classNames(moves []move) (names []string) {
 	return names
 }
 
-// during returns the memberships that have a day of a period, as the moves that join their groups.
+// during returns a joining move for each membership that overlaps a period. It omits archived groups.
 func (p *planner) during(all []store.Membership, period attendance.DayRange) (moves []move) {
 	for _, m := range all {
 		if m.Days.Overlaps(period) && !p.tx.IsArchived(m.Group) {
@@ -411,10 +417,11 @@ func (p *planner) during(all []store.Membership, period attendance.DayRange) (mo
 	return moves
 }
 
-// findMissing counts the active users. For a complete list it finds those whom the file lacks, although it has others
-// of their role. Administrators are never among them.
+// findMissing counts the active users. With DeactivateMissing, it also fills p.missing with the users whom the file
+// lacks, but only for roles that occur in the file. So a list of pupils deactivates no teacher. Administrators are
+// never deactivated.
 func (p *planner) findMissing() error {
-	// An empty role in a list of teachers does not make it one of students.
+	// Rows without a role make the file a list of students, unless it also contains teachers.
 	if p.roles[0] && !p.roles[attendance.Teacher] {
 		p.roles[attendance.Student] = true
 	}

@@ -78,7 +78,7 @@ type Column struct {
 type Diagnostic struct {
 	Sheet   string       `json:"sheet,omitempty"`
 	Line    int          `json:"row,omitempty"`
-	Text    string       `json:"text,omitempty"` // by which a person knows the line
+	Text    string       `json:"text,omitempty"` // helps the user to recognize the line, such as a name
 	Field   string       `json:"field,omitempty"`
 	Code    invalid.Code `json:"code"`
 	Args    []string     `json:"args,omitempty"`
@@ -96,7 +96,7 @@ func newDiagnostic(sheet string, line int, text string, why invalid.Field) Diagn
 // Place returns the number of the line, with its sheet if the file has several.
 func (d Diagnostic) Place() string { return Row{Sheet: d.Sheet, Line: d.Line}.Place() }
 
-// ByKind returns diagnostics by their field and code, so that a frequent kind hides no other.
+// ByKind groups diagnostics by their field and code, so that a frequent kind does not hide the others.
 func ByKind(diagnostics []Diagnostic) [][]Diagnostic {
 	return groupBy(diagnostics, func(d Diagnostic) string { return d.Field + " " + string(d.Code) })
 }

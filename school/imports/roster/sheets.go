@@ -36,7 +36,7 @@ func sheetsOf(file *table.File) []table.Sheet {
 	return file.Sheets
 }
 
-// placeName returns the name by which the place of a line refers to a sheet. It is "" if the file has no other sheet.
+// placeName returns the sheet name to show beside a line number. It is "" if the file has only one sheet.
 func placeName(file *table.File, sheet string) string {
 	if len(file.Sheets) > 1 {
 		return sheet
@@ -68,7 +68,9 @@ func (p *parser) read(file *table.File) (wrong error) {
 	}
 	for _, t := range file.Unread {
 		unread[t.Sheet] = t
-		if t == file.Nearest || p.choiceFor(t.Sheet).isRequired() { // Its header gets an error, and a form.
+		// The sheet is read although it has no table, so that its header gets an error, and the user can map its
+		// columns.
+		if t == file.Nearest || p.choiceFor(t.Sheet).isRequired() {
 			tables[t.Sheet] = []*table.Table{t}
 		}
 	}
@@ -189,8 +191,8 @@ func (s *Sheet) describe(tables []Table, entries []entry) {
 	}
 }
 
-// findFilledTwice marks the classes of each sheet that another sheet, which is read, has filled first. If both sheets
-// are read, it also warns, because one of them is often from an earlier year.
+// findFilledTwice sets Sheet.FilledTwice to the classes that also occur on another sheet, which is the first read sheet
+// with that class. If both sheets are read, it also warns, because one of them is often from an earlier year.
 func (p *parser) findFilledTwice() {
 	filler := make(map[grade.Class]string)
 	for _, s := range p.sheets {

@@ -8,7 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file finds the lines that rely on the line above them. An empty cell may also mean "keep", so none is filled in.
+// This file detects cells that were left empty to mean "same as above". For example, a sheet merges the class cell of
+// 30 pupils. Saved as CSV, only the first pupil has a class. The import warns of such lines or refuses them. It never
+// copies the value from above, because an empty cell may also mean "keep the stored value".
 
 // ditto matches the words for "as above".
 var ditto = regexp.MustCompile(`(?i)^(s\.?d\.?a|idem|ditto)\.?$`)
@@ -34,7 +36,8 @@ func (l *list) wasMerged(field string) bool {
 	return 3*empty >= len(l.Rows)
 }
 
-// checkMerged marks the entries of a list, one for each row, that merged cells have left incomplete or repeated.
+// checkMerged marks the entries that merged cells have left incomplete or duplicated. entries has one entry for each
+// row of the list.
 func (l *list) checkMerged(entries []entry) {
 	cell := func(row int, field string) table.Cell {
 		if at, found := l.layout[field]; found {

@@ -10,24 +10,29 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file warns of texts that the import does not use, although they may change what a line means.
+// This file warns of cells that the import does not read, although they may change what a line means. For example, a
+// remarks column may say "pindah" (moved away) beside a pupil who is imported as active.
 
 var (
 	remarkTitle = regexp.MustCompile(`^(ket|keterangan|catatan|remarks?|notes?)$`)
-	// branchTitle matches the titles of columns that tell the classes of one year apart, also below another title.
+	// branchTitle matches the title of a column with the branch of study, such as "Jurusan". The branch tells the
+	// classes of one year apart. The title may follow an upper title.
 	branchTitle = regexp.MustCompile(`(jurusan|peminatan|(program|kompetensi|konsentrasi)(keahlian|studi))$`)
 
-	// classTitle matches the titles that may be above classes, such as "Kelas 2027/2028" and "Tujuan".
+	// classTitle matches the titles of columns that may contain classes, such as "Kelas 2027/2028" and "Tujuan"
+	// (target).
 	classTitle = regexp.MustCompile(`kelas|kls|rombel|class|^(baru|tujuan|penempatan|naikke|(tp|ta)?20\d+)$`)
-	// pastTitle matches those of them that are about something else than a pupil's class from now on.
+	// pastTitle matches the titles that refer to something other than a pupil's current or next class, such as "Kelas
+	// Lama" (old class).
 	pastTitle = regexp.MustCompile(`lama|asal|sebelum|lalu|dari|old|previous|terima|masuk|wali|urut|peringkat|rank`)
 	// newTitle matches a title such as "NIS baru", and captures its field.
 	newTitle = regexp.MustCompile(`^(?:new(.+)|(.+)baru)$`)
-	// outcomeWords matches the results of a school year that leftWords lacks.
+	// outcomeWords matches the results of a school year, such as "naik" (promoted), that leftWords does not cover.
 	outcomeWords = regexp.MustCompile(`^((tidak|tdk)?naik|tinggal|tetap|mengulang|mutasi)(kelas)?$`)
 )
 
-// isUnread reports whether a column has no field, and a title that matches. It is false if a Mapping ignores it.
+// isUnread reports whether a column has no field, and its title matches the pattern. It is false for a column that the
+// Mapping ignores.
 func (c column) isUnread(title *regexp.Regexp) bool {
 	return c.field == "" && title.MatchString(compact(c.title))
 }
@@ -41,7 +46,8 @@ func (l *list) unreadColumns(title *regexp.Regexp) (found []table.Column) {
 	return found
 }
 
-// checkUnread adds warnings to the entries of a list, one for each row.
+// checkUnread warns if a remark says that a person has left, or if a pupil's class is only a year although a branch or
+// a section could complete it. entries has one entry for each row of the list.
 func (l *list) checkUnread(entries []entry) {
 	remarks, branches := l.unreadColumns(remarkTitle), l.unreadColumns(branchTitle)
 	hasSections := l.hasValue(sectionField, func(text string) bool { return !isNone(text) })
@@ -67,8 +73,8 @@ func (l *list) checkUnread(entries []entry) {
 	}
 }
 
-// markStrays marks the entries of a list, one for each row, that have only a name while other rows have a running
-// number. Such a line may be a remark, or the name below a signature.
+// markStrays sets isStray for each row that has only a name, while other rows have a running number. Such a line may be
+// a remark, or the name below a signature. entries has one entry for each row of the list.
 func (l *list) markStrays(entries []entry) {
 	counters := l.unreadColumns(counterTitle)
 	isCounted := func(row table.Row) bool { return row.At(counters[0]).Text != "" }
@@ -96,8 +102,8 @@ func (p *parser) checkColumns(l list, sheet string) {
 	}
 }
 
-// mayMatter reports whether a column has new values of a field, the years of the classes, or other classes than those
-// that are read.
+// mayMatter reports whether an unread column deserves a warning. It does if it contains new values for a field, as "NIS
+// baru" does, or the years of the classes, or classes that differ from those that are read.
 func (l *list) mayMatter(c column, cells table.Column) bool {
 	if m := newTitle.FindStringSubmatch(compact(c.title)); m != nil && meaningOf(m[1]+m[2]).field != "" {
 		return len(cells.Samples) > 0
@@ -117,7 +123,7 @@ func (l *list) mayMatter(c column, cells table.Column) bool {
 	})
 }
 
-// isAboutClass reports whether the title of a column may be above a pupil's class from now on.
+// isAboutClass reports whether the title of a column suggests that it contains a pupil's current or next class.
 func (c column) isAboutClass() bool {
 	title := compact(c.title)
 	return classTitle.MatchString(title) && !pastTitle.MatchString(title) && !branchTitle.MatchString(title)
