@@ -31,26 +31,27 @@ type Options struct {
 
 // Calendar is the content of a file.
 type Calendar struct {
-	Entries     []Entry // by their first day
-	Others      []Entry // the lines and sheets that are no entries, each with its Flaw
+	Entries     []Entry // sorted by their first day
+	Others      []Entry // the skipped lines and sheets, each with the reason as its Flaw
 	Diagnostics []Diagnostic
 
-	// Assumed is the order of day and month if it matters and the file does not show it. Example is such a date.
+	// Assumed is the assumed order of day and month, if a date such as 01/05/2032 depends on it and nothing in the file
+	// reveals it. Example is such a date.
 	Assumed Order
 	Example string
 	// MustChoose is set if the order is too uncertain to preselect the entries that depend on it.
 	MustChoose bool
 }
 
-// Entry is an event, or a period in a row.
+// Entry is a possible holiday: an iCalendar event, or one period of a table row.
 type Entry struct {
 	Name             string
 	attendance.Dates // zero if they are invalid
 
 	Sheet string // "" if the file has only one
 	Line  int
-	Flaw  Diagnostic
-	Doubt Diagnostic
+	Flaw  Diagnostic // why it cannot be imported; zero if it can
+	Doubt Diagnostic // why a person must decide; zero if it can be preselected
 }
 
 // Parse reads a file. Its error is a Diagnostic.

@@ -9,8 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// This file finds the signs that the school is closed. An entry without one is left for a person to select, because a
-// wrong day off hides every absence of that day.
+// This file decides from an entry's text whether the school is closed. A school calendar mixes days off, such as "Libur
+// semester" (semester holiday), with school days, such as "Ujian" (exam). An entry without a clear sign of closure is
+// left for a person to select, because a wrong day off hides every absence of that day.
 
 // anyOf returns the pattern that matches one of the alternatives.
 func anyOf(alternatives ...string) *regexp.Regexp {
@@ -19,7 +20,8 @@ func anyOf(alternatives ...string) *regexp.Regexp {
 
 // These match a clause, in the form that plain returns.
 var (
-	// closed needs the day off as the subject of the clause, as in "libur semester", not "masuk setelah libur".
+	// closed matches a clause whose subject is the day off. It matches "libur semester" (semester holiday), but not
+	// "masuk setelah libur" (back after the holiday).
 	closed = anyOf(
 		`^((hari|perkiraan|prakiraan|awal|mulai|masa|sekolah|madrasah|siswa|santri|kbm) )*`+
 			`((di)?libur(an|kan)?|cuti bersama|tanggal merah)\b`,
@@ -28,7 +30,7 @@ var (
 		`^(\w+ ){0,4}(holidays?|break|vacation)( \d+)*$`,
 		`^((national|public|joint|school) )holidays? (for|in|of)\b`,
 	)
-	// notClosed takes back any sign that the school is closed.
+	// notClosed matches a clause that overrides any sign of closure, such as "tidak libur" (no holiday).
 	notClosed = anyOf(
 		`\b(tidak|tdk|bukan|tanpa|non|belum)( (ada|hari|jadi|termasuk))* (di)?libur`,
 		`\b(not|no|non|after|before|from)( \w+){0,3} (holidays?|break|vacation|day off)\b`,
@@ -42,7 +44,8 @@ var (
 	// observance matches the categories that Google and schools have for a day on which school takes place.
 	observance = regexp.MustCompile(`^(observances?|perayaan|(hari )?peringatan|season)( nasional)?$`)
 
-	// listOfDaysOff matches the title of a list or of a column, and mixedList one that announces other days, too.
+	// listOfDaysOff matches a table or column title that announces days off. mixedList matches a title that also
+	// announces other days.
 	listOfDaysOff = regexp.MustCompile(`^((daftar|jadwal|kalender|data|nama|tanggal|tgl|hari|list|of|school|public|` +
 		`national) )*(libur(an)?|cuti bersama|holidays?)\b`)
 	mixedList = regexp.MustCompile(`\b(kegiatan|agenda|peringatan|besar|penting|efektif|pendidikan|akademik|ujian|` +
@@ -101,8 +104,8 @@ func listsDaysOff(titles []string) bool {
 	return slices.ContainsFunc(titles, says(listOfDaysOff)) && !slices.ContainsFunc(titles, says(mixedList))
 }
 
-// closureDoubt returns a doubt unless an entry has a sign that the whole school is closed: in its name, or in the first
-// line of a remark. isListed means that its file calls it a day off in another place.
+// closureDoubt returns the zero value if an entry's name, or the first line of a remark, shows that the whole school is
+// closed. Otherwise it returns the doubt. isListed means that a title or a yes/no column marks the entry as a day off.
 func closureDoubt(name string, remarks []string, isListed bool) Diagnostic {
 	texts := []string{input.Shorten(name, maxText)}
 	for _, remark := range remarks {

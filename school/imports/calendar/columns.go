@@ -23,7 +23,8 @@ const (
 	otherField     = "other" // its cells only raise doubts
 )
 
-// titles has the titles of each field. Of several columns for a field, the one whose title comes first here counts.
+// titles lists the accepted column titles for each field. If several columns map to one field, the column whose title
+// comes first in this list is read.
 var titles = table.Titles{
 	nameField: {
 		"name", "nama", "nama libur", "nama hari libur", "nama kegiatan", "nama acara", "nama hari besar", "subject",
@@ -56,7 +57,7 @@ var titles = table.Titles{
 	kindField:      {"jenis", "jenis libur", "kategori", "tipe", "type", "category", "categories", "status"},
 }
 
-// fields has the field of each title by its key, and ranks its position in titles.
+// fields maps the table.Key of each title to its field. ranks maps the key to the title's position in its list.
 var fields, ranks = indexTitles()
 
 func indexTitles() (map[string]string, map[string]int) {
@@ -73,12 +74,12 @@ func indexTitles() (map[string]string, map[string]int) {
 var (
 	// titleJoint matches what stands between two titles of one column.
 	titleJoint = regexp.MustCompile(`(?i)[/&,]| (dan|atau|and|or) `)
-	// asksIfOff matches the plain title of a column that says whether a day is off.
+	// asksIfOff matches the title of a column that says whether a day is off, in the form that plain returns.
 	asksIfOff = regexp.MustCompile(`\b((di)?libur(kan)?|holiday|day off|no school)\b`)
 )
 
-// keyOf returns the key of a title without a hint, as in "Tgl. Mulai (dd/mm/yyyy)". Several titles of one field, as in
-// "Keterangan/Kegiatan", have the key of the one that ranks first.
+// keyOf returns the table.Key of a title, without a hint in parentheses, as in "Tgl. Mulai (dd/mm/yyyy)". If the title
+// joins several titles of one field, as "Keterangan/Kegiatan" does, it returns the key with the best rank.
 func keyOf(title string) string {
 	title, _, _ = strings.Cut(title, "(")
 	key := func(title string) string { return strings.Replace(table.Key(title), "tgl", "tanggal", 1) }
@@ -120,8 +121,8 @@ func isRunningNumber(c table.Column) bool {
 // layout contains the columns of a table, grouped by their purpose.
 type layout struct {
 	columns map[string]table.Column // by field
-	remarks []table.Column          // which may say whether a day is off
-	answers []table.Column          // which say that with yes or no
+	remarks []table.Column          // free text that may say whether a day is off
+	answers []table.Column          // "yes" or "no" for whether a day is off
 	ignored []table.Column
 }
 

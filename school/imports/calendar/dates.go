@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file parses dates as people type them, such as "17/08/2032", "21 s.d. 31 Desember" or "Senin, 3 dan 4 Mei". It
+// works in two steps. parseSpelling records only what the cell says. After the whole file has revealed the order of day
+// and month and the default year, spelling.periods computes the days.
+
 // Order is the order of day and month in a date such as 01/05/2032.
 type Order string
 
@@ -26,8 +30,8 @@ const months = 12
 type date struct {
 	year, month, day int
 
-	isNumeric bool // day and month are in the order of the text, which the file has yet to decide
-	endsRange bool // the date before it is the first of its range
+	isNumeric bool // day is the first number and month the second; complete swaps them for MonthFirst
+	endsRange bool // this date ends a range that the previous date begins
 }
 
 // spelling is the content of a cell with dates: one date, a range, or a list of both.
@@ -136,7 +140,7 @@ type dateParser struct {
 	inRange     bool // a dash or the like follows the last date
 }
 
-// read reports whether a token fits in.
+// read consumes a token, and reports whether it is valid at this position.
 func (p *dateParser) read(t string) bool {
 	switch {
 	case slices.Contains(fillerWords, t):
@@ -156,7 +160,7 @@ func (p *dateParser) read(t string) bool {
 	return true
 }
 
-// open returns the last date, unless the next token begins another one.
+// open returns the date that the next token continues, or nil if the next token begins a new date.
 func (p *dateParser) open() *date {
 	if len(p.dates) == 0 || p.isSeparated || p.inRange {
 		return nil
@@ -240,7 +244,7 @@ func atoi(s string) int {
 	return n
 }
 
-// shownOrder returns the only order in which a date exists, or "".
+// shownOrder returns the order that a date proves, as 17/08 proves DayFirst. It returns "" if the date proves none.
 func (d date) shownOrder() Order {
 	switch {
 	case d.isNumeric && d.day > months && d.day <= 31 && d.month <= months:
@@ -255,7 +259,8 @@ func (d date) shownOrder() Order {
 // if there is no default.
 type years struct{ first, last int }
 
-// of returns 0 for July of a school year, which has one at each end.
+// of returns the default year for a month. For a school year such as 2032/2033, it returns 0 for July, because the
+// calendar may include July of both years.
 func (y years) of(month int) int {
 	switch {
 	case y.first == y.last || month > int(time.July):

@@ -7,7 +7,7 @@ type Code string
 type Diagnostic struct {
 	Code  Code // "" for none
 	Args  []any
-	Cause error // of package table, for the code OfTable
+	Cause error // the error from package table, if Code is OfTable
 }
 
 func diagnostic(code Code, args ...any) Diagnostic { return Diagnostic{Code: code, Args: args} }
@@ -18,7 +18,7 @@ func (d Diagnostic) Error() string { return "cannot read the calendar: " + strin
 // OfTable is the code of a diagnostic that package table has caused.
 const OfTable Code = "table"
 
-// Why a file is refused. The comments name the values.
+// These are the reasons why a file is refused. The comment beside a code lists its Diagnostic.Args.
 const (
 	TooLarge     Code = "too_large" // MaxBytes in MiB
 	TooMany      Code = "too_many"  // MaxEntries

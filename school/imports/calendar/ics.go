@@ -21,7 +21,8 @@ var (
 	unescape    = strings.NewReplacer(`\\`, `\`, `\,`, ",", `\;`, ";", `\n`, "\n", `\N`, "\n")
 )
 
-// isFoldedUTF8 reports whether a file is UTF-8 but for folds in the middle of a character, which RFC 5545 expects.
+// isFoldedUTF8 reports whether a file becomes valid UTF-8 only after its folded lines are joined. iCalendar folds
+// (wraps) long lines, and RFC 5545 warns that a fold may split a character.
 func isFoldedUTF8(file []byte) bool {
 	return !utf8.Valid(file) && utf8.Valid(foldedBytes.ReplaceAll(file, nil))
 }
@@ -120,7 +121,8 @@ func (e *event) entry(zone attendance.Zone) Entry {
 	return entry
 }
 
-// dates returns the whole days of an event. For a part of a day it returns that day, and the flaw.
+// dates returns the whole days of an event. If the event does not consist of whole days, it returns its first day and
+// the flaw PartOfDay.
 func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
 	if e.values["DTSTART"] == "" {
 		return attendance.Dates{}, diagnostic(NoDate)
@@ -154,7 +156,8 @@ func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
 	return attendance.Dates{First: first, Last: attendance.DateOf(until) - 1}, Diagnostic{} // the end is the day after
 }
 
-// parseMoment returns a date or a time as a clock shows it. A time in UTC is that of the school.
+// parseMoment parses a date or a time, and returns the wall-clock reading as a time in UTC. A time that ends in Z is
+// first converted to the school's zone.
 func parseMoment(text string, zone attendance.Zone) (t time.Time, isDate, ok bool) {
 	text, isUTC := strings.CutSuffix(strings.ToUpper(strings.NewReplacer("-", "", ":", "").Replace(text)), "Z")
 	if t, err := time.Parse("20060102", text); err == nil {

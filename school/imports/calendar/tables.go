@@ -12,12 +12,15 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
+// This file converts the rows of a spreadsheet into entries. It first parses the dates of all rows, because one row can
+// decide the order of day and month for the whole file: after 17/08/2032, the date 01/05/2032 means 1 May.
+
 // row is a line of a table, with its dates as they are written.
 type row struct {
 	table.Row
 	layout
 	sheet    string
-	years    years // of the titles above its table
+	years    years // default years, from the titles above its table or the sheet's name
 	isListed bool  // its table has only days off
 
 	text     string // of its dates
@@ -92,7 +95,8 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 
 func tableDiagnostic(err error) Diagnostic { return Diagnostic{Code: OfTable, Cause: err} }
 
-// headerFlaw returns what the line lacks that is most like a header.
+// headerFlaw returns the error for a file without a table. It names what is missing from nearest, the line that most
+// resembles a header.
 func headerFlaw(nearest *table.Table) Diagnostic {
 	switch {
 	case nearest == nil:
@@ -132,7 +136,8 @@ func (c *Calendar) describe(l layout) {
 
 var yearsInTitle = regexp.MustCompile(`\b(20\d\d)(?: ?[-/–] ?(?:20)?(\d\d))?\b`)
 
-// yearsOf returns the year or the school year in the last title that has any, unless it has several.
+// yearsOf returns the year ("2032") or the school year ("2032/2033") in the last title that mentions a year. It returns
+// zero if that title mentions several.
 func yearsOf(titles []string) years {
 	for _, title := range slices.Backward(titles) {
 		matches := yearsInTitle.FindAllStringSubmatch(title, -1)
@@ -206,7 +211,8 @@ func (r row) withOtherColumns(s spelling) spelling {
 	return s
 }
 
-// decideOrder returns the order of day and month of the whole file.
+// decideOrder returns the order of day and month for the whole file. It relies first on a number above 12, then on the
+// named weekdays, then on the person's choice, and finally on the usual order.
 func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 	shown := make(map[Order]row)
 	for _, r := range slices.Backward(rows) {
@@ -242,7 +248,8 @@ func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 	}
 
 	usual := DayFirst
-	if keyOf(rows[open].columns[nameField].Title) == "subject" { // Google's layout, and Outlook's with any order
+	// Google's layout has a "Subject" column, and the month first. Outlook has the same column with either order.
+	if keyOf(rows[open].columns[nameField].Title) == "subject" {
 		usual = MonthFirst
 	}
 	c.Assumed, c.Example = cmp.Or(chosen, usual), rows[open].text
@@ -261,8 +268,9 @@ func (r row) fitsWeekdays(order Order) bool {
 	return flaw != "" || r.spelling.fitsWeekdays(periods)
 }
 
-// looksSwapped reports whether a spreadsheet with the other order has converted the typed dates that it could. Then
-// 17/08/2032 has stayed a text, and 01/05/2032 has become 5 January.
+// looksSwapped reports whether a spreadsheet may have swapped day and month while the dates were typed. A spreadsheet
+// that expects the month first stores 01/05/2032 as 5 January, and leaves 17/08/2032 as text. So the sign is a text
+// date with a number above 12, while no date cell has a day above 12.
 func looksSwapped(rows []row) bool {
 	hasText := false
 	for _, r := range rows {
@@ -318,7 +326,8 @@ func (c *Calendar) entries(r row, order Order) (all []Entry) {
 
 var lastMinute = regexp.MustCompile(`(?i)^(23[:.]59|24[:.]00|11[:.]59.*pm)`)
 
-// applyTimes reports whether a row has whole days. Outlook ends them at midnight of the day after, which it removes.
+// applyTimes reports whether a row covers whole days. Outlook writes the end of such an event as 00:00 on the next day,
+// so applyTimes then removes that day from p.
 func (c *Calendar) applyTimes(r row, p *attendance.Dates) bool {
 	start, end := r.cell(r.Row, startTimeField).Text, r.cell(r.Row, endTimeField).Text
 	allDay := r.cell(r.Row, allDayField).Text
@@ -367,7 +376,7 @@ func (r row) doubt(order Order, periods []attendance.Dates) Diagnostic {
 		return Diagnostic{}
 	}
 
-	// An unknown column may have the end of a single day.
+	// The row has a single date, but an unread column may contain an end date or a duration.
 	for _, c := range slices.Concat(r.ignored, r.remarks) {
 		text := r.At(c).Text
 		s, ok := parseSpelling(text)
