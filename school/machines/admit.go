@@ -16,8 +16,9 @@ import (
 var errUnknown = problem.Forbidden(problem.RuleDeviceScope,
 	"This machine is unknown. An administrator adds it under Machines.")
 
-// Admit returns the machine with a serial number, and records its contact. A machine outside the network to which it
-// is bound gets the same error as an unknown one.
+// Admit authenticates a machine by its serial number, and records its contact. The serial number is the only
+// credential, so guessing is rate limited. A machine outside the network to which it is bound gets the same error as an
+// unknown one.
 func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*access.Caller, error) {
 	var machine Machine
 	c, err := m.Machine(ctx, serial)
@@ -30,11 +31,12 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 
 	now := m.Clock.Now()
 	contact := Contact{Serial: serial, Address: from, At: attendance.MillisOf(now)}
-	isAtHome := machine.Address.Contains(from)
-	isValid := err == nil && (isAtHome || !machine.Address.IsValid())
+	inBoundNetwork := machine.Address.Contains(from)
+	isValid := err == nil && (inBoundNetwork || !machine.Address.IsValid())
 
-	// A right guess waits like a wrong one. A machine at its usual address passes, so others cannot block it.
-	if !isValid || !isAtHome && m.known.get(serial).Address != from {
+	// The rate limit also applies to a correct serial number, or else the response would reveal a correct guess. A
+	// machine in its bound network, or at its last address, is exempt, so that other clients cannot lock it out.
+	if !isValid || !inBoundNetwork && m.known.get(serial).Address != from {
 		if wait := m.guesses.take(now, from, serial, isValid); wait > 0 {
 			p := problem.New(problem.CodeRateLimited, "This address has sent too many unknown serial numbers.")
 			p.Retry = wait
@@ -55,7 +57,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 
 // Limits of guesses at one node.
 const (
-	maxGuesses    = 20 // serial numbers of one network; a school may connect that many machines before it adds them
+	maxGuesses    = 20 // per network; a school may connect that many machines before it adds them
 	guessLifetime = 10 * time.Minute
 	maxGuessers   = 10_000 // networks
 )
@@ -66,8 +68,8 @@ type guesses struct {
 	byNetwork map[netip.Prefix]map[string]time.Time
 }
 
-// take returns how long a network must wait before it may try a serial number. It counts a wrong one once, however
-// often a machine repeats it.
+// take returns how long the network of from must wait before it may try a serial number, or 0. It counts each wrong
+// serial number once, however often a machine repeats it.
 func (g *guesses) take(now time.Time, from netip.Addr, serial string, isRight bool) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

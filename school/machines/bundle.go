@@ -18,15 +18,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lets an administrator decide about a machine's bundle: the lines that could not be checked in
+// automatically. For example, after a power cut a machine dates 300 lines in the year 2000. They wait in the bundle
+// until an administrator discards them, or accepts them with a time correction. A job then applies the decision.
+
 // Obstacle is the reason why a line cannot be accepted.
 type Obstacle uint8
 
 // The obstacles.
 const (
 	None      Obstacle = iota
-	WrongTime          // after its receipt, or before the school years that are kept
-	NoHolder
-	OwnLine // another administrator has to accept it
+	WrongTime          // later than its receipt, or before the school years that are kept
+	NoHolder           // no user has its PIN
+	OwnLine            // it is the viewer's own check-in, so another administrator must accept it
 	Unreadable
 )
 
@@ -38,7 +42,8 @@ type Line struct {
 	Obstacle Obstacle
 }
 
-// Examine calls visit with the lines of a bundle from a key on, by time, until it returns false.
+// Examine calls visit for each line of a machine's bundle, in order of time, until visit returns false. It starts at
+// the line with the key from.
 func Examine(s *access.Scope, machine uint64, from string, visit func(Line) bool) error {
 	x := newExaminer(s)
 	for waiting, err := range s.Bundle(machine, from) {
@@ -97,12 +102,12 @@ const JobKind = "bundle"
 // Decision is an administrator's decision about a machine's bundle.
 type Decision struct {
 	MachineID     uint64
-	Accept        bool              // else discard
-	Since         attendance.Day    // lines from before stay; 0 for none
+	Accept        bool              // false discards the lines
+	Since         attendance.Day    // lines dated earlier stay in the bundle; 0 for no limit
 	ReceivedSince attendance.Millis // lines that arrived earlier stay
 	ReceivedUntil attendance.Millis // lines that arrived later stay; 0 for now
-	// Shift is the time correction: the minutes to add to the lines with a wrong time. All other lines stay, unless
-	// ShiftAll is set. The value 0 accepts future-dated lines unchanged.
+	// Shift is the time correction, in minutes. If it is set, the decision covers only the lines with the obstacle
+	// WrongTime, or with ShiftAll all lines. A Shift of 0 accepts future-dated lines whose time has come.
 	Shift    *int
 	ShiftAll bool
 }
@@ -115,7 +120,7 @@ func (d Decision) shift() attendance.Millis {
 	return attendance.Millis(*d.Shift) * minute
 }
 
-// ReadDecision reads a decision, without its machine.
+// ReadDecision reads a decision from a request body. The caller sets MachineID.
 func ReadDecision(in *input.Body) (d Decision, err error) {
 	decision := in.RequiredText("decision", 16)
 	d.Accept = decision == "accept"
@@ -170,7 +175,8 @@ var errBusy = problem.New(problem.CodeNotNow, "An earlier decision about this bu
 
 // Decide records a decision in the audit trail, and starts the job that carries it out.
 func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d Decision) (jobs.Job, error) {
-	if m.Busy(ctx, d.MachineID) { // else discarding the rest would overtake an acceptance
+	// Otherwise "discard the rest" could discard lines that an earlier job has yet to accept.
+	if m.Busy(ctx, d.MachineID) {
 		return jobs.Job{}, errBusy
 	}
 	note := attendance.Audit{Action: "machine.bundle_discarded"}
@@ -180,7 +186,7 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 	note.Note = describe(d.Since, d.shift())
 	if err := c.Find(ctx, func(s *access.Scope) error {
 		if (d.Shift != nil || d.ReceivedSince != 0) && s.Meta().Level < attendance.MemoryLevel {
-			return cluster.ErrUpgrading // an older node would run the job without them
+			return cluster.ErrUpgrading // An older node would run the job without these two fields.
 		}
 		machine, err := Find(s.ReadTx, d.MachineID)
 		if err != nil {
@@ -245,7 +251,8 @@ func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	}
 }
 
-// nextLines returns the lines for one command after a key, and the key of the last.
+// nextLines returns the next lines that d covers, at most linesPerStep. It continues behind the key after, and also
+// returns the key of the last line.
 func nextLines(s *access.Scope, machine attendance.Token, d Decision, after string) (
 	lines []attendance.MachineLine, last string, err error,
 ) {

@@ -8,11 +8,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file estimates how wrong a machine's clock was, so that an administrator can be offered a time correction. A
+// connected machine sends each line at once. If a line dated 13:45 arrives at 06:45, the clock is seven hours ahead.
+
 const (
 	minute attendance.Millis = 60_000
-	// clockTolerance is the difference between the time of a line and its receipt that needs no mention.
+	// clockTolerance is the largest difference between a line's time and its receipt that counts as a correct clock.
 	clockTolerance = 2 * minute
-	// uploadGap separates the requests of one upload from those of the next.
+	// uploadGap is the longest pause between two requests of the same upload.
 	uploadGap attendance.Millis = 10_000
 	// MaxShift bounds a time correction, in minutes. It is enough for a clock that shows 1970.
 	MaxShift = 100 * 366 * 24 * 60
@@ -42,7 +45,8 @@ func (e *Episode) add(other Episode) {
 	}
 }
 
-// Episodes divides lines with a wrong time by their receipt, the earliest first.
+// Episodes groups lines with a wrong time into episodes, the earliest first. It groups the lines into uploads by their
+// time of receipt, and then joins consecutive uploads that show the same offset.
 func Episodes(lines []Line) []Episode {
 	var single []Episode
 	for _, l := range lines {

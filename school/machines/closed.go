@@ -9,8 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// checkClosedMonths returns a [classlist.UnconfirmedError] if the decision would accept lines in a closed month that is
-// not confirmed. The API has no confirmation, and needs none.
+// This file keeps late lines from changing a closed month unnoticed. A school closes a month when its attendance is
+// final, so an administrator must confirm any check-in that is added to it.
+
+// checkClosedMonths returns a [classlist.UnconfirmedError] if the decision would accept lines in a closed month that
+// confirmed does not cover. For a request to the API, confirmed is nil, and nothing is checked.
 func (d Decision) checkClosedMonths(s *access.Scope, confirmed *classlist.Confirmation) error {
 	if confirmed == nil || !d.Accept {
 		return nil

@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
+// This file tracks when each machine last contacted the cluster, and which problems it showed. Machines poll too often
+// for that to be replicated. So each node keeps its own contacts in memory, and Machines.Contacts merges those of all
+// nodes.
+
 // Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
 type Peers interface {
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
@@ -34,10 +38,10 @@ type Contact struct {
 	Address netip.Addr
 	At      attendance.Millis // 0 if there are only findings
 
-	Clock    Finding // of its newest line, with an Offset unless the clock is right
-	Stranger Finding // a request from outside its network, whose address is the Text
-	Denied   Finding // a person whom its door has refused, with the event's code as the Text; none after a check-in
-	Table    Finding // an upload that cannot be read, with the name of its table as the Text
+	Clock    Finding // from its newest line; Offset is 0 if the clock is right
+	Stranger Finding // a request from outside its network; Text is the sender's address
+	Denied   Finding // it refused a person at its door; Text is the event's code, or "" after a later check-in
+	Table    Finding // an unreadable upload; Text is the name of the uploaded table
 }
 
 // Finding is a condition that a node has observed at a machine, such as a wrong clock.
@@ -47,7 +51,7 @@ type Finding struct {
 	Offset attendance.Millis
 }
 
-// merge returns the later of each part of two contacts.
+// merge combines two contacts of one machine. It keeps the later request, and the later finding of each kind.
 func (c Contact) merge(other Contact) Contact {
 	later := func(a, b Finding) Finding {
 		if b.At >= a.At {
@@ -101,7 +105,7 @@ func (m *Machines) answerContacts(context.Context, []byte) ([]byte, error) {
 	return json.Marshal(m.ownContacts())
 }
 
-// AddFindings records the signs in a contact of an admitted machine.
+// AddFindings records the findings in c, which must be the contact of an admitted machine.
 func (m *Machines) AddFindings(c Contact) { m.known.add(c) }
 
 // Contacts returns the last contact of each machine at any node that answers in time, by serial number.

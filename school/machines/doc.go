@@ -1,9 +1,10 @@
 // Package machines processes uploads from wall-mounted attendance machines. Package zkteco implements their protocol.
 //
-// A machine is a device token whose credential is its serial number. It uploads lines, each of which is a check-in
-// with a PIN and a local time, and resends them until an upload succeeds. The server stores the machine's upload
-// cursor, called the stamp. After a restart, old firmware resends everything after the stamp. The server requests a
-// machine's entire memory when the machine is new, after a restore, and on demand (memory.go).
+// A machine is stored as a device token whose credential is its serial number. It uploads lines, and resends them until
+// an upload succeeds. A line is one check-in, with a local time and a PIN: the number under which the machine knows the
+// person. The server stores the machine's upload cursor, called the stamp. After a restart, old firmware resends
+// everything after the stamp. The server requests a machine's memory, which is its entire log, when the machine is new,
+// after a restore, and on demand (memory.go).
 //
 // # Handling a line
 //

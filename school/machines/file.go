@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file imports the log that a machine has written to a USB stick, for example because it has no network. Each new
+// line is first added to the machine's bundle. The lines that need no further decision are then accepted, and the
+// others wait there.
+
 // FileJobKind is the kind of the jobs that read a file from a USB stick.
 const FileJobKind = "machine_file"
 
@@ -25,8 +29,8 @@ const FileJobKind = "machine_file"
 type FileOptions struct {
 	MachineID uint64
 	DryRun    bool
-	Since     attendance.Day // lines from before wait in the bundle; 0 for those that would on the network
-	Shift     int            // minutes to add to each line that counts
+	Since     attendance.Day // earlier lines wait in the bundle; 0 for the age limit of a network upload
+	Shift     int            // time correction for the accepted lines, in minutes
 }
 
 // FileReport describes what the import of a file has changed, or would change.
@@ -35,7 +39,7 @@ type FileReport struct {
 	Accepted   int         `json:"accepted"`
 	Known      int         `json:"known"`
 	Waiting    int         `json:"waiting"`
-	Unshifted  int         `json:"unshifted"` // not stored: they would wait without the time correction
+	Unshifted  int         `json:"unshifted"` // not stored: the bundle cannot keep their time correction
 	Ambiguous  int         `json:"ambiguous"` // not stored: see mayBePadded
 	Older      int         `json:"older"`     // waiting or unshifted ones that an earlier Since would accept
 	Unreadable int         `json:"unreadable"`
@@ -53,7 +57,7 @@ type FileResult struct {
 	Log     usb.Log
 }
 
-// maxUnknownPINs bounds those in a report.
+// maxUnknownPINs limits FileReport.NoHolder.
 const maxUnknownPINs = 50
 
 // StartFile starts the job that stores the lines of a file.
@@ -86,8 +90,8 @@ func (m *Machines) FileResult(ctx context.Context, job string) (r FileResult, er
 	return r, json.Unmarshal(body, &r)
 }
 
-// RunFile adds the new lines of a file to the bundle in the name of the machine, and accepts those that count in the
-// name of the caller. After an error, the next run continues.
+// RunFile runs a file import job. It adds the new lines to the bundle on behalf of the machine. On behalf of the
+// caller, it then accepts the lines that need no further decision. After an error, the next run continues.
 func (m *Machines) RunFile(
 	ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int),
 ) (out jobs.Result, err error) {
@@ -139,10 +143,10 @@ func (m *Machines) beginFile(ctx context.Context, c *access.Caller, o FileOption
 type fileRun struct {
 	FileOptions
 	report FileReport
-	seen   map[string]bool // keys
+	seen   map[string]bool // keys of the file's earlier lines
 }
 
-// step stores some lines.
+// step stores one chunk of lines: device adds them to the bundle, and c accepts them.
 func (f *fileRun) step(ctx context.Context, c, device *access.Caller, lines []attendance.MachineLine) error {
 	var upload attendance.Upload
 	accept := attendance.DecideLines{MachineID: f.MachineID, Accept: true, Shift: attendance.Millis(f.Shift) * minute}
@@ -163,7 +167,7 @@ func (f *fileRun) step(ctx context.Context, c, device *access.Caller, lines []at
 	return err
 }
 
-// sort counts a line, and adds it to the commands that it needs.
+// sort counts a line in the report. It appends a new line to upload, and a line that can be accepted to accept.
 func (f *fileRun) sort(
 	x examiner, machine attendance.Token, line attendance.MachineLine,
 	upload *attendance.Upload, accept *attendance.DecideLines,
@@ -218,7 +222,8 @@ func (f *fileRun) sort(
 	return nil
 }
 
-// counts reports whether a line needs no further decision.
+// counts reports whether a line can be accepted without a further decision. It also adds unknown PINs and old lines to
+// the report.
 func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, error) {
 	if l.Obstacle == NoHolder && len(f.report.NoHolder) < maxUnknownPINs && !slices.Contains(f.report.NoHolder, l.PIN) {
 		f.report.NoHolder = append(f.report.NoHolder, l.PIN)
@@ -245,7 +250,8 @@ func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, er
 	return true, nil
 }
 
-// mayBePadded reports whether a PIN fits several users if a file has added its leading zeros.
+// mayBePadded reports whether a PIN with leading zeros is ambiguous. Some files pad PINs with zeros, so if one user has
+// the PIN 7 and another has 007, a line with 007 may belong to either.
 func mayBePadded(tx *store.ReadTx, pin string) bool {
 	return pin != attendance.BarePIN(pin) && len(tx.PINHolders(pin)) > 1
 }

@@ -15,16 +15,16 @@ import (
 type Machine struct {
 	attendance.Token
 	store.Machine
-	Address netip.Prefix      // to which it is bound; zero for none
-	Request attendance.Memory // the present one for its memory
+	Address netip.Prefix      // the only network from which it is admitted; zero for any
+	Request attendance.Memory // the current request that it resend its log; see memory.go
 	Contact Contact           // set by List; zero if no node remembers one
 }
 
-// silentAfter is many times the interval at which machines ask for commands.
+// silentAfter is how long a machine may go without a request. It is many times the interval at which machines poll.
 const silentAfter = 5 * minute
 
-// IsSilent reports whether a machine that was last heard at a time should have called since. One without a network has
-// never been heard.
+// IsSilent reports whether a machine is overdue, given heard, the time of its last request. It is false for a machine
+// that has never used the network, such as one that is read only by USB stick.
 func (m Machine) IsSilent(heard, now attendance.Millis) bool {
 	return !m.Revoked && now-heard > silentAfter && (heard != 0 || m.Stamp != "" || m.Request.AccessControl)
 }
@@ -42,7 +42,7 @@ func Find(tx *store.ReadTx, id uint64) (m Machine, err error) {
 	return m, err
 }
 
-// All returns the machines by id. A revoked one is among them while it has a bundle.
+// All returns the machines, ordered by id. It includes a revoked machine as long as lines wait in its bundle.
 func All(tx *store.ReadTx) (all []Machine, err error) {
 	for id := uint64(1); id < tx.Meta().NextToken; id++ { // tokens are never deleted
 		switch m, err := Find(tx, id); {

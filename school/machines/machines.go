@@ -20,11 +20,11 @@ type Config struct {
 // Machines serves machines, and the administrators who manage them. Its methods may be called concurrently.
 type Machines struct {
 	Config
-	known, unknown contacts // apart, so that guesses displace no machine of the school
+	known, unknown contacts // separate, so that guessed serial numbers cannot evict the school's machines
 	guesses        guesses
 }
 
-// New returns Machines that answer the other nodes.
+// New returns a Machines, and registers it to answer the other nodes' requests for contacts.
 func New(c Config) *Machines {
 	m := &Machines{Config: c}
 	c.Peers.Answer(questionContacts, m.answerContacts)

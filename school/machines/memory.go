@@ -10,8 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A machine keeps its lines in its memory, and normally sends only those after its stamp. A request for the memory
-// makes the machine send all lines again, because hadir may lack some. After a restore at 09:00, it goes like this:
+// This file makes a machine resend its whole log, called its memory, when hadir may lack some lines. A machine normally
+// sends only the lines after its stamp, an upload cursor that it gets from hadir in a handshake. hadir cannot call a
+// machine. It can only answer a poll with a command, and a handshake with the stamp 0. attendance.Memory stores the
+// stage that such a request has reached. For example, after a restore at 09:00:
 //
 //	09:00:10  the machine polls, and gets the command                        MemoryWanted
 //	09:00:11  it confirms the command                                        MemoryCommanded
@@ -19,16 +21,19 @@ import (
 //	09:00:20  it polls, and gets the command again: the stamp may be lost    MemoryRepeated
 //	09:00:21  it confirms again, or uploads old lines that hadir knows       MemoryTaken
 //
-// A machine that makes its handshake first and confirms afterwards goes from MemoryRewound straight to MemoryTaken. In
-// the mode for access control the command itself fetches the lines, so the request ends at MemoryCommanded.
+// A machine that makes its handshake first and confirms afterwards goes from MemoryRewound straight to MemoryTaken.
+//
+// A machine runs in attendance mode, or in access-control mode as a door lock. In access-control mode, the command
+// itself fetches the lines, so the request ends at MemoryCommanded.
 
 // maxRequest bounds the number of a request. The number is also the id of a command, and must fit in 32 bits.
 const maxRequest = 999_999_999
 
-// requestFor returns the present request for the memory of a machine.
+// requestFor returns the current request for the memory of a machine.
 //
-// The number of the request is computed from the epoch and from the last ReadAgain. So a restore or a recovery begins a
-// new request for every machine, without a command for each. The stored stage counts only if it has that number.
+// The request's number is a hash of the cluster's epoch and of the last ReadAgain. A restore or a recovery changes the
+// epoch, and so begins a new request for every machine without writing anything. The stored stage applies only if it
+// belongs to that number.
 func requestFor(tx *store.ReadTx, id uint64, state store.Machine) attendance.Memory {
 	epoch, reread := tx.Meta().Epoch, tx.ItemVersion(rereadOf(id).Name())
 	request := attendance.Memory{
@@ -39,23 +44,23 @@ func requestFor(tx *store.ReadTx, id uint64, state store.Machine) attendance.Mem
 	case state.Memory.Request == request.Request:
 		request.Stage = state.Memory.Stage
 	case state.Memory.Request == 0 && state.Stamp != "" && epoch <= 1 && reread == 0:
-		// The machine has uploaded before there were requests, and nothing has been lost or asked for since.
+		// The machine has uploaded under a release without memory requests, and no restore or ReadAgain has followed.
 		request.Stage = attendance.MemoryTaken
 	}
 	return request
 }
 
-// Reading is the status of the request for a machine's memory.
+// Reading is the status of a request for a machine's memory, as administrators see it. It summarizes the stages.
 type Reading string
 
 // The readings. The texts are those of the API.
 const (
-	Wanted  Reading = "wanted"  // the machine has yet to take the request
-	Refused Reading = "refused" // it cannot carry out the command
-	Asked   Reading = "asked"
+	Wanted  Reading = "wanted"  // the request is still in progress
+	Refused Reading = "refused" // the machine cannot carry out the command
+	Asked   Reading = "asked"   // the machine has received the request
 )
 
-// Reading returns how far the present request for the memory has come.
+// Reading returns the status of the current request for the machine's memory.
 func (m Machine) Reading() Reading {
 	switch stage := m.Request.Stage; {
 	case stage == attendance.MemoryRefused:
@@ -66,8 +71,8 @@ func (m Machine) Reading() Reading {
 	return Wanted
 }
 
-// Rewind serves the handshake of a machine in the mode for attendance. It returns the stamp after which the machine
-// must send its lines, or "" for all lines.
+// Rewind serves the handshake of a machine in attendance mode. It returns the stamp after which the machine must
+// send its lines, or "" for all lines.
 //
 // The first handshake of a request gets "", and so does each one at MemoryRepeated. At the other stages, the machine
 // continues after the stamp of its last upload.
@@ -90,7 +95,7 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 	return "", nil
 }
 
-// UseAccessControl records that a machine is in the mode for access control.
+// UseAccessControl records that a machine is in access-control mode.
 func (m *Machines) UseAccessControl(ctx context.Context, c *access.Caller) error {
 	machine, _, err := findCaller(ctx, c)
 	if err == nil && !machine.Request.AccessControl {
@@ -132,8 +137,8 @@ func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	return machine.Request, nil
 }
 
-// Confirm records the result of the command with an id, and ignores the id of any other request. After a handshake,
-// each result ends the request, also a failure: the machine has had the stamp 0.
+// Confirm records the result that a machine reports for the command with an id. It ignores the id of any other request.
+// After a handshake, even a failure ends the request, because the machine has already received the stamp 0.
 func (m *Machines) Confirm(ctx context.Context, c *access.Caller, id uint64, succeeded bool) error {
 	request, err := pending(ctx, c)
 	if err != nil || id == 0 || request.Request != id {

@@ -55,13 +55,15 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 	if !isNew || m.CheckIns.Queue.Depth().Waiting > 0 {
 		return nil
 	}
-	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil { // the machine only repeats known lines
+	// A failure is harmless: the machine only resends lines that hadir already knows.
+	if _, err := c.Step(ctx, attendance.Upload{Stamp: stamp}); err != nil {
 		m.Log.Info("cannot store the stamp of a machine", "machine", c.Device.ID, "error", err)
 	}
 	return nil
 }
 
-// addToBundle proposes the new ones among old lines. It looks them up step by step: all at once would delay check-ins.
+// addToBundle adds the lines that hadir does not know yet to the machine's bundle. It works in small steps, because one
+// large lookup or command would delay check-ins.
 func addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
 	for len(old) > 0 {
 		var command attendance.Upload
@@ -86,7 +88,8 @@ func addToBundle(ctx context.Context, c *access.Caller, old []attendance.Machine
 	return nil
 }
 
-// lookUp returns a line as the state has it, and reports whether it does.
+// lookUp reports whether hadir already knows a line. It returns the line with the stored spelling of its PIN, such as 7
+// for 007.
 func lookUp(
 	tx *store.ReadTx, machine attendance.Token, l attendance.MachineLine,
 ) (attendance.MachineLine, bool, error) {
@@ -99,18 +102,18 @@ func lookUp(
 
 // sorted contains the lines of an upload, divided by destination.
 type sorted struct {
-	recent []checkIn
+	recent []checkIn                // to be checked in now
 	old    []attendance.MachineLine // for the bundle; some may be known
 	clock  Finding
 }
 
-// sortLines sorts the lines of an upload.
+// sortLines divides the lines of an upload as the package comment describes.
 func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (u sorted, err error) {
 	if u.clock, err = readClock(s, machine, lines); err != nil {
 		return u, err
 	}
-	var again []checkIn               // they have come before, ahead of their time
-	var rest []attendance.MachineLine // the other known ones
+	var again []checkIn               // lines that first arrived future-dated
+	var rest []attendance.MachineLine // the other known lines
 	seen := make(map[string]bool)
 	for _, line := range lines {
 		at := s.Params().Zone.Instant(line.Wall)
@@ -157,19 +160,23 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 		return sorted{}, err
 	}
 	if isReal {
-		u.recent = slices.Concat(again, u.recent) // first, so that a late retry has them beside few decided lines
+		// They go first. If the upload fails midway, areReal would take many decided lines in the retry for a resent
+		// log.
+		u.recent = slices.Concat(again, u.recent)
 	}
 	return u, nil
 }
 
-// maxDelay is how long after its time a connected machine has sent a line, also after some failed attempts.
+// maxDelay is the longest time that a connected machine needs to deliver a line, including retries.
 const maxDelay = 5 * minute
 
-// areReal reports whether lines that first arrived future-dated, and now arrive again, are real check-ins at that time.
+// areReal reports whether the lines in again are real check-ins. They first arrived future-dated, and have now arrived
+// again when their time has come. rest contains other lines of the same upload.
 //
-// The first copies may have been forged to suppress the real ones. But a machine with a fast clock also resends its
-// lines, and those must keep waiting for a time correction. Such a machine resends its whole memory, so the upload
-// contains older known lines, or several late ones.
+// For example, a line dated 06:50 arrives at 05:00, and again at 06:50. The first copy may have been forged, so that
+// the real check-in would be dropped as a duplicate. The second copy must then count. But a machine with a fast clock
+// may also resend its lines, and those must keep waiting for a time correction. Such a machine resends its whole
+// memory, so its upload contains other known lines, or several lines of which some are late.
 func areReal(s *access.Scope, machine attendance.Token, again []checkIn, rest []attendance.MachineLine) (bool, error) {
 	isLate := func(c checkIn) bool { return s.Now()-c.body.ClientTime > maxDelay }
 	if len(again) == 0 || len(again) > 1 && slices.ContainsFunc(again, isLate) {
@@ -183,11 +190,11 @@ func areReal(s *access.Scope, machine attendance.Token, again []checkIn, rest []
 	return true, nil
 }
 
-// maxLive is the number of lines up to which an upload has what has just happened, and no backlog.
+// maxLive is the largest upload, in lines, that is taken to contain live check-ins rather than a backlog.
 const maxLive = 5
 
-// readClock compares the newest line of an upload with the time. It returns zero if that line may have waited in
-// the machine.
+// readClock estimates the offset of a machine's clock from the newest line of an upload. It returns zero if that line
+// proves nothing: it is known, unreadable, or part of a backlog.
 func readClock(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (Finding, error) {
 	if len(lines) == 0 {
 		return Finding{}, nil
@@ -206,7 +213,9 @@ func readClock(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 	return Finding{}, nil
 }
 
-// needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.
+// needsPerson reports whether a line dated at needs an administrator's decision, and so belongs in the bundle. That
+// holds if its time is too old or in the future. For a line from an earlier day, it also holds if the PIN has no active
+// holder whom the machine serves. Today's lines with such a PIN are checked in, so that the front desk can review them.
 func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
 	p := s.Params()
 	cutoff, err := s.Cutoff(p.Deferral, s.Now())
@@ -236,7 +245,8 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	return !u.Active || !s.Sees(u.ID), nil
 }
 
-// button returns the type that was pressed for a line, or 0 if the schedule decides.
+// button returns the kind, in or out, that the person chose on the machine. It returns 0 if the machine's buttons are
+// not used, and the schedule decides.
 func button(machine attendance.Token, line attendance.MachineLine) attendance.Kind {
 	if machine.OwnDirection {
 		return line.Kind
@@ -244,7 +254,8 @@ func button(machine attendance.Token, line attendance.MachineLine) attendance.Ki
 	return 0
 }
 
-// direction returns the type of a line: by the button, or by the schedule of its holder or else of the site.
+// direction returns whether a line is a check-in or a check-out. The button decides, or else the schedule of the PIN's
+// holder, or else the school's schedule.
 func direction(
 	tx *store.ReadTx, machine attendance.Token, line attendance.MachineLine, shift attendance.Millis,
 ) (attendance.Kind, error) {

@@ -53,8 +53,8 @@ func ParseOrder(name string) (Order, bool) {
 	return order, order == "" || order == DayFirst || order == MonthFirst
 }
 
-// layout contains the column indexes of a file, counted from 0, or -1 for a missing column. clock is set if the time of
-// day has a column of its own.
+// layout contains the column indexes of a file, counted from 0, or -1 for a missing column. If the time of day has a
+// column of its own, clock is that column, and time is the column of the date.
 type layout struct{ pin, time, clock, status int }
 
 var (
@@ -67,13 +67,14 @@ var (
 		"no":     {"Nomor"},
 		"zkteco": {"Location ID", "VerifyCode"},
 	}
-	// weakTitles count for a field that has none of titles. Beside "User ID", "Employee ID" is another number.
+	// weakTitles apply only to a field that has no column in titles. For example, "Employee ID" is the PIN only if the
+	// file has no "User ID".
 	weakTitles = table.Titles{
 		"pin":    {"Enroll Number", "Employee ID", "Personnel ID"},
 		"time":   {"Date And Time", "Check Time", "Att. Time", "Punch Time"},
 		"status": {"In/Out Status", "Punch State"},
 	}
-	// personTitle matches the key of other titles above a number of a person, such as "ID" and "No. Induk".
+	// personTitle matches the table.Key of other titles for a person's number, such as "ID" and "No. Induk".
 	personTitle = regexp.MustCompile(`^(no|nomor|kode|id)?(u?id|pin|nisn?|ni[pky]|nuptk|induk|kode|code|absen|` +
 		`pegawai|karyawan|siswa|guru|user|staff|emp|employee|badge|finger|enroll)(id|no|number|code)?$`)
 )
@@ -101,7 +102,7 @@ func (at columns) of(field string) int {
 	return -1
 }
 
-// layoutOf returns the layout that some cells announce, and reports whether they are a header.
+// layoutOf interprets cells as column titles, and reports whether they form a header: one with a PIN and a time.
 func layoutOf(cells []table.Cell) (layout, bool) {
 	at := columnsOf(cells)
 	found := layout{pin: at.of("pin"), time: at.of("time"), clock: -1, status: at.of("status")}
@@ -141,8 +142,9 @@ func pack(l table.Line) table.Line {
 	return l
 }
 
-// read reads a line below the header. A line with one value for each title has them in their order. Any other has
-// empty values, and its length shows whether it has the empty columns of the header, too.
+// read parses a line below the header. If the line has exactly one value for each title, the values are taken in order.
+// Otherwise the line's length suggests whether it has the header's empty columns. If the chosen layout finds no time,
+// the other layout is tried.
 func (h header) read(l table.Line) row {
 	if filled := pack(l); len(filled.Cells) == h.titles {
 		if r := h.packed.read(filled); r.time != nil {
@@ -162,6 +164,7 @@ func (h header) read(l table.Line) row {
 }
 
 var (
+	// attlog is the layout of 1_attlog.dat, and the default for a file without a header.
 	attlog = layout{pin: 0, time: 1, clock: -1, status: 3}
 
 	timeForm = regexp.MustCompile(`^(\d{4}|\d\d?)[-/.](\d\d?)[-/.](\d{4}|\d\d?)(?:\s+|T)` +
@@ -198,7 +201,7 @@ func (at layout) read(l table.Line) row {
 		r.fault = invalid.NoLineTime
 	case !pinForm.MatchString(r.pin) || len(r.pin) > attendance.MaxPIN || l.Cell(at.pin).IsRounded():
 		r.fault = invalid.NoLinePIN
-	case r.time[6] == "": // the line would get another key than the machine's own
+	case r.time[6] == "": // Without seconds, it would not be recognized as the same line from the network.
 		r.fault = invalid.NoSeconds
 	}
 	return r
@@ -233,8 +236,9 @@ func (s *scanner) add(l table.Line) error {
 	return nil
 }
 
-// checkTitles records what a line above the rows lacks to be a header. Below such titles, the first column is a PIN
-// only if its title names a person's number. Under "#" or "No. Urut" it counts the lines, so no row is read.
+// checkTitles examines a line above the first row. If the line is an incomplete header, it records in s.cause which
+// title is missing. The rows are then read in the attlog layout only if the first title names a person's number. Below
+// "#" or "No. Urut", the first column contains running numbers, which must not be read as PINs.
 func (s *scanner) checkTitles(l table.Line) {
 	at := columnsOf(l.Cells)
 	found, isHeader := layoutOf(l.Cells)
@@ -295,8 +299,9 @@ func Read(content []byte, stated Order) (log Log, err error) {
 	return log, problem.InvalidField("file", invalid.NoLines)
 }
 
-// isDayFirst reports whether the dates that end in the year begin with the day. A number above 12 must show it, unless
-// the order is stated. A date that contradicts the stated order is an error, because the others would be misread.
+// isDayFirst reports whether dates such as 01/05/2026 begin with the day. Unless the order is stated, a date with a
+// number above 12 must reveal it. A date that contradicts the stated order is an error, because the other dates would
+// be misread.
 func isDayFirst(rows []row, stated Order) (bool, error) {
 	var dayFirst, monthFirst bool
 	var doubtful row
