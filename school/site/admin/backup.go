@@ -65,8 +65,8 @@ func (o *Operator) Backup(ctx context.Context, c *access.Caller, plain bool, sen
 	return nil
 }
 
-// recordBackup writes a backup to the audit log and returns the raft index of that. Without
-// a leader the backup is created all the same, because then it is needed most.
+// recordBackup records a backup in the audit log, and returns the Raft index of that entry. Without a leader, it only
+// logs a warning and returns 0, because a backup is then needed most.
 func (o *Operator) recordBackup(ctx context.Context, c *access.Caller, plain bool) (uint64, error) {
 	record := attendance.Audit{Action: "backup.taken", Subject: o.Node.Name()}
 	if plain {

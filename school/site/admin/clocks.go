@@ -14,35 +14,38 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file lets a person set the cluster's time, for example when a server without internet access starts with a wrong
+// clock. The person types the time, or accepts the time of their own device.
+
 // Timekeeper sets the cluster time; *cluster.Node implements it.
 type Timekeeper interface {
 	SetTime(ctx context.Context, t attendance.Millis)
 	Status() cluster.Status
 }
 
-// A person cannot mean a time outside these years.
+// A time outside these years is certainly a mistake.
 var (
 	earliest = attendance.MillisOf(time.Date(2025, 1, 1, 0, 0, 0, 0, time.UTC))
 	latest   = attendance.MillisOf(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
 )
 
-// IsPossibleTime reports whether a person can mean that it is t now.
+// IsPossibleTime reports whether t is plausible as the current time.
 func IsPossibleTime(t attendance.Millis) bool { return earliest <= t && t < latest }
 
-// The differences from which a person has to confirm a time.
+// A person must confirm a typed time, or a device's time, that differs from the cluster's time by this much.
 const (
-	typedFarOff  = 20 * 60 * minute // A clock that has stood still overnight is less behind.
+	typedFarOff  = 20 * 60 * minute // A clock that has stopped overnight is behind by less.
 	deviceFarOff = 360 * attendance.DayMillis
 )
 
-// ErrFarOff means that the person has to confirm a time, because it is far from that of the site.
+// ErrFarOff means that the person must confirm a time, because it is far from the cluster's time.
 var ErrFarOff = errors.New("time is far off")
 
 // Given is a time that a person supplies for the cluster's clock.
 type Given struct {
 	Time        attendance.Millis
-	IsTyped     bool // otherwise it is that of the person's device
-	IsConfirmed bool // the person has answered the question of ErrFarOff
+	IsTyped     bool // otherwise it comes from the clock of the person's device
+	IsConfirmed bool // the person has confirmed the time after ErrFarOff
 }
 
 // isFarOff reports whether the time may have a wrong date, or contradicts a time source.
@@ -54,8 +57,8 @@ func (g Given) isFarOff(site siteclock.Status) bool {
 	return off >= deviceFarOff || g.IsTyped && off >= typedFarOff
 }
 
-// SetTime makes a time that of the site, also without a quorum. Then it adds that to the audit trail: unrecorded is the
-// error of this step.
+// SetTime sets the cluster's time, which works without a quorum. It then records the change in the audit log. If only
+// that step fails, the time is set, err is nil, and unrecorded contains the error.
 func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g Given) (unrecorded, err error) {
 	t := g.Time
 	if !IsPossibleTime(t) {
@@ -79,8 +82,9 @@ func TimeNote(t attendance.Millis) attendance.Audit {
 	return attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
 }
 
-// checkUpgrade refuses a time that the replicated clock cannot take, or cannot come back from, before the last server
-// is upgraded. A week ahead is allowed, because a clock may have stood still.
+// checkUpgrade returns cluster.ErrUpgrading for a time that is unsafe while some server runs an older release. Such a
+// cluster cannot set its replicated clock back to an earlier day, so it also could not undo a large jump forward. A
+// jump of a week is allowed, because a clock may have stopped.
 func checkUpgrade(ctx context.Context, c *access.Caller, s cluster.Status, t attendance.Millis) error {
 	if !slices.ContainsFunc(s.Nodes, func(n cluster.NodeStatus) bool { return n.Level < attendance.ClockLevel }) {
 		return nil

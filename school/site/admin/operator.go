@@ -1,9 +1,9 @@
 // Package admin implements cluster administration: leadership, membership, parameters, backups, queues, exports and
 // the demo's processes.
 //
-// An action runs only after it has been recorded in the audit log. Two kinds of action must work without a quorum,
-// and are recorded only in the node's own log: a backup without a leader, and the demo's controls, which may kill a
-// majority of the nodes.
+// Most actions run only after they have been recorded in the audit log. Three must work without a quorum. [SetTime]
+// is recorded afterwards. A backup without a leader, and the demo's controls, which may kill a majority of the nodes,
+// are recorded only in the node's own log. Comparing the nodes, and retrying or verifying an export, are not recorded.
 package admin
 
 import (
@@ -51,9 +51,9 @@ type Exports interface {
 
 // Demo acts on the processes of a demo cluster.
 type Demo interface {
-	// Act kills, freezes, thaws or starts a node, or starts and stops the morning under the name "school".
-	// Starting "day" sets today's hours. It returns ErrUnknownNode, or ErrNotNow if the node is not in a state for the
-	// act.
+	// Act kills, freezes, thaws or starts a node. Two names are special: "school" starts or stops the simulated morning
+	// of check-ins, and starting "day" sets today's school hours. Act returns ErrUnknownNode, or ErrNotNow if the
+	// node's state does not allow the action.
 	Act(ctx context.Context, node, act string) error
 }
 
@@ -178,8 +178,8 @@ func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, erro
 	return name, nil
 }
 
-// RemovedTargets returns the names of the databases and webhooks that this node lacks, and whose positions keep old
-// school years from being deleted.
+// RemovedTargets returns the names of the export databases and webhooks that have a stored export position, but are not
+// configured on this node. Their positions keep old school years from being deleted.
 func (o *Operator) RemovedTargets(ctx context.Context) (names []string, _ error) {
 	list, err := o.Exports.Status(ctx)
 	if err != nil {
@@ -193,7 +193,7 @@ func (o *Operator) RemovedTargets(ctx context.Context) (names []string, _ error)
 	return names, nil
 }
 
-// ResetExport decides about a stopped export target and returns the decision in words.
+// ResetExport resets a stopped export target as how specifies, and returns a description of what it did.
 func (o *Operator) ResetExport(ctx context.Context, c *access.Caller, key, target string, how report.Reset) (decision string, err error) {
 	note := string(how)
 	if how == report.ResetAuto {
@@ -208,7 +208,7 @@ func (o *Operator) ResetExport(ctx context.Context, c *access.Caller, key, targe
 	return decision, exportProblem(err)
 }
 
-// RetryExport retries refused events, all of them without seqs, and returns their number.
+// RetryExport retries the events that a target has refused, and returns their number. If seqs is empty, it retries all.
 func (o *Operator) RetryExport(ctx context.Context, c *access.Caller, target string, seqs []uint64) (int, error) {
 	if err := c.ConfirmIfLed(ctx); err != nil {
 		return 0, err

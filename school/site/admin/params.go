@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 )
 
-// SettingsToChange returns the settings after all earlier decisions. Errors name the key of the change.
+// SettingsToChange returns the current settings, read with strong consistency, as the basis of a change. Its errors
+// include key, the idempotency key of that change.
 func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v settings.Values, _ error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		v, err = settings.Read(s.ReadTx, s.Now())
@@ -23,8 +24,8 @@ func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v sett
 	return v, nil
 }
 
-// ChangeSettings stores those settings in which after differs. It stores none of them if the caller has yet to confirm
-// a change of past days. After an error, the same call continues.
+// ChangeSettings stores the settings that differ between before and after. It stores nothing if the caller has yet to
+// confirm a change of past days. After an error, repeating the call stores the rest.
 func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, after settings.Values) (err error) {
 	if err := checkPast(ctx, c, key, after.Params); err != nil {
 		return err
@@ -43,7 +44,7 @@ func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, a
 	return nil
 }
 
-// PreviewParams returns what other parameters would alter before today. Only the first day that counts and the time
+// PreviewParams returns how the parameters p would change the attendance of past days. Only CountsFrom and the time
 // zone affect attendance codes.
 func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (impact classlist.Impact, err error) {
 	edit := classlist.Edit{Apply: func(_ uint64, f attendance.JudgeInput) attendance.JudgeInput {
@@ -62,8 +63,8 @@ func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (
 	return impact, err
 }
 
-// checkPast returns a [classlist.UnconfirmedError] if other parameters alter past days or closed months that
-// [access.Caller.Confirmation] does not cover. Other errors name the key.
+// checkPast returns a [classlist.UnconfirmedError] if the parameters p change past days or closed months that
+// [access.Caller.Confirmation] does not cover. Other errors include the idempotency key.
 func checkPast(ctx context.Context, c *access.Caller, key string, p attendance.Params) error {
 	if c.Confirmation == nil {
 		return nil

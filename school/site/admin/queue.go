@@ -18,6 +18,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lets an administrator retry or dismiss failures: queued check-ins, jobs and messages that could not be
+// processed. Each failure is stored at a place, which is the name of a node, backlog.Redis or backlog.Notices.
+
 const (
 	maxQueueIDs = 1_000
 	maxQueueID  = 128
@@ -79,7 +82,7 @@ func ReadQueueAction(in *input.Body, dismiss bool) (QueueAction, error) {
 	return a, in.Done()
 }
 
-// At limits an action on all places to one; "" keeps it.
+// At restricts an action that applies to all places to a single place. It does nothing if place is "".
 func (a *QueueAction) At(place string) {
 	if act, everywhere := a.acts[""]; everywhere && place != "" {
 		act.Place = place
@@ -88,7 +91,7 @@ func (a *QueueAction) At(place string) {
 	}
 }
 
-// ActOnQueue performs an action. It returns the number of entries, and the places that
+// ActOnQueue performs an action. It returns the number of failures that it retried or dismissed, and the places that
 // could not be reached.
 func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string, a QueueAction) (done int, missing []string, err error) {
 	action := "queue.retried"
@@ -159,8 +162,8 @@ type RefusedEntry struct {
 	Reason string
 }
 
-// ImportQueue queues check-ins from the disk of a dead node on this node. Each entry is sealed, and in base64. After
-// an error some may be queued: a repeated request counts those as known.
+// ImportQueue adds check-ins that were rescued from a dead node's disk to this node's queue. Each entry is sealed, and
+// encoded in base64. After an error, some entries may be queued; a repeated request counts those as known.
 func (o *Operator) ImportQueue(
 	ctx context.Context, c *access.Caller, key string, entries []string,
 ) (done QueueImport, err error) {

@@ -15,17 +15,22 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lets an administrator answer proposed time corrections; see attendance.Shift. For example, a server's clock
+// was seven hours ahead, and the first check-in is dated 13:42. The administrator states when that check-in really
+// happened, say at 06:42. All affected data then moves by the same amount.
+
 // ShiftOffer is a proposed time correction that awaits a person's decision, with the data that it would move.
 type ShiftOffer struct {
 	attendance.Shift
 	CheckIns         int
-	Rolls, Lessons   []string          // the names of their groups, and the subjects
-	Changes          int               // of class lists, notes and corrections
-	Earliest, Latest attendance.Millis // of their wrong times; the correction's span if there are none
+	Rolls, Lessons   []string          // the group of each roll call; the group and subject of each lesson
+	Changes          int               // number of changed class lists, notes and corrections
+	Earliest, Latest attendance.Millis // the range of the wrong times; the correction's span if there are none
 	BeforeRestart    bool              // the servers have started again since
 
-	// earliestOfServer is the earliest time that the server's clock has given, or has agreed with; 0 for none. A person
-	// answers for that one, because a machine with its own clock may be right.
+	// earliestOfServer is the earliest time that came from the server's clock, or agrees with it; 0 for none. It
+	// replaces Earliest, about which the person is asked, because an attendance machine's own clock may have been
+	// right.
 	earliestOfServer attendance.Millis
 }
 
@@ -149,8 +154,9 @@ func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {
 	return offers[i], nil
 }
 
-// AnswerShift accepts a proposed time correction, so that its earliest time moves into the minute that begins at first.
-// It declines the proposal if first is 0, or if the earliest time is already in that minute.
+// AnswerShift answers the proposed time correction with an id. first is the minute in which its earliest event really
+// happened. It declines the proposal if first is 0, or if the event is already dated in that minute. Otherwise it
+// accepts the proposal, and reports true.
 func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) (moves bool, _ error) {
 	var s attendance.Shift
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
@@ -197,8 +203,8 @@ func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, erro
 // searchedEvents is the number of recent events that SuggestShift searches: two months of a school of 1,500 pupils.
 const searchedEvents = 200_000
 
-// searchStart returns the first of the last n events. If that event lies within the span, the search would move only
-// a part of the span, so it goes back further.
+// searchStart returns the seq at which a search of the last n events begins. While the event at that seq lies within
+// span, it goes back n more events, because the correction would otherwise cover only a part of the span.
 func searchStart(tx *store.ReadTx, span attendance.Span, n uint64) (uint64, error) {
 	meta := tx.Meta()
 	for seq := meta.Seq; seq > meta.FirstSeq+n; {

@@ -1,6 +1,9 @@
 // Package backups lets administrators manage nightly backups and obtain the recovery sheet. It also keeps a restored
-// copy from acting on external systems until it is confirmed; see [Restore]. Every action is recorded in the audit
-// log first.
+// copy from acting on external systems until it is confirmed; see [Restore]. The recovery sheet is a printed page with
+// the cluster key, without which a backup cannot be decrypted.
+//
+// Every action is recorded in the audit log. Starting or downloading a backup also works if that is impossible, as
+// without a leader, and is then recorded in the node's own log.
 package backups
 
 import (
@@ -32,7 +35,8 @@ type Keeper interface {
 // Key is a cluster key as the recovery sheet shows it.
 type Key struct {
 	ID store.Fingerprint // in the header of the backups that it opens
-	// Groups returns the secret itself. It is a function, so that it is never printed by accident.
+	// Groups returns the secret key, divided into groups of characters. It is a function, so that it is never logged by
+	// accident.
 	Groups func() []string
 }
 
@@ -60,7 +64,7 @@ type Backups struct {
 	Keys []Key
 	// ByDefault means that nightly backups are on until an administrator switches them off.
 	ByDefault bool
-	// IsAlwaysOn means that they are on, whatever the state has. A hosted school has no other copy of its data.
+	// IsAlwaysOn means that nightly backups cannot be switched off. A hosted school has no other copy of its data.
 	IsAlwaysOn bool
 	// IsSample means that the school is that of a demo, and needs no backups.
 	IsSample bool
@@ -78,9 +82,10 @@ type Summary struct {
 	Overdue []string // nodes without a backup for backup.MaxAge, unless the next one is pending
 	Failed  []string // the other nodes whose last backup failed while nightly backups are on
 	Recent  int      // nodes that have a backup and are not overdue
-	// Apart reports whether a recent backup would outlast the disk of any one node.
+	// Apart reports whether a recent backup would survive the loss of any one disk.
 	Apart bool
-	// Sheet reports whether the recovery sheet was shown with the key in use, and OldSheet whether only without it.
+	// Sheet reports whether the last recovery sheet that was shown contains the key in use. OldSheet reports whether it
+	// lacks that key. Both are false if no sheet was shown.
 	Sheet, OldSheet bool
 }
 
@@ -165,13 +170,13 @@ func (b *Backups) backUp(ctx context.Context) {
 // maxPath bounds the length of a directory.
 const maxPath = 200
 
-// Choose makes a node keep its backups in a directory, or beside its data for "", and tries that with a backup.
-// A refusal is a backup.Fault.
+// Choose sets the directory in which a node keeps its backups, and tests it with a backup. With "", the backups are
+// kept beside the node's data. A refusal is a backup.Fault.
 func (b *Backups) Choose(ctx context.Context, c *access.Caller, node, dir string) error {
 	if attendance.CheckText("dir", dir, maxPath) != nil {
 		return backup.ErrFolder
 	}
-	// The folder may have the school's files, among which those of a copy would seem the newest.
+	// A restored copy must not write into a folder with the real school's backups, where its own would seem the newest.
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return RefuseCopy(s.ReadTx) })
 	if err != nil {
 		return err
@@ -198,7 +203,8 @@ func (b *Backups) Open(ctx context.Context, c *access.Caller, node, name string)
 	return file, size, nil
 }
 
-// record writes an action to the audit log, or without a leader to the node's log: then a backup is needed most.
+// record writes an action to the audit log. If the cluster has no leader or a full disk, it only logs a warning,
+// because a backup is then needed most.
 func (b *Backups) record(ctx context.Context, c *access.Caller, a attendance.Audit) error {
 	_, err := c.AuditChange(ctx, "", a)
 	if errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrUnknown) || errors.Is(err, cluster.ErrDiskLow) {

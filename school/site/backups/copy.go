@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ConfirmedItem is the name of the item that an administrator sets to make a copy the school.
+// ConfirmedItem is the name of the item that records an administrator's confirmation that a restored copy replaces the
+// school's old server.
 const ConfirmedItem = "restore.confirmed"
 
 var (
@@ -18,18 +19,19 @@ var (
 	confirmed = items.Plain[bool](ConfirmedItem)
 )
 
-// copyMark marks a cluster as a restored copy. It names that cluster, because backups include the mark, and a restore
-// through the API must not yield a copy.
+// copyMark marks a cluster as a restored copy. Backups include the mark, so it contains the id of the cluster to which
+// it applies. Otherwise, restoring such a backup through the API would make that cluster a copy, too.
 type copyMark struct {
 	Cluster string            `json:"cluster"`
 	Until   attendance.Millis `json:"until"`
 }
 
-// Restore describes how the setup has restored this cluster. It is zero for any other cluster.
+// Restore describes a cluster that the setup has created from a backup. It is zero for any other cluster.
 //
-// Such a cluster is a copy until an administrator confirms it, because the school's own server may still run. A copy
-// acts on nothing that it shares with that server: DNS, the certificate authority, guardians, webhooks, SQL exports,
-// the queue in Redis and the backup disk. Each of these checks [IsCopy] in the state from which it acts.
+// Such a cluster is a copy until an administrator confirms it, because the school's own server may still run. For
+// example, a technician who tests a backup on a laptop must not send messages to guardians. So a copy leaves alone all
+// that it shares with that server: DNS, the certificate authority, guardians, webhooks, SQL exports, the queue in Redis
+// and the backup disk. The code for each of these checks [IsCopy] in the state from which it acts.
 type Restore struct {
 	IsCopy    bool
 	Until     attendance.Millis // time of the backup's last change
@@ -47,10 +49,10 @@ func MarkCopy(tx *store.Tx) error {
 	if err := tx.PutItem(attendance.Item{Name: put.Name, Value: put.Value, Version: m.Seq}); err != nil {
 		return err
 	}
-	return tx.PutItem(attendance.Item{Name: ConfirmedItem}) // deletes that of an earlier restore
+	return tx.PutItem(attendance.Item{Name: ConfirmedItem}) // Delete the confirmation of an earlier restore.
 }
 
-// ReadRestore returns how the setup has restored the cluster of a state.
+// ReadRestore returns the Restore of the cluster.
 func ReadRestore(tx *store.ReadTx) (Restore, error) {
 	mark, _, err := copied.Get(tx)
 	if err != nil || mark.Cluster != tx.Meta().Cluster.String() {
@@ -60,7 +62,7 @@ func ReadRestore(tx *store.ReadTx) (Restore, error) {
 	return Restore{IsCopy: seq == 0, Until: mark.Until, Confirmed: seq}, nil
 }
 
-// IsCopy reports whether a state is that of a restored copy, which must stay quiet.
+// IsCopy reports whether the cluster is an unconfirmed copy, which must not act on external systems.
 func IsCopy(tx *store.ReadTx) (bool, error) {
 	r, err := ReadRestore(tx)
 	if err != nil {
@@ -84,7 +86,9 @@ func RefuseCopy(tx *store.ReadTx) error {
 	return nil
 }
 
-// Confirm makes a copy the school. It changes nothing in any other cluster, so a repeated request holds no message.
+// Confirm makes a restored copy the real school. It does nothing if the cluster is not a copy. That matters for a
+// repeated request: a confirmation holds back the messages about earlier check-ins, because the old server may have
+// sent them.
 func Confirm(ctx context.Context, c *access.Caller, key string) error {
 	var isCopy bool
 	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
@@ -103,7 +107,7 @@ func Confirm(ctx context.Context, c *access.Caller, key string) error {
 	return err
 }
 
-// ConfirmAsSystem makes a copy the school, after the operator of its machine has restored it.
+// ConfirmAsSystem is like [Confirm], but acts for the node itself, after the server's operator has restored the school.
 func ConfirmAsSystem(ctx context.Context, s *items.System) error {
 	put, err := confirmed.Put(true)
 	if err != nil {

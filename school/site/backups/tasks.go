@@ -8,12 +8,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// repeated has the id of the cluster in which an administrator has finished the tasks after a restore. The next restore
-// has another id, so the item in its backup does not count.
+// A restore undoes every change since the backup. For example, a card that was blocked yesterday works again. The
+// events that would list these changes are lost, too, so an administrator must repeat them by hand. This file records
+// whether that is done.
+
+// repeated stores the id of the cluster in which an administrator has repeated the changes. The next restore creates a
+// cluster with another id, so the value in its backup does not count.
 var repeated = items.Plain[string]("restore.repeated")
 
-// HasOpenTasks reports whether the state comes from a backup, and the changes since that backup may still be undone. A
-// restore loses the events that would list them, so only an administrator can finish these tasks.
+// HasOpenTasks reports whether the state comes from a backup, and FinishTasks has not been called since.
 func HasOpenTasks(tx *store.ReadTx) (bool, error) {
 	if len(tx.Former()) == 0 {
 		return false, nil

@@ -11,7 +11,7 @@ import (
 
 var aside = items.Plain[[]string]("checklist")
 
-// Aside returns the names of the steps that the school has put aside.
+// Aside returns the names of the steps that the school has put aside, which means dismissed.
 func Aside(tx *store.ReadTx) ([]string, error) {
 	steps, _, err := aside.Get(tx)
 	return steps, err

@@ -1,6 +1,9 @@
 // Package checklist computes a school's progress through its initial setup and the start of each school year.
 // Progress is derived from the state rather than checked off manually, but a school can dismiss a step, or declare
-// that it has no gate.
+// that it has no gate: an entrance at which pupils check in.
+//
+// Each step is a function from a [School] to a [Progress], such as [Hours]. What a step "reports" is in
+// [Progress.Figures].
 package checklist
 
 import (
@@ -24,7 +27,8 @@ type Progress struct {
 	From attendance.Day
 }
 
-// School is the state from which the steps compute their progress. Its pupils are those of [people.Coming].
+// School is the state from which the steps compute their progress. Its pupils are the current and planned members of
+// the classes; see [people.Coming].
 type School struct {
 	*access.Scope
 	Year      Year
@@ -49,7 +53,7 @@ func Read(s *access.Scope) (School, error) {
 	return School{Scope: s, Year: year, Vacancies: vacancies, Groups: groups, classes: classes, ready: ready}, err
 }
 
-// Hours is done when a person has saved the school's hours. Those of a new cluster are only a proposal.
+// Hours is done when a person has saved the school's hours. The default hours of a new cluster do not count.
 func Hours(s School) (Progress, error) {
 	id, _, err := facts.SiteSchedule(s.Scope, s.Today())
 	if err != nil || id == 0 {
@@ -88,7 +92,8 @@ func Kiosk(s School) (Progress, error) {
 	return counted(len(tokens)), nil
 }
 
-// Counting is done when the first day that counts is chosen. It reports that day. A school in use needs no such day.
+// Counting is done when the school has chosen the first day on which attendance counts. It reports that day. A school
+// that counts all days is done once it is in use.
 func Counting(s School) (Progress, error) {
 	from := s.Params().CountsFrom
 	if from == 0 || from == attendance.Undecided {
@@ -104,7 +109,7 @@ func counted(n int) Progress {
 	return Progress{Done: true, Figures: []any{n}}
 }
 
-// share is the progress of a step that is done when it covers all of something.
+// share returns the progress of a step that has covered n of all things. It is done when n equals all.
 func share(n, all int) Progress {
 	if n == 0 {
 		return Progress{}
@@ -116,8 +121,9 @@ func share(n, all int) Progress {
 // weeks of arrivals and departures.
 const settledRecords = 60
 
-// inUse reports whether the school is past its setup, whatever the steps say. A school without a first day that counts
-// never went through them: it is in use when it has a record for each user, or without a gate after a roll call.
+// inUse reports whether the school is past its setup, whatever the steps say. That normally takes settledRecords for
+// each user. A school whose CountsFrom is 0 counts all days, and never went through the steps. It is in use once it has
+// as many records as users or, if it has no gate, a roll call.
 func inUse(tx *store.ReadTx) bool {
 	m, from := tx.Meta(), tx.Params().CountsFrom
 	if from == 0 {
@@ -126,7 +132,7 @@ func inUse(tx *store.ReadTx) bool {
 	return m.Records >= settledRecords*m.Users
 }
 
-// HasBegun reports whether the school has reached its first day that counts, or is in use without such a day.
+// HasBegun reports whether the school has reached the first day on which attendance counts, or is otherwise in use.
 func HasBegun(tx *store.ReadTx, today attendance.Day) bool {
 	from := tx.Params().CountsFrom
 	isReached := from != 0 && from != attendance.Undecided && from <= today

@@ -9,7 +9,10 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// noticeDays is how long before and after its end a duty is worth a warning.
+// This file finds the posts that lack a teacher, or will soon. A post is a job with extra permissions: principal,
+// counsellor or front desk. A duty assigns a teacher to a post for a range of dates, and optionally for one weekday.
+
+// noticeDays is how many days before and after its end a duty without a successor causes a warning.
 const noticeDays = 31
 
 // maxHolidayDays bounds the search for the next school day.
@@ -25,8 +28,8 @@ type Duty struct {
 // isVoid reports whether the holder has left the school, or now has another role.
 func (d Duty) isVoid() bool { return !d.Holder.Active || d.Holder.Role != attendance.Teacher }
 
-// RecentDuties returns the duties that have not ended, or only just, by weekday and first day. It checks no
-// permissions.
+// RecentDuties returns the duties that have not ended, or have ended within noticeDays. They are sorted by weekday and
+// first day. It checks no permissions.
 func RecentDuties(s *access.Scope) (all []Duty, err error) {
 	for row := range s.FactRows(attendance.DutyFact, 0) {
 		if row.Until <= s.Today()-noticeDays {
@@ -55,7 +58,7 @@ func RecentDuties(s *access.Scope) (all []Duty, err error) {
 // Vacancy is a post that needs a teacher.
 type Vacancy struct {
 	Post    attendance.DutyKind
-	Weekday uint8          // as in a duty
+	Weekday uint8          // 1 for Monday … 7 for Sunday; 0 for every day
 	From    attendance.Day // today or later
 
 	// The rest describes the duty that lapses. It is zero if the post has had no teacher lately.
@@ -68,9 +71,10 @@ type Vacancy struct {
 // Vacancies returns the duties that lapse, and the posts without any duty: the principal, the counsellor, and the front
 // desk of each school day of the week. It checks no permissions.
 //
-// A duty lapses if it ends within 31 days of today, or its holder has left, and no teacher has that post on the next
-// school day that it would have had. Monday's front desk until Wednesday 30 June, with holidays until 11 July, needs
-// a successor on Monday 12 July. A single day at the front desk is a substitute's, and needs none. Nor does a stand-in.
+// A duty needs a successor if it ends within 31 days of today, or if its holder has left. It lapses if no teacher has
+// the post on the next school day on which the duty would have applied. For example, a duty for Monday's front desk
+// ends on Wednesday 30 June, and the holidays last until 11 July. It lapses unless a teacher has the front desk on
+// Monday 12 July. Substitutes need no successor: these are stand-in duties, and single days at the front desk.
 func Vacancies(s *access.Scope) ([]Vacancy, error) {
 	today := s.Today()
 	duties, errDuties := RecentDuties(s)
@@ -91,7 +95,7 @@ func Vacancies(s *access.Scope) ([]Vacancy, error) {
 	return all, nil
 }
 
-// posts has the kinds of duty in the order of the pages.
+// posts lists the posts in the order in which the pages show them.
 var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.FrontDeskDuty}
 
 // roster contains a school's recent duties and its calendar.

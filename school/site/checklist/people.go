@@ -43,7 +43,7 @@ func Principal(s School) (Progress, error) {
 	return Progress{Done: !s.isVacant(attendance.PrincipalDuty)}, nil
 }
 
-// FrontDesk is done when each school day of the week has a front desk.
+// FrontDesk is done when a teacher has the front desk on each school day of the week.
 func FrontDesk(s School) (Progress, error) {
 	duties, err := RecentDuties(s.Scope)
 	if err != nil {
@@ -68,7 +68,7 @@ func Guardians(s School) (Progress, error) {
 // and the total.
 func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pupils), nil }
 
-// WithoutCard returns how many pupils lack a card in a school where most have one at the gate.
+// WithoutCard returns how many pupils lack a card. It returns 0 unless more than half of the pupils have one.
 func (s School) WithoutCard() (int, error) {
 	if 2*s.ready.Cards <= s.ready.Pupils {
 		return 0, nil

@@ -10,12 +10,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The change of the school year lasts from 1 June to 31 August. It begins in May for a school that plans the promotion
-// then. These are the days before and from 1 July.
+// This file contains the steps for the change of the school year, which begins on 1 July in Indonesia. In the
+// promotion, the pupils of each class move on: to a class of the next grade, or out of the school.
+
+// The change of the school year lasts from 1 June to 31 August. It begins in May for a school that has already planned
+// its promotion.
 const (
-	earlyDays      = 61
-	daysBeforeYear = 30
-	daysIntoYear   = 62
+	earlyDays      = 61 // from 1 May to 1 July
+	daysBeforeYear = 30 // from 1 June to 1 July
+	daysIntoYear   = 62 // from 1 July to 1 September
 )
 
 // Year describes the transition to a new school year. It is derived from the pupils' classes, so an import can replace
@@ -25,12 +28,12 @@ type Year struct {
 	FirstDay attendance.Day // on which the first class moves on; 0 if none does
 
 	before  attendance.Day // a day of the old year
-	classes int            // that had pupils on it
-	moved   int            // those of them whose pupils move on
+	classes int            // number of classes that had pupils on that day
+	moved   int            // number of those classes whose pupils move on
 }
 
-// ReadYear returns the change of the school year in which the school is. A school that counts no day of the old year,
-// or had no pupil in it, is being set up instead.
+// ReadYear returns the current change of the school year, or the zero Year outside that season. It also returns zero
+// for a school that is being set up: one that counts no day of the old year, or had no pupils in it.
 func ReadYear(s *access.Scope) (Year, error) {
 	today := s.Today()
 	y := Year{Begins: (today + earlyDays).FirstOfSchoolYear()}
@@ -137,8 +140,8 @@ func Duties(s School) (Progress, error) {
 	return Progress{Done: !slices.ContainsFunc(s.Vacancies, isOpen)}, nil
 }
 
-// Graduates is done when the classes have moved on, and no graduate is active. It waits until they have left. It
-// reports the number of active graduates.
+// Graduates is done when all classes have moved on, and every graduate is deactivated. It reports the number of active
+// graduates. While they are still at school, Progress.From is the day on which they will have left.
 func Graduates(s School) (Progress, error) {
 	g, err := people.ReadGraduates(s.Scope)
 	if err != nil {

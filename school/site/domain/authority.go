@@ -15,8 +15,8 @@ import (
 var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()),
 	"The certificate authority has just been replaced.")
 
-// ReplaceAuthority replaces the given version of the school's certificate authority (CA), so a repeated request
-// replaces it only once. The caller has just confirmed their password.
+// ReplaceAuthority replaces the school's certificate authority (CA), provided that it still has the given version. A
+// repeated request therefore replaces it only once. The caller has just confirmed their password.
 func (s Service) ReplaceAuthority(ctx context.Context, c *access.Caller, version uint64) error {
 	if !s.Served().Managed {
 		return errNotManaged

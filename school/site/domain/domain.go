@@ -19,12 +19,12 @@ func SettingsItem(keys items.Keys) items.Of[Settings] {
 	return items.Secret[Settings]("https/settings", keys)
 }
 
-// OrderItem has the last order of a certificate. It is also the lock that lets one node order at a time.
+// OrderItem stores the last order of a certificate. It is also the lock that lets only one node order at a time.
 var OrderItem = items.Plain[Order]("https/order")
 
 // Order is an attempt to get a certificate for the domain.
 type Order struct {
-	Settings uint64    `json:"settings"` // their version
+	Settings uint64    `json:"settings"` // version of the settings that the order used
 	Node     string    `json:"node"`
 	At       time.Time `json:"at"`
 	Running  bool      `json:"running,omitempty"`
@@ -64,7 +64,8 @@ func (v Validity) NeedsRenewal(now time.Time) bool { return v.Until.Sub(now) < v
 // maxNotice is how long before the end of a certificate administrators are warned.
 const maxNotice = 30 * 24 * time.Hour
 
-// EndsSoon reports whether administrators should be warned. A renewal that works comes earlier.
+// EndsSoon reports whether the certificate expires so soon that administrators must be warned. Renewal begins earlier,
+// so the warning appears only if renewal keeps failing.
 func (v Validity) EndsSoon(now time.Time) bool {
 	return !v.Until.IsZero() && v.Until.Sub(now) < min(v.Life()/4, maxNotice)
 }
@@ -72,18 +73,19 @@ func (v Validity) EndsSoon(now time.Time) bool {
 // Served describes the certificates and addresses that one node currently serves. The zero value is a node with plain
 // HTTP.
 type Served struct {
-	File Validity // of --tls-cert
-	// Proxy is the origin of a proxy that makes the school's TLS, such as https://absen.sman1.sch.id; "" without one.
+	File Validity // of the certificate in --tls-cert
+	// Proxy is the origin of a reverse proxy that terminates the school's TLS, such as https://absen.sman1.sch.id, or
+	// "".
 	Proxy string
 
 	// Managed means that the node makes and orders its certificates itself. Only then are the other fields set.
 	Managed     bool
-	URL         string // under the school's own certificate authority (CA)
-	Authority   []byte // its root in PEM; nil until this node has it
+	URL         string // the address that uses the school's own certificate authority (CA)
+	Authority   []byte // the CA's root certificate in PEM; nil until this node has it
 	Fingerprint string // of Authority
-	Name        string // under which phones list Authority
+	Name        string // the CA's name in a phone's list of certificates
 	Version     uint64 // of the CA's item
-	HasRootKey  bool   // the CA is from 0.3.0, and Android lets its key sign any site
+	HasRootKey  bool   // the CA signs with its root key, which Android trusts for any site
 
 	Domain    string // of the ordered certificate; "" without one
 	DomainURL string
@@ -101,7 +103,7 @@ func (s Served) OffersAuthority() bool { return s.Managed && s.Proxy == "" }
 // PortFault is an error in opening a port of the school's address on a node.
 type PortFault struct {
 	Port   int
-	Denied bool // otherwise another process uses it
+	Denied bool // the process lacks the permission; otherwise another process uses the port
 	Harm   Harm
 }
 
@@ -113,10 +115,10 @@ const (
 	Harmless     Harm = iota
 	NoRenewal         // the certificate authority cannot validate the domain
 	NoAddress         // the domain does not open the school
-	NoPermission      // the domain needs the node's port, as always for a process without that permission
+	NoPermission      // the process may not open port 443, so the domain's URL needs the node's port
 )
 
-// Astray describes a domain that leads to no running server of the school.
+// Astray describes a domain whose DNS records point to none of the school's running servers.
 type Astray struct {
 	Found []string // its addresses; empty if the name is unknown
 	Want  string   // the address of this node

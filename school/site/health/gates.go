@@ -13,8 +13,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A kiosk or a machine is reported as silent while people arrive. With school from 07:00 that is from 06:30 to 08:00,
-// if it was heard in the last week, but not in the last five minutes.
+// A gate device, which is a kiosk or an attendance machine, is silent if it has contacted a node in the last week, but
+// not in the last five minutes. That is reported only while people arrive: if school starts at 07:00, from 06:30 to
+// 08:00.
 const (
 	beforeStart attendance.Minute = 30
 	afterStart  attendance.Minute = 60
@@ -36,7 +37,8 @@ type heardAt struct {
 	at    time.Time
 }
 
-// get returns nothing while a node does not answer: a gate may call that one.
+// get returns when each device last contacted a node. It returns nil while any node does not respond, because a device
+// that seems silent may be talking to that node.
 func (c *heardCache) get(ctx context.Context, devices Devices, now time.Time) activity.Heard {
 	const keepFor = 10 * time.Second
 	if last := c.last.Load(); last != nil && now.Sub(last.at).Abs() < keepFor {
@@ -50,6 +52,7 @@ func (c *heardCache) get(ctx context.Context, devices Devices, now time.Time) ac
 	return heard
 }
 
+// addGates adds a warning that names the silent gate devices.
 func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
 	var silent []string
 	for id, at := range heard {

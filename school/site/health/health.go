@@ -46,7 +46,7 @@ type Finding struct {
 // Verdict is the health status: a list of findings, the worst first. It is empty if all is well.
 type Verdict []Finding
 
-// Level returns that of the worst finding.
+// Level returns the level of the worst finding.
 func (v Verdict) Level() Level {
 	if len(v) == 0 {
 		return Good
@@ -54,7 +54,7 @@ func (v Verdict) Level() Level {
 	return v[0].Level
 }
 
-// Has reports whether it has the finding with a key.
+// Has reports whether the status contains the finding with a key.
 func (v Verdict) Has(key string) bool {
 	return slices.ContainsFunc(v, func(f Finding) bool { return f.Key == key })
 }
@@ -123,9 +123,10 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 }
 
 var (
-	// neverHosted has the findings about choices that a hosted school may have brought in its backup, and cannot use.
+	// neverHosted lists the findings that never apply to a hosted school. They concern settings that may come with its
+	// backup, but that hosting ignores.
 	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
-	// ofTheSchool has the findings that a hosted school remedies itself. All others are its operator's.
+	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{
 		"copy", "gate_silent", "gateway", "held", "no_sheet", "queued", "restored", "set_aside", "sheet",
 	}

@@ -11,10 +11,11 @@ import (
 	"github.com/hadir-school/hadir/school/site/servers"
 )
 
-// diskMargin is the multiple of the minimum below which free disk space is a warning: 1 GiB by default.
+// diskMargin sets the warning threshold for free disk space, as a multiple of Status.MinFree: 1 GiB by default.
 const diskMargin = 4
 
-// OfServers returns the part of the health status that needs no state. It contains all findings that stop check-ins.
+// OfServers returns the part of the health status that can be computed without reading the replicated state. It
+// contains all findings that stop check-ins.
 func (c *Checker) OfServers() Verdict {
 	v, reasons := ofStatus(c.Node.Status()), c.Incomplete()
 	if c.Queue.Usable() != nil {
@@ -29,7 +30,7 @@ func (c *Checker) OfServers() Verdict {
 	return v.sorted()
 }
 
-// ofStatus returns the findings in a status, a cause before what follows from it.
+// ofStatus returns the findings in the cluster's status. Within one level, a cause comes before its consequences.
 func ofStatus(s cluster.Status) (v Verdict) {
 	about := func(key string, level Level, matches func(cluster.NodeStatus) bool) {
 		var names []string
@@ -87,7 +88,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	if s.Time.Doubt == "" && s.ClocksDiffer() {
 		v.add("clocks_differ", Warning)
 	} else if s.Time.Doubt == "" {
-		// The time of the site is right, but the next start may take that of these clocks.
+		// The cluster's time is right, but after the next start it may come from a server's own, wrong clock.
 		own := (s.Time.Machine - s.Time.Time).Duration()
 		about("server_clock", Warning, func(n cluster.NodeStatus) bool {
 			return n.Reachable && (own+n.ClockAhead).Abs() > maxClockOff
@@ -127,5 +128,5 @@ func (v *Verdict) addBlocked(s cluster.Status) {
 	}
 }
 
-// maxClockOff is the difference of a machine's clock that is worth a warning.
+// maxClockOff is how far a server's own clock may differ from the cluster's time without a warning.
 const maxClockOff = time.Minute

@@ -18,6 +18,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file adds the findings about maintenance: time corrections, backups, certificates, ports, remote access, the
+// gateway for messages, and the age of the binary.
+
 // The names of the checklist's steps for the backups and the recovery sheet. A school that has skipped a step gets no
 // reminder of it.
 const (
@@ -134,7 +137,8 @@ func (v *Verdict) addPorts(served domain.Served) {
 	}
 }
 
-// addAge warns of a binary whose source is more than a year old. That needs its date, and a time that is settled.
+// addAge warns if the binary's source is more than a year old. It adds nothing if that date is unknown, or if the
+// cluster's time is in doubt.
 func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
 	isKnown := !date.IsZero() && t.Doubt == "" && !t.Jumped
 	if isKnown && now.After(date.AddDate(1, 0, 0)) {

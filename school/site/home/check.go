@@ -15,6 +15,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file checks that a public URL leads to this school. A node sends a random nonce to the URL. The node that
+// receives it responds with a proof: a value derived from the nonce, the cluster's key and id, and the port at which
+// the request arrived. The proof also reveals a tunnel that wrongly points at the ordinary port, which would expose all
+// routes to the internet.
+
 // Fault is an error code that identifies why an address does not lead to the school. It is "" if the address works.
 // Each code has its own remedy.
 type Fault string
@@ -24,7 +29,7 @@ const (
 	PlainHTTP   Fault = "plain"
 	Private     Fault = "private"     // the name has no address on the internet
 	UnknownName Fault = "name"        // DNS does not know the name
-	Unchecked   Fault = "unchecked"   // nothing has come from the internet, so the school's own line may be down
+	Unchecked   Fault = "unchecked"   // no response at all, so the school's own internet link may be down
 	NoAnswer    Fault = "silent"      // a machine refuses or drops the connection
 	Certificate Fault = "certificate" // a phone would not trust it
 	NoTunnel    Fault = "tunnel"      // a proxy responds, but does not reach hadir
@@ -74,8 +79,8 @@ func (c *Checker) clusterID(ctx context.Context) (id string, err error) {
 	return id, err
 }
 
-// proof derives a value from a key of the items. The prefix keeps it apart from the keys of secrets, whose names begin
-// with "secret/".
+// proof derives the response to a check from one of the items.Keys. Secret items derive their keys from the same key,
+// but with names that begin with "secret/", so a proof never reveals one of those.
 func proof(key []byte, id, nonce string, how Arrival) (string, error) {
 	value, err := hkdf.Expand(sha256.New, key, fmt.Sprintf("home/proof/%s/%s/%s", id, how, nonce), sha256.Size)
 	if err != nil {

@@ -13,9 +13,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// MayBeStranger reports whether a request may come from anyone on the internet. That holds at the outside listener,
-// and for every request to a server that is itself public. The limits on wrong passwords and digits follow it. The
-// closed routes follow the listener alone.
+// This file protects accounts with guessable passwords once the school is reachable from the internet. With the setting
+// GuardPasswords, such a password still works on the school's network, but counts as wrong for requests from the
+// internet.
+
+// MayBeStranger reports whether a request may come from an untrusted client on the internet. That holds at the outside
+// listener, and for every request to a server that is itself public. The rate limits on wrong passwords and wrong
+// digits depend on this result. Which routes are closed depends only on the listener.
 func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
 	if isOutside {
 		return true, nil
@@ -27,7 +31,8 @@ func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, e
 	return s.IsDirect, nil
 }
 
-// RefusesGuessable reports whether a guessable password counts as wrong for a request. A hosted school has no choice.
+// RefusesGuessable reports whether a guessable password counts as wrong for a request. A hosted school cannot turn this
+// off.
 func RefusesGuessable(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
 	if !h.IsOn() && !settings.GuardPasswords.IsOn(tx) {
 		return false, nil
@@ -35,8 +40,8 @@ func RefusesGuessable(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool
 	return MayBeStranger(tx, h, isOutside)
 }
 
-// CheckSession returns access.ErrNoSession if the password that has opened the caller's session may count as wrong for
-// the request.
+// CheckSession returns access.ErrNoSession if guessable passwords are refused for this request, and the caller's
+// session may have been opened with one.
 func CheckSession(tx *store.ReadTx, c *access.Caller) error {
 	isRefused, err := RefusesGuessable(tx, c.Hosting(), c.ThroughTunnel())
 	if err != nil {
@@ -69,8 +74,9 @@ func CheckGuard(ctx context.Context, c *access.Caller) error {
 	})
 }
 
-// guardPasswords prepares the choice of a way. It turns settings.GuardPasswords on if the choice opens the school, or
-// is the first to admit passwords from the internet. A school that opens during an upgrade is asked later.
+// guardPasswords runs before a choice of remote access is saved. It turns settings.GuardPasswords on if the choice
+// opens a closed school, or newly allows sign-ins from the internet. It returns ErrOwnPassword if that could lock the
+// caller out. During an upgrade it does nothing, and the school is asked later.
 func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) error {
 	var before Settings
 	var isOn, isUpgrading bool

@@ -1,7 +1,11 @@
 // Package home manages remote access to the school from the internet, and verifies the school's public URL.
 //
-// Remote access usually runs through a tunnel to a node's outside listener. Printed slips and messages include the
-// public URL only after a check has confirmed that it leads to this school.
+// Remote access usually runs through a tunnel, a proxy that forwards requests from the internet to a node's outside
+// listener. That listener is a second port, with fewer routes than the ordinary port. Guardians may always use it.
+// Teachers and pupils, called members, may use it only if the school allows that.
+//
+// Messages and slips, the printed notes that hand out a link or a password, include the public URL only after a check
+// has confirmed that it leads to this school.
 package home
 
 import (
@@ -10,14 +14,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Item holds the settings. Without it, the way in is closed.
+// Item stores the settings. If it does not exist, remote access is closed.
 var Item = items.Plain[Settings]("home/settings")
 
 // Settings configure remote access. An administrator sets them on the From home page.
 type Settings struct {
-	// IsOpen means that the nodes serve their outside listener. Guardians may then come in.
+	// IsOpen means that the nodes serve their outside listener, which guardians may then use.
 	IsOpen bool `json:"open,omitempty"`
-	// AdmitsMembers means that teachers and pupils may come in there, too.
+	// AdmitsMembers means that teachers and pupils may use the outside listener, too.
 	AdmitsMembers bool `json:"members,omitempty"`
 	// CheckIns is empty in the settings of a school that has never chosen; see AdmitsRemoteCheckIns.
 	CheckIns CheckIns `json:"check_ins,omitempty"`
@@ -27,11 +31,11 @@ type Settings struct {
 	// Address is the public origin, such as "https://hadir.example.org". It is stored only after it has passed the
 	// check, so it is empty during the first check, and a typing error never replaces an address that works.
 	Address string `json:"address,omitempty"`
-	// NeedsCheck means that the way has changed since Address has passed the check.
+	// NeedsCheck means that the Way has changed since Address passed the check.
 	NeedsCheck bool `json:"needs_check,omitempty"`
 }
 
-// Read returns the settings in force. A hosted school is a public server at its URL, whatever its state has.
+// Read returns the settings in force. A hosted school is always a public server at its URL, whatever is stored.
 func Read(tx *store.ReadTx, h hosting.Hosting) (Settings, error) {
 	if h.IsOn() {
 		return Settings{IsDirect: true, Address: h.URL}, nil
@@ -39,7 +43,7 @@ func Read(tx *store.ReadTx, h hosting.Hosting) (Settings, error) {
 	return Stored(tx)
 }
 
-// Stored returns the settings of a state, for the parts of a node that a hosted school lacks.
+// Stored returns the stored settings, and ignores hosting. Use [Read] in code that also serves hosted schools.
 func Stored(tx *store.ReadTx) (Settings, error) {
 	settings, _, err := Item.Get(tx)
 	return settings, err
@@ -66,7 +70,7 @@ func (s Settings) Way() Way {
 	return Closed
 }
 
-// IsOpenToMembers reports whether teachers and pupils may come in.
+// IsOpenToMembers reports whether teachers and pupils may use the tunnel.
 func (s Settings) IsOpenToMembers() bool { return s.IsOpen && s.AdmitsMembers }
 
 // CheckIns specifies where teachers and pupils may check in and out through the tunnel.

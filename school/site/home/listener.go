@@ -6,7 +6,7 @@ import "context"
 type Listener struct {
 	Addr string // at which the tunnel must point, such as "127.0.0.1:8480"
 	IsUp bool
-	Err  error // why it is down although the way in is open, such as a port that is taken
+	Err  error // why it is down although the tunnel is enabled, such as a port in use
 }
 
 // ListenerFunc applies the settings in this node's state to its listener, and returns the result. It may be called

@@ -10,7 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A person sees the newest maxUses sign-ins and as many downloads, of the time that a session lasts.
+// This file lists a person's recent sign-ins and downloads through the tunnel, so that the person can notice a misuse
+// of the account.
+
+// A person sees at most maxUses sign-ins and maxUses downloads from the last usesSpan, which is as long as a session.
 const (
 	maxUses  = 20
 	usesSpan = 30 * attendance.DayMillis

@@ -2,8 +2,9 @@
 //
 //	var letterhead = items.Plain[Letterhead]("letterhead")
 //
-// [Of.Update] performs these steps, and retries if a concurrent change intervenes. Every change adds an audit event
-// with the item's name but not its value, so items are unsuitable for frequently changing data.
+// [Of.Get] reads the value, and [Of.Put] returns the command that stores one. [Of.Update] reads, changes and stores the
+// value, and retries if a concurrent change intervenes. Every change adds an audit event with the item's name but not
+// its value, so items are unsuitable for frequently changing data.
 package items
 
 import (
@@ -77,7 +78,7 @@ func (o Of[T]) Put(value T) (put attendance.PutItem, err error) {
 // Delete returns the command that deletes the item.
 func (o Of[T]) Delete() attendance.PutItem { return attendance.PutItem{Name: o.name} }
 
-// Read returns the value and its version from a state that has all earlier decisions.
+// Read is like [Of.Get], but reads with strong consistency: it sees every change that was decided before the call.
 func (o Of[T]) Read(ctx context.Context, w Writer) (value T, version uint64, err error) {
 	err = w.View(ctx, func(tx *store.ReadTx) (err error) {
 		value, version, err = o.Get(tx)

@@ -38,7 +38,8 @@ func derive(key []byte, name string) (aead cipher.AEAD, nonceKey []byte, err err
 	return aead, both[sha256.Size:], err
 }
 
-// seal derives the nonce from the value, so that a repeated request matches its idempotency key.
+// seal encrypts a value with the first key. It derives the nonce from the value, so that a repeated request yields the
+// same command, as its idempotency key requires.
 func (k Keys) seal(name string, plain []byte) ([]byte, error) {
 	if len(k) == 0 {
 		return nil, fmt.Errorf("cannot seal item %s: no key", name)
@@ -70,8 +71,9 @@ func (k Keys) open(item attendance.Item) (plain []byte, position int, err error)
 	return nil, 0, fmt.Errorf("item %s is %w", item.Name, ErrSealed)
 }
 
-// Reseal seals with the first key what another of the keys has sealed. A node calls it once after its start and after
-// a restore: two nodes that kept doing it would undo each other's work while the cluster key changes.
+// Reseal encrypts with the first key every secret that is encrypted with another of the keys. A node calls it only
+// after its start and after a restore. While the cluster key changes, nodes have different first keys, and would undo
+// each other's work if they called it repeatedly.
 func (s *System) Reseal(ctx context.Context) error {
 	var puts []attendance.PutItem
 	err := s.View(ctx, func(tx *store.ReadTx) error {

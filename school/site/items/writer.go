@@ -14,7 +14,7 @@ import (
 
 // Writer reads and changes items on behalf of a person or a node.
 type Writer interface {
-	// View runs f on a state that has all earlier decisions.
+	// View runs f on a state that contains every change that was decided before the call.
 	View(ctx context.Context, f func(*store.ReadTx) error) error
 	// Write returns the new version, or ErrChanged. After cluster.ErrUnknown the change may have happened.
 	Write(ctx context.Context, put attendance.PutItem) (version uint64, err error)
@@ -52,8 +52,8 @@ type Node interface {
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 }
 
-// System is the Writer that acts for a node itself. A cluster that contains only its changes still counts as empty for
-// a restore.
+// System is the Writer that acts for a node itself. A restore needs an empty cluster, and changes by a System do not
+// count against that.
 type System struct {
 	Node  Node
 	Clock clock.Clock

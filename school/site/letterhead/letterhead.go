@@ -22,9 +22,10 @@ import (
 type Letterhead struct {
 	Above   []string `json:"above,omitempty"`   // lines above the name, such as the province or the foundation
 	Address []string `json:"address,omitempty"` // lines below it
-	Place   string   `json:"place,omitempty"`   // stands before the date of a signature
-	Phone   string   `json:"phone,omitempty"`   // of the school, for the page of guardians
-	// Principal and NIP stand under the principal's signature, instead of those of the teacher with that duty.
+	Place   string   `json:"place,omitempty"`   // the town, printed before the date of a signature
+	Phone   string   `json:"phone,omitempty"`   // the school's number, shown to guardians
+	// Principal and NIP, the employee number, are printed below the principal's signature. They replace the name and
+	// the number of the teacher who has that duty.
 	Principal string `json:"principal,omitempty"`
 	NIP       string `json:"nip,omitempty"`
 }
@@ -44,7 +45,8 @@ func (l Letterhead) Dial() string {
 	return strings.NewReplacer(" ", "", "(", "", ")", "", ".", "", "-", "").Replace(l.Phone)
 }
 
-// Names reports whether a user is the Principal: by the NIP, or by a name that may have titles around it.
+// Names reports whether Principal refers to u: the NIPs are equal, or Principal contains u's name, perhaps among
+// academic titles.
 func (l Letterhead) Names(u attendance.User) bool {
 	digits := func(nip string) string { return strings.ReplaceAll(nip, " ", "") }
 	words := func(name string) string { return " " + names.Key(name) + " " }

@@ -20,8 +20,8 @@ type Finder interface {
 // ErrNoAddress means that a text is neither an IP address, a host name nor a URL.
 var ErrNoAddress = errors.New("not the address of a server")
 
-// Find looks for another member at an address as a person types or pastes it, and returns its name. It needs no quorum.
-// MissOf explains an error.
+// Find contacts a member of the cluster at a new address, and returns its name. It helps after a server's IP address
+// has changed, and so needs no quorum. typed is an IP address, a host name or a URL. [MissOf] classifies the error.
 func Find(ctx context.Context, node Finder, typed string) (name string, err error) {
 	host, err := hostOf(typed)
 	if err != nil {
@@ -30,10 +30,10 @@ func Find(ctx context.Context, node Finder, typed string) (name string, err erro
 	return node.Find(ctx, host)
 }
 
-// hostName matches a name whose last part begins with a letter, so that a mistyped IP address is none.
+// hostName matches a host name whose last label begins with a letter. A mistyped IP address therefore does not match.
 var hostName = regexp.MustCompile(`^([\w-]{1,63}\.){0,8}[A-Za-z][\w-]{0,62}$`)
 
-// hostOf returns the host in a text. A port is that of the pages, and is ignored.
+// hostOf returns the host in a text. It ignores a port, which would be the port of the web pages, not of the cluster.
 func hostOf(typed string) (string, error) {
 	host := strings.TrimSpace(typed)
 	if _, err := netip.ParseAddr(host); err != nil {
@@ -65,7 +65,7 @@ const (
 	Mistyped     Miss = "mistyped"
 	NotMember    Miss = "not_member" // this server waits for its admission
 	OtherSchool  Miss = "other_school"
-	Outdated     Miss = "outdated" // one of the two was left behind by a recovery, or runs on an old copy
+	Outdated     Miss = "outdated" // one of the two servers has missed a recovery, or runs on old data
 	OtherVersion Miss = "other_version"
 	OwnAddress   Miss = "own_address"
 	Silent       Miss = "silent"

@@ -13,8 +13,8 @@ type Outlook string
 const (
 	Stopped Outlook = "stopped" // too few voters work: check-ins are queued
 	Alone   Outlook = "alone"   // one voter, and no other server answers
-	Copied  Outlook = "copied"  // one voter, and a copy that cannot take over
-	Growing Outlook = "growing" // one voter, and a pair that waits for its votes
+	Copied  Outlook = "copied"  // one voter, and a non-voter that cannot take over
+	Growing Outlook = "growing" // one voter, and at least two servers that wait to become voters
 	Two     Outlook = "two"     // two voters, of which neither may fail
 	Fragile Outlook = "fragile" // voters are down, and the next failure stops decisions
 	Safe    Outlook = "safe"    // Status.CanLose voters may fail
@@ -55,7 +55,8 @@ func OutlookOf(s cluster.Status) Outlook {
 	return Safe
 }
 
-// LeavesTwo reports whether the removal of a server would leave two voters, and no other that could get a vote.
+// LeavesTwo reports whether removing a server would leave exactly two voters, and no server that could become a third.
+// Such a cluster stops when either voter fails.
 func LeavesTwo(s cluster.Status, id string) bool {
 	remaining := 0
 	for _, n := range s.Nodes {
@@ -75,7 +76,8 @@ func IsOut(n cluster.NodeStatus) bool {
 	return !n.Reachable || n.Stall != "" || n.Blocked && n.State == cluster.Candidate
 }
 
-// ClockDiffers reports whether the clock of a server is further from that of the answering node than the site allows.
+// ClockDiffers reports whether a server's clock differs from the reporting node's clock by more than skew, and by more
+// than a second.
 func ClockDiffers(n cluster.NodeStatus, skew time.Duration) bool {
 	return n.ClockAhead.Abs() > max(skew, time.Second)
 }

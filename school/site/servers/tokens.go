@@ -25,10 +25,11 @@ import (
 // TokenLife is how long a token works.
 const TokenLife = 30 * time.Minute
 
-// maxTokens is how many tokens are stored. Old ones stay, so that their refusal has the right reason.
+// maxTokens is how many tokens are stored. Used and expired tokens are kept, so that they can be refused as such,
+// rather than as unknown.
 const maxTokens = 32
 
-// AddedAction is the action of the audit event about a new server. Its principal has created the token.
+// AddedAction is the action of the audit event about a new server. The event's principal is the creator of the token.
 const AddedAction = "cluster.add"
 
 // token is the stored form of a join.Token.
@@ -37,8 +38,8 @@ type token struct {
 	Creator uint64            `json:"creator"`
 	Expires attendance.Millis `json:"expires"`
 	Grant   grant             `json:"grant,omitzero"` // zero if a node of version 0.3.0 has written the item
-	// These are set by its use.
-	Claim string `json:"claim,omitempty"` // hash
+	// These fields describe the server that has used the token.
+	Claim string `json:"claim,omitempty"` // hash of join.Request.Claim, which lets the same server retry
 	Name  string `json:"name,omitempty"`
 	Addr  string `json:"addr,omitempty"`
 }
@@ -63,8 +64,8 @@ func grantOf(tx *store.ReadTx, u attendance.User) (grant, error) {
 	return grant{Account: u.UpdatedAt, Epoch: u.SessionEpoch, Global: tx.Meta().SessionEpoch, Secret: secret.ID}, nil
 }
 
-// isGranted reports whether the creator still has the permissions and the sessions from the time of the token. A token
-// from 07:00 ends with a new password at 07:10, although it would expire at 07:30.
+// isGranted reports whether the creator's account and sessions are unchanged since the token was created. For example,
+// a token from 07:00 stops working when its creator changes the password at 07:10, although it would expire at 07:30.
 func (t token) isGranted(tx *store.ReadTx) (bool, error) {
 	creator, err := tx.User(t.Creator)
 	if err != nil || !creator.Active || creator.Role != attendance.Admin {
@@ -102,7 +103,8 @@ func NewTokens(c access.Cluster, node Node) *Tokens {
 
 func (t *Tokens) now() attendance.Millis { return attendance.MillisOf(t.cluster.Clock.Now()) }
 
-// hash includes the history of the cluster: a backup has the item, and its tokens must not open a restored school.
+// hash returns the stored form of a secret. It includes the id of the cluster's history, which a restore changes, so
+// the tokens in a backup do not work in the restored cluster.
 func (t *Tokens) hash(secret []byte) string {
 	mac := hmac.New(sha256.New, secret)
 	mac.Write([]byte(t.cluster.Node.Status().History()))
@@ -181,7 +183,7 @@ func (t *Tokens) find(all []token, r join.Request) (*token, error) {
 	return &all[i], nil
 }
 
-// Check implements join.Ledger. A token ends with the permissions and the sessions of its creator.
+// Check implements join.Ledger. It also refuses a token whose creator's account or sessions have changed.
 func (t *Tokens) Check(ctx context.Context, r join.Request) error {
 	return t.system.View(ctx, func(tx *store.ReadTx) error {
 		all, _, err := stored.Get(tx)
@@ -252,8 +254,8 @@ func (t *Tokens) audit(ctx context.Context, used token) error {
 	return nil
 }
 
-// chooseName returns a valid name for a new server. It is a free one, unless the server has the address of a member
-// that is down: the same machine is back with an empty disk, and the name makes it replace its former self.
+// chooseName returns a valid and unused name for a new server. The exception is a server with the address of a member
+// that is down: the same machine is back with an empty disk. It gets that member's name, and so replaces it.
 func chooseName(r join.Request, members []cluster.NodeStatus, taken []string) string {
 	for _, m := range members {
 		if m.Address == r.PeerAddr && !m.Reachable {
