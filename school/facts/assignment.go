@@ -27,7 +27,7 @@ func readAssignment(r reader, old attendance.Content) attendance.Content {
 	if group != 0 || user != 0 || to == attendance.ToSite {
 		a.GroupID, a.UserID = group, user
 	} else {
-		r.requireIfNew("to", hasTarget) // a forgotten id must not select the site
+		r.requireIfNew("to", hasTarget) // A forgotten id must not assign the schedule to the whole site.
 	}
 	if hasTarget && to != a.To() {
 		r.Check(invalid.New("to", invalid.Conflict, "group_id or user_id"))
@@ -41,7 +41,8 @@ func readAssignment(r reader, old attendance.Content) attendance.Content {
 	return a
 }
 
-// classWeek reads whether a fact about some groups replaces the week of a class.
+// classWeek reads the field replaces_class: whether the hours of a department override the class schedule of its
+// members who are also in a class.
 func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
 	switch replaces := r.Bool("replaces_class"); {
 	case len(groups) == 0:
@@ -57,7 +58,9 @@ func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
 	}
 }
 
-// defaultClassWeek returns the ClassWeek of a change that has none. A fact that named groups before keeps its effect.
+// defaultClassWeek returns the ClassWeek for a change that does not specify it. The default is KeepClass. It is 0 for a
+// fact without groups, below [attendance.HoursLevel], and for a fact that already had groups, whose effect must not
+// change.
 func defaultClassWeek(s *access.Scope, old, changed attendance.Content) attendance.ClassWeek {
 	isOld := old != nil && len(old.NamedGroups()) > 0
 	if isOld || len(changed.NamedGroups()) == 0 || s.Meta().Level < attendance.HoursLevel {

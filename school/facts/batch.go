@@ -17,7 +17,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Batch is one note for many people.
+// Batch is leave that is entered once for many people, such as a team that travels to a contest. It is stored as one
+// note per person.
 type Batch struct {
 	ID    uint64
 	Seq   uint64          // of the last change
@@ -25,7 +26,7 @@ type Batch struct {
 	Notes []attendance.Fact
 }
 
-// batchOf returns the batch of some of its notes, which are ascending by id.
+// batchOf builds a Batch from its notes, which must be sorted by id.
 func batchOf(notes []attendance.Fact) Batch {
 	last := notes[len(notes)-1]
 	n := as[attendance.Note](last.Content)
@@ -98,8 +99,8 @@ func DeleteBatch(ctx context.Context, c *access.Caller, key string, id uint64) e
 	return err
 }
 
-// changeBatch creates a batch (id 0) or changes one, with a command that edit completes. The caller needs permission
-// for each person. One decision stores all notes or none.
+// changeBatch creates a batch (id 0) or changes one. edit fills in the command. The caller needs permission for each
+// person. A single command stores all notes, so the change is atomic.
 func changeBatch(
 	ctx context.Context, c *access.Caller, key string, id uint64, edit func(*attendance.PutBatch) error,
 ) (Batch, error) {
@@ -169,8 +170,8 @@ func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r repl
 	return r
 }
 
-// batchBase returns the batch that a request changes, with all its notes. A new one has only the defaults: it is
-// approved, and yields once the cluster has that level.
+// batchBase returns the batch that a request changes, with all its notes. For a retry, that is the result of the first
+// request. A new batch contains only the defaults: it is approved, and has Yields set from [attendance.SpanLevel] on.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil {
@@ -196,8 +197,9 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 	return b, err
 }
 
-// decidedBatch returns a batch as the decision with a seq has left it; zero for a decision about something else. The
-// events of its other notes precede that one, and have no key.
+// decidedBatch returns a batch as it was after the event with the given seq, or zero if that event is not about a
+// batch. A batch command writes one event per note. Only the last event carries the idempotency key, so decidedBatch
+// reads backwards from that event.
 func decidedBatch(tx *store.ReadTx, seq uint64) (Batch, error) {
 	decision, err := tx.Event(seq)
 	if err != nil {
@@ -246,7 +248,8 @@ func completeBatch(s *access.Scope, c *access.Caller, old Batch, b *attendance.P
 	return checkBatch(s, old.Notes, *b)
 }
 
-// membersOn returns the active members of a group on the first of some days, or a problem unless the caller may see it.
+// membersOn returns the active members of a group on the first day of d. It returns a problem if the caller may not see
+// the group, or if the group has no such members.
 func membersOn(s *access.Scope, group uint64, d attendance.Dates) (members []uint64, err error) {
 	if err := s.ToView(d.Days()).NeedGroupDuring(group, d.Days()); err != nil {
 		return nil, err
@@ -295,7 +298,8 @@ func MayChangeBatch(s *access.Scope, id uint64, changed attendance.Note) (bool, 
 	return err == nil && checkBatch(s, notes, attendance.PutBatch{Note: changed}) == nil, err
 }
 
-// closedForBatch returns the people of a command, and the closed months that it may change. Only administrators do.
+// closedForBatch returns the people whom a command affects, and the closed months that it may change. It returns
+// nothing unless the caller is an administrator, because only administrators may change closed months.
 func closedForBatch(
 	s *access.Scope, old Batch, b attendance.PutBatch,
 ) (users []uint64, months []recap.Selection, err error) {

@@ -19,9 +19,9 @@ type CalendarChange struct {
 	Confirmed string // the digest of the [LongerDays] that the user has accepted
 }
 
-// SaveSpecialDay stores a change with one command, and returns the special day. An edit keeps what the form lacks: the
-// margins of the first session, and the second session. If the hours lengthen a day, the error is [LongerDays], unless
-// the change confirms them.
+// SaveSpecialDay stores a change with one command, and returns the special day. An edit keeps the values that the form
+// does not show: the second session, and the margins of the first (Opens, Closes and EarlyTolerance). If the hours
+// lengthen a day, the error is [LongerDays], unless the change confirms them.
 func SaveSpecialDay(
 	ctx context.Context, c *access.Caller, key string, change CalendarChange,
 ) (attendance.SpecialDay, error) {
@@ -54,8 +54,8 @@ type HoursChange struct {
 	Confirmed string // see [CalendarChange]
 }
 
-// SetHours stores a change as a special day, and returns that. The other session stays as it is, and so do the margins
-// of this one.
+// SetHours stores a change as a special day, and returns the special day. It keeps the day's other session, and the
+// changed session's Opens, Closes and EarlyTolerance.
 func SetHours(ctx context.Context, c *access.Caller, key string, change HoursChange) (attendance.SpecialDay, error) {
 	var usual []attendance.Hours
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -93,8 +93,8 @@ func onOneDay(name string, day attendance.Day) attendance.SpecialDay {
 	return attendance.SpecialDay{Name: name, Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
 }
 
-// withSession returns a copy of some sessions, in which the session at index i has the times of a form and keeps its
-// margins. Without sessions, it returns only h.
+// withSession returns a copy of sessions in which h replaces the session at index i. The replaced session's Opens,
+// Closes and EarlyTolerance are kept. If sessions is empty, the result contains only h.
 func withSession(sessions []attendance.Hours, i int, h attendance.Hours) ([]attendance.Hours, error) {
 	if err := CheckFormHours(h); err != nil {
 		return nil, err
@@ -116,7 +116,8 @@ func withSession(sessions []attendance.Hours, i int, h attendance.Hours) ([]atte
 	return sessions, nil
 }
 
-// put replaces old, which is zero for a new special day, unless it has changed since the form has shown it.
+// put stores day in place of old, which is zero for a new special day. It refuses the change if old has been edited
+// since the form was shown.
 func (change CalendarChange) put(
 	ctx context.Context, c *access.Caller, key string, old attendance.Fact, day attendance.SpecialDay,
 ) error {
@@ -151,8 +152,9 @@ func (change CalendarChange) put(
 	return err
 }
 
-// Overridden returns the special days that take precedence over a stored special day, and would lose it if that were
-// saved again. Of two entries for the same people, the later change applies. site must cover the days of the entry.
+// Overridden returns the special days that take precedence over entry, and that entry would override if it were saved
+// again. Where two special days cover the same people, the one that was changed last applies. site must cover the days
+// of entry.
 func Overridden(site *attendance.JudgeInput, entry attendance.Fact) (all []attendance.SpecialDay) {
 	edited := as[attendance.SpecialDay](entry.Content)
 	isShared := func(group uint64) bool { return slices.Contains(edited.Groups, group) }

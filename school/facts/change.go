@@ -35,7 +35,7 @@ func (k Kind) readBody(in *input.Body, old attendance.Content, caller uint64) (a
 	return content, in.Done()
 }
 
-// putEdited stores what edit makes of a fact. edit gets nil for a new one.
+// putEdited reads a fact, passes its content to edit, and stores the result. edit receives nil for a new fact.
 func putEdited(
 	ctx context.Context, c *access.Caller, key string, ref Ref,
 	edit func(old attendance.Content) (attendance.Content, error),
@@ -68,8 +68,8 @@ func Delete(ctx context.Context, c *access.Caller, key string, ref Ref, since at
 	return err
 }
 
-// base returns the fact that a request changes; zero for a new one. For a retry it is the result of the first request,
-// from which the same command follows.
+// base returns the fact that a request changes, or zero for a new fact. For a retry, it returns the result of the first
+// request. Editing that result produces the same command again, as the idempotency key requires.
 func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attendance.Fact, err error) {
 	if ref.ID == 0 {
 		return f, nil
@@ -84,7 +84,7 @@ func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attenda
 	return f, nil
 }
 
-// firstEvent returns the decision of the first request under a key; zero for none.
+// firstEvent returns the event of the first request with an idempotency key, or zero if the key is unused.
 func firstEvent(s *access.Scope, p attendance.Principal, key string) (attendance.Event, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil || !known {
@@ -103,7 +103,7 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 		if (Ref{d.Kind(), d.ID}) == ref {
 			return d, nil
 		}
-	case attendance.Refusal: // the version that the first request had is gone
+	case attendance.Refusal: // The first request was based on a version that no longer exists.
 		if d.Subject == ref.ID && (d.Reason == attendance.FactChanged || d.Reason == attendance.UnknownFact) {
 			return attendance.Fact{}, refusal(d.Reason)
 		}
@@ -123,7 +123,8 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 	})
 }
 
-// decideStep stores one of several facts whose combined impact is confirmed. A nil content deletes the fact.
+// decideStep stores one fact of a change that needs several commands. It does not ask for a confirmation, because the
+// caller has checked the impact of the whole change. A nil content deletes the fact.
 func decideStep(
 	ctx context.Context, c *access.Caller, key string, ref Ref, content attendance.Content,
 ) (attendance.Fact, error) {
@@ -179,7 +180,8 @@ func decideWith(
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
-// answered returns the outcome of an earlier request under the key, with the problem of a refusal; zero for none.
+// answered returns the outcome of an earlier request with the same idempotency key, or zero if the key is unused. If
+// that request was refused, answered also returns its problem.
 func answered(s *access.Scope, c *access.Caller, key string, b attendance.Body) (attendance.Outcome, error) {
 	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: b})
 	switch {
@@ -201,7 +203,7 @@ func revise(ctx context.Context, c *access.Caller, key string, closed []recap.Se
 	return nil
 }
 
-// complete returns a command with what its kind adds from the state.
+// complete returns the command b after the complete function of its [Kind] has checked it and filled it in.
 func complete(s *access.Scope, old attendance.Fact, b attendance.Body) (attendance.Body, error) {
 	put, isPut := b.(attendance.PutFact)
 	content := old.Content

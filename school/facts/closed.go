@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file protects closed months, whose reports are final. Only an administrator may change a note or a correction in
+// such a month, and must give a new reason for each change.
+
 var (
 	errClosed        = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
 	errClosedLongAgo = problem.Forbidden(problem.RuleClosedMonth,
@@ -44,8 +47,8 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 	return user, months, nil
 }
 
-// daysOf returns the days whose attendance codes a fact sets. A span from 1 December 02:00 includes the night of 30
-// November.
+// daysOf returns the days whose attendance codes a fact sets. A night session belongs to the day on which it begins, so
+// continuous leave from 1 December at 02:00 can also affect 30 November.
 func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) {
 	days, n := c.Days(), as[attendance.Note](c)
 	if !n.Continuous {
@@ -63,7 +66,8 @@ func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) 
 	return days, nil
 }
 
-// checkClosed returns a problem if a change of a closed month lacks an administrator or a reason of its own.
+// checkClosed returns a problem if a change affects a closed month, unless an administrator makes it and gives a new
+// reason. A deletion cannot carry a reason, so it is refused.
 func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	_, months, err := closedMonths(s, old, changed)
 	if err != nil {
@@ -92,13 +96,14 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// needsWiderRights reports whether a new fact begins before the recent days. Without the wider permissions, such a fact
-// is forbidden before its month is checked, and API clients rely on that error code.
+// needsWiderRights reports whether a new fact begins before [access.Scope.RecentDays], so that a teacher needs extended
+// permissions to enter it. In a closed month, such a fact is refused as forbidden rather than as month_closed, because
+// API clients rely on that error code.
 func needsWiderRights(s *access.Scope, c attendance.Content) bool {
 	return c.Days().Since < s.RecentDays().Since
 }
 
-// differIn reports whether two notes about a user differ in what they say about a session of some months.
+// differIn reports whether two versions of a note have a different effect on any session in the given months.
 func differIn(s *access.Scope, months []recap.Selection, before, after attendance.Note) (bool, error) {
 	for _, month := range months {
 		f, err := scheduleOf(s, after.UserID, month.Days)
@@ -128,8 +133,8 @@ func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (p
 	return parts
 }
 
-// scheduleOf returns the facts that the sessions of a user depend on. It returns none for an unknown user, whom the
-// state machine refuses.
+// scheduleOf returns the facts that determine a user's sessions. For an unknown user it returns no facts and no error,
+// because the state machine will refuse the command.
 func scheduleOf(s *access.Scope, user uint64, days attendance.DayRange) (attendance.JudgeInput, error) {
 	u, err := s.User(user)
 	switch {

@@ -71,7 +71,10 @@ func (r reader) parts(field string, to *attendance.Parts) {
 // maxParts is the number of attendance.Parts.
 const maxParts = 4
 
-// completeCorrection makes a new correction partial, and names the check-ins that its "none" means.
+// completeCorrection fills in the fields that depend on the state. From [attendance.SequenceLevel] on, a new correction
+// is partial: it changes only the values that it sets, and leaves the rest of earlier corrections in effect. If the
+// correction sets the arrival or the departure to "none", the check-in that currently provides that time is added to
+// Discards.
 func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	before := as[attendance.Correction](old.Content)
 	c, isPut := changed.(attendance.Correction)
@@ -81,7 +84,7 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 		return changed, nil
 	case old.Content != nil && !before.IsPartial() && c.Clears != 0:
 		return nil, problem.InvalidField("clear", invalid.Unknown)
-	case isNew || (old.Content == nil && c.Clears != 0): // below the level, the cluster refuses the latter
+	case isNew || (old.Content == nil && c.Clears != 0): // Clears is refused below SequenceLevel.
 		c.After = s.Meta().Seq
 	case !before.IsPartial():
 		return c, nil
@@ -110,7 +113,8 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 	return c, nil
 }
 
-// markWith returns the mark of a correction's session as if it replaced the correction with an id; zero for none.
+// markWith computes the attendance of the session of c as if c had replaced the correction with the given id. It
+// returns zero if the user or the session does not exist.
 func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.Mark, error) {
 	register, err := s.Register(c.Days())
 	if err != nil {
@@ -150,12 +154,12 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 	return s.NeedAll(c.Subject(), c.Days())
 }
 
-// Correction returns the new correction of a form. person has the facts of its day, and discards are the check-ins
-// that it discards, which the API cannot name.
+// Correction returns a new correction from the form. person contains the person's facts for that day. discards lists
+// the check-ins to discard; only a form can choose them, the API cannot.
 //
-// The times are as on a clock, and the hours of the session place them: after a night from 22:00 to 06:00, a departure
-// at 06:10 is 30:10. Unlike the API, a form refuses a departure before the arrival. Until all nodes know partial
-// corrections, the result repeats the earlier one.
+// The form contains clock times, which are converted to times within the session: after a night session from 22:00 to
+// 06:00, a departure at 06:10 becomes 30:10. Unlike the API, a form refuses a departure before the arrival. Below
+// [attendance.SequenceLevel], a correction replaces earlier ones, so the result also contains their values.
 func (f Form) Correction(
 	s *access.Scope, person attendance.JudgeInput, discards []attendance.Discard,
 ) (attendance.Correction, error) {

@@ -5,12 +5,14 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// The cut-off of a session is its time "absent from". This file contains the rule that all forms of hours share.
-// ui/src/lib/hours.ts applies the same rule while the user types.
+// The cut-off of a session (AbsentFrom) is the time from which a person who has not arrived counts as absent. This file
+// contains the rules for the cut-off that all forms for editing hours share. ui/src/lib/hours.ts applies the same rule
+// while the user types.
 
-// MoveCutOff returns the cut-off for a session whose form showed it at a distance from the start, and whose user has
-// left it unchanged. The cut-off keeps that distance: 07:00 and 08:00 become 08:30 and 09:30. If it would lie within
-// the tolerance, it becomes the usual one, or else the first late minute. It is at most the end.
+// MoveCutOff returns the new cut-off for a session whose times the user has edited without touching the cut-off.
+// distance is the previous time from the start to the cut-off, and is kept: if the start moves from 07:00 to 08:30, a
+// cut-off at 08:00 moves to 09:30. If an arrival at that time would still be on time, the result is the default cut-off
+// or the first late minute, whichever is later. The result is never after the end of the session.
 func MoveCutOff(h attendance.Hours, distance attendance.Minute) attendance.Minute {
 	if distance > h.Tolerance {
 		return min(h.Start+distance, h.End)

@@ -10,13 +10,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// decisionDays is the number of days after its own on which a decision is recent. A decision on Friday is still recent
-// on Monday.
+// decisionDays is the number of days for which a decision on a leave request stays recent. A decision on Friday is
+// still recent on Monday.
 const decisionDays = 3
 
-// IsRecentDecision reports whether a first page shows that a note was approved or refused at a time. It does for
-// decisionDays. An approval that came in time ends earlier, with the leave: a sick note for Monday that was approved
-// on Monday is not shown on Tuesday.
+// IsRecentDecision reports whether a person's start page should show that a note was approved or refused at decidedAt.
+// A decision is shown for decisionDays. An approval that was given by the last day of the leave disappears when the
+// leave ends: a sick note for Monday that was approved on Monday is not shown on Tuesday.
 func IsRecentDecision(s *access.Scope, n attendance.Note, decidedAt attendance.Millis) bool {
 	day, _ := s.Params().Zone.Day(decidedAt)
 	if s.Today() > day+decisionDays {

@@ -61,7 +61,8 @@ func checkDuty(s *access.Scope, c attendance.Content) error {
 	return nil
 }
 
-// completeDuty adds nothing. It refuses a new cover unless it has an active teacher, a class, and the leave of another
+// completeDuty only validates. When a stand-in (a substitute teacher) is named, or gets another group or note, the
+// stand-in must be an active teacher and the group must be a class. The note, if any, must be the leave of another
 // teacher of that class.
 func completeDuty(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	d, was := as[attendance.Duty](changed), as[attendance.Duty](old.Content)

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Earlier totals are a pupil's numbers of sick, excused and absent days from the part of a semester before hadir began
+// to count that pupil's attendance. For example, a school that starts using hadir in October copies July to September
+// from its paper register, so that report cards cover the whole semester.
+
 var earlierTotals = Kind{
 	Of:         attendance.EarlierTotalsFact,
 	Collection: "earlier-totals",
@@ -84,9 +88,9 @@ func completeEarlierTotals(
 type EarlierRow struct {
 	attendance.User
 
-	// Totals contains the stored numbers, and the days that the form asks about: those that are covered already, and
-	// those that the report card lacks until yesterday. Today is left out, because it may still begin to count. Totals
-	// covers no days if there is nothing to enter.
+	// Totals contains the stored numbers, and the days that the form asks about: the days that the stored totals cover,
+	// and the days up to yesterday for which the report card has no data. Today is left out, because hadir may still
+	// begin to count attendance today. Totals covers no days if there is nothing to enter.
 	Totals attendance.EarlierTotals
 
 	stored   attendance.Fact // zero if the pupil has no totals in the semester
@@ -130,8 +134,9 @@ func (row EarlierRow) SchoolDays() int {
 	return row.calendar.PlannedDays(row.Totals.Days(), row.semester.Until-1)
 }
 
-// check returns an invalid.Field unless x can replace the row's totals. Totals never take over a day that counts
-// already. They keep the days that they cover, even if the school has since moved its first counted day back.
+// check returns an invalid.Field unless x can replace the row's totals. Totals cannot be extended to a day whose
+// attendance hadir already counts. They may keep the days that they cover, even if the school has since moved its first
+// counted day to an earlier date.
 func (row EarlierRow) check(x attendance.EarlierTotals, today attendance.Day) error {
 	switch {
 	case x.Last > max(today-1, row.Totals.Last):

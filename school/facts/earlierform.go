@@ -93,10 +93,10 @@ func (f EarlierForm) read(ctx context.Context, c *access.Caller) (rows []Earlier
 }
 
 // Save stores the entries, one command for each pupil whose totals change. It stores nothing if any entry is invalid.
-// After another error, the same call continues.
+// After any other error, repeating the call stores the remaining entries.
 //
-// A row that was left as it was shown is stored only if it is confirmed. The correction of one pupil therefore says
-// nothing about the others, and an old tab does not undo what a colleague has entered since.
+// A row that was left as it was shown is stored only if it is confirmed. So editing one pupil does not mark the other
+// pupils' totals as complete, and an outdated browser tab does not undo what a colleague has entered since.
 func (f EarlierForm) Save(ctx context.Context, c *access.Caller, key string, entries []EarlierEntry) error {
 	rows, err := f.read(ctx, c)
 	if err != nil {
@@ -142,7 +142,7 @@ func (row EarlierRow) with(e EarlierEntry) (_ EarlierRow, ok bool) {
 	return row, ok
 }
 
-// Delete deletes the earlier totals of all rows. After an error, the same call continues.
+// Delete deletes the earlier totals of all rows. After an error, repeating the call deletes the rest.
 func (f EarlierForm) Delete(ctx context.Context, c *access.Caller, key string) error {
 	rows, err := f.read(ctx, c)
 	if err != nil {

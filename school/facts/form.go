@@ -18,11 +18,11 @@ import (
 //
 // A form differs from an API request body only as follows:
 //
-//   - A number is a text. An empty session or weekday is absent. A flag of a note is "true" or "false".
+//   - Numbers and a note's flags ("true", "false") are strings. An empty session or weekday counts as omitted.
 //   - A time may be typed as 7:30 or 07.30.
 //   - With a first day and no last one, the fact lasts one day, also after a change. A duty then has no end.
 //   - A day out of range, such as 0026-11-23, is an invalid field before the permissions for that day are checked.
-//   - A time of a note stays if its field still shows it: 02:00 in the form leaves 26:00 as it is.
+//   - A note keeps a time whose field is unchanged: 26:00 (02:00 on the next day) is shown as 02:00, and stays 26:00.
 //   - Hours over several days are continuous, unless the form says otherwise or the note has such hours already.
 //   - The fields of a session have no prefix in a problem: "end", not "sessions[0].end".
 //   - A correction has the rules of [Form.Correction].
@@ -47,7 +47,7 @@ func PutForm(ctx context.Context, c *access.Caller, key string, ref Ref, f Form)
 	})
 }
 
-// Note returns the new note of a form, for a use case that adds to it.
+// Note returns a new note from the form without storing it, so that the caller can set more fields.
 func (f Form) Note() (attendance.Note, error) {
 	n, err := f.content(notes, nil, 0)
 	if err != nil {
@@ -108,7 +108,8 @@ func (f Form) body() (*input.Body, error) {
 	return in, nil
 }
 
-// spelled returns the fields as the API spells them. A text that is not understood stays, for the reader to refuse.
+// spelled returns the fields converted to the API's types and formats. A string that cannot be converted is left as it
+// is, so that the reader refuses it.
 func (f Form) spelled() Form {
 	fields := maps.Clone(f)
 	for name, value := range f {
@@ -137,8 +138,8 @@ func (f Form) spelled() Form {
 	return fields
 }
 
-// forNote returns the form as a change of a note, which is zero for a new one. It lacks the times that are still those
-// of the note, and has the default of continuous.
+// forNote returns a copy of the form for editing n, which is zero for a new note. It removes the times that are
+// unchanged, and sets the default for the field continuous.
 func (f Form) forNote(n attendance.Note) Form {
 	changed := maps.Clone(f)
 	if f["continuous"] == nil && (n.First == n.Last || !n.HasHours()) {

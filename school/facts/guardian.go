@@ -47,13 +47,13 @@ func readGuardian(r reader, old attendance.Content) attendance.Content {
 	return g
 }
 
-// completeGuardian adds nothing. It refuses what the state does not allow, with a more exact reason than the state
-// machine has.
+// completeGuardian only validates. It refuses a change of pupil, a user who is not a pupil, and a third guardian. Its
+// errors are more specific than the state machine's.
 func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	switch {
 	case changed == nil:
 		return nil, nil
-	case old.Content != nil && old.Subject() != changed.Subject(): // An erasure finds earlier events by the pupil.
+	case old.Content != nil && old.Subject() != changed.Subject(): // Erasure finds old events by the pupil's id.
 		return nil, problem.InvalidField("user_id", invalid.Choice, old.Subject())
 	case old.Content != nil:
 		return changed, nil
@@ -72,8 +72,8 @@ func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.C
 	return changed, nil
 }
 
-// guardianPage returns a page of the guardians that the caller may see. They have no days, so a group stands for its
-// present members.
+// guardianPage returns a page of the guardians that the caller may see. Guardians have no dates, so the group filter
+// selects the guardians of the group's current members.
 func (l List) guardianPage(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	if l.UserID != 0 {

@@ -9,9 +9,13 @@ import (
 	"github.com/hadir-school/hadir/school/classlist"
 )
 
+// A change of facts can alter attendance that is already recorded. For example, moving the start of school from 07:30
+// to 07:00 for last week makes some pupils late. This file computes that impact, so that the caller can confirm it
+// first.
+
 // replacement is a change of facts that is about to be proposed.
 type replacement struct {
-	days           attendance.DayRange // on which the facts differ
+	days           attendance.DayRange // the days that the change can affect
 	removed, added []attendance.Fact
 }
 

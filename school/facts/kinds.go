@@ -33,7 +33,7 @@ type Kind struct {
 	Collection string // its name in the API
 	Rights     Rights
 
-	// filters are the parameters of its list, beside limit and cursor. ReadList reads them.
+	// filters lists the query parameters of the list operation, other than limit and cursor. ReadList reads them.
 	filters []string
 	// read returns old, which is nil for a new fact, with the fields of a body.
 	read func(r reader, old attendance.Content) attendance.Content
@@ -42,8 +42,9 @@ type Kind struct {
 	// check returns a problem unless the caller may enter a fact. The scope has the permissions for the fact's days.
 	// Without check, only administrators may.
 	check func(s *access.Scope, c attendance.Content) error
-	// complete returns a change, which is nil for a deletion, with what this node adds from the state, or a problem.
-	// The additions must not be part of the hash that the idempotency key protects.
+	// complete validates a change against the state, and returns it with the fields that this node fills in. changed is
+	// nil for a deletion. A retry may fill in other values, so those fields must not be part of the request hash that
+	// is stored with the idempotency key.
 	complete func(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error)
 	// checksAdmins applies check to administrators, too.
 	checksAdmins bool

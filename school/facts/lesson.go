@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Package lessons has the reads of this kind, and its routes are not those of a collection.
+// lessons has no Collection or Rights, because lessons have their own API routes. Package lessons reads them.
 var lessons = Kind{
 	Of:           attendance.LessonFact,
 	read:         readLesson,
@@ -30,7 +30,8 @@ const LessonLead attendance.Minute = 15
 var lessonStates = []attendance.LessonState{attendance.LessonHeld, attendance.LessonTask, attendance.LessonCancelled}
 
 // PutLesson creates or changes a lesson from a body. If the body of a change has the field seq, the change is refused
-// unless the lesson still has that seq. A lesson with pupils also speaks for the caller; see [ObserveCaller].
+// unless the lesson still has that seq. Saving a lesson with pupils can also count as evidence that the caller is at
+// work; see [ObserveCaller].
 func PutLesson(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, form LessonForm,
 ) (attendance.Fact, error) {
@@ -93,7 +94,8 @@ func readLesson(r reader, old attendance.Content) attendance.Content {
 	return l
 }
 
-// periods reads first and last. A first without a last is one period, and activity takes the periods away.
+// periods reads the fields first and last, the numbers of the lesson's timetable periods. first without last means a
+// single period. The flag activity marks a lesson outside the timetable, and clears the periods.
 func (r reader) periods(l *attendance.Lesson) {
 	if first, ok := r.Int("first", 0, attendance.MaxPeriod); ok {
 		l.HasPeriods = true
@@ -116,8 +118,9 @@ func (r reader) line(field string, to *string) {
 	}
 }
 
-// pupils reads the lists. A list replaces the stored one, and its pupils leave the lists that the body lacks. The
-// pupils in sick and excused are missing, and get a report. The pupils whom the body does not name are unmentioned.
+// pupils reads the lists present, late, missing, sick and excused. A list in the body replaces the stored list. A list
+// that the body omits is kept, minus the pupils whom the body names elsewhere. Sick and excused pupils are added to
+// Missing, and each gets a leave report. Pupils whom the body does not name go into Unmentioned.
 func (r reader) pupils(l *attendance.Lesson) {
 	sick, _ := r.IDs("sick", attendance.MaxLessonPupils)
 	excused, _ := r.IDs("excused", attendance.MaxLessonPupils)
@@ -219,8 +222,8 @@ func hasCome(m attendance.Mark) bool {
 	return m.Code.IsAttending()
 }
 
-// checkBegun refuses a lesson in the future. One from 08:45 takes pupils from 08:30 on. Without pupils, as when it is
-// cancelled, it can be entered all day.
+// checkBegun refuses a lesson in the future. A lesson at 08:45 can be entered with pupils from 08:30 on. Without
+// pupils, for example when it is cancelled, it can be entered all day.
 func checkBegun(s *access.Scope, l attendance.Lesson) error {
 	switch {
 	case l.Day > s.Today():
@@ -231,7 +234,7 @@ func checkBegun(s *access.Scope, l attendance.Lesson) error {
 	return nil
 }
 
-// checkTeacher returns a problem if a field gets a new user who is not on the staff.
+// checkTeacher returns a problem if a field changes from before to an id that does not belong to a staff member.
 func checkTeacher(s *access.Scope, field string, before, id uint64) error {
 	if id == before || id == 0 {
 		return nil
@@ -247,7 +250,8 @@ func checkTeacher(s *access.Scope, field string, before, id uint64) error {
 	return err
 }
 
-// addedPupils returns the pupils whom a lesson did not have before. The others may stay, whatever has become of them.
+// addedPupils returns the pupils of l who are not in before, or all pupils if the group or the day has changed. Only
+// these need to be checked: a pupil who is already listed may stay even after leaving the group.
 func addedPupils(before, l attendance.Lesson) []uint64 {
 	if before.GroupID != l.GroupID || before.Day != l.Day {
 		return l.Pupils()

@@ -11,28 +11,28 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// LessonForm describes the form on which a teacher has entered a lesson. That form may have waited on her phone. The
-// zero value represents an API request.
+// LessonForm describes the form on which a teacher entered a lesson. A form that was saved offline waits on the
+// teacher's phone, and may reach the server much later. The zero value represents an API request.
 type LessonForm struct {
 	// TakenAt is when the teacher saved the form, by the clock of the site; 0 for now.
 	TakenAt attendance.Millis
-	// ChangedAt has the times of the rows that she has changed while the form waited, by user.
+	// ChangedAt contains, by user, the time at which the teacher edited that user's row while the form waited.
 	ChangedAt map[uint64]attendance.Millis
-	// Shown has the rows of a new lesson as they began, by user.
+	// Shown contains, by user, what the form of a new lesson showed before the teacher changed anything.
 	Shown map[uint64]attendance.Expectation
 	// SkipsLeavers leaves out the pupils who are no longer in the group, instead of refusing the lesson.
 	SkipsLeavers bool
 }
 
-// savedAt returns when the teacher saved the row of a user, or the whole form for the user 0. The time comes from a
-// phone, so it is kept between the earliest time for that lesson and the present.
+// savedAt returns when the teacher saved the row of a user, or the whole form if user is 0. The time comes from a
+// phone, so it is clamped: it is no earlier than [LessonLead] before the lesson, and no later than now.
 func (f LessonForm) savedAt(s *access.Scope, slot attendance.Slot, user uint64) attendance.Millis {
 	now, earliest := s.Now(), s.Params().Zone.At(slot.Day, slot.From-LessonLead)
 	return min(max(cmp.Or(f.ChangedAt[user], f.TakenAt, now), earliest), now)
 }
 
-// checkMonth returns a problem if the month of a lesson was closed while its form waited. The journal was printed
-// without that lesson, and no person has chosen to change it.
+// checkMonth returns a problem if the month of a lesson was closed while its form waited. The month's lesson journal
+// was finalized without that lesson, and a delayed upload must not change it silently.
 func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
 	if f.TakenAt == 0 {
 		return nil
@@ -58,8 +58,9 @@ func (f LessonForm) rewind(
 	return then, err
 }
 
-// skipLeavers returns a lesson without the pupils who are not in its group. A retry skips the same pupils as the first
-// request, because the key belongs to that command. A lesson that would have no pupil left stays whole, and is refused.
+// skipLeavers returns l without the added pupils who are no longer in its group. A retry skips the same pupils as the
+// first request, because its idempotency key requires the same command. If no pupil would remain, l is returned
+// unchanged, and is refused later.
 func skipLeavers(
 	ctx context.Context, c *access.Caller, key string, before, l attendance.Lesson,
 ) (attendance.Lesson, error) {

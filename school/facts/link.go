@@ -2,5 +2,5 @@ package facts
 
 import "github.com/hadir-school/hadir/attendance"
 
-// links have neither a reader nor routes here: package family issues and opens them.
+// links give parents access to their child's page. They have no reader or routes here; see package parents/link.
 var links = Kind{Of: attendance.LinkFact}

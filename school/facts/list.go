@@ -33,7 +33,7 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 	return needDays(s.ToView(days), f, f.Days())
 }
 
-// needDays returns a problem unless the caller may see one of some days of a fact.
+// needDays returns a problem unless the caller may see f on at least one of the given days.
 func needDays(s *access.Scope, f attendance.Fact, days attendance.DayRange) error {
 	if c, ok := f.Content.(attendance.GroupContent); ok {
 		return s.NeedGroupDuring(c.Group(), days)
@@ -52,7 +52,7 @@ func needDays(s *access.Scope, f attendance.Fact, days attendance.DayRange) erro
 // List selects facts of one kind.
 type List struct {
 	Kind    Kind
-	Days    attendance.DayRange  // of which a fact has at least one
+	Days    attendance.DayRange  // a fact must cover at least one of these days
 	UserID  uint64               // 0 for all
 	GroupID uint64               // of facts about a group; 0 for all
 	State   attendance.NoteState // 0 for all
@@ -73,7 +73,8 @@ func (k Kind) ReadList(q *input.Query) List {
 	return l
 }
 
-// Page returns the facts that the caller may see by id, and the id after which the list continues, or 0.
+// Page returns a page of the facts that the caller may see, sorted by id. next is the value of After for the next page,
+// or 0 after the last page.
 func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	if l.Kind.Of == attendance.GuardianFact {
 		return l.guardianPage(s)

@@ -2,5 +2,5 @@ package facts
 
 import "github.com/hadir-school/hadir/attendance"
 
-// notices has no routes here. Only nodes create notices, and package notices lists them with their holds.
+// notices record messages to parents. They have no routes here: only nodes create them, and package notices lists them.
 var notices = Kind{Of: attendance.NoticeFact}

@@ -9,18 +9,23 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// An observation records that a teacher saw, or did not see, a person at a certain time. This file derives observations
+// from a lesson form. For example, a pupil who forgot to check in but is marked present in the 08:45 lesson gets an
+// observation, and so counts as having come to school.
+
 // Only roll calls and lessons store this kind, so it has no routes.
 var observations = Kind{Of: attendance.ObservationFact}
 
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
 // lesson.
 //
-// What the form has shown is not stored: a pupil who began as present, and a new lesson that is saved as its form
-// began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card leaves A.
-// A change replaces only the changed rows.
+// The form is prefilled from what is already known, and a prefilled value is not new evidence. So a pupil who was
+// prefilled as present gets no observation. If that pupil's card was scanned by a friend and the check-in is later
+// discarded, the pupil is absent. A new lesson that is saved exactly as prefilled normally stores only the absences in
+// confirmed. Editing a lesson replaces only the observations of the changed rows.
 //
-// The form decides what is news, and the server's state only stands in for the form of an API client. So the result is
-// the same if other forms and cards overtake this one.
+// A row is compared with what the form showed. The server's state is used instead only if there is no form, as for an
+// API client. So the result is the same even if later forms and check-ins reach the server first.
 func observeLesson(
 	s *access.Scope, old attendance.Fact, l attendance.Lesson, form LessonForm,
 ) (attendance.ObservationChanges, error) {

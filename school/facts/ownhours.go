@@ -15,10 +15,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// A group or a person can have weekly hours that differ from the site's, such as a class that meets in the afternoon.
+// Such hours are stored as two facts: a schedule, and an assignment of that schedule for a range of days. This file
+// reads and changes the pair as one Entry.
+
 // unsavedID stands for the id of a schedule that is yet to be created.
 const unsavedID = math.MaxUint64
 
-// errOutranked refuses hours that would have no effect beside an entry that replaces the week of a class.
+// errOutranked refuses new hours that would have no effect, because an overlapping entry has ReplaceClass set and so
+// takes precedence.
 var errOutranked = invalid.New("replaces_class", invalid.Missing)
 
 // Owner is a group or a person that can have its own hours. One of the ids is 0.
@@ -40,7 +45,8 @@ func (e Entry) facts() []attendance.Fact {
 	return []attendance.Fact{{ID: e.ScheduleID, Content: e.Schedule}, {ID: e.ID, Content: e.Assignment}}
 }
 
-// Versions returns the versions of the schedule within the entry. The first begins with the entry at the earliest.
+// Versions returns the versions of the schedule that apply during the entry's days. A version that began earlier is
+// returned with the entry's first day as Since.
 func (e Entry) Versions() (all []attendance.Version) {
 	if v := e.Schedule.On(e.Since); v != nil {
 		all = append(all, attendance.Version{Since: e.Since, Week: v.Week, Breaks: v.Breaks})
@@ -127,13 +133,14 @@ func (all Entries) From(day attendance.Day) Entries {
 	return slices.DeleteFunc(slices.Clone(all), func(e Entry) bool { return !applies[e.ID] })
 }
 
-// OwnerChange changes the hours of one owner. Its steps can be repeated: after an error, the same call continues.
+// OwnerChange changes the hours of one owner. A change takes several commands. After an error, repeating the call with
+// the same Key performs the remaining ones.
 type OwnerChange struct {
 	Owner
 	Key string
 }
 
-// Set adds hours for some days. They replace the entries with the same first day that last no longer.
+// Set adds hours for a range of days. It deletes the entries that begin on the same day and end no later.
 func (h OwnerChange) Set(
 	ctx context.Context, c *access.Caller, days attendance.DayRange, version attendance.Version, replacesClass bool,
 ) error {
@@ -175,7 +182,7 @@ func (h OwnerChange) Set(
 	if err != nil {
 		return err
 	}
-	// A repeated request finds its own entry, and perhaps later ones.
+	// On a retry, replaced includes the entry that the first request created, and perhaps newer entries. Keep those.
 	return h.remove(ctx, c, slices.DeleteFunc(replaced, func(e Entry) bool { return e.ID >= created.ID }))
 }
 
@@ -184,7 +191,8 @@ func (h OwnerChange) End(ctx context.Context, c *access.Caller, since attendance
 	var shortened, deleted Entries
 	err := h.prepare(ctx, c, func(_ *access.Scope, old Entries) (changed Entries, _ error) {
 		for _, e := range old {
-			// Of two entries with the same first day the later change wins, so that one is saved again, too.
+			// If two entries begin on the same day, the one that was changed last wins. Shortening the loser would make
+			// it win, so the winner is saved again after it.
 			beatsShortened := slices.ContainsFunc(shortened, func(x Entry) bool { return x.Since == e.Since })
 			switch {
 			case e.Since >= since:
@@ -309,7 +317,8 @@ func (h OwnerChange) remove(ctx context.Context, c *access.Caller, entries Entri
 	return nil
 }
 
-// nameOfWeek returns the times of the first school day. It names no person, because every user can read schedules.
+// nameOfWeek returns a name for a schedule: the times of its first school day, such as "07:00–14:15". The name must not
+// identify a person, because every user can read schedules.
 func nameOfWeek(week attendance.Week) string {
 	var times []string
 	for _, sessions := range week {
@@ -323,7 +332,8 @@ func nameOfWeek(week attendance.Week) string {
 	return strings.Join(times, ", ")
 }
 
-// findSchedule returns the id of an equal schedule, or 0. Owners share it, since each schedule slows every Judge.
+// findSchedule returns the id of an equal schedule, or 0. Owners with equal hours share one schedule, because every
+// stored schedule slows down [attendance.Judge].
 func findSchedule(s *access.Scope, schedule attendance.Schedule) (uint64, error) {
 	for row := range s.FactRows(attendance.ScheduleFact, 0) {
 		f, err := s.Fact(attendance.ScheduleFact, row.ID)

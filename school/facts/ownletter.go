@@ -7,12 +7,16 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// keepOwnLetters returns the special day changed, if necessary with an exception, so that it changes none of the
+// Users must not change their own attendance codes, and a special day could do so indirectly. For example, a teacher at
+// the front desk who arrived at 07:20 could move today's start from 07:00 to 07:30, and no longer be late. Such a
+// special day is stored with an exception: on the days that have begun, it does not apply to its author.
+
+// keepOwnLetters returns changed, with an exception for the caller if the special day would otherwise alter the
 // caller's attendance codes on a day that has begun. changed is nil for a deletion. It returns a problem if no
-// exception helps.
+// exception prevents that.
 //
 // A school may have only one administrator, so an administrator can always give everyone a day off, and delete a
-// mistake. The front desk and the principal can close the school for everyone, too, and undo that.
+// mistake. The front desk and the principal can also close the school for everyone, and undo that.
 func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	if (old.Content == nil || closesSchool(old.Content)) && (changed == nil || closesSchool(changed)) {
 		return changed, nil
@@ -44,7 +48,8 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 	return nil, refusal(attendance.OwnCase)
 }
 
-// begunDays returns the days up to today. The front desk reaches tomorrow only once a session of it has opened.
+// begunDays returns the days that may have begun: those up to today. For callers other than administrators it includes
+// tomorrow, because they can change tomorrow's hours only once one of its sessions has opened.
 func begunDays(s *access.Scope) attendance.DayRange {
 	if s.Viewer.Role == attendance.Admin {
 		return attendance.DayRange{Until: s.Today() + 1}

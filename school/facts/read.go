@@ -21,7 +21,7 @@ type reader struct {
 	caller uint64
 }
 
-// as returns the zero value for nil.
+// as returns c as a T, or the zero T if c is nil or of another type.
 func as[T attendance.Content](c attendance.Content) T {
 	v, _ := c.(T)
 	return v
@@ -29,7 +29,8 @@ func as[T attendance.Content](c attendance.Content) T {
 
 func (r reader) requireIfNew(field string, present bool) { r.Require(field, present || !r.isNew) }
 
-// subject reads the user, who stays the same: an erasure finds the texts in earlier events by it.
+// subject reads the field user_id. The user of an existing fact cannot change, because erasing a person finds the texts
+// in earlier events by that id.
 func (r reader) subject(user *uint64) {
 	switch id := r.ID("user_id"); {
 	case r.isNew:
@@ -72,7 +73,8 @@ func (r reader) session(to *uint8) {
 	}
 }
 
-// parse reads the field that wrong names, and reports whether it is present.
+// parse reads the field wrong.Name into to, and reports whether the field is present. It records the error wrong if the
+// text cannot be parsed.
 func parse[T any](r reader, to *T, parse func(string) (T, bool), wrong invalid.Field) bool {
 	s, present := r.Text(wrong.Name, maxWord)
 	if v, ok := parse(s); ok && present {

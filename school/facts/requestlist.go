@@ -14,7 +14,7 @@ import (
 const (
 	// undoTime is how long a decided request stays listed, so that its decision can be taken back.
 	undoTime attendance.Millis = 10 * 60_000
-	// maxLag is the number of new events above which Requests reads all notes instead.
+	// maxLag is the number of new events above which Requests rebuilds its index instead of applying the events.
 	maxLag = 100_000
 )
 
@@ -34,8 +34,9 @@ type Request struct {
 	User attendance.User
 }
 
-// List returns the open and the recently decided requests of active people that are for the caller, by id. It
-// may omit a request that a newer state than that of s no longer lists.
+// List returns the open and the recently decided requests that the caller should decide, sorted by id; see isListedFor.
+// If s reads an older state than an earlier call did, List may omit a request that was no longer listed in the newer
+// state.
 func (x *Requests) List(s *access.Scope) ([]Request, error) {
 	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 && !s.IsStandIn() {
 		return nil, nil
@@ -65,7 +66,7 @@ func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (b
 	if err := x.follow(s); err != nil {
 		return nil, err
 	}
-	kept := make(map[uint64]uint64) // a map does not shrink
+	kept := make(map[uint64]uint64) // A new map frees memory, which deleting keys would not.
 	for _, id := range slices.Sorted(maps.Keys(x.notes)) {
 		f, ok, err := readListed(s, id)
 		if err != nil {
@@ -118,7 +119,7 @@ func (x *Requests) follow(s *access.Scope) error {
 	return x.events.Follow(s.ReadTx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply, MaxLag: maxLag})
 }
 
-// rebuild adds all notes. List then drops those that are no requests.
+// rebuild adds all notes to the index. List then drops the notes that are not requests.
 func (x *Requests) rebuild(tx *store.ReadTx) (uint64, error) {
 	seq := tx.Meta().Seq
 	x.notes = make(map[uint64]uint64)
@@ -135,8 +136,8 @@ func (x *Requests) apply(_ *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// readListed returns a note if it is an open request, or one that has just been decided. Otherwise only a change of the
-// note makes it one.
+// readListed returns a note, and reports whether it is an open request or was decided within undoTime. If ok is false,
+// the note can be dropped from the index until it changes again.
 func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err error) {
 	f, err = s.Fact(attendance.NoteFact, id)
 	if errors.Is(err, store.ErrNotFound) {

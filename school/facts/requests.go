@@ -59,13 +59,12 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	return ByNone, nil
 }
 
-// isListedFor reports whether the list of the caller has a request. Each one is on the list of a person who may decide
-// it, if there is such a person:
+// isListedFor reports whether a request belongs on the caller's list. Every request is listed for at least one person
+// who may decide it, if such a person exists:
 //
-//   - Administrators have those of the staff, and the principal those of them that are in no closed month.
-//   - Teachers and stand-ins have those of the members of their groups that they may approve.
-//   - Administrators have those of pupils that no homeroom teacher is sure to have. So has a principal who may approve
-//     them.
+// Requests of staff are listed for administrators and, outside closed months, for the principal. Teachers and stand-ins
+// get the requests of their groups' members that they may approve. A pupil's request that no homeroom teacher can
+// decide is listed for administrators, and for a principal who may approve it.
 func isListedFor(s *access.Scope, r Request) (bool, error) {
 	open, approved := r.Note, r.Note
 	open.State, approved.State = attendance.Requested, attendance.Approved
@@ -84,8 +83,8 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 	return !hasTeacher && (s.Everyone() || MayChange(s, open, approved)), err
 }
 
-// hasHomeroomTeacher reports whether a teacher of the pupil's present class may decide a request. That needs recent
-// days in no closed month, all of which the pupil spends in that class.
+// hasHomeroomTeacher reports whether a teacher of the pupil's current class may decide a request. The requested days
+// must be recent and outside closed months, and the pupil must belong to that class on all of them.
 func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
 	days := request.Days()
 	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
@@ -131,8 +130,8 @@ func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool,
 }
 
 // isPrincipalsDecision reports whether the caller, as the principal, changes only the state of a note about another
-// member of the staff. An open request can be decided at any age, and a decision taken back as long as a note can be
-// entered.
+// member of the staff. An open request can be decided however old it is. A decision can be changed only if the note
+// begins within [access.Scope.RecentDays].
 func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (bool, error) {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	states := []attendance.NoteState{before.State, after.State}

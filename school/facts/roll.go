@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// maxRollAttempts bounds how often a roll call is derived. If several teachers save the same class at once, one of them
-// succeeds in each round.
+// maxRollAttempts limits how often PutRoll tries again after a conflicting change. If several teachers save the same
+// class at once, one of them succeeds in each round.
 const maxRollAttempts = 8
 
 // PutRoll atomically stores a roll call with its observations, corrections and notes, and returns the roll call.
@@ -139,8 +139,9 @@ func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 // ErrClosedRoll refuses a roll call in a closed month.
 var ErrClosedRoll = problem.New(problem.CodeMonthClosed, "An administrator can correct each member, with a reason.")
 
-// putInSteps stores a roll call in a cluster below attendance.RollLevel. A retry may derive other facts from a newer
-// state. So the key of a step depends on the request, and a step whose key has a fact is done.
+// putInSteps stores a roll call one fact at a time, for a cluster below attendance.RollLevel. A retry may derive
+// different facts from a newer state. So a step's idempotency key depends on the request and not on the fact's content,
+// and a step counts as done if any fact is stored under its key.
 func putInSteps(
 	ctx context.Context, c *access.Caller, key string, roll attendance.PutRoll, steps []attendance.Fact,
 ) (attendance.Fact, error) {
@@ -164,7 +165,8 @@ func putInSteps(
 	return stored, nil
 }
 
-// putOnce stores a fact, or returns the one that the key has stored, whatever its content is.
+// putOnce stores f, unless a fact is already stored under the idempotency key. It then returns that fact, even if its
+// content differs.
 func putOnce(ctx context.Context, c *access.Caller, key string, f attendance.Fact) (attendance.Fact, error) {
 	var first attendance.Event
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {

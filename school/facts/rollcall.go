@@ -33,8 +33,9 @@ func readRollCall(r reader, _ attendance.Content) attendance.Content {
 	return call
 }
 
-// checkRollCall limits administrators to today and a running night, too: the time of a roll call is that of its
-// decision. An earlier day needs attendance codes, and [PutRoll].
+// checkRollCall allows a roll call only for today, or for a night session that is still running. This also applies to
+// administrators, because the roll call is dated when it is stored. A roll call for an earlier day must set attendance
+// codes; see [PutRoll].
 func checkRollCall(s *access.Scope, c attendance.Content) error {
 	call := as[attendance.RollCall](c)
 	if err := s.NeedGroup(call.GroupID); err != nil {

@@ -17,7 +17,8 @@ type ScheduleOwner struct {
 	Sessions []attendance.Hours // on the first day that was selected
 }
 
-// OwnHours returns who keeps their own hours on some day of a special day. The caller must see everyone on those days.
+// OwnHours returns the groups and people who keep their own hours on at least one day of a special day for the whole
+// site. The caller must be allowed to see everyone on those days.
 func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]ScheduleOwner, error) {
 	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
 		return nil, nil
@@ -27,7 +28,8 @@ func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]ScheduleOwner, 
 	})
 }
 
-// OtherHours returns whose schedule has other hours on a day than the site. The caller must see everyone on that day.
+// OtherHours returns the groups and people whose hours on a day differ from the site's. The caller must be allowed to
+// see everyone on that day.
 func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 	site, err := s.SiteFacts(day.Only())
 	if err != nil {
@@ -38,8 +40,8 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 	})
 }
 
-// scheduleOwners returns the groups and people whose schedule someone follows on a day that selects accepts, in the
-// order of their assignments.
+// scheduleOwners returns the groups and people with their own schedule, in the order of their assignments. An owner is
+// included only if selects returns true for a person who follows that schedule on one of the days.
 func scheduleOwners(
 	s *access.Scope, days attendance.DayRange, selects func(*attendance.JudgeInput, attendance.Day) bool,
 ) (all []ScheduleOwner, err error) {
@@ -79,7 +81,8 @@ func scheduleOwners(
 	return all, nil
 }
 
-// firstSelected returns the hours of the first person and day that follow an assignment and that selects accepts.
+// firstSelected finds the first person and day on which the assignment a applies and selects returns true. It returns
+// that person's sessions on that day.
 func firstSelected(
 	people iter.Seq2[attendance.JudgeInput, error], a attendance.Assignment, days attendance.DayRange,
 	selects func(*attendance.JudgeInput, attendance.Day) bool,
@@ -98,7 +101,7 @@ func firstSelected(
 			}
 			followed++
 		}
-		if followed == days.Len() { // one who follows it throughout stands for all
+		if followed == days.Len() { // This person follows a on every day, so others would add nothing.
 			break
 		}
 	}

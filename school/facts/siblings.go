@@ -9,8 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// SharedNumber is another guardian entry with the same phone number, usually a sibling's. The number opens the page of
-// every pupil who has it, so a new number must replace it everywhere.
+// SharedNumber is another guardian entry with the same phone number, usually a sibling's. A guardian's number gives
+// access to the page of every pupil for whom it is stored. So when a parent gets a new number, the old number must be
+// replaced in every entry.
 type SharedNumber struct {
 	ID        uint64 // of the guardian's fact
 	Guardian  attendance.Guardian
@@ -60,23 +61,23 @@ func storedGuardian(s *access.Scope, id uint64) (attendance.Guardian, error) {
 	return as[attendance.Guardian](f.Content), nil
 }
 
-// PutGuardian creates a guardian from a form, or changes the one with an id. A changed number also goes to those of the
-// guardians in also who still have the old one.
+// PutGuardian creates a guardian (id 0) from a form, or changes one. If the phone number changes, it also changes for
+// the guardians in also who still have the old number.
 //
-// They are changed first. After an error in between, the guardian still has the old number, so the same form finds and
-// changes the rest.
+// Those guardians are changed first. After an error partway, the guardian with the given id still has the old number,
+// so submitting the same form again finds and changes the rest.
 func PutGuardian(ctx context.Context, c *access.Caller, key string, id uint64, f Form, also []uint64) error {
-	var followers []uint64
+	var siblings []uint64
 	if id != 0 && len(also) > 0 {
 		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-			followers, err = followersOf(s, id, f, also)
+			siblings, err = siblingsToUpdate(s, id, f, also)
 			return err
 		}); err != nil {
 			return err
 		}
 	}
 
-	for _, other := range followers {
+	for _, other := range siblings {
 		ref := Ref{Kind: attendance.GuardianFact, ID: other}
 		if _, err := PutForm(ctx, c, fmt.Sprint(key, ".", other), ref, Form{"phone": f["phone"]}); err != nil {
 			return err
@@ -86,8 +87,8 @@ func PutGuardian(ctx context.Context, c *access.Caller, key string, id uint64, f
 	return err
 }
 
-// followersOf validates the form of a guardian, and returns the picked guardians whose number changes with it.
-func followersOf(s *access.Scope, id uint64, f Form, picked []uint64) (ids []uint64, err error) {
+// siblingsToUpdate validates the form of a guardian, and returns the picked guardians whose number changes with it.
+func siblingsToUpdate(s *access.Scope, id uint64, f Form, picked []uint64) (ids []uint64, err error) {
 	shared, err := SharedNumbers(s, id)
 	if err != nil {
 		return nil, err

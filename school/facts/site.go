@@ -31,7 +31,8 @@ func SiteAssignment(schedule uint64) attendance.Assignment {
 	return attendance.Assignment{ScheduleID: schedule, DayRange: year2000.Onwards()}
 }
 
-// SiteSchedule returns the schedule that the site has on a day, else today, else in the end. id is 0 for none.
+// SiteSchedule returns the site's schedule on a day. If the site has none on that day, it returns today's schedule, or
+// else the schedule that is assigned without an end date. id is 0 if there is none of these.
 func SiteSchedule(s *access.Scope, day attendance.Day) (id uint64, schedule attendance.Schedule, err error) {
 	site, err := s.SiteFacts(attendance.Always())
 	if err != nil {
@@ -82,7 +83,8 @@ func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 	return off, nil
 }
 
-// AddDaysOff creates the days off whose dates are new. After an error, the same call continues.
+// AddDaysOff creates days off, and skips those whose dates are already a day off. After an error, repeating the call
+// creates the rest.
 func AddDaysOff(ctx context.Context, c *access.Caller, key string, days []attendance.SpecialDay) error {
 	var off map[attendance.Dates]bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {

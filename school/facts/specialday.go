@@ -35,7 +35,7 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 		s.Groups = groups
 	}
 	r.classWeek(&s.ClassWeek, s.Groups)
-	s.Except = attendance.Exception{} // that of another author ends with this decision
+	s.Except = attendance.Exception{} // keepOwnLetters sets a new exception if the caller needs one.
 	if keep := r.Bool("keep_days_off"); keep != nil {
 		s.KeepDaysOff = *keep
 	}
@@ -92,8 +92,8 @@ func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Conte
 	return keepOwnLetters(s, old, c)
 }
 
-// checkSpecialDay lets the front desk and the principal set today's hours, and close the whole school for today. Their
-// entries keep the days off, so they cannot change or delete a holiday that an administrator has entered.
+// checkSpecialDay lets the front desk and the principal set today's hours, and close the whole school for today. They
+// may touch only entries with KeepDaysOff, so they cannot change or delete a holiday that an administrator has entered.
 func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.SpecialDay](c)
 	may, err := s.SetsHours(day.Days())

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Gap is a range of days on which a class lacks its teacher.
+// Gap is a range of days on which a class's teacher is away, so that the class needs a stand-in (a substitute teacher).
 type Gap struct {
 	attendance.Dates
 	Class attendance.Group
@@ -23,7 +23,8 @@ type Gap struct {
 }
 
 // ReadGap returns the gap of a class from a day on, but not before today. It lasts as long as the leave that a teacher
-// of the class has or requests on that day, or else one day. A leave whose id is preferred comes before the others.
+// of the class has or requests on that day, or else one day. If several notes apply, ReadGap uses the note with the id
+// preferred, if that is among them.
 func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64) (g Gap, err error) {
 	if g.Class, err = s.Group(class); err != nil {
 		return g, err
@@ -86,8 +87,9 @@ func ClassesToCover(s *access.Scope, n attendance.Note) (classes []uint64, _ err
 	return classes, nil
 }
 
-// ApproveLeave approves a request that has the seq which the caller saw. It first removes the stand-ins of an earlier
-// approval, which would otherwise return beside the one that the caller names now.
+// ApproveLeave approves a leave request, unless it has changed since the caller read it at seq. It first deletes the
+// stand-ins from an earlier approval that was undone. Otherwise they would apply again, in addition to the stand-in
+// whom the caller names next.
 func ApproveLeave(ctx context.Context, c *access.Caller, key string, id, seq uint64) error {
 	var former []uint64
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -105,7 +107,8 @@ func ApproveLeave(ctx context.Context, c *access.Caller, key string, id, seq uin
 	return ChangeNote(ctx, c, key, id, seq, Form{"state": attendance.Approved.String()})
 }
 
-// formerStandIns returns the ids of the duties that cover a note, if that is still a request with a seq.
+// formerStandIns returns the ids of the current and future stand-in duties for a note. It returns nil unless the note
+// is still a request and has the given seq.
 func formerStandIns(s *access.Scope, note, seq uint64) (ids []uint64, _ error) {
 	leave, err := Find(s, Ref{attendance.NoteFact, note})
 	if err != nil || leave.Seq != seq || as[attendance.Note](leave.Content).State != attendance.Requested {

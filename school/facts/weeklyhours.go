@@ -97,7 +97,8 @@ func MemberOf(site *attendance.JudgeInput, group uint64) *attendance.JudgeInput 
 	return &member
 }
 
-// NextDayOff returns the first day, within a year from one on, that the calendar takes from the site's school days.
+// NextDayOff returns the first day, in the year that begins at from, on which a special day cancels school for the
+// whole site. It skips weekdays that are free anyway.
 func NextDayOff(site *attendance.JudgeInput, from attendance.Day) (day attendance.Day, ok bool) {
 	for day := from; day < from+attendance.MaxDates; day++ {
 		if sessions, isSpecial := site.Planned(day); !isSpecial || len(sessions) > 0 {
