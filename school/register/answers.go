@@ -19,22 +19,22 @@ type Answers struct {
 	GroupID uint64
 	Day     attendance.Day
 	Session uint8
-	Reason  string            // of the corrections; "" for "roll call"
+	Reason  string            // stored in corrections; "" means "roll call"
 	Changes map[uint64]Change // by user
 	Shown   []uint64          // the rows of the teacher's form, ascending; nil for all members
 
-	// Rest is the answer for the members who are not in Changes. Unknown leaves them as they are, and Present is
-	// all_present of the API.
+	// Rest is the answer for the members who are not in Changes. Unknown leaves them as they are. The API's all_present
+	// sets it to Present.
 	Rest Answer
 
 	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. See [Answers.Read].
 	TakenAt attendance.Millis `json:",omitzero"`
 
-	// Reports has the seq of each [Row.Report] that the teacher has accepted, by user.
+	// Reports contains, by user, the seq of each guardian's report ([Row.Report]) that the teacher has accepted.
 	Reports map[uint64]uint64 `json:",omitempty"`
 
-	// Opened has the rows as the form has shown them, by user. It is no part of the request's hash, so that a retry
-	// across an upgrade from 0.5.0 has the same hash.
+	// Opened contains, by user, the rows as the form first showed them. It is left out of the request's hash, so that a
+	// retry across an upgrade from 0.5.0 has the same hash.
 	Opened map[uint64]OpenedRow `json:"-"`
 }
 
@@ -42,7 +42,7 @@ type Answers struct {
 type OpenedRow struct {
 	Answer   Answer
 	Evidence Evidence
-	IsBlank  bool // a phone without the stored answer has sent the row without any
+	IsBlank  bool // the phone did not know the stored answer, and sent the row empty
 }
 
 // Change is a teacher's answer about one member.
@@ -50,19 +50,19 @@ type Change struct {
 	Answer Answer
 	ByAll  bool   // the mark comes from "all are present"
 	Shown  bool   // the teacher has answered on a form
-	Was    Answer // what the row had when that form was read
+	Was    Answer // the row's answer when that form was loaded
 
 	// At is set if the teacher has changed the row after [Answers.TakenAt], while the roll call waited on her phone.
 	// Was is then her earlier answer, which may or may not be stored.
 	At attendance.Millis `json:",omitzero"`
 }
 
-// isFirstAnswer reports whether the form has shown neither an answer nor evidence in the row.
+// isFirstAnswer reports whether the row was blank on the teacher's form: it showed no earlier answer and no check-in.
 func (c Change) isFirstAnswer() bool { return c.Shown && c.Was == Unknown }
 
-// answerFor returns the answer to store for a row of [Answers.Read], or Unknown to leave the row as it is. The teacher
-// overrules all that her form has shown. If something was entered after the form was read, the more definite entry
-// wins:
+// answerFor returns the answer to store for a row of [Answers.Read], or Unknown to leave the row as it is. The
+// teacher's answer overrides everything that the form showed. If something else was entered after the form was loaded,
+// the more specific entry wins:
 //
 //   - "All are present" yields to an answer in this roll call, leave and a check-in.
 //   - Absent yields to leave, lateness and a check-in. It replaces present in this roll call.
@@ -98,7 +98,8 @@ func (c Change) answerFor(known Row) Answer {
 	return c.Answer
 }
 
-// yielding returns the earlier answers to which answerFor lets the change yield.
+// yielding returns which earlier answers take precedence over the change, by the rules of answerFor. The result is
+// stored in the observation, so that the same rules can be applied if an earlier answer reaches the server later.
 func (c Change) yielding() attendance.Yielding {
 	if c.Answer == Unknown || c.Answer == Away || (c.ByAll && c.Shown) {
 		return attendance.YieldsToAll
@@ -110,8 +111,8 @@ func (c Change) yielding() attendance.Yielding {
 	return attendance.YieldsToNothing
 }
 
-// answerOnArrival returns the answer for a member who comes now. If 07:16 is late, it is Present at 07:15 and Late at
-// 07:16. It is Unknown for one who has come already.
+// answerOnArrival returns the answer for a member who arrives at this moment. If lateness begins at 07:16, it is
+// Present at 07:15 and Late at 07:16. It is Unknown for a member who has already arrived.
 func (s Row) answerOnArrival() Answer {
 	if s.Arrived() {
 		return Unknown
@@ -141,7 +142,8 @@ type Questions struct {
 	AgainstLeave []Member // who are marked present although they are sick, excused or on duty
 }
 
-// Questions returns the reasons to ask about the answers. r comes from [Answers.Read].
+// Questions returns the reasons to ask the teacher for confirmation before the answers are saved. r must come from
+// [Answers.Read].
 func (t Answers) Questions(r RollCall) (q Questions) {
 	var rows attendance.Rows
 	for _, s := range r.Rows {
@@ -214,7 +216,7 @@ func (r RollCall) hasRow(user uint64) bool {
 }
 
 // TakeRollCall saves a teacher's answers, all of them or none, and returns the stored roll call. It changes only the
-// members that the answers name. It acts on the session that they name, also if the next one is running by now.
+// members that the answers name. It applies to the session that t names, even if the next session has begun.
 //
 // It then approves the guardians' reports in t.Reports, one by one. After an error, a retry under the same key approves
 // the remaining ones.

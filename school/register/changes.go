@@ -32,8 +32,8 @@ type changes struct {
 	all   uint64
 	users map[uint64]uint64
 
-	// earlier is the newest event that may have changed an earlier day of anyone. Without nights, an arrival of today
-	// changes none.
+	// earlier is the seq of the newest event that may have changed anyone's attendance before today. It ignores today's
+	// arrivals, which can change an earlier day only in a school with overnight sessions.
 	earlier uint64
 	today   attendance.Day
 }

@@ -5,8 +5,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// NoteCountsFrom returns the day on which a person's attendance begins to count, if a note begins before that day. It
-// is attendance.Undecided while the school has chosen no day, and 0 for any other note.
+// NoteCountsFrom detects a note that begins before its user's attendance is counted, so that its first days have no
+// effect. For such a note, it returns the first counted day. It returns attendance.Undecided while the school has not
+// chosen its first counted day, and 0 for any other note.
 func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error) {
 	if n.State != attendance.Requested && n.State != attendance.Approved {
 		return 0, nil

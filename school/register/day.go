@@ -17,8 +17,8 @@ type Day struct {
 	counter today.Counter
 }
 
-// Step continues the count in a read transaction. ok is false until it is complete, which
-// takes several steps after a start and at midnight.
+// Step does a bounded amount of counting in tx. ok is false until the totals are complete, which takes several steps
+// after a restart and at midnight.
 func (d *Day) Step(tx *store.ReadTx) (totals today.Totals, ok bool, err error) {
 	return d.counter.Step(tx, attendance.MillisOf(d.Clock.Now()))
 }

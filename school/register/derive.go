@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file converts a teacher's answers into one PutRoll command. A stored roll call lists its members as Missing or
+// Present. The command also contains the observations, notes and corrections that give each member the intended
+// attendance code; see enter.go.
+
 // Derive returns the command that stores the answers, given the state that s reads.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	isFormerStandIn, err := t.admitStandIn(s)
@@ -75,8 +79,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	return roll, err
 }
 
-// admitStandIn lets a form be stored that a phone has kept beyond the last day of a stand-in, and reports whether it
-// is such a form.
+// admitStandIn handles a form that a stand-in (a substitute teacher) saved on the day of the roll call, but that the
+// phone sent only after the stand-in's duty had ended. It grants s the permission to store such a form, and reports
+// whether t is one.
 func (t Answers) admitStandIn(s *access.Scope) (bool, error) {
 	if savedOn, _ := s.Params().Zone.Day(t.TakenAt); savedOn != t.Day {
 		return false, nil
@@ -84,8 +89,8 @@ func (t Answers) admitStandIn(s *access.Scope) (bool, error) {
 	return s.AdmitLateRoll(t.GroupID, t.Day)
 }
 
-// checkMembers returns a problem if an API client or a button has answered for a person who has no row. A form skips
-// such a person, unless that leaves nothing of it.
+// checkMembers returns a problem if an API client or a button has answered for a person who is not in the roll call. A
+// form may name such people, who are skipped, but at least one of its people must still be in the roll call.
 func (t Answers) checkMembers(r RollCall) error {
 	isEmpty := t.Shown != nil && !slices.ContainsFunc(t.Shown, r.hasRow)
 	for user, c := range t.Changes {
@@ -96,8 +101,8 @@ func (t Answers) checkMembers(r RollCall) error {
 	return nil
 }
 
-// deriveRow adds the facts of one row to a roll call, and reports whether the member is missing. isDecided is false if
-// the row leaves that as it is stored.
+// deriveRow adds the facts of one row to roll, and reports whether the member is missing. If isDecided is false, the
+// row does not determine that, and the stored roll call's value stays.
 func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing, isDecided bool) {
 	answer := c.answerFor(s)
 	isMissing = !answer.isThere()
@@ -131,7 +136,8 @@ func (t Answers) isMissing(s Row) bool {
 	return !s.Answer.isThere() || s.Skipping()
 }
 
-// needsMiss reports whether a row without an answer that counts must store that its member is missing.
+// needsMiss reports whether an absent mark must be stored for a missing member, although answerFor returned no answer
+// for the row.
 func (s Row) needsMiss(c Change) bool {
 	if c.ByAll && c.Shown {
 		return len(s.own) == 0
@@ -166,8 +172,9 @@ func (s Row) isLeftPresent(c Change) bool {
 	return s.Answer.isThere() && cmp.Or(c.Answer, c.Was, s.Answer).isThere()
 }
 
-// says reports whether the change agrees with isThere about whether the member is in the room. Without an answer, the
-// row that the teacher left unchanged decides. It is always false for a member whom an API request does not name.
+// says reports whether the teacher's answer agrees with isThere about whether the member is in the room. If the teacher
+// left the row unchanged, the answer that the form showed counts. It is always false for a member whom an API request
+// does not name.
 func (c Change) says(isThere bool) bool {
 	answer := cmp.Or(c.Answer, c.Was)
 	if answer == Unknown && !c.Shown {

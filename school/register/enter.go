@@ -8,10 +8,10 @@ import (
 
 // This file converts the answer for one row into the facts of a roll call.
 
-// enter adds to a roll call the smallest change that gives the member the attendance code of an answer: an observation,
-// then a note, and only then a correction. It first withdraws what was entered by mistake. A pupil who did not come
-// after all therefore has no corrected code, and still becomes late with a check-in at 07:30, or sick with a note on
-// the next day.
+// enter adds to roll the smallest change that gives the member the attendance code of an answer. It tries an
+// observation first, then withdrawing a mistaken note, then a new note, and only then a correction. A correction comes
+// last because it overrides later evidence: without one, a pupil who is marked absent still becomes late by checking in
+// at 07:30, or sick through a note on the next day.
 func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	if answer == Never {
 		answer = Absent
@@ -59,7 +59,8 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 	mustStore := s.Expected != attendance.ExpectInside
 	for _, o := range slices.Backward(s.own) {
 		if o.IsTick() {
-			// An answer confirms "all are present", which a delayed absence would otherwise take back.
+			// Store an individual answer even if "all are present" has already marked the member. Otherwise an absent
+			// mark that arrives late would replace that weaker mark.
 			mustStore = o.Saw != saw || (c.isFirstAnswer() && tick.Yields < o.Yields)
 		}
 		if o.IsTick() && o.Saw != saw {
@@ -74,8 +75,8 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 	}
 }
 
-// miss marks the member absent, unless the roll call has an equal observation. "Not in class" keeps the roll call's
-// present or late mark, which was correct at its time.
+// miss marks the member absent, unless the roll call already has an equal observation. With keepsTick, for the answer
+// Away, it keeps the roll call's present or late mark, which was correct at its time.
 func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 	x, miss := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent)
 	miss.Yields = c.yielding()
@@ -102,9 +103,10 @@ func (s Row) lacksMiss() bool {
 	return s.Missing() && !s.onLeave && (!f.Absence(s.Session.Day, s.Session.Number).IsStated || f.Confirms(s.look))
 }
 
-// isMistake reports whether a note is one that a roll call or a button has entered for this session, with another
-// attendance code. Any other note says more than the roll call does, and stays. So does a note for the whole day once
-// the second session has begun: it may be right for that one.
+// isMistake reports whether f is a sick or excused note that should be withdrawn, because a roll call or a button
+// entered it for this session and its code differs from want. Any other note contains more information than the roll
+// call, and stays. A note for the whole day also stays once the second session has begun, because it may be right for
+// that session.
 func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
 	n, _ := f.Content.(attendance.Note)
 	sessions := s.person.Facts.Sessions(call.Day)

@@ -22,7 +22,7 @@ func Sender(r attendance.Record) any {
 
 // Doubts contains the check-ins that may be fraudulent, newest first.
 type Doubts struct {
-	Flagged []attendance.Record // by their evidence
+	Flagged []attendance.Record // see attendance.Evidence.IsDoubtful
 	Early   []attendance.Record // arrivals long before the session, with nothing to show that the person was there
 	Remote  []attendance.Record // arrivals and departures; see attendance.Evidence.IsRemote
 }
@@ -30,8 +30,9 @@ type Doubts struct {
 // maxEarly is how long before the start of its session an arrival is plausible without evidence.
 const maxEarly attendance.Minute = 90
 
-// Doubtful returns the doubtful check-ins of today and of a running night. It includes claims and duplicates, which
-// can also set the time of an arrival. It omits the people whom s does not see.
+// Doubtful returns the doubtful check-ins of today, and of an overnight session that is still running. It includes
+// offline claims and duplicates, because these can also set the time of an arrival. It omits the people whom the caller
+// may not see.
 func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	start, err := s.PresentSince(s.Now())
@@ -95,7 +96,7 @@ func isEarly(hours *store.Register, r attendance.Record) (bool, error) {
 	return session.Number != 0 && r.At < f.Zone.At(session.Day, session.Start-maxEarly), nil
 }
 
-// RowOf returns the event of any check-in as a row for lists of records. It has the id 0.
+// RowOf converts the event of any check-in, accepted or not, to a Record for display in a list. The record's ID is 0.
 func RowOf(e attendance.Event) attendance.Record {
 	tap, _ := e.Detail.(attendance.Tap)
 	return attendance.Record{

@@ -49,7 +49,8 @@ func (x *Feed) read(s *access.Scope, f func()) error {
 
 func (x *Feed) reset() { x.records, x.duplicates = nil, nil }
 
-// add lists an event if it is a record or a duplicate of the present, and removes a record that it withdraws.
+// add indexes an event if it is a record or a duplicate of the current day. If the event withdraws a record, add
+// removes that record.
 func (x *Feed) add(e attendance.Event) {
 	tap, _ := e.Detail.(attendance.Tap)
 	if e.Type == attendance.RecordWithdrawn {
@@ -72,7 +73,7 @@ func (x *Feed) add(e attendance.Event) {
 	}
 }
 
-// isIn reports whether a state has the check-in, and whether its day has begun.
+// isIn reports whether the check-in's event exists in the state that m describes, and its day is today or earlier.
 func (e feedEntry) isIn(m store.Meta, today attendance.Day) bool {
 	return m.FirstSeq <= e.seq && e.seq <= m.Seq && e.day <= today
 }
@@ -161,8 +162,8 @@ func (x *Feed) CountDuplicates(s *access.Scope) (int, error) {
 	return len(all), err
 }
 
-// duplicatesOf returns today's duplicates that match a list in all but the name. It returns none unless s sees
-// everyone.
+// duplicatesOf returns today's duplicates that match the filters of l, ignoring l.Name. It returns nil unless the
+// caller may see everyone.
 func (x *Feed) duplicatesOf(s *access.Scope, l List) (found []feedEntry, err error) {
 	if !s.Everyone() {
 		return nil, nil
@@ -251,8 +252,8 @@ func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
 	return page, next, nil
 }
 
-// between returns the newest duplicates that belong on a page which ends at next, and whose users have the name of the
-// list. It returns one more than the limit if there are more, so that the page gets a next one.
+// between returns, newest first, the duplicates that lie between the cursors l.Before and next, and whose users match
+// l.Name. It returns at most l.Limit+1 entries. The extra entry tells the caller that there is another page.
 func (l List) between(s *access.Scope, duplicates []feedEntry, next store.Cursor) (kept []feedEntry, err error) {
 	isBefore := func(e feedEntry, c store.Cursor) bool { return e.at < c.At || (e.at == c.At && e.seq < c.Seq) }
 	slices.SortFunc(duplicates, func(a, b feedEntry) int {

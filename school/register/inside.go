@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file determines who is at school at this moment, regardless of attendance codes. For example, a pupil who
+// arrived at 07:00 and checked out at 10:00 has the code Present, but is not inside. A remote check-in came from the
+// internet, with no evidence that the person was at school; see attendance.Evidence.IsRemote.
+
 // OnNoRoll returns the users who are on none of the given class lists, but may be at school: those without a group, or
 // whose group is archived. A user who was deactivated over three days ago is included only with a record, a fact or a
 // queued check-in since then.
@@ -51,7 +55,8 @@ func (m Member) MayHaveLeft(queued attendance.Sighting) bool {
 	return m.presence.MayHaveLeft && queued.At <= m.presence.Since
 }
 
-// RemoteCheckIn returns the remote check-in on which the result of Inside rests, or zero. See Inside for queued.
+// RemoteCheckIn returns the remote check-in that determines the result of Inside, or zero if the result would be the
+// same without remote check-ins. See Inside for queued.
 func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 	if queued.At <= m.presence.Since {
 		return m.remote
@@ -89,11 +94,11 @@ func decidingRemote(
 // returns zero.
 func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
 
-// IsOnLeave reports whether the person came, and has leave for some hours that is running now.
+// IsOnLeave reports whether the person came to school, and is now on leave for part of the day.
 func (m Member) IsOnLeave() bool { return m.presence.OnLeave }
 
-// IsAwaited reports whether the person has left with a permit that expects a return, and that return has no check-in.
-// See Inside for queued.
+// IsAwaited reports whether the person has left with a permit that has a return time, and has not checked in again. See
+// Inside for queued.
 func (m Member) IsAwaited(queued attendance.Sighting) bool {
 	if !m.Arrived() {
 		return false

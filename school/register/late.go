@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// A roll call may wait on a phone, and other forms and cards may overtake it. Three rules make the attendance codes
-// independent of the order of arrival:
+// A roll call that was saved offline waits on the teacher's phone, so later roll calls, lessons and check-ins may reach
+// the server before it. Three rules make the attendance codes independent of the order of arrival:
 //
 //  1. An answer is evaluated against the facts up to the time at which the teacher saved it.
 //  2. An answer overrules only the evidence that its form has shown. Other evidence may still be on its way.
@@ -81,8 +81,8 @@ func (t Answers) evidenceOf(s Row, c Change) Evidence {
 	return shown
 }
 
-// rewind returns a row as of an earlier time; 0 means now. The time comes from a phone, so it is kept between the
-// opening of the session and the present.
+// rewind returns the row as it was at the time to; 0 means now. The time comes from a phone, so it is clamped: it is no
+// earlier than the opening of the session, and no later than now.
 func (r RollCall) rewind(s *access.Scope, row Row, to attendance.Millis) (Row, error) {
 	p := row.person
 	p.now = max(to, p.Facts.Zone.At(row.Session.Day, row.Session.Start+row.Session.Opens))
@@ -99,8 +99,8 @@ func (r RollCall) rewind(s *access.Scope, row Row, to attendance.Millis) (Row, e
 	return r.reread(s, row, p)
 }
 
-// withEvidence returns a row without the cards and the lessons that its form has not shown. An API client and a form
-// from 0.5.0 are taken to know all of them.
+// withEvidence returns the row as computed without the check-ins and lessons that the teacher's form did not show. An
+// API client and a form from 0.5.0 are assumed to know all of them.
 func (r RollCall) withEvidence(s *access.Scope, row Row, shown Evidence) (_ Row, err error) {
 	row.shownEvidence = shown
 	if shown != NoEvidence && shown != SeenByTeacher {
@@ -133,8 +133,9 @@ func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
 	return row, nil
 }
 
-// lacksWhatWasShown reports whether the form has shown an answer of which the server knows nothing, as after a restore.
-// An untouched row only repeats that answer, so it stores nothing, unless it states or confirms an absence.
+// lacksWhatWasShown reports whether the form showed an answer that the server does not have, for example because a
+// backup was restored. A row that the teacher left unchanged only repeats that answer, so nothing is stored for it,
+// unless it states or confirms an absence.
 func (s Row) lacksWhatWasShown(c Change) bool {
 	if c.Was == Absent {
 		mayBeNews := s.person.Facts.IsOverdue(s.look) || s.Leave != 0 // See lacksMiss.
@@ -161,8 +162,8 @@ func (s Row) laterAnswers(group uint64) attendance.Observations {
 	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return !isOfRollCall(o, group) })
 }
 
-// replacement returns the last of the later answers that would have replaced an answer, and reports whether there is
-// one.
+// replacement returns the latest observation from a later save that would have replaced answer if the saves had arrived
+// in order. It reports whether there is such an observation.
 func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool) {
 	for _, o := range slices.Backward(s.laterAnswers(group)) {
 		if o.Yields == attendance.YieldsToNothing || (o.Yields == attendance.YieldsToReasons && !answer.hasReason()) {
@@ -172,7 +173,8 @@ func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool
 	return attendance.Observed{}, false
 }
 
-// yieldingTo returns the ids of the later observations that would have yielded to an answer which none has replaced.
+// yieldingTo returns the ids of the observations from later saves that answer takes precedence over, and that must
+// therefore be deleted. Call it only if replacement finds nothing.
 func (s Row) yieldingTo(group uint64, answer Answer) (ids []uint64) {
 	counts := answer.isThere() || s.person.Facts.IsMiss(s.Session, s.look.Observation(s.ID, group, attendance.Absent))
 	for _, o := range s.laterAnswers(group) {
@@ -183,8 +185,9 @@ func (s Row) yieldingTo(group uint64, answer Answer) (ids []uint64) {
 	return ids
 }
 
-// remainder returns what is left of an answer that a later observation has replaced. A member who is marked present at
-// 07:19 and late at 08:00 is late, and was at school by 07:19.
+// remainder returns the answer that must still be stored when a later observation has replaced answer, or Unknown. For
+// example, a member who is marked present at 07:19 and late at 08:00 is late, but the first mark still shows that the
+// member was at school by 07:19.
 func remainder(answer Answer, later attendance.Observed) Answer {
 	if answer.isThere() != later.IsTick() {
 		return Unknown
@@ -206,8 +209,8 @@ func (s Row) laterNotes() (all []attendance.Note) {
 	return all
 }
 
-// hasLaterDecision reports whether a later note for the whole session takes the place of one with a code: the later
-// note is approved, or has that code and is refused.
+// hasLaterDecision reports whether a note with the given code is superseded by a later note for the whole session. The
+// later note must be approved, or have the same code and be refused.
 func (s Row) hasLaterDecision(code attendance.Code) bool {
 	return slices.ContainsFunc(s.laterNotes(), func(n attendance.Note) bool {
 		isDecided := n.State == attendance.Approved || (n.State == attendance.Refused && n.Code == code)
@@ -215,8 +218,8 @@ func (s Row) hasLaterDecision(code attendance.Code) bool {
 	})
 }
 
-// withoutOutdated returns the parts of a roll call's entry that no later note or correction replaces. Of several, the
-// one that is stored last counts, so a delayed entry must not follow a later one.
+// withoutOutdated returns l without the parts that a later note or correction supersedes. Among several notes or
+// corrections, the one that is stored last wins, so a delayed roll call must not store its own after a newer one.
 func (s Row) withoutOutdated(l attendance.RollLetter) attendance.RollLetter {
 	isCorrected := slices.ContainsFunc(s.later.Entered, func(f attendance.Fact) bool {
 		c, ok := f.Content.(attendance.Correction)

@@ -17,7 +17,7 @@ const (
 
 // LeaveDays are the days that a form offers for a person's sickness or leave. All lists are ascending.
 type LeaveDays struct {
-	Absent []attendance.Day // the last days before Coming with an A that a note would change
+	Absent []attendance.Day // the latest absences before Coming that a note would excuse
 	Coming []attendance.Day // the next school days, from the day of the running session on
 	Likely attendance.Day   // the coming day that the form is probably about; 0 for none
 
@@ -65,8 +65,8 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 	return d, nil
 }
 
-// findAbsent sets Absent from the days before a day. It skips an A that was set by a correction, which a note would
-// leave as it is, and the days for which the caller has already requested leave.
+// findAbsent sets Absent from the days before a day. It skips an absence that was set by a correction, which a note
+// would leave as it is, and the days for which the caller has already requested leave.
 func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
 	excused := d.withNote(attendance.Sick, 0)
 	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {
@@ -101,7 +101,7 @@ func (d LeaveDays) HasTwoSessions(day attendance.Day) bool {
 	return len(d.person.Facts.Timetable(day)) > 1
 }
 
-// AttendedSession is a session with the code H or T.
+// AttendedSession is a session in which the person was present or late.
 type AttendedSession struct {
 	Day    attendance.Day
 	Number uint8
@@ -109,7 +109,7 @@ type AttendedSession struct {
 }
 
 // Overruled returns the attended sessions of the last half year whose code an approved note for the whole day would
-// change. For example, a sick note overrules a teacher's tick, but not a check-in at the gate.
+// change. For example, a sick note overrules a teacher's present mark, but not a check-in at the gate.
 func (d LeaveDays) Overruled(code attendance.Code, reason attendance.NoteReason) (all []AttendedSession) {
 	excused := d.withNote(code, reason)
 	for day := d.past.Since; d.past.Has(day); day++ {

@@ -5,13 +5,13 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// leftWithin is for how many days a former member can be on a form. A phone keeps its class lists for a week, and the
-// office may backdate a move.
+// leftWithin is the number of days for which a former member can still appear on a form. A phone keeps its class lists
+// for a week, and the office may backdate a pupil's move to another class.
 const leftWithin = 31
 
-// NamesOfLeavers returns the names of some users whom a form has skipped, because they were no longer members of its
-// group on its day. It names only recent members who are not erased. The caller checks the permission to open that
-// form.
+// NamesOfLeavers returns the names of the users who were skipped when a form was saved, because they were no longer
+// members of the group on that day. It includes only recent members who are not erased. The caller must check the
+// permission to open that form.
 func NamesOfLeavers(
 	tx *access.Scope, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
 ) (all []string, _ error) {

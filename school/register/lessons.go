@@ -16,9 +16,9 @@ type InLesson struct {
 	Mark   attendance.LessonMark
 }
 
-// AtOneTime reports whether two entries are about the same time: they share half of the shorter one. Periods 1–2 and
-// 2–3 are, and 07:00–08:25 and 08:20–09:40 are not. An activity and a lesson must share half of the longer one, so a
-// prayer in the break of a double period has a time of its own.
+// AtOneTime reports whether two entries count as simultaneous: they overlap by at least half of the shorter entry.
+// Periods 1–2 and 2–3 are simultaneous, but 07:00–08:25 and 08:20–09:40 are not. An activity and a lesson must overlap
+// by half of the longer entry, so that a short prayer during a double period is counted separately.
 func AtOneTime(a, b *attendance.Lesson) bool {
 	length := min(a.Until-a.From, b.Until-b.From)
 	if a.HasPeriods != b.HasPeriods {
@@ -27,13 +27,12 @@ func AtOneTime(a, b *attendance.Lesson) bool {
 	return a.Day == b.Day && 2*(min(a.Until, b.Until)-max(a.From, b.From)) >= length
 }
 
-// CountOnce returns those marks of one pupil that count: one for entries that are [AtOneTime], as when two teachers
-// share a lesson. It reorders all, and the result shares its memory.
+// CountOnce returns one pupil's marks with only one mark for entries that are [AtOneTime], as when two teachers share a
+// lesson. It reorders all, and the result shares its memory.
 //
-// A present or late mark that covers half of another entry has already changed the mark there, by
-// [attendance.JudgeLesson]. If the marks still differ, one that [attendance.LessonMark.HasSkipped] counts, or else that
-// of the longest entry. Between entries of one length, the lower code counts, so Present goes before Late. Any other
-// tie goes to the earlier in all.
+// [attendance.JudgeLesson] has already applied a present or late mark to any entry of which it covers half. Among the
+// marks that remain, CountOnce prefers a skipped lesson ([attendance.LessonMark.HasSkipped]), then the longest entry,
+// then the lower code (Present before Late), and then the mark that comes first in all.
 func CountOnce(all []InLesson) []InLesson {
 	rank := func(x InLesson) int {
 		if x.Mark.HasSkipped() {
@@ -71,7 +70,8 @@ func (in *InLessons) Add(l attendance.Lesson, mark attendance.LessonMark, zone a
 	}
 }
 
-// Flag returns a mark as pages show it: a skipped lesson has the flag of a roll call that has marked the pupil absent.
+// Flag returns m as pages show it. If the pupil has skipped a lesson, it sets the flag NotInClass, just as an absent
+// mark in a roll call would.
 func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 	if in.SkippedAt != 0 {
 		m.Flags |= attendance.NotInClass
@@ -85,8 +85,8 @@ func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 // pupil who has run away.
 func (m Member) IsDoubtful() bool { return m.lostSince != 0 && m.Lessons.TickedAt <= m.lostSince }
 
-// OwesLesson reports whether the member is a pupil who should be in a lesson during a minute of a day. A pupil who has
-// leave then, as on a trip, or who has gone home, owes none.
+// OwesLesson reports whether the member is a pupil who should be in a lesson at a given minute of a day. It is false
+// for a pupil who is on leave at that time, for example on a trip, or who has gone home.
 func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	if m.Role != attendance.Student || m.Excused() || m.Left() {
 		return false
@@ -104,7 +104,7 @@ func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	return !hasLeave
 }
 
-// forgetIfFound ends the doubt about a member whom a roll call has since marked present.
+// forgetIfFound clears m.lostSince if a later roll call does not list the member as missing; see [Member.IsDoubtful].
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
 		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)

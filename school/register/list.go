@@ -153,7 +153,8 @@ func (l List) nameFilter() func(attendance.User) bool {
 	return func(u attendance.User) bool { return find(key, names.Key(u.Name)) != names.None }
 }
 
-// peopleOf returns the caller and everyone who has ever been in some groups, or nil if the caller sees others, too.
+// peopleOf returns the caller and everyone who has ever been a member of the given groups. It returns nil, meaning no
+// restriction, if the caller may also see other people.
 func peopleOf(s *access.Scope, groups []uint64) ([]uint64, error) {
 	people, ok := s.OwnPeople()
 	if !ok {
@@ -191,8 +192,8 @@ func dayOf(s *access.Scope, r attendance.Record) attendance.DayRange {
 	return day.Only()
 }
 
-// cursorAt returns the position of a record in the order of the list. The store returns
-// only that of the last record of its page.
+// cursorAt returns the cursor for the position of r in the list. It is needed because the store returns a cursor only
+// for the last record of a page.
 func (l List) cursorAt(tx *store.ReadTx, r attendance.Record) (store.Cursor, error) {
 	if l.UserID != 0 {
 		return store.Cursor{Day: attendance.UTCDay(r.At), At: r.At, Seq: r.ID}, nil

@@ -38,8 +38,9 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 	return Person{User: u, Facts: facts, now: now, since: days.Since, letters: judged[0].Letters}, nil
 }
 
-// AsShown returns the person with the marks that pages show, as each [Attendee] and [Member] has them. In a school
-// without a gate, nothing is known until a teacher answers. So the code NotYet has the flag NotTaken until then.
+// AsShown returns the person set up to produce the marks that pages show, as every [Attendee] and [Member] is. In a
+// school without a gate (a check-in point at the entrance), nothing is known until a teacher takes the roll call. Until
+// then, the code NotYet gets the flag NotTaken.
 func (p Person) AsShown(tx *store.ReadTx) Person {
 	p.noGate = !settings.Gate.IsOn(tx)
 	return p

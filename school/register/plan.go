@@ -17,8 +17,9 @@ type PlannedRoll struct {
 	IsTaken  bool
 }
 
-// PlanRolls returns the sessions on some days of the caller's own classes, and of those in which the caller stands in.
-// Those of a class are in the order of time. Like a roll call, each leaves out the caller.
+// PlanRolls returns the sessions on the given days for the caller's own classes, and for the classes in which the
+// caller is a stand-in. Each class's sessions are in chronological order. As in a roll call, Members leaves out the
+// caller.
 func PlanRolls(s *access.Scope, days attendance.DayRange) (plan []PlannedRoll, _ error) {
 	all := newAttendees(s, s.Now())
 	for day := days.Since; day < days.Until; day++ {

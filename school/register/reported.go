@@ -10,13 +10,14 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// This file is about the guardians' reports on a roll call. Saving the roll call approves the reports that its form has
-// shown. A stand-in for Monday may not approve a report for Monday and Tuesday. Her roll call then enters a note for
-// Monday, and the report waits for the homeroom teacher.
+// A report is a guardian's request for leave, such as "my child is sick today". The roll call's form shows these
+// reports, and saving it approves those that the teacher has accepted. The teacher may lack that permission: a stand-in
+// for Monday may not approve a report for Monday and Tuesday. The roll call then enters its own note for Monday, and
+// the report waits for the homeroom teacher.
 
-// guardianReport returns the request of a guardian that explains why a member is missing in the whole session. It is
-// zero for a member who has come. It prefers a request that the caller may approve. Of any other request, it
-// returns only the code and this day.
+// guardianReport returns a guardian's open request that covers the member's whole session, or zero if there is none or
+// the member has come. It prefers a request that the caller may approve. Any other request is returned without its
+// text, and reduced to the day of the session.
 func guardianReport(s *access.Scope, m Member) (report attendance.Fact, mayApprove bool) {
 	if !m.Missing() || m.HasCorrectedLetter {
 		return report, false
@@ -50,9 +51,8 @@ func (t Answers) acceptedReport(s Row) Answer {
 	return Answer(n.Code.String())
 }
 
-// approveReports approves the reports that the teacher has accepted. It leaves one that has changed since her form
-// showed it, that of a pupil who checked in before she saved, and that of a pupil for whom a later save of the roll
-// call has another answer.
+// approveReports approves the reports that the teacher has accepted. It skips a report if it has changed since the form
+// showed it, if the pupil checked in before the form was saved, or if a later answer or note supersedes it.
 func (t Answers) approveReports(ctx context.Context, c *access.Caller, key string) error {
 	if len(t.Reports) == 0 {
 		return nil

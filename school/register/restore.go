@@ -1,6 +1,7 @@
 package register
 
-// This file contains the rules for a roll call in a session of which a restore has lost a part.
+// Restoring a backup loses what was recorded after the backup was made. This file contains the rules for a roll call in
+// a session whose check-ins, notes or marks may have been lost in that way.
 
 // resolvesDoubt reports whether saving the member as missing confirms an absence from before a restore. A resent form
 // confirms nothing, because its rows are as of the time at which the teacher saved them.
@@ -8,12 +9,13 @@ func (s Row) resolvesDoubt() bool {
 	return s.Missing() && !s.onLeave && s.person.Facts.ResolvesDoubt(s.Session, s.person.now)
 }
 
-// Restate returns the answer that stands for a row which the teacher has left as shown, if a restore has lost the
-// check-in or the note behind it. Otherwise it returns Unknown. Check-ins and notes may never come back, whereas other
-// teachers resend their forms. s comes from [Answers.Read].
+// Restate returns the answer to store for a row that the teacher left unchanged, if a restore has lost the check-in or
+// the note that the row showed. Otherwise it returns Unknown. Lost check-ins and notes may never come back, whereas
+// other teachers' marks are resent by their phones. s must come from [Answers.Read].
 //
-// Ani checks in with her phone at 07:18, so the form of 07:20 opens with her as present and late, and stores nothing
-// about her. After a restore, that row is the only evidence that she came, and the result is Late.
+// For example, Ani checks in with her phone at 07:18. The form at 07:20 shows her as present and late, so saving it
+// stores nothing about her. After a restore, the resent form is the only evidence that she came, and Restate returns
+// Late.
 func (s Row) Restate(shown OpenedRow) Answer {
 	if !s.Missing() || s.HasCorrectedLetter {
 		return Unknown

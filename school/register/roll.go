@@ -84,19 +84,19 @@ type Member struct {
 	Notes      []attendance.Fact // about the session, ascending by seq
 	Lessons    InLessons         // zero in a roll call, and while lessons are off
 
-	HasCorrectedLetter bool // so a note changes nothing
+	HasCorrectedLetter bool // a correction sets the attendance code, so a note has no effect
 	IsLater            bool // the session has not opened yet: at 09:00, one from 13:00 that opens at 11:30
 	IsUncounted        bool // the day is before the school counts attendance
 
 	presence attendance.Presence
 	remote   attendance.Sighting // see RemoteCheckIn
-	steady   attendance.Span     // in which only an event changes the member
+	steady   attendance.Span     // the period in which only an event can change this value
 
 	lostSince  attendance.Millis   // see attendance.JudgeInput.LostSince
 	absence    *attendance.Absence // nil unless the code is Absent
 	observedAt attendance.Millis   // when a teacher first marked the person in the session; 0 for never
 
-	// These are of the day of the session.
+	// These fields refer to the day of the session.
 	groups   []uint64
 	turnouts attendance.OwnTurnouts
 }
@@ -120,8 +120,8 @@ func (m Member) Skipping() bool {
 	return m.Flags&attendance.NotInClass != 0 || m.Lessons.SkippedAt != 0
 }
 
-// Left reports whether the person has checked out, and is not back. A departure that a correction announces counts
-// from its time on.
+// Left reports whether the person has checked out and has not come back. A departure that a correction sets for a
+// future time counts only from that time on.
 func (m Member) Left() bool { return m.LeftAt != 0 && !m.Inside(attendance.Sighting{}) }
 
 // HasLeave reports whether a note about leave in the session has one of the states.
@@ -196,10 +196,10 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 	return j, nil
 }
 
-// isOnRoll reports whether a person is on a group's class list. A person is in the groups for which the day of the
-// running session counts, also if the memberships change during that day or its night.
+// isOnRoll reports whether a person is on a group's class list. The memberships that count for the day of the running
+// session decide, even if they change during that day or its overnight session.
 func (all attendees) isOnRoll(a Attendee, group uint64) bool {
-	inEffect, _ := all.s.Day() // is an earlier day while there is no quorum
+	inEffect, _ := all.s.Day() // Without a quorum, this can lag behind today.
 	if day := a.Session.Day; (day != all.today || day == inEffect || !a.User.Active) && a.Facts.IsMember(day) {
 		return a.Facts.InAny(day, group)
 	}

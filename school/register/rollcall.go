@@ -34,7 +34,7 @@ const (
 // isThere reports whether the answer finds a member in the room.
 func (a Answer) isThere() bool { return a == Present || a == Late }
 
-// hasReason reports whether the answer says more than whether a member is in the room.
+// hasReason reports whether the answer contains more information than whether the member is in the room.
 func (a Answer) hasReason() bool { return a == Late || a == Sick || a == Excused || a == OnDuty }
 
 // RollCall is the state of a group in one session, as the form of its roll call shows it.
@@ -88,7 +88,7 @@ type Row struct {
 	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
 	oldTick     attendance.Observation // see [RollCall.impliesTick]; zero for none
 
-	tookRoll   bool // the member has saved a roll call or a lesson on that day, at any place
+	tookRoll   bool // the member is a teacher who saved a roll call or lesson that day
 	mayApprove bool // the caller may approve Report, on all of its days
 
 	// [Answers.Read] sets these.
@@ -149,10 +149,12 @@ var obstacleProblems = map[Obstacle]error{
 	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
 
-// ReadRollCall returns a group in a session, or a problem unless the caller may act for it on that day. The day 0 is
-// that of the group's running session. The number 0 is the running session on its day, and the first on any other.
+// ReadRollCall returns the roll call of a group for one session, or a problem unless the caller may act for the group
+// on that day. If day is 0, it uses the day of the group's running session. If number is 0, it uses the running session
+// on that session's day, and the first session on any other day.
 //
-// It has the members of that day who have the session, and whom the caller may correct. So it leaves out the caller.
+// The rows are the members on that day who have the session, and whose attendance the caller may correct. The caller
+// therefore has no row.
 func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint8) (RollCall, error) {
 	all := newAttendees(s, s.Now())
 	day, number, err := all.sessionOf(group, day, number)
@@ -190,7 +192,7 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	return r, err
 }
 
-// sessionOf completes a day and the number of a session, as ReadRollCall describes.
+// sessionOf replaces a day or session number of 0 by its default, as ReadRollCall describes.
 func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (attendance.Day, uint8, error) {
 	if day != 0 && number != 0 {
 		return day, number, nil
@@ -299,8 +301,9 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	return s, nil
 }
 
-// impliesTick reports whether an old roll call, from below attendance.ObservationLevel, has counted as present a member
-// who had checked in remotely. Such a roll call stored no present mark for that member, so the next save stores one.
+// impliesTick reports whether a roll call that was stored below attendance.ObservationLevel has confirmed a member's
+// remote check-in, by not listing the member as missing. Such a roll call stored no present mark, so the next save
+// stores one.
 func (r *RollCall) impliesTick(m Member) bool {
 	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At

@@ -26,7 +26,7 @@ type Rolls struct {
 	kept    map[uint64]judged     // by group
 	streaks map[uint64]keptStreak // by user
 
-	groups, inOrder []attendance.Group // the last long argument of sorted, and its result
+	groups, inOrder []attendance.Group // the cached argument and result of sorted
 }
 
 // judged is the cached attendance of a group's people, as of the event seq.
@@ -85,7 +85,7 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	}
 	inOrder := slices.Clone(groups)
 	grade.Sort(inOrder, func(g attendance.Group) string { return g.Name })
-	if 2*len(groups) > len(r.groups) { // the few groups of a teacher do not displace those of the school
+	if 2*len(groups) > len(r.groups) { // A teacher's short list must not evict the whole school's list.
 		r.groups, r.inOrder = groups, inOrder
 	}
 	return inOrder

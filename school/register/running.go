@@ -124,8 +124,9 @@ const leavesAfter attendance.Millis = 3 * 3_600_000
 
 // NextKind returns what the person probably does next. records are those of today, newest first.
 //
-// The hours of the session decide, with two exceptions. Within the window after an arrival it is still the arrival: at
-// 13:02 after one at 13:00. Without a session it is the departure from three hours on: at 11:00 after one at 08:00.
+// The hours of the session decide, with two exceptions. Within window after an arrival, the result is still In: for
+// example, at 13:02 after an arrival at 13:00. On a day without a session, the result is Out from three hours after the
+// arrival: from 11:00 after an arrival at 08:00.
 func (a Attendee) NextKind(records []attendance.Record, now, window attendance.Millis) attendance.Kind {
 	if len(records) == 0 || records[0].Kind != attendance.In {
 		return a.Facts.Direction(now)

@@ -47,8 +47,9 @@ func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attend
 	return seen, l, nil
 }
 
-// SeenByOthers returns the last observation up to a look, for a row of a form. isOwn selects those that the form's own
-// roll call or lesson has stored. The first check-in at school outdates what came before it. It checks no permissions.
+// SeenByOthers returns the latest observation by another roll call or lesson up to the time look.At, for display in a
+// row of a form. isOwn identifies the form's own observations, which are skipped. Observations from before the person's
+// first check-in at school are outdated, and are also skipped. It checks no permissions.
 func SeenByOthers(
 	tx *store.ReadTx, f attendance.JudgeInput, look attendance.Look, isOwn func(attendance.Observed) bool,
 ) (Seen, error) {

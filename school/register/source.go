@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A teacher's answer can be overruled by something that was entered while the form was open; see [Change.answerFor].
+// This file finds that entry, so that the page can explain the result: for example, that the front desk entered a sick
+// note at 07:18.
+
 // SourceKind identifies where a row's stored answer came from.
 type SourceKind string
 
@@ -80,8 +84,9 @@ func (s Row) Source(tx *store.ReadTx, teacher attendance.Principal) (Source, err
 	return s.lastObservation(tx, attendance.Observation.IsTick)
 }
 
-// sourceOfAbsence prefers a note to the teacher's own observation. If "all are present" meets a request for leave, her
-// own save marks the member absent, but the request is the cause.
+// sourceOfAbsence returns the entry that made the member absent. It prefers a note to the teacher's own observation.
+// For example, if the teacher presses "all are present" while a request for leave is open, that save marks the member
+// absent, but the request is the cause.
 func (s Row) sourceOfAbsence(tx *store.ReadTx, teacher attendance.Principal) (Source, error) {
 	miss, err := s.lastObservation(tx, func(o attendance.Observation) bool { return o.Saw == attendance.Absent })
 	if err != nil {

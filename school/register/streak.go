@@ -21,10 +21,10 @@ type streak struct {
 	needsClass bool // an earlier day has an absence, and the classmates decide whether it is known
 }
 
-// AbsentDays returns on how many school days in a row each missing member was absent before the day of their running
-// session. Days without school, without a class or not taken are skipped, however many. Any session with another
-// attendance code ends the streak, also one on that day itself. The result omits people whose earlier days the caller
-// may not see.
+// AbsentDays returns, for each missing member, the number of consecutive school days of absence before the day of the
+// running session. It skips any number of days on which there was no school, the member had no class, or attendance was
+// not taken. A session with any other attendance code ends the streak, even on the day of the running session. The
+// result omits people whose earlier days the caller may not see.
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -7,9 +7,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// unknowns finds the absences on class lists that are unknown, because too few of the class have checked in. It passes
-// the cached members of Rolls to [store.Turnouts], so that one check-in does not make a page reevaluate the whole
-// class.
+// unknowns finds the absences on class lists that are not certain. If too few members of a class have checked in, the
+// card reader may have been off. A missing check-in then proves nothing, and the absence gets the flag NotTaken.
+// unknowns passes the cached members of Rolls to [store.Turnouts], so that one check-in does not make a page reevaluate
+// the whole class.
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees

@@ -52,9 +52,11 @@ func (x *Index) keepsRole(e attendance.Event) bool {
 	return e.Type == attendance.UserUpdated && change.User.Active && after == before
 }
 
-// noteFirstDay records the first day of a fact, and returns the earlier of that day and the one recorded before; 0 if
-// none was. An update does not say which days the fact had before. With this record, the approval of this morning's
-// request need not discard the semester.
+// noteFirstDay records the first day of a fact, and returns the earlier of that day and the fact's previously recorded
+// first day. It returns 0 for a fact that it has not seen before.
+//
+// An update event does not contain the fact's old days, so it would otherwise invalidate all cached days. With this
+// record, approving this morning's leave request does not discard the whole semester.
 func (x *Index) noteFirstDay(f attendance.Fact) attendance.Day {
 	id, since := factID{f.Kind(), f.ID}, f.Days().Since
 	before := x.facts[id]

@@ -52,7 +52,7 @@ func (d Days) Within(p attendance.DayRange) Days {
 	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups, d.Classless}
 }
 
-// join returns d up to the first of some later days, followed by those.
+// join returns the part of d before later.Since, followed by later.
 func (d Days) join(later Days) Days {
 	groups := make(map[uint64]attendance.DaySet, len(later.Groups))
 	for id, days := range d.Groups {
@@ -110,7 +110,7 @@ func (x *Index) Read(
 		kept := x.kept(j.User.ID, days.Since)
 		whole := kept.join(Days{open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
 		all[i] = Person{User: j.User, Days: whole.Within(days)}
-		if mayKeep && over >= x.people[j.User.ID].until() { // An earlier period does not displace the present one.
+		if mayKeep && over >= x.people[j.User.ID].until() { // Reading an old period must not evict newer days.
 			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: over})
 			x.until = max(x.until, over)
 			all[i].Added = int(over - kept.until())

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// One step reads at most these numbers of events, and the corrections of these many users.
+// One step reads at most maxEvents events, and the corrections of at most maxUsers users.
 const (
 	maxEvents = 1_000
 	maxUsers  = 1_000
@@ -28,7 +28,7 @@ type Totals struct {
 	Day    attendance.Day
 	Seq    uint64 // newest event that is counted
 	People Count
-	Groups map[uint64]Count // groups without people of today are absent
+	Groups map[uint64]Count // omits groups whose counts are all zero
 }
 
 // Counter counts the people of the current day. The zero value is ready for use. Methods may be
@@ -43,14 +43,14 @@ type Counter struct {
 type count struct {
 	day     attendance.Day
 	loading bool         // some of the records that the day had at the start are still unread
-	before  store.Cursor // of those records, newest first
+	before  store.Cursor // where reading those records continues, newest first
 	checked uint64       // the corrections of the users up to this id are read
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
 
 	atNight bool            // a session is open at midnight, so a record may count for another day than its own
-	steady  attendance.Span // in which the users of the records that were read keep their running sessions
+	steady  attendance.Span // the period in which no counted user's running session changes
 }
 
 // source contains the data that one step reads.
@@ -63,7 +63,7 @@ type source struct {
 // person is a user with a record, a present or late mark, or a correction today.
 type person struct {
 	in, out attendance.Millis // time of the last record; 0 for none
-	called  bool              // a teacher's mark or a correction has made the person present
+	marked  bool              // a teacher's mark or a correction has made the person present
 	groups  []uint64
 }
 
@@ -149,8 +149,8 @@ func (c *count) readRecords(tx source, seq uint64) error {
 	return nil
 }
 
-// readCorrections counts the corrections of the next users, and reports whether all are read. Those that are newer than
-// the event seq come as events, too, and count once.
+// readCorrections counts the corrections of the next maxUsers users, and reports whether all users are done. A
+// correction that is newer than seq is seen again as an event, but counts only once.
 func (c *count) readCorrections(tx source, seq uint64) (done bool, _ error) {
 	if c.checked == math.MaxUint64 || tx.Meta().Seq < seq { // An older state may lack some.
 		return c.checked == math.MaxUint64, nil
@@ -191,16 +191,16 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		}
 		day = f.Running(tx.now).Day
 	}
-	called := isCalled(attendance.JudgeInput{Entered: entered, Observations: observed}, day)
-	if called || c.people[user] != nil {
-		c.change(tx, user, func(p *person) { p.called = called })
+	marked := isMarkedPresent(attendance.JudgeInput{Entered: entered, Observations: observed}, day)
+	if marked || c.people[user] != nil {
+		c.change(tx, user, func(p *person) { p.marked = marked })
 	}
 	return nil
 }
 
-// isCalled reports whether a day has a present or late mark for a person, or a correction that sets Present, Late or an
-// arrival.
-func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
+// isMarkedPresent reports whether a day has a present or late mark for a person, or a correction that sets Present,
+// Late or an arrival.
+func isMarkedPresent(f attendance.JudgeInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Corrections(day, session+1)
 		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
@@ -212,8 +212,8 @@ func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
 	return false
 }
 
-// scheduleOf returns the facts that decide the running session of a user. The count then holds only while that session
-// stays the same.
+// scheduleOf returns the facts that determine a user's running session. It also narrows c.steady to the period in which
+// that session stays the same.
 func (c *count) scheduleOf(tx source, user uint64) (attendance.JudgeInput, error) {
 	f, err := tx.register.Schedule(user)
 	if err != nil {
@@ -338,13 +338,13 @@ func (c *count) addToCounts(p *person, n int) {
 
 // addTo returns a count with the person added n times.
 func (p *person) addTo(to Count, n int) Count {
-	if p.in != 0 || p.called {
+	if p.in != 0 || p.marked {
 		to.Arrived += n
 	}
 	if p.out != 0 {
 		to.Left += n
 	}
-	if p.in > p.out || (p.called && p.out == 0) {
+	if p.in > p.out || (p.marked && p.out == 0) {
 		to.Present += n
 	}
 	return to

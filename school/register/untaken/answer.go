@@ -15,13 +15,14 @@ import (
 // on it.
 var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
-// ErrNotAsked refuses an answer about the wrong days. [Index.EnterDayOff] requires days of one of [School.Questions].
-// [ConfirmSchool] requires only that they lie in the period that the administrator's list covers.
+// ErrNotAsked refuses an answer to the question "was there school on these days?" for days that it was not asked about.
+// [Index.EnterDayOff] requires the days to lie within one of [School.Questions]. [ConfirmSchool] requires only that
+// they lie in the period that the administrator's list covers.
 var ErrNotAsked = problem.New(problem.CodeNotNow,
 	"Attendance was taken on one of these days, or they are already resolved.")
 
-// ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.
-// The caller must be an administrator.
+// ConfirmSchool records that there was school on some days of [School.Questions]. Their untaken sessions then appear in
+// [School.Days], class by class. The caller must be an administrator.
 func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates) error {
 	var listed attendance.DayRange
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -40,11 +41,11 @@ func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates
 	})
 }
 
-// EnterDayOff enters some days of a question into the calendar, as days off for the whole school. The caller must be an
-// administrator.
+// EnterDayOff enters some days of [School.Questions] into the calendar, as days off for the whole school. The caller
+// must be an administrator.
 //
-// A page with the question may be hours old. If it was opened at 08:05 and a teacher took the roll call at 08:20, the
-// answer of 09:00 is refused with ErrNotAsked.
+// The page that asked the question may be hours old. If it was opened at 08:05 and a teacher took the roll call at
+// 08:20, an answer at 09:00 is refused with ErrNotAsked.
 func (x *Index) EnterDayOff(ctx context.Context, c *access.Caller, key, name string, dates attendance.Dates) error {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		_, isRetry, err := s.Key(c.Principal(), key)

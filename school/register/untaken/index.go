@@ -29,7 +29,7 @@ type Index struct {
 type classDay struct {
 	isNotTaken [attendance.MaxSessions]bool // by session: a pupil has the code Unknown
 	hadSchool  bool                         // a session has a roll call, or at least half of its pupils have come
-	isShared   bool                         // a pupil has another class, whose turnout counts, too
+	isShared   bool                         // a pupil is also in another class, which affects the result
 
 	minute attendance.Millis // see cacheMinute
 }
@@ -57,7 +57,7 @@ func (x *Index) read(
 		x.classes[class] = make(map[attendance.Day]classDay)
 	}
 	kept := x.classes[class]
-	if tx.Meta().Seq < x.events.Seq() { // An older state must not leave its results for a newer one.
+	if tx.Meta().Seq < x.events.Seq() { // Results from an outdated transaction must not be cached.
 		kept = maps.Clone(kept)
 	}
 
@@ -186,7 +186,8 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// groupsOf returns the groups of the people whom an effect concerns. A club's roll call changes the day of a class.
+// groupsOf returns the groups of the people whom an effect concerns. For example, a club's roll call can change whether
+// a pupil's attendance in class is known.
 func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 	users, err := tx.UsersOf(effect)
 	if err != nil {

@@ -76,7 +76,8 @@ func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attenda
 
 // School lists what an administrator must resolve. Both lists begin with the latest days.
 type School struct {
-	// Questions are the consecutive school days on which no class was taken. They may be a forgotten holiday.
+	// Questions contains the runs of school days on which no class has any attendance. Each run may be a holiday that
+	// is missing from the calendar, so the administrator is asked whether there was school.
 	Questions []attendance.Dates
 	// Days has the untaken sessions of the remaining days. Within a day, the classes are sorted by [grade.Sort].
 	Days [][]Session
@@ -144,7 +145,7 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 	return school, nil
 }
 
-// classesDuring returns the classes of some days, in the order of a school.
+// classesDuring returns the classes that existed on the given days, sorted by [grade.Sort].
 func classesDuring(s *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
 	classes, err := s.GroupsDuring(days)
 	if err != nil {
@@ -156,7 +157,7 @@ func classesDuring(s *access.Scope, days attendance.DayRange) ([]attendance.Grou
 }
 
 // readSchool returns the state of each day of a period. It skips every month that a class has closed. Those days count
-// as school days, so no answer puts a holiday into a signed sheet.
+// as school days, so that the administrator cannot add a holiday to a month whose report is signed.
 func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolDay, error) {
 	classes, err := classesDuring(s, days)
 	if err != nil {
