@@ -20,15 +20,15 @@ type Child struct {
 
 	Session attendance.DatedSession // the running one, which may be a night that began yesterday
 	Marks   []attendance.Mark       // of its day; none for a pupil without a group
-	// Unsure means that the day would have an absence, but a check-in may disprove it. Marks then has NotYet
-	// instead.
+	// Unsure means that the pupil appears absent, but a check-in may still be on its way to the server. Marks then
+	// contains NotYet instead of Absent.
 	Unsure bool
 
 	SentHomeAt attendance.Millis // when the child was sent home ill on that day; 0 for never
 
-	Days attendance.DayRange // that have a Verdict
+	Days attendance.DayRange // the days for which Verdict may be called
 
-	hasEnded bool // the day has no further session
+	hasEnded bool // the last session of the day has ended
 	person   register.Person
 }
 

@@ -11,8 +11,8 @@ func Year(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
 }
 
-// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The coming ones reach over the longest
-// holiday, such as Ramadan with Lebaran next to the end of a school year.
+// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The range reaches far enough ahead to span
+// the longest holiday, such as Ramadan and Lebaran (Eid) next to the end of a school year.
 func Weeks(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today - 21, Until: today + 100}
 }
@@ -28,8 +28,8 @@ func (c Child) PastDays(n int) (days []attendance.Day) {
 	return days
 }
 
-// ComingDays returns the next n school days from that of the running session on. Where the school's hours end, the
-// calendar's days follow.
+// ComingDays returns the next n school days, beginning with the day of the running session. If c.Days contains too few
+// school days, for example because no hours are set that far ahead, it adds the calendar days that follow.
 func (c Child) ComingDays(n int) (days []attendance.Day) {
 	next := c.Session.Day
 	for day := next; c.Days.Has(day) && len(days) < n; day++ {
@@ -48,11 +48,12 @@ func (c Child) hasSchool(day attendance.Day) bool {
 	return slices.ContainsFunc(c.Verdict(day).Marks, isSession)
 }
 
-// MayMissToday reports whether a report is likely to be about the day of the running session.
+// MayMissToday reports whether a guardian's leave request is probably about the day of the running session, rather than
+// the next school day.
 //
-// It is for a child who has not come by 07:30 or has only checked in from home, and for one with an A, also at 20:00.
-// It is not for a child who has come, or whose leave is approved. At 20:00 on a day that no teacher has taken, a fever
-// concerns the next day.
+// It is true for a child who has not come yet or has only checked in from home, and for a child who is absent, even at
+// 20:00. It is false for a child who has come, or whose leave is approved. It is also false at 20:00 if attendance was
+// not taken that day: a fever that is reported then concerns the next day.
 func (c Child) MayMissToday() bool {
 	return slices.ContainsFunc(c.Marks, func(m attendance.Mark) bool {
 		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.IsUnconfirmed()

@@ -18,16 +18,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// MaxChildren bounds the children that one key opens. Each gets a cookie, and proxies refuse long headers.
+// A key is a one-time link for a guardian who has no printed slip. Package notices sends it to the guardian's phone,
+// and stores it as a notice. Using the key signs the device in for every pupil whose guardians have that phone number.
+// The code is the secret part of the key's URL.
+
+// MaxChildren is the maximum number of children that one key gives access to. Each child needs a cookie, and proxies
+// refuse long headers.
 const MaxChildren = 12
 
-// The problems of a key that the school has sent. Any other code gets access.ErrNoLink.
+// These errors are returned for a genuine key that can no longer be used. An invalid code gets access.ErrNoLink.
 var (
 	ErrKeyUsed    = problem.NotFound("This link has been used.")
 	ErrKeyExpired = problem.NotFound("This link has expired.")
 )
 
-// CheckKey returns nil if a code is that of a key that can be used. It changes nothing.
+// CheckKey returns nil if code belongs to a key that is unused and has not expired. It changes nothing.
 func CheckKey(ctx context.Context, n *access.Cluster, code string) error {
 	return n.View(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		key, err := readKey(tx, code, attendance.MillisOf(n.Clock.Now()))
@@ -41,7 +46,7 @@ func CheckKey(ctx context.Context, n *access.Cluster, code string) error {
 	})
 }
 
-// readKey returns the bulletin of a key that has not expired. It may be spent.
+// readKey verifies a code, and returns the notice that stores its key. The key has not expired, but may have been used.
 func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.Notice, err error) {
 	digits, _, _ := strings.Cut(code, "-")
 	id, err := strconv.ParseUint(digits, 10, 63)
@@ -73,11 +78,12 @@ func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.N
 	return none, ErrKeyExpired
 }
 
-// UseKey spends a key, and returns the token of each pupil who has its number now. It needs a quorum. A pupil without
-// a link gets one, and a lock does not matter, because the key proves more than the digits.
+// UseKey marks a key as used, and returns a token for each pupil whose guardians currently have the key's phone number.
+// It needs a quorum. It issues a link for a pupil who has none. It ignores a lock on a link, because receiving the key
+// proves more than knowing the number's last digits.
 //
-// press is the idempotency key of the form. A second tap on the same button gets the tokens again, because the browser
-// has discarded the first response.
+// press is the idempotency key of the form. If the guardian taps the button twice, the browser discards the first
+// response, so a second call with the same press returns the tokens again.
 func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens map[uint64]string, err error) {
 	sum := sha256.Sum256([]byte(press))
 	use := keyUse{cluster: n, code: code, prefix: fmt.Sprintf("%x-", sum[:12])}
@@ -105,8 +111,8 @@ type keyUse struct {
 	prefix  string // of the idempotency key of the command that spends it
 }
 
-// read returns the tokens, or else the next command on the way to them. The missing links come first, so that a
-// failure leaves the key unspent.
+// read returns either the tokens, or the next command that must be submitted before they can be returned. Missing links
+// are issued before the key is marked as used, so that the key stays usable after a failure.
 func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendance.Command, err error) {
 	key, err := readKey(tx, u.code, attendance.MillisOf(u.cluster.Clock.Now()))
 	if err != nil {
@@ -147,7 +153,7 @@ func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendanc
 	return nil, attendance.SystemCommand(u.cluster.Node.Name(), fmt.Sprint(u.prefix, key.Seq), key.Put()), nil
 }
 
-// checkUnspent returns ErrKeyUsed if another press has spent a key.
+// checkUnspent returns ErrKeyUsed if the key was used by a request with another idempotency key.
 func (u keyUse) checkUnspent(tx *store.ReadTx, key store.Notice) error {
 	if key.State != attendance.NoticeUsed {
 		return nil
@@ -176,7 +182,8 @@ func (u keyUse) issue(pupil uint64) (none attendance.Command, err error) {
 	return attendance.SystemCommand(u.cluster.Node.Name(), key, attendance.PutFact{Content: link}), nil
 }
 
-// submit waits for the decision of a command. It ignores that another change has come first: the next read shows it.
+// submit submits a command and waits for the result. A conflict with a concurrent change is not an error, because the
+// next read sees that change.
 func (u keyUse) submit(ctx context.Context, command attendance.Command) error {
 	result, err := u.cluster.Submit(ctx, command)
 	if err != nil {

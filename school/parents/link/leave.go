@@ -87,7 +87,8 @@ func RequestLeave(ctx context.Context, c *access.Caller, key string, leaves ...L
 	return nil
 }
 
-// missingRequests checks some leaves, and returns the notes of those that are no repetition, by index.
+// missingRequests validates leaves, and returns the notes that must still be stored, by index in leaves. It omits
+// retries, and requests that are already open.
 func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Leave) (map[int]attendance.Note, error) {
 	allowed, err := FirstDays(s)
 	if err != nil {
@@ -126,8 +127,9 @@ func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Lea
 	return missing, nil
 }
 
-// isAnswered reports whether a request was decided under a key, and returns the problem of a refusal. This node refuses
-// a reused key itself, because each refusal of the state machine is an event.
+// isAnswered reports whether a request was already processed under an idempotency key, and returns its problem if it
+// was refused. It refuses a reused key on this node, because a refusal by the state machine would add an event to the
+// log.
 func isAnswered(s *access.Scope, c *access.Caller, key string, note attendance.Note) (bool, error) {
 	put := attendance.PutFact{Content: note}
 	first, known, err := s.Answered(attendance.Command{Principal: c.Principal(), Key: key, Body: put})
@@ -140,7 +142,8 @@ func isAnswered(s *access.Scope, c *access.Caller, key string, note attendance.N
 	return true, access.Refusal(first)
 }
 
-// checkRoom reports whether a request is among the recent ones and open, or returns ErrTooMany.
+// checkRoom reports whether recent already contains an open request that equals note. Otherwise it returns ErrTooMany
+// if the limits leave no room for another request.
 func checkRoom(recent []Request, note attendance.Note) (isOpen bool, _ error) {
 	open := 0
 	for _, r := range recent {
@@ -177,7 +180,7 @@ func Withdraw(ctx context.Context, c *access.Caller, id uint64) error {
 		return ErrDecided
 	}
 
-	// The key names the version, so that two taps at once are one command.
+	// The idempotency key contains the note's seq, so a double tap results in one change.
 	note.State = attendance.Withdrawn
 	_, err := c.Change(ctx, fmt.Sprint("withdraw-", f.Seq), attendance.PutFact{ID: id, Seq: f.Seq, Content: note})
 	return err
@@ -210,9 +213,9 @@ func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err e
 	return all, nil
 }
 
-// Requests returns the requests of the caller's family that have a day of a period or wait for a decision, the newest
-// first. A teacher may have rewritten the text of a note, so a request has its text only while a guardian made the last
-// change.
+// Requests returns the guardians' requests for the caller's child that overlap days or await a decision, newest first.
+// Text is cleared unless the request is still open and a guardian made the last change, because a teacher may have
+// rewritten it.
 func Requests(s *access.Scope, days attendance.DayRange) ([]Request, error) {
 	all, err := requestsOf(s, attendance.Always())
 	if err != nil {

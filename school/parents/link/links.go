@@ -14,7 +14,8 @@ import (
 
 var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians.")
 
-// Slip contains a pupil and the pupil's link, as a teacher sees them.
+// Slip contains a pupil and the pupil's link, as a teacher sees them. The teacher prints the link on a paper slip for
+// the guardians.
 type Slip struct {
 	Pupil    attendance.User
 	Link     attendance.Link // zero until one is issued
@@ -72,7 +73,8 @@ func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, 
 	return phones, nil
 }
 
-// Replace ends the link of a pupil with all its devices, and creates a new one. Under the same key it does so once.
+// Replace revokes a pupil's link, which signs out all its devices, and creates a new link. A retry with the same
+// idempotency key has no further effect.
 func Replace(ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64) error {
 	secret, err := attendance.NewLinkSecret(random)
 	if err != nil {
@@ -81,7 +83,7 @@ func Replace(ctx context.Context, c *access.Caller, random io.Reader, key string
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkReplaced, Secret: secret})
 }
 
-// Unlock resets the tries of a pupil's link.
+// Unlock resets the count of wrong attempts on a pupil's link.
 func Unlock(ctx context.Context, c *access.Caller, key string, pupil uint64) error {
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkUnlocked})
 }

@@ -17,7 +17,7 @@ import (
 // askedDigits is how many of the last digits of a guardian's number open a link.
 const askedDigits = 4
 
-// The problems of a try.
+// These errors are returned for an attempt to open a link.
 var (
 	ErrWrongDigits = problem.New(problem.CodeWrongPassword, "These are not the last digits of a guardian's number.")
 	ErrLocked      = problem.New(problem.CodeRateLimited, "The link is locked. A teacher can unlock it.")
@@ -27,7 +27,8 @@ var (
 // Visit is a device's request for a link.
 type Visit struct {
 	Code string
-	// Outside names the network of a visitor who comes through a tunnel; "" at school. Its wrong tries count apart.
+	// Outside identifies the network of a visitor who connects from outside the school, through a tunnel. It is "" at
+	// school. Wrong attempts from outside are counted separately.
 	Outside string
 }
 
@@ -84,8 +85,9 @@ func readEntrance(tx *store.ReadTx, v Visit, today attendance.Day) (e Entrance, 
 	return e, nil
 }
 
-// Open counts a try with the last digits of a guardian's number, and returns the token for the device if they are
-// right. index is that of the decision, also with ErrWrongDigits. It needs a quorum.
+// Open records an attempt to open a link with the last digits of a guardian's phone number. If the digits are right, it
+// returns the token for the device. index is the Raft index of the attempt, and is also set with ErrWrongDigits. Open
+// needs a quorum.
 func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token string, index uint64, err error) {
 	e, err := Find(ctx, n, v, access.Strong)
 	if err != nil {
@@ -125,8 +127,8 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 	return token, index, err
 }
 
-// count submits a try. Its errors are the same for right and for wrong digits. The key is never the client's, because
-// a repeated key would reveal the result of a try without counting it.
+// count submits an attempt. Its errors are the same for right and for wrong digits. It uses a random idempotency key,
+// because a client that could repeat a key would learn the result of an attempt without having it counted.
 func count(ctx context.Context, n *access.Cluster, try attendance.Link) (index uint64, err error) {
 	key, err := access.NewKey(n.Rand)
 	if err != nil {

@@ -129,8 +129,9 @@ func (p plan) isSettledByHand(key attendance.NoticeKey) bool {
 	return p.find(key).ID != 0
 }
 
-// settle returns the unsent notices of a session, marked as discarded or told. If an open item has no unsent message,
-// as for a pupil without a number, it returns a notice without a number that records the decision.
+// settle returns the unsent notices of a session, marked as discarded or told. An open item may have no unsent message,
+// for example if the pupil's guardians have no phone number. settle then returns a notice without a number, which only
+// records the decision.
 func (a Answer) settle(p plan, t ContactStatus) (changed []store.Notice) {
 	state := attendance.NoticeDiscarded
 	if a.Act == Told {

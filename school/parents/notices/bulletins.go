@@ -11,8 +11,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// dueBulletins returns the bulletins that a pupil's day requires. They are kept only in the leader's memory until their
-// reservation stores them. So a bulletin that is dropped leaves no event, and the next leader computes the same ones.
+// A bulletin is a message that does not report an attendance code: a confirmation of a leave request, a message that a
+// pupil was sent home ill, an arrival or a departure (a "passage"), or a one-time key. This file collects the bulletins
+// that are due, and fits them in between the messages about absences.
+
+// dueBulletins returns the bulletins that a pupil's day requires. A bulletin exists only in the leader's memory until
+// the sender reserves it for an attempt. So a bulletin that is dropped leaves no event, and a new leader computes the
+// same bulletins again.
 func (v *view) dueBulletins(p plan) ([]store.Notice, error) {
 	if !p.isPupil() {
 		return nil, nil
@@ -46,8 +51,9 @@ func (p plan) newBulletin(key attendance.NoticeKey) store.Notice {
 	return store.Notice{Notice: attendance.Notice{NoticeKey: key, GroupID: p.class(), State: attendance.NoticeWaiting}}
 }
 
-// withBulletins adds the bulletins that may be sent now to the other notices that are ready. A key, and after it an
-// arrival or a departure, gets its turn only if there is nothing else to send, and nothing urgent is near.
+// withBulletins returns ready plus the bulletins that may be sent now. One-time keys, and after them arrivals and
+// departures, have the lowest priority: one is returned only if nothing else is ready, and no urgent message is
+// expected soon.
 func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]store.Notice, error) {
 	t := s.leading
 	now := attendance.MillisOf(s.cfg.Clock.Now())
@@ -87,8 +93,8 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 	return due[:min(len(due), 1)], nil
 }
 
-// isDue reports whether the time of a bulletin has come, and has not passed. After a restore at 07:10, the old server
-// may have reported the arrival of 07:00.
+// isDue reports whether a bulletin may be sent at the time now. A passage or an illness from before a restore is never
+// due: after a restore at 07:10, the old server may already have reported the arrival at 07:00.
 func (w *watcher) isDue(n store.Notice, now attendance.Millis) bool {
 	if isPassage(n) || isAboutIllness(n) {
 		return n.Due+passageWait <= now && now < n.Expires && n.Due > w.restored
@@ -96,8 +102,9 @@ func (w *watcher) isDue(n store.Notice, now attendance.Millis) bool {
 	return n.Due <= now
 }
 
-// expectsUrgent reports whether an attempt that begins now may be in the way of an absence or a retraction: from
-// 07:59:40, because the gateway may take until the cut-off, to 08:00:30, when the first absence is ready.
+// expectsUrgent reports whether an attempt that begins now could delay a message about an absence, or a retraction. For
+// a cut-off at 08:00, that is so from 07:59:40, because an attempt may take until the gateway's timeout, to about
+// 08:00:30, when the first absence is ready to be sent.
 func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	isNear := func(n store.Notice) bool {
 		isUrgent := n.Retracts || n.About == attendance.Absent

@@ -67,7 +67,7 @@ func Choose(ctx context.Context, c *access.Caller, keys items.Keys, arrivals boo
 			return errCannotStart
 		}
 
-		// The key names the version, so that two taps at once are one command.
+		// The idempotency key contains the fact's seq, so a double tap results in one change.
 		g.Choice = next
 		put := attendance.PutFact{ID: f.ID, Seq: f.Seq, Content: g}
 		if _, err := c.Change(ctx, fmt.Sprint("choose-", f.Seq), put); err != nil {
@@ -83,7 +83,7 @@ type Load struct {
 	All    int // the mobile numbers of all active pupils; one that two pupils share counts twice
 }
 
-// ReadLoad counts the numbers.
+// ReadLoad counts the phone numbers that are subscribed to arrival messages, and those that could be.
 func ReadLoad(tx *store.ReadTx) (l Load, err error) {
 	counted := make(map[uint64]bool)
 	for row := range tx.FactRows(attendance.GuardianFact, 0) {
@@ -103,7 +103,8 @@ func ReadLoad(tx *store.ReadTx) (l Load, err error) {
 	return l, nil
 }
 
-// MinutesFor returns about how long some messages take, rounded up. It allows the gateway a second for each.
+// MinutesFor estimates the minutes needed to send a number of messages, rounded up. It assumes that the gateway takes
+// one second per message, in addition to the pause.
 func (s Settings) MinutesFor(messages int) int {
 	return int((time.Duration(messages)*(s.MeanPause()+time.Second) + time.Minute - 1) / time.Minute)
 }

@@ -9,9 +9,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A pupil who knows the guardians' link could request leave in their name. So each request that is made through the
+// link is confirmed by a message to the guardians' phones. Only a phone that was sent the confirmation is spared the
+// message about the absence.
+
 const (
-	// maxConfirmations bounds the requests that are confirmed to one phone on one day. A further one waits for the next
-	// morning, and prevents no message until then.
+	// maxConfirmations is the maximum number of confirmations to one phone about one pupil in a day. A further request
+	// is confirmed the next morning, and until then does not suppress the message about an absence.
 	maxConfirmations = 3
 	// confirmApproved is how long after its approval a request is still confirmed. A request of Monday 22:00 that is
 	// approved at 22:30 is confirmed on Tuesday at 06:00.
@@ -59,13 +63,13 @@ func (v *view) announced(pupil uint64) (ids []uint64, err error) {
 	return ids, nil
 }
 
-// confirmation returns the confirmation of a request to a phone as it is now; zero for a new one after
-// maxConfirmations.
+// confirmation returns the current state of the confirmation of a request to a phone. It returns zero if a new
+// confirmation would exceed maxConfirmations.
 func (p plan) confirmation(request uint64, phone attendance.PhoneNumber) store.Notice {
 	today := 0
 	for _, n := range p.bulletinsTo(phone) {
 		switch {
-		case confirms(n, request) && n.State == attendance.NoticeSending: // Its leader has until the lease ends.
+		case confirms(n, request) && n.State == attendance.NoticeSending: // The attempt may run until its lease ends.
 			n.Due = n.At + lease
 			return afterAttempt(n, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
 		case confirms(n, request):
@@ -85,12 +89,12 @@ func confirms(n store.Notice, request uint64) bool {
 	return n.Topic == attendance.RequestTopic && n.Number == request
 }
 
-// isAskedFor reports whether a guardian's open request explains an attendance code to the phone of a key, or to any
-// phone if the key has none.
+// isAskedFor reports whether the message with a key is unnecessary, because a guardian has an open leave request that
+// explains the attendance code. If the key has no phone, it reports whether that holds for any phone.
 //
 // The pupil may know the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
-// for leave at 07:30 and the confirmation to the father fails, he gets the absence of 08:00. A request from before
-// attendance.BulletinLevel has no confirmation, and counts without one.
+// for leave at 07:30 and the confirmation to the father fails, he gets the absence message at 08:00. A request from
+// before attendance.BulletinLevel has no confirmation, and counts without one.
 func (p plan) isAskedFor(key attendance.NoticeKey) bool {
 	return slices.ContainsFunc(p.requests(key, true), func(f attendance.Fact) bool {
 		request, _ := f.Content.(attendance.Note)

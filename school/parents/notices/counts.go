@@ -4,6 +4,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// Whether a pupil's absence can be trusted depends on the rest of the class. If 20 of 30 pupils have no check-in, the
+// card reader has probably failed. This file summarises a class's attendance for the rules in hold.go.
+
 // classSession identifies one session of one class.
 type classSession struct {
 	class   uint64
@@ -103,8 +106,8 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	return s, nil
 }
 
-// count returns the number of pupils who are due by a time, and how many of them are missing or late. At 08:00 it
-// leaves out those who start at 13:00.
+// count returns the number of expected pupils whose session starts at or before by, and how many of them are missing or
+// late. For example, at 08:00 it leaves out the pupils who start at 13:00.
 func (t classCounts) count(by attendance.Millis) (due, away int) {
 	for _, s := range t.pupils {
 		if !s.isDue || s.starts > by {
@@ -129,7 +132,8 @@ func (t classCounts) hasCards() bool {
 	return attendance.ExceedsQuarter(n, len(t.pupils))
 }
 
-// hasCheckIn reports whether passes is true for the time of any pupil of the class. times has check-ins by pupil.
+// hasCheckIn reports whether any pupil of the class has a time in times for which passes returns true. times contains
+// check-in times by pupil.
 func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(attendance.Millis) bool) bool {
 	for pupil := range t.pupils {
 		if at, has := times[pupil]; has && passes(at) {
@@ -141,8 +145,8 @@ func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(
 
 // schoolDaysBefore returns the start of the day that lies a number of school days before a session.
 //
-// Two school days before a Monday that follows a free weekend, that is Thursday at 00:00. So a gate that was switched
-// off before a holiday still counts after the holiday.
+// For example, two school days before a Monday is Thursday at 00:00, if the weekend is free. Counting school days means
+// that a gate which was switched off for a holiday still counts as in use afterwards.
 func schoolDaysBefore(v *view, s classSession, number int) (attendance.Millis, error) {
 	days := attendance.DayRange{Since: s.day - maxHoliday, Until: s.day}
 	f, err := v.SiteFacts(days)

@@ -30,7 +30,8 @@ type attempt struct {
 	result      store.Notice
 }
 
-// deliver reserves a notice, makes one attempt unless its reason has ended, and records the result.
+// deliver sends one notice. It first reserves the notice by storing the state "sending", so that no other leader sends
+// it. It then makes one attempt if the message is still needed, and records the result.
 func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(running))
 	defer cancel()
@@ -159,8 +160,8 @@ func className(tx *store.ReadTx, id uint64) (string, error) {
 	return g.Name, err
 }
 
-// messageID returns the id of a message for the gateway, which depends only on the key. The id of the notice would not
-// do: after a restore, another notice may get the same id.
+// messageID returns the id of a message for the gateway, which depends only on the key. The id of the notice is
+// unsuitable: after a restore, another notice may get the same id.
 func messageID(k attendance.NoticeKey) string {
 	key := fmt.Appendf(nil, "%d %d %d %d %t %s", k.UserID, k.Day, k.Session, k.About, k.Retracts, k.Phone)
 	if k.IsBulletin() {
@@ -215,9 +216,9 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	return n
 }
 
-// hasUsedItsTries reports whether only a person may start another attempt. That is so after maxUnsure unclear
-// responses, and after one that the gateway has accepted without confirming a success: it may well have sent the
-// message.
+// hasUsedItsTries reports whether automatic retries must stop, so that only a person can start another attempt. They
+// stop after maxUnsure unclear responses. They also stop once the gateway has accepted the request without confirming
+// success, because it has then probably sent the message.
 func hasUsedItsTries(n store.Notice) bool {
 	return n.Unsure >= maxUnsure || gateway.Fault(n.Fault).IsAccepted()
 }

@@ -18,6 +18,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file serves the staff at the front desk and the homeroom teachers. It lists the notices, and applies a person's
+// decision to send a held or failed message, or to discard it.
+
 // State is the displayed state of a notice: the name of an attendance.NoticeState, or Held.
 type State string
 
@@ -37,8 +40,8 @@ type Item struct {
 	Pupil, Class, Guardian string // names; Guardian is empty if the number has been changed since
 }
 
-// asOf returns a notice as it is at a time. An open notice that expires at 14:00 is expired from then on, also if no
-// sender has stored that.
+// asOf returns a notice with its state at the time now. An open notice that expires at 14:00 is expired from then on,
+// even if the sender has not stored that yet.
 func asOf(n store.Notice, now attendance.Millis) store.Notice {
 	if n.State.IsOpen() && now >= n.Expires {
 		n.State = attendance.NoticeExpired
@@ -157,8 +160,8 @@ func AddNames(tx *store.ReadTx, items []Item) error {
 	return nil
 }
 
-// GatewayFault returns the error code that keeps messages waiting, or "" if the gateway has accepted a message since
-// that error.
+// GatewayFault returns the gateway's error code from the latest attempt among the items that are being retried. It
+// returns "" if there are none, or if the gateway has accepted a message since then.
 func GatewayFault(items []Item) (fault string) {
 	var latest attendance.Millis
 	for _, item := range items {

@@ -14,20 +14,25 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A gate is a device at which pupils check in: a kiosk, an attendance machine or a card reader. A gate that is offline
+// stores its check-ins and delivers them later, so a pupil who seems absent may be at school. This file determines
+// whether each gate has delivered all its check-ins up to a given time. A gate is "heard" when a node receives a
+// request from it.
+
 const (
 	// silentAfter is the time without a request after which a gate counts as silent. Kiosks call every 20 seconds, and
 	// machines every 10.
 	silentAfter = 2 * minute
 	// caughtUpAfter is how long a kiosk must show no backlog before its next request proves that it has none.
 	caughtUpAfter = 10 * second
-	// uploadPause is the same time for machines, which upload once a minute, and for readers.
+	// uploadPause is like caughtUpAfter, but for machines, which upload once a minute, and for card readers.
 	uploadPause = 75 * second
-	// heardDays is for how many school days after its last request a gate counts as in use.
+	// heardDays is the number of school days after its last request for which a gate counts as in use.
 	heardDays = 2
-	// usedDays is for how many school days after its last check-in there a class counts as using a gate. It covers a
-	// machine whose file is read in once a week.
+	// usedDays is the number of school days after a class's last check-in at a gate for which the class counts as using
+	// that gate. It is long enough for a machine whose file is imported once a week.
 	usedDays = 6
-	// maxHoliday bounds the search for those days.
+	// maxHoliday is the number of calendar days that are searched for those school days.
 	maxHoliday = 60
 
 	questionGates = "notices.gates"
@@ -157,8 +162,9 @@ func readBundle(v *view, machine uint64, known bundle) (b bundle, err error) {
 	return b, nil
 }
 
-// with returns the gate with the check-ins that the events show of it. If the node that heard its requests was removed,
-// no node remembers them. The gate's last check-in, or else the pairing of a kiosk, then counts as its last request.
+// with returns the gate with t, its check-ins according to the events. The times of requests are kept only in the
+// memory of the node that received them, and are lost if that node is removed. The gate's last check-in, or else the
+// pairing of a kiosk, then counts as its last request.
 func (g gate) with(t traffic) gate {
 	last := t.received
 	if g.heard == 0 && g.Scope == attendance.KioskScope && g.PairBy == 0 {
@@ -180,8 +186,8 @@ func (g gate) admits(tx *store.ReadTx, pupil attendance.User) bool {
 
 // isUsedBy reports whether a class uses the gate. hasHabits means that the class has used any gate on an earlier day.
 //
-// A recent check-in of the class proves it. Without one, a gate that is in use counts unless the earlier days show that
-// the class goes through other gates, and other people through this one.
+// A recent check-in by a pupil of the class proves it. Otherwise every gate that is in use counts, unless earlier days
+// show that the class uses other gates and that other people use this one.
 func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
 	isForOthers := hasHabits && len(g.Groups) == 0 && len(g.users) > 0 && g.first < t.dayBegins
 	isRecent := func(at attendance.Millis) bool { return at >= t.usedSince }
@@ -191,8 +197,9 @@ func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
 // doubts returns the reasons to doubt that the gate has delivered every check-in up to a due time.
 //
 // For the cut-off at 08:00, a kiosk must be heard at 08:00 or later, without a backlog. It may then be switched off. If
-// it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards. A machine may also
-// report by a file that is read in at 08:00 or later, and reaches into the session.
+// it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards. A machine also counts
+// as complete if a file from it was imported at 08:00 or later, and its newest check-in is from the session's opening
+// or later.
 func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 	switch {
 	case g.Scope == attendance.CheckInScope:

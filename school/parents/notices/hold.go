@@ -11,10 +11,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A pupil may seem absent only because a check-in has not reached the cluster yet, for example while the kiosk at the
+// entrance is offline. A message about that absence would alarm the parents for nothing. This file computes holds: the
+// reasons to delay a message until the doubt ends, or until a person decides to send it.
+
 // Reason is the reason why a message is held. The values appear in the API.
 type Reason string
 
-// The reasons to fear that a check-in is missing. They end when a teacher marks the pupil absent after the cut-off.
+// These reasons mean that a check-in may be missing. They end when their cause does, or when a teacher marks the pupil
+// absent after the cut-off.
 const (
 	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
 	NodeAway     Reason = "node_away"     // with Name
@@ -149,8 +154,9 @@ func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
 
 // clusterDoubts returns the reasons why the cluster may lack check-ins that were made up to a due time.
 //
-// A node that is away holds only the notices that no reservation has covered. If all queues were empty at 08:00:15 and
-// a node fails at 08:01, a notice of 08:00 passes, and a notice of 08:02 is held.
+// An unreachable node may have check-ins in its queue. It holds only the notices that became due after all queues were
+// last known to be empty. If they were empty at 08:00:15 and a node fails at 08:01, a notice that was due at 08:00 is
+// sent, and one that is due at 08:02 is held.
 func (in holdChecker) clusterDoubts(reasons incomplete.Reasons, due attendance.Millis) (holds []Hold) {
 	away := in.away
 	if due < in.watcher.drained {
@@ -180,7 +186,8 @@ func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due atten
 			continue
 		}
 
-		// A line that was bundled since the session opened may be an arrival with the time of a wrong clock.
+		// A machine's line that was set aside since the session opened may be an arrival that a wrong clock has
+		// misdated.
 		if max(g.bundled[pupil.ID], g.bundled[0]) >= t.opens {
 			holds = append(holds, Hold{Reason: Bundle, Name: g.Name})
 		}
@@ -214,9 +221,9 @@ func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	return nil
 }
 
-// IsInDoubt reports whether a pupil with A in a session may be at school all the same. That is so if the message is
-// held because a check-in may be missing, or was held for that until it expired. Gateway errors do not count. The
-// report is from [Sender.LeadersReport].
+// IsInDoubt reports whether a pupil who counts as absent in a session may nevertheless be at school. That is so if the
+// message is held because a check-in may be missing, or was held for that reason until it expired. Gateway errors do
+// not count. The report is from [Sender.LeadersReport].
 func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8, report *Report) (bool, error) {
 	v := newView(s.ReadTx, Settings{}, s.Now())
 	p, err := v.plan(pupil, day)

@@ -22,15 +22,18 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A key is a link that opens the guardians' pages once, on a phone that has no slip. A visitor may request one for
-// any number. The request waits in the leader's memory, and the leader looks the number up later. So neither the
-// response nor its time shows whether the school knows the number, and an unknown number leaves nothing in the log.
+// A key is a one-time link to the guardians' pages, for a guardian who has no printed slip. Any visitor may request
+// that a key be sent to any phone number. The request waits in the leader's memory, and the leader looks the number up
+// later. So neither the response nor its time shows whether the school knows the number, and an unknown number leaves
+// nothing in the log.
 const (
-	// keyLife is how long a key lasts after its attempt.
+	// keyLife is how long a key stays valid after the attempt to send it.
 	keyLife = 30 * minute
-	// keyWait is how long a request waits for that attempt. It outlasts the absences of a morning.
+	// keyWait is how long a request may wait for that attempt. It is longer than sending a morning's absence messages
+	// takes.
 	keyWait = 2 * hour
-	// keyPause joins the requests of an impatient guardian: the key of 07:00:05 also answers a request at 07:00:40.
+	// keyPause is the time in which repeated requests share one key: a key sent at 07:00:05 also answers a request at
+	// 07:00:40.
 	keyPause = minute
 
 	maxKeysOfNumber = 3   // in a day
@@ -41,7 +44,7 @@ const (
 	noKeysLeft  = "none left" // the leader's answer after maxKeysOfSchool
 )
 
-// The problems of a request for a key. None of them depends on the number.
+// These errors refuse a request for a key. None of them depends on the phone number.
 var (
 	ErrNoKeys     = problem.New(problem.CodeNotNow, "The school sends no links by message.")
 	ErrNoKeysLeft = problem.New(problem.Code(attendance.TooMany.String()), "The school has sent today's links.")
@@ -189,8 +192,8 @@ func (w *watcher) keysOn(day attendance.Day) (count int) {
 	return count
 }
 
-// keyFor returns the bulletin that answers a request for a number with some pupils; zero if none is due. A new one
-// belongs to the first of the pupils.
+// keyFor returns the bulletin that answers a request for a key to phone, or zero if no key is due. pupils are the
+// pupils whose guardians have that number. A new bulletin is stored under the first of them.
 func (v *view) keyFor(
 	phone attendance.PhoneNumber, requested attendance.Millis, pupils []uint64,
 ) (none store.Notice, err error) {
@@ -202,7 +205,7 @@ func (v *view) keyFor(
 		return none, err
 	}
 
-	n := last // One that waits has met an outage of the gateway.
+	n := last // If the last key is still waiting, the gateway was down. Send that key again.
 	if last.State != attendance.NoticeWaiting {
 		isAnswered := requested <= last.Due || (requested < last.Due+keyPause && last.State != attendance.NoticeUsed)
 		if isAnswered || today >= maxKeysOfNumber {
@@ -217,7 +220,8 @@ func (v *view) keyFor(
 	return n, nil
 }
 
-// lastKey returns the latest key to a number with some pupils, and how many it has had today.
+// lastKey returns the latest key for phone among the bulletins of the given pupils, and the number of keys for phone
+// today.
 func (v *view) lastKey(phone attendance.PhoneNumber, pupils []uint64) (last store.Notice, today uint64, err error) {
 	for _, pupil := range pupils {
 		all, err := v.Bulletins(pupil)
@@ -266,7 +270,8 @@ func PupilsByNumber(tx *store.ReadTx) (map[attendance.PhoneNumber][]uint64, erro
 	return pupils, nil
 }
 
-// keyMessage returns the message of a reserved key, or none if its number is gone.
+// keyMessage returns the message for a reserved key. The message is empty if the guardian's number was removed, or if
+// the school can no longer be reached from home.
 func (s *Sender) keyMessage(v *view, reserved store.Notice) (none gateway.Message, err error) {
 	way, err := home.Read(v.ReadTx, s.cfg.Hosting)
 	if err != nil {
@@ -288,8 +293,8 @@ func (s *Sender) keyMessage(v *view, reserved store.Notice) (none gateway.Messag
 	return v.settings.Message(gateway.GuardianKey, c), nil
 }
 
-// KeyCode returns the secret part of the link that a bulletin with a key has. It is derived from the secret of
-// sessions, so it is stored nowhere. It begins with the id of the bulletin and a hyphen.
+// KeyCode returns the secret part of the URL of the key n. It is derived from the session secret, so it need not be
+// stored. It begins with the id of n and a hyphen.
 func KeyCode(tx *store.ReadTx, n store.Notice) (string, error) {
 	secret, err := access.SessionSecret(tx)
 	if err != nil {

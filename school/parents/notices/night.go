@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The night, by the school's clock.
+// Messages normally wait between these times, by the school's clock.
 const (
 	nightFrom  attendance.Minute = 21 * 60
 	nightUntil attendance.Minute = 6 * 60
@@ -41,8 +41,8 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 //     This delays only the retractions about pupils whose records of that day would move, and those that were
 //     waiting at an upgrade.
 //
-// On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll call then seems to find the pupil who
-// was absent on Monday.
+// For example, a PC with a dead clock battery starts on Tuesday, but its clock shows Monday 15:20. Tuesday's roll call
+// is then stored for Monday, and would wrongly retract Monday's absence message.
 func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bool, error) {
 	if !n.Retracts || n.Session == 0 {
 		return false, nil

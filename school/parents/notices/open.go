@@ -15,12 +15,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// keptDays is how long an open item stays after its day. That outlasts the holidays between two semesters.
+// An open item is a pupil's session that staff must follow up, because the guardians have not been notified. For
+// example, the message has failed, or the school has no phone number. This file finds the open items that a caller may
+// see.
+
+// keptDays is the number of days for which an open item stays listed. It is longer than the holiday between two
+// semesters.
 const keptDays = 30
 
-// keptSince stores the seq after which a notice can stay an open item beyond its day. It is set when a sender first
-// changes a notice. Up to 0.3.0 no person could settle an expired message, so older notices would stay open for
-// keptDays.
+// keptSince stores a seq. Only a notice that changed after that seq can stay an open item beyond its own day. It is set
+// when a sender first changes a notice. It exists because up to release 0.3.0 an expired message could not be resolved,
+// so all such notices would otherwise appear as open items.
 var keptSince = items.Plain[uint64]("open_notices")
 
 // beginKeeping stores keptSince, unless it exists.
@@ -259,7 +264,8 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 		}
 	}
 
-	// The index has forgotten the settled days. No notice is about a day after the next one.
+	// The event may reopen a day that the index has dropped, so read the notices again. A notice is never about a day
+	// later than tomorrow.
 	decidedOn, _ := v.Params().Zone.Day(e.At)
 	days := effect.Days.Within(attendance.DayRange{Since: v.today - keptDays, Until: decidedOn + 2})
 	if effect.Everyone && effect.Letters {

@@ -10,12 +10,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file decides when the next message may be sent. WhatsApp blocks accounts that send too fast, and a failing
+// gateway needs time to recover. A response is "unclear" if it does not show whether the message was sent, as after a
+// timeout.
+
 const (
 	maxBackoff = 30 * time.Second
 	// maxRetractionPause bounds the pause before a retraction, which must be sent within a minute. A message at
 	// 08:20:14 delays the retraction of 08:20:00 until 08:20:44 at most.
 	maxRetractionPause = 30 * time.Second
-	// worksFor is how long a message that the gateway has taken shows that the gateway works.
+	// worksFor is how long the gateway is assumed to work after it has accepted a message.
 	worksFor = 10 * time.Minute
 	// unsureRest is the pause before a notice is retried after an unclear response, while the gateway works for other
 	// numbers.
@@ -51,8 +55,9 @@ type pace struct {
 
 // note records the result of an attempt in the count of the gateway's failures; failure is nil for a success.
 //
-// One unclear response may be caused by its phone number. It counts against the gateway if that is already failing. It
-// also counts if it is the first for its message, and the attempt before it was unclear for another number.
+// A single unclear response may be caused by the phone number rather than the gateway. It counts as a gateway failure
+// only if the gateway is already failing, or if it is the message's first unclear response and the previous attempt, to
+// another number, was also unclear.
 func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 	before := p.unclear
 	p.unclear = ""
@@ -126,8 +131,9 @@ func (p *pace) turnOf(n store.Notice) time.Time {
 
 // isRested reports whether a notice has waited long enough after its last failure.
 //
-// The three attempts with an unclear response should outlast a restart of the gateway, so they are made at 08:00:30,
-// 08:01:00 and 08:02:00. If the gateway works, they are ten seconds apart, and a person learns of the number sooner.
+// After unclear responses, the three attempts should span a restart of the gateway, so they are made at, for example,
+// 08:00:30, 08:01:00 and 08:02:00. If the gateway works for other numbers, they are ten seconds apart, so that staff
+// learn sooner that the number may be wrong.
 func (p *pace) isRested(n store.Notice, now time.Time) bool {
 	rest := backoff(int(n.Tries))
 	switch {

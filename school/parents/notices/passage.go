@@ -12,12 +12,13 @@ const (
 	// passageWait is the time in which a pupil can correct a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause
 	// no message. A bulletin about an illness waits as long.
 	passageWait = 30 * second
-	// passageLife is the age at which a passage is dropped: that of 06:50 at 07:20.
+	// passageLife is the age at which an unsent passage is dropped. An arrival at 06:50 is not reported after 07:20.
 	passageLife = 30 * minute
-	// minStay is the time at school without which a check-out is taken for a wrong button. It counts from the arrival,
-	// and not before the start. After an arrival at 06:50, a check-out is a departure from 07:10 on.
+	// minStay is how long a pupil must stay for a check-out to count as a departure, rather than a wrong button. It is
+	// measured from the arrival or the start of the session, whichever is later. After an arrival at 06:50 for a start
+	// at 07:00, a check-out is a departure from 07:10 on.
 	minStay = 10 * minute
-	// maxPassages bounds the passages that one phone is told of one day.
+	// maxPassages is the maximum number of passages that one phone is sent about one pupil's day.
 	maxPassages = 6
 )
 
@@ -81,7 +82,8 @@ func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
 	return n
 }
 
-// lastAttended returns the last session for which the pupil has arrived; 0 for none. A teacher's A overrules a card.
+// lastAttended returns the last session for which the pupil has arrived; 0 for none. A session with the code Absent
+// does not count, even if it has a check-in.
 func (l letters) lastAttended() (session uint8) {
 	for i := range l.hours {
 		if m := l.Marks[i]; m.ArrivedAt != 0 && m.Code != attendance.Absent {
@@ -124,7 +126,8 @@ func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (at
 	return 0, 0
 }
 
-// hasStayed reports whether the pupil has come for the session before another one, and has not left in between.
+// hasStayed reports whether the pupil came for the previous session, and has not left before arriving for the given
+// session.
 func (l letters) hasStayed(session uint8) bool {
 	if session == 1 {
 		return false
@@ -133,8 +136,9 @@ func (l letters) hasStayed(session uint8) bool {
 	return before.ArrivedAt != 0 && (before.LeftAt == 0 || before.LeftAt > l.mark(session).ArrivedAt)
 }
 
-// isToldOtherwise reports whether another message names the arrival for the session of a key, or will name it: that
-// about a lateness, or the retraction of the absence of 08:00 after an arrival at 08:20.
+// isToldOtherwise reports whether another message has reported the arrival for the session of a key, or will report it.
+// That can be a message about lateness, or a retraction, as when an absence was reported at 08:00 and the pupil arrives
+// at 08:20.
 func (p plan) isToldOtherwise(key attendance.NoticeKey) bool {
 	late := attendance.NoticeKey{
 		UserID: p.user.ID, Day: p.day, Session: key.Session, About: attendance.Late, Phone: key.Phone,

@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file decides which messages a pupil's guardians need for one day. A plan compares the pupil's attendance codes
+// with the stored notices, and returns the notices to create or change. For example, a pupil who is absent at 08:00
+// needs a notice for each phone. If the pupil arrives at 08:20, an unsent notice is withdrawn, and a sent one needs a
+// retraction: a second message that corrects it.
+
 const (
 	second attendance.Millis = 1_000
 	minute                   = 60 * second
@@ -118,8 +123,8 @@ func (l letters) mark(session uint8) attendance.Mark {
 	return attendance.Mark{}
 }
 
-// atSchool returns the attendance codes as they would be without the remote check-ins. Only their times may be
-// reported.
+// atSchool returns l as it would be without the remote check-ins. A message may state only the times of check-ins that
+// were made at school.
 func (l letters) atSchool() letters {
 	if len(l.facts.RemoteCheckIns()) > 0 {
 		l.facts = l.facts.WithoutRemote(attendance.In, attendance.Out)
@@ -330,10 +335,10 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 	if p.code(key.Session) == key.About { // The message is still right.
 		return false
 	}
-	if p.isUnknown(key.Session) && p.now > p.closes(key.Session) { // Days later, "we do not know" helps no one.
+	if p.isUnknown(key.Session) && p.now > p.closes(key.Session) { // It is too late for "we do not know" to help.
 		return false
 	}
-	if p.isUnknownAfterRestore(key.Session) { // A restore is no news about the pupil.
+	if p.isUnknownAfterRestore(key.Session) { // Lost data is not new information about the pupil.
 		return false
 	}
 
@@ -344,7 +349,8 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 	return original.MayHaveArrived() && !p.stands(original)
 }
 
-// closes returns the time after which a session takes no check-out: 18:00.
+// closes returns the time after which a session accepts no more check-outs, such as 18:00 for a session that ends at
+// 14:00.
 func (l letters) closes(session uint8) attendance.Millis {
 	h := l.hours[session-1]
 	return l.at(h.End + h.Closes)
@@ -430,8 +436,8 @@ func (p plan) revised(n store.Notice) store.Notice {
 	if isLeased || n.State == attendance.NoticeSent || n.State.IsDecided() {
 		return n
 	}
-	// A release that the backup has does not count in the restored school. After that release, the old server may have
-	// sent the message, or seen the pupil arrive.
+	// A person's decision to send (Released) is void if it comes from a restored backup. After that decision, the old
+	// server may have sent the message, or seen the pupil arrive.
 	if n.State.IsOpen() && n.Seq < p.confirmed {
 		n.Released = false
 	}
@@ -464,8 +470,8 @@ func (p plan) revised(n store.Notice) store.Notice {
 // aroseTooLate reports whether a pupil became absent only after the message about it would have expired. Its notice is
 // then stored and expires at once, so that the pages show an open item.
 //
-// A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05. Or a
-// teacher enters Monday's roll call on Thursday.
+// For example, a teacher enters Monday's roll call on Thursday. Or a pupil seems to have stayed for the session from
+// 13:00 to 16:00, until a gate delivers a check-out from 12:05 at 19:00.
 func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn
@@ -473,14 +479,15 @@ func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	return key.About == attendance.Absent && !key.Retracts && !isKnown && p.lastChange(key.Session) >= p.expires(key)
 }
 
-// opened returns a notice in the state waiting, with its due time. An earlier release does not carry over.
+// opened returns n as a newly opened notice, with its due time. Its state is waiting, or failed if it has used up its
+// automatic attempts. A person's earlier decision to send it (Released) is cleared.
 //
 // A notice is due when its attendance code arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00,
 // and is sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a
 // person.
 func (p plan) opened(n store.Notice) store.Notice {
 	n.State, n.Released = attendance.NoticeFailed, false
-	if !hasUsedItsTries(n) { // A reason that ends and returns brings no further tries.
+	if !hasUsedItsTries(n) { // Reopening a notice does not grant more attempts.
 		n.State, n.Fault = attendance.NoticeWaiting, ""
 	}
 

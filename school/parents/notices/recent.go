@@ -48,8 +48,9 @@ func (ts recentChanges) forget(before attendance.Millis) {
 
 // lastChange returns the time of the last recent event that may have changed a session's attendance code; 0 for none.
 //
-// Such an event is about the time from the day's first opening to the end of the session. A check-out of 10:00 can make
-// a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the morning, nor can a note for tomorrow.
+// An event counts if it concerns any time from the opening of the day's first session to the end of this session. A
+// check-out of 10:00 can make a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the morning, nor
+// can a note for tomorrow.
 func (p plan) lastChange(session uint8) attendance.Millis {
 	first := p.hours[0]
 	from, until := p.at(first.Start+first.Opens), p.at(p.hours[session-1].End)

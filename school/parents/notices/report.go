@@ -19,7 +19,7 @@ type Report struct {
 	IsFailing bool // messages wait, and the last attempt has failed because of the gateway
 	Held      []Batch
 	Settling  []uint64 // the notices that wait for the next request of a gate
-	// Counts has the open notices by their state for people.
+	// Counts contains the number of open notices in each displayed state.
 	Counts map[State]int
 }
 
@@ -54,7 +54,8 @@ func newReport(open []store.Notice, holds map[uint64][]Hold, isFailing bool) *Re
 // Report returns this node's report, which is read only; nil unless it leads.
 func (s *Sender) Report() *Report { return s.report.Load() }
 
-// LeadersReport asks the leader. It returns nil if that is unknown, does not answer or has no report yet.
+// LeadersReport returns the leader's report. It returns nil if the leader is unknown, does not answer or has no report
+// yet.
 func (s *Sender) LeadersReport(ctx context.Context) (r *Report) {
 	if s.cfg.Node.Status().Leader == s.cfg.Node.Name() {
 		return s.Report()

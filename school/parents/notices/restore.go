@@ -7,12 +7,14 @@ func (p plan) isUnknownAfterRestore(session uint8) bool {
 	return p.isUnknown(session) && p.lost.Overlap(p.facts.Absence(p.day, session).Session.Arrivals(p.facts.Zone))
 }
 
-// mayRepeatRetraction reports whether the server may have sent a retraction before a restore: the pupil's arrival or
-// the latest observation is from a lost interval, and the message is from before the end of that interval. A note or a
-// correction may have been entered a second time, so it counts as from that interval.
+// mayRepeatRetraction reports whether the old server may already have sent a retraction, in an interval whose data a
+// restore has lost. That is so if the pupil's arrival or latest observation lies in such an interval, and the original
+// message precedes the interval's end. A note or a correction may have been entered again after the restore, so it
+// always counts as lying in the interval.
 //
-// An absence is reported at 08:00, the backup is of 08:10, and the pupil arrives at 08:20. The kiosk resends that card
-// after the restore at 09:00. The state does not show whether the old server still ran at 08:20.
+// For example, an absence is reported at 08:00, a backup is made at 08:10, and the pupil arrives at 08:20. After a
+// restore at 09:00, the kiosk resends that check-in. The state does not show whether the old server was still running
+// at 08:20.
 func (p plan) mayRepeatRetraction(key attendance.NoticeKey) bool {
 	m := p.mark(key.Session)
 	isEntered := m.Flags&attendance.Corrected != 0 || (attendance.Sick <= m.Code && m.Code <= attendance.OnDuty)

@@ -26,11 +26,11 @@ import (
 
 const (
 	tick = 2 * time.Second
-	// grace is the wait after the creation of a notice, after the end of a hold and after an election. During it,
-	// check-ins that were on their way arrive, and a gate that is back shows its backlog. An absence of 08:00 is sent
-	// from 08:00:30 on. If it is held until 08:03, it is sent from 08:03:30 on.
+	// grace is how long a message waits after its notice is created, after its last hold ends, and after an election.
+	// During that time, check-ins in transit arrive, and a gate that has reconnected reports its backlog. An absence at
+	// 08:00 is sent from 08:00:30 on. If it is held until 08:03, it is sent from 08:03:30 on.
 	grace = 30 * time.Second
-	// undoTime is the wait of a retraction. A teacher who corrects the wrong pupil at 08:20:00 can undo that until
+	// undoTime is how long a retraction waits. A teacher who corrects the wrong pupil at 08:20:00 can undo that until
 	// 08:20:15, and the guardian gets no retraction.
 	undoTime = 15 * time.Second
 )
@@ -265,14 +265,14 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 		if len(holds[n.ID]) > 0 || lastHeld[n.ID].IsZero() {
 			lastHeld[n.ID] = now
 		}
-		calm := min(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID]))
-		isCalm := !canBeHeld(n.Notice) || calm >= grace
+		waited := min(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID]))
+		hasWaited := !canBeHeld(n.Notice) || waited >= grace
 		// A retraction waits from its due time, so an election does not restart the wait. If this node's clock is
 		// behind that time, the wait counts from when the node first saw the retraction.
 		if n.Retracts {
-			isCalm = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
+			hasWaited = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
 		}
-		if n.State == attendance.NoticeWaiting && len(holds[n.ID]) == 0 && isCalm && t.isRested(n, now) {
+		if n.State == attendance.NoticeWaiting && len(holds[n.ID]) == 0 && hasWaited && t.isRested(n, now) {
 			ready = append(ready, n)
 		}
 	}

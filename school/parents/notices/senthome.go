@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file informs guardians that their child was sent home ill. If the entry was a mistake and is withdrawn, a second
+// message with the topic StayedTopic retracts the first. "Illness" in the names here covers both messages.
+
 const (
 	// maxSentHome bounds the bulletins to one phone about the illness of one day: two entries, each with a retraction.
 	maxSentHome = 4
@@ -91,7 +94,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	}
 
 	switch {
-	case next.Topic == last.Topic && last.State == attendance.NoticeSending: // Its leader has until the lease ends.
+	case next.Topic == last.Topic && last.State == attendance.NoticeSending: // The attempt may still be running.
 		last.Due = last.At + lease
 		return afterAttempt(last, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
 	case next.Topic == last.Topic:
@@ -108,8 +111,8 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	return next
 }
 
-// isByGuardian reports whether a guardian has asked for the leave. The mother reports her child sick from 10:00, and
-// the desk sends the child home when she comes at 10:15.
+// isByGuardian reports whether a guardian has asked for the leave, and so needs no message. For example, the mother
+// reports her child sick from 10:00, and the front desk sends the child home when she arrives at 10:15.
 func (l letters) isByGuardian(home attendance.Illness) bool {
 	return home.ByGuardian || slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)

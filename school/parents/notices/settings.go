@@ -131,9 +131,9 @@ func ReadSettings(in *input.Body) (Settings, error) {
 	return s, in.Done()
 }
 
-// SetSettings stores the settings. An empty token keeps the stored one only for the same request: another URL, header
-// or body could put it into a message, or send it where the caller can read it.
-// A changed request also discards the confirmed shape of the gateway's answers.
+// SetSettings stores the settings. An empty token keeps the stored token only if the gateway's URL, headers and body
+// are unchanged. Otherwise the caller could learn the token, by sending it to another server or putting it into a
+// message. Such a change also discards the response shape that [ConfirmTrial] has stored.
 func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
 	old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
 	if err != nil && !errors.Is(err, items.ErrSealed) {

@@ -61,12 +61,13 @@ type ContactStatus struct {
 	Status       Status
 	Pupil, Class string // names
 	GroupID      uint64
-	IsReadOnly   bool // the caller may see it but not act on it, as the principal
+	IsReadOnly   bool // the caller, such as the principal, may see it but not act on it
 
 	// ToldAt is when the gateway took a message about the absence, or a person told the parents; 0 for neither. It may
 	// be set in an open item: the father's message left at 08:05, and the mother's number is wrong.
 	ToldAt attendance.Millis
-	// IsOnlyAccepted reports that ToldAt is the time of a message, and that the present gateway is the Cloud API.
+	// IsOnlyAccepted reports that ToldAt is the time of a message, and that the current gateway is the WhatsApp Cloud
+	// API. Its response shows only that it has accepted a message, not that the message was delivered.
 	IsOnlyAccepted bool
 	// Unsent are the messages that the attendance code requires and that are not sent yet. The most urgent one is
 	// first.
@@ -234,8 +235,8 @@ func (p plan) unsent(session uint8) (all []store.Notice) {
 // lastTold returns the outcome of the last message or decision about an absence, and when the guardians were told of
 // it. Numbers that were removed since do not count. The status is empty if nothing was sent or decided.
 //
-// The absence is sent at 08:00:30. The teacher taps S by mistake at 08:10, and undoes that at 08:11. The retraction has
-// been sent by then, so the status is StatusRetracted until a person decides.
+// The absence is sent at 08:00:30. The teacher marks the pupil sick by mistake at 08:10, and undoes that at 08:11. The
+// retraction has been sent by then, so the status is StatusRetracted until a person decides.
 func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
 	var decided, right, wrong store.Notice
 	keepLater := func(kept *store.Notice, n store.Notice) {

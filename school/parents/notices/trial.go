@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A trial is a test message that checks the gateway's settings. Gateways signal success in different ways, and some
+// respond with status 200 even if they fail. So an administrator confirms that the trial has arrived, and the shape of
+// its response then identifies a success.
+
 var (
 	errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
 	errOldTrial  = problem.New(problem.CodeNotNow, "The gateway has changed since the trial. Send another one.")

@@ -36,7 +36,8 @@ func (u *usage) follow(v *view) error {
 	})
 }
 
-// rewind forgets everything, and returns the seq after which the events cover today and usedDays days with check-ins.
+// rewind resets u, and returns the seq after which the events must be read again. Those events cover today and the last
+// usedDays days that had check-ins.
 func (u *usage) rewind(v *view) (seq uint64, err error) {
 	m, days := v.Meta(), make(map[attendance.Day]bool)
 	for seq = m.Seq; seq >= m.FirstSeq; seq-- {
@@ -62,7 +63,8 @@ func (u *usage) rewind(v *view) (seq uint64, err error) {
 
 // note records an event.
 //
-// A line of a file does not name its machine. It follows the audit event of that file, and has the same sender.
+// A check-in that was imported from a machine's file does not identify the machine. It is attributed through the audit
+// event of the upload, which precedes it and has the same principal.
 func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 	switch d := e.Detail.(type) {
 	case attendance.AuditNote:
@@ -90,7 +92,8 @@ func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 	return nil
 }
 
-// noteFile records the beginning of a file. If its machine has been renamed since, the file may be that of any.
+// noteFile records that the import of a machine's file has begun. The audit event contains only the machine's name. If
+// no machine has that name any more, the file's check-ins are attributed to all machines.
 func (u *usage) noteFile(tx *store.ReadTx, e attendance.Event, name string) error {
 	var all, named []uint64
 	for id := uint64(1); id < tx.Meta().NextToken; id++ {

@@ -62,8 +62,8 @@ func (w *watcher) follow(v *view) error {
 
 // rewind forgets everything, and returns the seq after which the watcher must read the events again.
 //
-// Those are the events of lookBack, and one more. The event of a restore has the time of its backup: after a restore on
-// Monday at 06:30 from Friday's backup, the newest event from before lookBack is that of the restore.
+// It reads the events within lookBack, and one older event, which may be a restore. A restore's event carries the time
+// of its backup: if Friday's backup is restored on Monday at 06:30, the event is dated Friday.
 func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	m := v.Meta()
 	seq = m.Seq
@@ -99,7 +99,8 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 		clear(w.counts)
 	}
 
-	// A clock that is far ahead may have dated a restore. If the next event is of 03:05, the restore was no later.
+	// A clock that was far ahead may have dated the restore in the future. The restore cannot be later than the next
+	// event, so use that event's time.
 	if w.restored > v.now && e.At != w.notedAt && e.At <= v.now {
 		w.restored = e.At
 	}
@@ -130,8 +131,9 @@ func isDelayed(decided attendance.Millis, tap attendance.Tap) bool {
 
 // noteClassmates marks the pupils for whom a check-in may decide whether the gate has worked.
 //
-// A delayed one concerns the whole class: if a kiosk delivers its cards of 06:50 at 09:20, the absences are due at
-// 09:20. Any other concerns only the unknown absences, such as a card of 07:59:59 that is decided at 08:00:01.
+// A delayed check-in affects the whole class: if a kiosk delivers its check-ins from 06:50 at 09:20, the absences
+// become due at 09:20. Any other check-in, such as one from 07:59:59 that is stored at 08:00:01, affects only the
+// classmates whose absence is unknown.
 func (w *watcher) noteClassmates(v *view, at attendance.Millis, tap attendance.Tap) error {
 	days := tap.Day.Only().Widen(1).Within(window(v.today))
 	if days.IsEmpty() || (len(w.unknown) == 0 && !isDelayed(at, tap)) {
@@ -234,7 +236,8 @@ func (w *watcher) provesDrained(n attendance.Notice) bool {
 	if w.stated[pupilDay{n.Day, n.UserID}] { // An absence that a teacher has confirmed waits for no queue.
 		return false
 	}
-	// If the queues were empty at 08:00:15, another notice of 08:00 may be reserved at 08:03 while a node is away.
+	// A notice that was due before w.drained proves nothing new, because it ignores unreachable nodes. If the queues
+	// were empty at 08:00:15, a notice from 08:00 may be reserved at 08:03 while a node is down.
 	return n.Due >= w.drained
 }
 
