@@ -5,7 +5,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// admitToken sets the API token for the events of the command, and returns the reason to refuse the command.
+// admitToken returns the reason to refuse a command that was sent with an API token, or NoReason. It also sets a.via,
+// so that the command's events identify the token.
 func (a *applier) admitToken() (attendance.Reason, error) {
 	if a.APIToken == 0 {
 		return attendance.NoReason, nil
@@ -14,12 +15,13 @@ func (a *applier) admitToken() (attendance.Reason, error) {
 	if err != nil {
 		return attendance.NoReason, err
 	}
-	own := ok && t.Scope == attendance.APIScope && a.sentBy(t.Owner) // after a restore the id may be another token's
+	// The owner must match, because after a restore the id may belong to another token.
+	own := ok && t.Scope == attendance.APIScope && a.sentBy(t.Owner)
 	if own {
 		a.via = attendance.Via{ID: t.ID, Name: t.Name}
 	}
 
-	if a.Body.Op() == attendance.OpCheckIn { // it may have waited in an outbox, and must not be lost
+	if a.Body.Op() == attendance.OpCheckIn { // It may have been queued before the revocation.
 		return attendance.NoReason, nil
 	}
 	if !own || t.Revoked {
@@ -70,7 +72,7 @@ func (a *applier) needsSession() (bool, error) {
 	return a.includesAdmin(user)
 }
 
-// includesAdmin reports whether one of some users is an administrator, also a deactivated one.
+// includesAdmin reports whether any of the users is an administrator, whether active or not.
 func (a *applier) includesAdmin(users ...uint64) (bool, error) {
 	for _, id := range users {
 		u, _, err := a.user(id)
@@ -96,8 +98,8 @@ func endsAPITokens(old, u attendance.User) bool {
 	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SessionEpoch != old.SessionEpoch)
 }
 
-// revokeAPITokens revokes the valid API tokens of an owner, or of all owners (0). Their events have no idempotency
-// key, and come before the command's own.
+// revokeAPITokens revokes the valid API tokens of an owner, or of all owners if owner is 0. The revocation events have
+// no idempotency key, and precede the command's decision event.
 func (a *applier) revokeAPITokens(owner uint64) error {
 	for after := uint64(0); ; {
 		page, err := a.Tokens(after, store.MaxPage)

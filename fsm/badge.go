@@ -6,10 +6,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// maxPerCommand bounds the check-ins that one command accepts for new badges. Further ones wait for a person.
-const maxPerCommand = 16
+// A badge is what a device reads to identify a person: a card, a barcode or a PIN. A check-in with a badge that no user
+// holds waits for a review. This file accepts such check-ins when the badge is assigned. For example, a pupil scans a
+// new card at 06:50, and the office assigns the card to her at 09:00. She then counts as arrived at 06:50.
 
-// acceptBadges accepts today's check-ins of the badges that a change has set.
+// maxAcceptedPerCommand limits the check-ins that one call of acceptBadges accepts. The rest need a manual review.
+const maxAcceptedPerCommand = 16
+
+// acceptBadges accepts today's waiting check-ins with the badges that u has and old, its previous version, lacks. It
+// accepts nothing for users who assign a badge to themselves.
 func (a *applier) acceptBadges(u, old attendance.User) error {
 	if !u.Active || a.sentBy(u.ID) {
 		return nil
@@ -21,7 +26,7 @@ func (a *applier) acceptBadges(u, old attendance.User) error {
 		}
 		for _, id.Value = range a.spellings(id) {
 			for _, seq := range a.UnknownBadges(a.today(), id) {
-				if len(reviews) == maxPerCommand {
+				if len(reviews) == maxAcceptedPerCommand {
 					break
 				}
 				reviews = append(reviews, seq)
@@ -37,7 +42,9 @@ func (a *applier) acceptBadges(u, old attendance.User) error {
 	return nil
 }
 
-// spellings returns the values under which devices may have sent a user's badge, and which mean no other user.
+// spellings returns the values that a device may have sent for a badge. A machine may send the PIN 7 as 007, so a PIN
+// has one spelling for each number of leading zeros. If another user's PIN differs only by such zeros, only the exact
+// value counts.
 func (a *applier) spellings(id attendance.Identifier) []string {
 	if id.Kind != attendance.MachinePIN || a.level < attendance.MemoryLevel || len(a.PINHolders(id.Value)) > 1 {
 		return []string{id.Value}
@@ -53,7 +60,7 @@ func (a *applier) userOf(b attendance.CheckIn) (uint64, error) {
 	return a.HolderIDFor(a.level, b.Badge)
 }
 
-// acceptIfServed accepts the review of an unknown badge, if the device that has read it serves the user.
+// acceptIfServed accepts the waiting check-in seq, provided that the device that read the badge serves the user.
 func (a *applier) acceptIfServed(seq, user uint64) error {
 	e, err := a.Event(seq)
 	if err != nil {
@@ -67,7 +74,8 @@ func (a *applier) acceptIfServed(seq, user uint64) error {
 	return err
 }
 
-// serves reports whether a device may check a user in. For a badge, only the state machine knows the user.
+// serves reports whether a device may check a user in: it is limited to no groups, or to a group of that user. The
+// receiving node cannot check this for a badge, because the badge's holder is determined only at the decision.
 func (a *applier) serves(device, user uint64) (bool, error) {
 	token, ok, err := found(a.Token(device))
 	if err != nil {

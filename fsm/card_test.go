@@ -174,7 +174,7 @@ func TestCardOutsideTheGroupsOfTheDeviceIsAReviewOfItsHolder(t *testing.T) {
 
 func TestLinkingDecidesABoundedNumberOfCheckIns(t *testing.T) {
 	c := newGate(t)
-	for range maxPerCommand + 2 {
+	for range maxAcceptedPerCommand + 2 {
 		c.readCard(1, "", aCard)
 	}
 	c.done(identify(2, attendance.Card, aCard))

@@ -6,6 +6,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file decides check-ins. The event of a decision contains an attendance.Tap, and an accepted check-in is an
+// attendance record. A check-in that a person must decide opens a review. A claim is a check-in that a user's phone
+// made offline, so that only the phone vouches for its time. The field Tap.Claim is unrelated: it is the time at which
+// a node received the check-in.
+
 // checkIn decides a check-in and stores the decision as an event. A rejection is an outcome; an error comes from the
 // database and aborts the transaction.
 //
@@ -42,13 +47,13 @@ func (a *applier) checkIn(in attendance.CheckIn) (attendance.Outcome, error) {
 		return attendance.Outcome{}, err
 	}
 	if tap.Reason == attendance.TooOld {
-		return outcome, nil // The reviewer can correct its time.
+		return outcome, nil // No time correction is offered, because the reviewer can set the time.
 	}
 	return outcome, a.offerIfByOldClock(tap, outcome.Seq)
 }
 
-// isExpiredClaim reports whether tap is an offline claim that reached a node too late. A claim is a check-in whose
-// time is supported only by the user's phone.
+// isExpiredClaim reports whether tap is a claim that reached a node too late. Time that a restore has lost does not
+// count towards its age.
 func (a *applier) isExpiredClaim(tap attendance.Tap, session attendance.Span) bool {
 	if !tap.IsClaim() || a.level < attendance.ClaimLevel {
 		return false
@@ -249,12 +254,13 @@ func (a *applier) timeLimits() attendance.Params {
 }
 
 // floor returns the time below which the history is incomplete: accepted check-ins may have been deleted, or their
-// idempotency keys may have expired, so a retry could be accepted twice. Params.Deferral normally sends a check-in to
-// review long before that. The floor matters after that parameter was raised.
+// idempotency keys may have expired, so a retry could be accepted twice. A check-in that is older than Params.Deferral
+// goes to review anyway, so the floor matters only after that parameter was raised.
 func (a *applier) floor() attendance.Millis {
 	m := a.Meta()
 	expired := m.KeyFloor - m.SetBack
-	// A backup from below LostTimeLevel expires keys into its lost interval, in which the state has none to lose.
+	// After a backup from below LostTimeLevel is restored, KeyFloor may lie inside the lost interval. The state has no
+	// keys from that interval, so the history is complete from the interval's start.
 	expired -= a.lost.Extend(0, expired)
 	return max(m.Floor, expired+1-a.Params().Window)
 }

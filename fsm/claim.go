@@ -6,13 +6,20 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// claim opens the review of a claim, unless its session has an open one of that kind that it does not replace.
+// A claim is a check-in that a user's phone made offline, and delivered later. Only the phone vouches for its time, so
+// a person must review it. To keep the reviews few, a user has at most one open claim for the arrival and one for the
+// departure in each session of the school day. For example, a pupil claims an arrival at 06:50 and another at 07:30.
+// The first opens a review, and the second is rejected.
+
+// claim decides a claim. It opens a review if the session has no open claim of the same kind. Otherwise, the new claim
+// replaces the open one, counts as an ordinary check-in, or is rejected.
 func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance.Outcome, error) {
 	w := a.Params().Window
-	if tap.At < session.From-w || tap.At >= session.Until+w { // none, or from a node with a wrong clock
+	// The command names no session, or a node with a wrong clock has chosen the wrong session.
+	if tap.At < session.From-w || tap.At >= session.Until+w {
 		return a.claimOfDay(tap)
 	}
-	// As with records, two claims less than Params.Window apart are one.
+	// As in the duplicate rule, claims less than Params.Window apart conflict, even across the session's bounds.
 	open, err := a.Claims(tap.UserID, min(session.From, tap.At-w+1), max(session.Until, tap.At+w))
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -28,10 +35,11 @@ func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance
 		// The last departure counts.
 		return a.replaceClaim(old, tap)
 	case tap.Kind == attendance.In && tap.At < old.At && tap.Claim < old.Delivered:
-		// The other claim has overtaken this one in a queue.
+		// This arrival is earlier, and was received first, but it waited in a queue while the open claim was decided.
 		return a.replaceClaim(old, tap)
 	case received-tap.At < w:
-		// It counts like a check-in with a signal, so it stays if a person rejects the other claim.
+		// The claim arrived almost at once, so it counts as an online check-in at its time of receipt. The record then
+		// remains even if a reviewer rejects the open claim.
 		day, minute := a.Params().Zone.Day(received)
 		tap.At, tap.Day, tap.Minute = received, day, uint16(minute)
 		tap.Reason = attendance.NoReason
@@ -41,7 +49,7 @@ func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance
 	return a.decide(attendance.TapRejected, tap)
 }
 
-// receipt returns when a node received a check-in, but at most the clock.
+// receipt returns when a node received a check-in, capped at the replicated clock.
 func (a *applier) receipt(tap attendance.Tap) attendance.Millis {
 	return min(tap.Claim, a.Meta().Clock)
 }
@@ -58,8 +66,8 @@ func (a *applier) replaceClaim(old attendance.Claim, tap attendance.Tap) (attend
 	return out, err
 }
 
-// claimOfDay decides a claim that names no session, as all do below attendance.ClaimLevel. Its limits apply to the
-// whole day.
+// claimOfDay opens the review of a claim without a session. All claims below attendance.ClaimLevel lack one. If the
+// user already has attendance.MaxClaims open claims on that day, the review gets the reason TooMany.
 func (a *applier) claimOfDay(tap attendance.Tap) (attendance.Outcome, error) {
 	zone := a.Params().Zone
 	open, err := a.Claims(tap.UserID, zone.StartFor(a.level, tap.Day), zone.StartFor(a.level, tap.Day+1))

@@ -8,10 +8,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A membership is stored as a set of days, which may lie in the future. Permission checks instead read the current
+// member lists, which are the memberships "in effect". This file updates those lists when the day changes. For example,
+// a pupil who is planned to join class 8A on 15 July is added to its list when that day begins.
+
 // today returns the local day of the replicated clock.
 func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }
 
-// beginDay puts the memberships of today into effect, unless they are already.
+// beginDay puts today's memberships into effect, unless that is already done. The first call from
+// attendance.PeopleLevel on instead converts the member lists to sets of days.
 func (a *applier) beginDay() error {
 	today := a.today()
 	last, dated := a.Day()
@@ -45,7 +50,8 @@ func (a *applier) beginDay() error {
 	return a.SetDay(today)
 }
 
-// rewritePeriods sets the day, and stores all memberships and promotions with the days that move returns.
+// rewritePeriods makes today the stored current day. It then stores all memberships and promotions again, with each
+// date d replaced by move(d).
 func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error {
 	groups, errGroups := a.AllGroups()
 	archived, err := a.ArchivedGroups()
@@ -72,7 +78,7 @@ func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error
 	return a.movePromotions(move, func(attendance.Promotion) bool { return true })
 }
 
-// moveDays returns periods with the days that move returns.
+// moveDays returns the ranges of all, with each bound d replaced by move(d).
 func moveDays(all attendance.DaySet, move func(attendance.Day) attendance.Day) (moved attendance.DaySet) {
 	for _, p := range all {
 		moved = moved.With(attendance.DayRange{Since: move(p.Since), Until: move(p.Until)})
@@ -80,7 +86,7 @@ func moveDays(all attendance.DaySet, move func(attendance.Day) attendance.Day) (
 	return moved
 }
 
-// movePromotions stores the chosen promotions with the days that move returns.
+// movePromotions replaces the day d of each chosen promotion by move(d).
 func (a *applier) movePromotions(
 	move func(attendance.Day) attendance.Day, chosen func(attendance.Promotion) bool,
 ) error {

@@ -7,6 +7,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// putFact creates or updates a fact. A fact is an entered input of attendance, such as a schedule, a leave note or a
+// roll call. Its subject is the user whom it is about, or 0.
 func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	switch c := b.Content.(type) {
 	case attendance.RollCall:
@@ -47,7 +49,7 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	return a.saveFact(typ, f)
 }
 
-// putClosing stores the next revision of a group's month.
+// putClosing stores the next revision of a closing, which is a group's finalized monthly report.
 func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 	_, ok, err := found(a.AnyGroup(x.GroupID))
 	if err != nil {
@@ -114,7 +116,8 @@ func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attenda
 	return a.decide(typ, f)
 }
 
-// changeableFact returns a stored fact, or the reason to refuse every change.
+// changeableFact returns a stored fact, or the reason why the sender may not change it. seq is the version that the
+// sender expects to replace.
 func (a *applier) changeableFact(kind attendance.FactKind, id, seq uint64) (attendance.Fact, attendance.Reason, error) {
 	f, ok, err := found(a.Fact(kind, id))
 	if err != nil {
@@ -163,7 +166,8 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 		}
 	}
 	for _, id := range f.NamedGroups() {
-		if f.ID != 0 && a.IsArchived(id) { // the hours of its past days can still be corrected
+		// An existing fact may name a deleted group, so that the hours of its past days can still be corrected.
+		if f.ID != 0 && a.IsArchived(id) {
 			continue
 		}
 		_, ok, err := found(a.Group(id))
@@ -187,6 +191,8 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	return reason, nil
 }
 
+// exceedsLimit reports whether storing f would exceed a limit on the number of facts or schedule versions. Users and
+// guardians who submit their own requests may use only half of a user's limit.
 func (a *applier) exceedsLimit(f attendance.Fact) bool {
 	if f.ID != 0 {
 		s, _ := f.Content.(attendance.Schedule)
@@ -203,10 +209,10 @@ func (a *applier) exceedsLimit(f attendance.Fact) bool {
 		return all >= attendance.MaxFacts
 	}
 	recent := a.CountFacts(f.Subject(), a.today()-attendance.NoteDaysBack)
-	return recent >= attendance.MaxRequests || all >= attendance.MaxFacts/2 // the rest is for corrections
+	return recent >= attendance.MaxRequests || all >= attendance.MaxFacts/2 // The rest is for the staff.
 }
 
-// isAssigned reports whether an assignment, also a past one, names a schedule.
+// isAssigned reports whether any assignment, even a past one, refers to a schedule.
 func (a *applier) isAssigned(schedule uint64) (bool, error) {
 	for row := range a.FactRows(attendance.AssignmentFact, 0) {
 		f, err := a.Fact(attendance.AssignmentFact, row.ID)

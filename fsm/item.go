@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// putItem sets or deletes an item. Its event has only the name. The former value of a secret is purged.
+// putItem sets or deletes an item, which is a named value that all nodes share, such as the school's logo. The event
+// contains only the name. If the item is a secret, its old value is then purged from the nodes' logs and files.
 func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 	old, err := a.Item(b.Name)
 	if err != nil {

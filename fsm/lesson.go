@@ -7,8 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// putLesson stores a lesson with its observations and the requests for leave that its reports become, all of them or
-// none. Each has its own event. That of the lesson is the last, and is the decision.
+// A lesson is a teacher's journal entry for one group, with the pupils who were present, late or missing. It comes with
+// two other kinds of fact. An observation is the teacher's mark for one pupil. A report says that a missing pupil is
+// sick or excused, and is stored as a leave request that the homeroom teacher decides.
+
+// putLesson stores a lesson, its observations and its leave requests, or refuses all of them. Each gets its own event.
+// The lesson's event comes last, and is the decision.
 func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendance.Outcome, error) {
 	var before attendance.Lesson
 	typ := attendance.FactCreated
@@ -25,7 +29,7 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 	if reason, err := a.checkLesson(before, l); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, b.ID, err)
 	}
-	if reason, subject, err := a.findRoom(b.ID, l.Slot); err != nil || reason != attendance.NoReason {
+	if reason, subject, err := a.checkSlot(b.ID, l.Slot); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, subject, err)
 	}
 	outdated, err := a.outdatedRequests(b.ID, before, l)
@@ -59,7 +63,7 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 	return a.saveFact(typ, attendance.Fact{ID: id, Content: l})
 }
 
-// deleteLesson deletes a lesson with its observations, and withdraws its requests that still wait.
+// deleteLesson deletes a lesson with its observations, and withdraws its pending leave requests.
 func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendance.Outcome, error) {
 	outdated, err := a.outdatedRequests(f.ID, l, attendance.Lesson{})
 	if err != nil {
@@ -76,8 +80,8 @@ func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendan
 	return a.saveFact(attendance.FactDeleted, f)
 }
 
-// checkLesson returns the reason why the group or a person cannot be in a lesson, or NoReason. before is zero for a
-// new lesson.
+// checkLesson returns UnknownGroup or UnknownUser if l refers to a group or a user that does not exist, and otherwise
+// NoReason. before is the stored version, or zero for a new lesson.
 func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, error) {
 	if l.GroupID != before.GroupID || !a.IsArchived(l.GroupID) { // The lessons of a deleted group can be corrected.
 		_, ok, err := found(a.Group(l.GroupID))
@@ -96,9 +100,10 @@ func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, e
 	return attendance.NoReason, nil
 }
 
-// findRoom returns the reason why the day of a group has no room for a lesson, or NoReason. subject is the id of the
-// lesson that has the slot already, or else id.
-func (a *applier) findRoom(id uint64, slot attendance.Slot) (_ attendance.Reason, subject uint64, _ error) {
+// checkSlot returns the reason why the lesson id cannot have a slot (a group, a teacher and hours on a day), or
+// NoReason. The reason is LessonExists if another lesson has the slot, and subject is then that lesson's id. It is
+// TooMany if the group's day is full. Except with LessonExists, subject is id.
+func (a *applier) checkSlot(id uint64, slot attendance.Slot) (_ attendance.Reason, subject uint64, _ error) {
 	others := 0
 	for f, err := range a.LessonsOfGroup(slot.GroupID, slot.Day.Only()) {
 		other, _ := f.Content.(attendance.Lesson)
@@ -119,8 +124,9 @@ func (a *applier) findRoom(id uint64, slot attendance.Slot) (_ attendance.Reason
 	return attendance.NoReason, id, nil
 }
 
-// requestsOf returns the requests that the reports of a lesson become, or the reason to refuse the lesson. If the
-// teachers at 07:00 and at 08:45 both report a pupil sick for the day, the homeroom teacher gets one request.
+// requestsOf returns the leave requests to create for the reports in l, or the reason to refuse the lesson. It skips a
+// report that an existing note covers, unless that note is in outdated. For example, if the teachers at 07:00 and at
+// 08:45 both report a pupil sick for the day, the homeroom teacher gets one request.
 func (a *applier) requestsOf(
 	l attendance.Lesson, outdated []attendance.Fact,
 ) (requests []attendance.Fact, _ attendance.Reason, _ error) {
@@ -184,7 +190,8 @@ func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (
 	return all, nil
 }
 
-// reportOf returns the report from which a lesson on a day may have made a request.
+// reportOf is the inverse of [attendance.Lesson.Request]. It returns the report from which a lesson on the given day
+// would have made the leave request n.
 func reportOf(n attendance.Note, day attendance.Day) attendance.LeaveReport {
 	return attendance.LeaveReport{UserID: n.UserID, Code: n.Code, InNight: n.First < day, AtSchool: n.HasHours()}
 }
@@ -204,7 +211,7 @@ func (a *applier) isMissedElsewhere(id uint64, slot attendance.Slot, n attendanc
 	return false, nil
 }
 
-// withdrawRequests withdraws some requests, each with its own event.
+// withdrawRequests withdraws leave requests, each with its own event.
 func (a *applier) withdrawRequests(requests []attendance.Fact) error {
 	for _, f := range requests {
 		n, _ := f.Content.(attendance.Note)

@@ -5,8 +5,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// checkInLine decides the check-in of a machine. A machine may send a line again after years, so lines are remembered
-// for longer than keys.
+// An attendance machine, such as a fingerprint reader, uploads its log. A line is one check-in from that log, and names
+// the person by a PIN. A line with a plausible time is decided like any check-in. Other lines, such as last month's,
+// wait in the machine's bundle until a person accepts or discards them. The machine's "memory" is its full log, which
+// the server can ask it to send again.
+
+// checkInLine decides a line as a check-in. A machine may send a line again years later, so decided lines are
+// remembered for longer than idempotency keys.
 func (a *applier) checkInLine(b attendance.CheckIn) (attendance.Outcome, error) {
 	if a.LineDecided(a.Key) {
 		return a.refuseKey()
@@ -17,6 +22,8 @@ func (a *applier) checkInLine(b attendance.CheckIn) (attendance.Outcome, error) 
 	return a.checkIn(b)
 }
 
+// upload adds the unknown lines of an upload to the machine's bundle. It also stores the machine's upload cursor (its
+// stamp), and the progress of a request for its full log.
 func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 	token, ok, err := found(a.MachineToken(a.Principal.ID))
 	if err != nil {
@@ -47,21 +54,23 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 	return attendance.NoReason, a.PutStamp(token.ID, b.Stamp)
 }
 
-// advanceMemory stores how far a request for the memory has come. A node that is behind may report an earlier stage.
-func (a *applier) advanceMemory(machine uint64, old, now attendance.Memory) error {
-	same := now.Request == old.Request && now.AccessControl == old.AccessControl
-	if now.Request == 0 || same && now.Stage <= old.Stage {
+// advanceMemory stores the progress of a request for a machine's full log. It ignores a report of an earlier stage of
+// the same request, which may come from a node that is behind.
+func (a *applier) advanceMemory(machine uint64, old, reported attendance.Memory) error {
+	same := reported.Request == old.Request && reported.AccessControl == old.AccessControl
+	if reported.Request == 0 || same && reported.Stage <= old.Stage {
 		return nil
 	}
-	if now.Stage >= attendance.MemoryRewound {
+	if reported.Stage >= attendance.MemoryRewound {
 		if err := a.PutStamp(machine, ""); err != nil {
 			return err
 		}
 	}
-	return a.PutMemory(machine, now)
+	return a.PutMemory(machine, reported)
 }
 
-// wantMemory makes nodes ask a machine that was added for its whole memory.
+// wantMemory resets the request for the full log of a newly added machine, so that the nodes ask for that log. It does
+// nothing for other tokens.
 func (a *applier) wantMemory(token attendance.Token) error {
 	if token.Scope != attendance.MachineScope || a.level < attendance.MemoryLevel {
 		return nil
@@ -74,6 +83,8 @@ func (a *applier) wantMemory(token attendance.Token) error {
 	return a.PutMemory(token.ID, attendance.Memory{Request: attendance.NeverAsked, AccessControl: mode})
 }
 
+// decideLines applies a person's decision to accept or discard lines of a bundle. It skips lines that no longer wait. A
+// line that cannot be accepted stays in the bundle.
 func (a *applier) decideLines(b attendance.DecideLines) (attendance.Reason, error) {
 	token, ok, err := found(a.MachineToken(b.MachineID))
 	if err != nil {
@@ -103,7 +114,8 @@ func (a *applier) decideLines(b attendance.DecideLines) (attendance.Reason, erro
 	return attendance.NoReason, nil
 }
 
-// discardLine removes a line from a bundle. If it came ahead of its time, its key stays usable for a check-in.
+// discardLine removes a line from a bundle. If the line was dated in the future, its key stays usable, because the
+// person may later really check in at that time.
 func (a *applier) discardLine(machine uint64, key string) error {
 	ahead, err := a.LineCameAhead(machine, key)
 	switch {
@@ -115,7 +127,8 @@ func (a *applier) discardLine(machine uint64, key string) error {
 	return a.CloseLine(machine, key)
 }
 
-// acceptLine applies the duplicate rule to a line at its own time plus shift, and reports whether that was possible.
+// acceptLine adds shift to the time of a line, and decides it under the duplicate rule. It reports false, and stores
+// nothing, if the time is unacceptable, if the PIN has no holder, or if the holder is the sender.
 func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Millis) (bool, error) {
 	line.Wall += shift
 	if line.Check() != nil {
@@ -127,12 +140,12 @@ func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Milli
 		!a.Params().CanAccept(a.level, at, tap.Claim, a.Meta().Floor) {
 		return false, err
 	}
-	tap.Reason = attendance.NoReason // a person has waived its age
+	tap.Reason = attendance.NoReason // A person has accepted the line despite its age.
 	_, err = a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 	return true, err
 }
 
-// discardLinesOf removes the lines of a user from all bundles, before the user loses the PIN by an erasure.
+// discardLinesOf removes the lines of a user who is being erased from all bundles. u must still have its PIN.
 func (a *applier) discardLinesOf(u attendance.User) error {
 	if u.MachinePIN == "" {
 		return nil
@@ -142,7 +155,8 @@ func (a *applier) discardLinesOf(u attendance.User) error {
 		return a.DiscardLines(pins)
 	}
 
-	// A spelling that fits two users goes, too. Else it would pass to the other one.
+	// Also discard the lines whose PIN differs only by leading zeros, unless another user has exactly that PIN. For
+	// example, if the user has 7 and another user has 07, a line with 007 would otherwise pass to that user.
 	for pin := range attendance.PINSpellings(u.MachinePIN) {
 		_, isTaken, err := found(a.Holder(attendance.Identifier{Kind: attendance.MachinePIN, Value: pin}))
 		if err != nil {

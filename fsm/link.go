@@ -57,8 +57,8 @@ func (a *applier) admitGuardian() (attendance.Reason, error) {
 	return attendance.NoReason, nil
 }
 
-// admitChoice returns the reason to refuse a guardian's change of a guardian. It may change only the choice, and only
-// for the number with which the device has opened the link.
+// admitChoice returns the reason to refuse a guardian's update of a guardian fact, or NoReason. The update may change
+// only the Choice of messages, and only for the phone number with which the guardian opened the link.
 func (a *applier) admitChoice(old attendance.Fact, g attendance.Guardian) (attendance.Reason, error) {
 	link, err := OpenLink(a.ReadTx, g.UserID)
 	if err != nil {
@@ -73,8 +73,8 @@ func (a *applier) admitChoice(old attendance.Fact, g attendance.Guardian) (atten
 	return attendance.NoReason, nil
 }
 
-// storedGuardian returns a guardian as it is stored. A change by the school keeps the guardian's choice, and ends it
-// with the number.
+// storedGuardian returns g as it is to be stored in place of old. Only a guardian can set the Choice of messages. An
+// update by the school keeps the old Choice, or resets it if the phone number changes.
 func (a *applier) storedGuardian(old attendance.Fact, g attendance.Guardian) attendance.Guardian {
 	if a.Principal.Kind == attendance.GuardianPrincipal {
 		return g
@@ -107,7 +107,8 @@ func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attenda
 	return attendance.SessionEnded, nil
 }
 
-// OpenLink returns the link of an active pupil, or store.ErrNotFound.
+// OpenLink returns the link of an active pupil, or store.ErrNotFound. A link is the secret URL at which guardians view
+// the pupil's attendance.
 func OpenLink(tx *store.ReadTx, pupil uint64) (attendance.Link, error) {
 	u, err := tx.User(pupil)
 	if err != nil || !u.Active || u.Role != attendance.Student {

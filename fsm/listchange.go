@@ -8,11 +8,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// undated is the first day of a change whose command names none.
+// Memberships consist of whole days, but they change in the middle of a day. For example, a pupil attends class 7A in
+// the morning, and is moved to 7B at 11:00. That morning's attendance must not disappear from 7A's report. This file
+// therefore records the previous groups with each change that takes effect today, as an attendance.ListChange. Readers
+// use those records to determine which groups the day counts for.
+
+// undated is passed as the first day of a change whose command specifies no day. Such a change takes effect today.
 const undated attendance.Day = 0
 
-// storeMemberships stores memberships that change from the day since. For a change as of today, it records the members'
-// previous groups, so that today can keep its attendance codes. A change as of an earlier day overrules such records.
+// storeMemberships stores memberships that change from the day since. If that is today, it first records the members'
+// previous groups. If it is an earlier day, it rewrites the existing records to agree with the new memberships.
 func (a *applier) storeMemberships(changes []store.Membership, since attendance.Day) (err error) {
 	today := a.today()
 	switch {
@@ -32,7 +37,8 @@ func (a *applier) storeMemberships(changes []store.Membership, since attendance.
 	return err
 }
 
-// recordMemberships records a change for each user whose groups of today the memberships will change.
+// recordMemberships records the current groups of each user whose groups for today are about to change. named is
+// whether the command explicitly specified today.
 func (a *applier) recordMemberships(changes []store.Membership, named bool) error {
 	var users []uint64
 	today := a.today().Only()
@@ -49,7 +55,7 @@ func (a *applier) recordMemberships(changes []store.Membership, named bool) erro
 	return a.recordMembers(slices.Compact(users), named)
 }
 
-// recordMembers records that the groups of some users are about to change. Those of deactivated users do not count.
+// recordMembers records the current groups of users whose groups are about to change. It skips deactivated users.
 func (a *applier) recordMembers(users []uint64, named bool) error {
 	for _, id := range users {
 		u, err := a.User(id)
@@ -63,7 +69,7 @@ func (a *applier) recordMembers(users []uint64, named bool) error {
 	return nil
 }
 
-// recordAccount records the deactivation or the activation of a member.
+// recordAccount records a change if a member of any group is being activated or deactivated.
 func (a *applier) recordAccount(u, old attendance.User) error {
 	if a.level < attendance.ListsLevel || old.ID == 0 || u.Active == old.Active {
 		return nil
@@ -75,7 +81,7 @@ func (a *applier) recordAccount(u, old attendance.User) error {
 	return a.recordChange(old, false)
 }
 
-// recordChange records the groups that count for a user until now.
+// recordChange records the groups that have counted for a user up to now. A deactivated user has none.
 func (a *applier) recordChange(u attendance.User, named bool) (err error) {
 	c := attendance.ListChange{Day: a.today(), At: a.Meta().Clock, Named: named}
 	if u.Active {
@@ -84,7 +90,8 @@ func (a *applier) recordChange(u attendance.User, named bool) (err error) {
 	return errors.Join(err, a.AddListChange(u.ID, c))
 }
 
-// recordKind keeps the kind of a group for the days that have begun, if it is about to change and has a history.
+// recordKind is called before g is stored. If g changes from a class to a department or the reverse, recordKind keeps
+// the old kind for the days up to and including today. A group without past members or lessons needs no such record.
 func (a *applier) recordKind(g attendance.Group) error {
 	old, exists, err := found(a.Group(g.ID))
 	if err != nil {
@@ -99,7 +106,8 @@ func (a *applier) recordKind(g attendance.Group) error {
 	return a.KeepKind(g.ID, a.today())
 }
 
-// removeGroup deletes a group. From ListsLevel it archives one that has a history.
+// removeGroup deletes a group. From attendance.ListsLevel on, a group with past members or lessons is archived, so that
+// reports about past days still include it.
 func (a *applier) removeGroup(g attendance.Group) error {
 	if a.level < attendance.ListsLevel {
 		return a.DeleteGroup(g.ID)

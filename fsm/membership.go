@@ -9,6 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// join replaces the users' memberships in a group from b.Since on. A pupil who joins a class leaves all other classes
+// for those days, unless b.KeepsClasses is set.
 func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 	g, ok, err := found(a.Group(b.GroupID))
 	switch {
@@ -44,8 +46,9 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 	return a.decideMemberships(changes, b.Since, attendance.MembershipSet, b.Change())
 }
 
-// otherClasses returns the memberships of a user in all classes but one, except those as a teacher.
-func (a *applier) otherClasses(user, but uint64) (classes []store.Membership, err error) {
+// otherClasses returns a user's memberships in all classes but the one with the id except. It omits the classes that
+// the user only teaches.
+func (a *applier) otherClasses(user, except uint64) (classes []store.Membership, err error) {
 	all, err := a.MembershipsOf(user)
 	if err != nil {
 		return nil, err
@@ -55,14 +58,15 @@ func (a *applier) otherClasses(user, but uint64) (classes []store.Membership, er
 		if err != nil {
 			return nil, err
 		}
-		if m.Part == store.Member && g.Kind == attendance.Class && g.ID != but {
+		if m.Part == store.Member && g.Kind == attendance.Class && g.ID != except {
 			classes = append(classes, m)
 		}
 	}
 	return classes, nil
 }
 
-// decideMemberships stores memberships that change from a day on and puts them into effect, or refuses all of them.
+// decideMemberships stores memberships that change from the day since, updates the current member lists, and stores the
+// decision. If any membership is invalid, it refuses the whole command.
 func (a *applier) decideMemberships(
 	changes []store.Membership, since attendance.Day, typ attendance.EventType, detail attendance.Detail,
 ) (attendance.Outcome, error) {
@@ -86,8 +90,9 @@ func (a *applier) decideMemberships(
 
 var maxPeople = map[store.Part]int{store.Member: attendance.MaxGroupMembers, store.Responsible: attendance.MaxGroupTeachers}
 
-// putMemberships stores all memberships, or returns the reason to refuse them with the id of the user or group.
-// Planned people count towards the size of a group, because the beginning of a day refuses nothing.
+// putMemberships stores all memberships, or returns the reason to refuse them, with the id of the user or group at
+// fault. Future members count towards the size of a group, because it is too late to refuse them when their first day
+// begins.
 func (a *applier) putMemberships(changes []store.Membership, since attendance.Day) (attendance.Reason, uint64, error) {
 	type list struct {
 		group uint64
@@ -126,8 +131,8 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 	return attendance.NoReason, 0, a.storeMemberships(changes, since)
 }
 
-// datedToday returns the memberships after a change of a group that takes effect today. It returns none while
-// memberships have no periods.
+// datedToday returns the memberships that result if c takes effect today. It returns nil if the state does not yet
+// store memberships as sets of days.
 func (a *applier) datedToday(c attendance.GroupChange) (changes []store.Membership, err error) {
 	today, dated := a.Day()
 	if !dated {
@@ -149,6 +154,8 @@ func (a *applier) datedToday(c attendance.GroupChange) (changes []store.Membersh
 	return changes, nil
 }
 
+// promote moves the pupils of one class to another from the day b.On, as at the start of a school year. If b.To is 0,
+// they leave their class without joining another.
 func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 	from, _, errFrom := found(a.Group(b.From))
 	to, _, errTo := found(a.Group(b.To))
@@ -177,7 +184,8 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 		return out, err
 	}
 	for _, e := range earlier {
-		if e.From == p.From && e.To == p.To && e.On == p.On { // repeated for more pupils, and undone as one
+		// A promotion that is repeated for more pupils is merged with the first, so that both are undone together.
+		if e.From == p.From && e.To == p.To && e.On == p.On {
 			p.Users = attendance.Union(p.Users, e.Users)
 		}
 	}
@@ -194,7 +202,7 @@ func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome,
 		return a.refuse(attendance.NoPromotion, b.From)
 	}
 	p := all[i]
-	to, _, err := found(a.AnyGroup(p.To)) // a deleted group counts as none
+	to, _, err := found(a.AnyGroup(p.To)) // to.ID is 0 if the group no longer exists.
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -212,8 +220,8 @@ func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome,
 	return out, a.DeletePromotion(p.From)
 }
 
-// transfer returns the memberships after users have moved between groups on a day, for as long as they would have
-// stayed. Group 0 stands for the days without a class.
+// transfer returns the memberships that result if users move between groups on the day on. Each user stays in the new
+// group until the day on which the stay in the old group would have ended. Group 0 stands for being in no class.
 func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (changes []store.Membership, err error) {
 	for _, user := range users {
 		source, errSource := a.membershipOrGaps(from, user)
@@ -222,7 +230,8 @@ func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (
 			return nil, err
 		}
 		days := source.Days
-		if a.IsArchived(from) { // the stay would have lasted until the next class
+		// Deleting the group has cut the stay short. It would otherwise have lasted until the user's next class.
+		if a.IsArchived(from) {
 			if days, err = a.gaps(user, from); err != nil {
 				return nil, err
 			}
@@ -248,10 +257,10 @@ func (a *applier) membershipOrGaps(group, user uint64) (store.Membership, error)
 	return store.Membership{Days: gaps}, err
 }
 
-// gaps returns the days on which a user is in no class, except perhaps one.
-func (a *applier) gaps(user, but uint64) (attendance.DaySet, error) {
+// gaps returns the days on which a user is in no class. It ignores the class with the id except.
+func (a *applier) gaps(user, except uint64) (attendance.DaySet, error) {
 	gaps := attendance.DaySet{{Until: attendance.Forever}}
-	classes, err := a.otherClasses(user, but)
+	classes, err := a.otherClasses(user, except)
 	if err != nil {
 		return nil, err
 	}

@@ -6,8 +6,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// storedNote returns a note that replaces old, with the fields that the state machine sets. old is zero for a new one.
-// A note that differs from the others of its batch leaves it.
+// A note explains why a person is away on some days, for example because of sickness. A batch is the same note for many
+// people, as for a class trip. Each person has a separate note, whose Batch is the id of the batch's first note.
+
+// storedNote returns n with the fields that the state machine sets: Batch and Rank. old is the version that n replaces,
+// or zero for a new note. A note that is edited on its own leaves its batch.
 func (a *applier) storedNote(old attendance.Fact, n attendance.Note) attendance.Note {
 	n = n.Entered()
 	before, exists := old.Content.(attendance.Note)
@@ -21,7 +24,8 @@ func (a *applier) storedNote(old attendance.Fact, n attendance.Note) attendance.
 	return n
 }
 
-// putBatch checks all notes of a batch before it stores the first.
+// putBatch creates, updates or deletes all notes of a batch, or refuses the command. Only the last note's event has the
+// idempotency key.
 func (a *applier) putBatch(b attendance.PutBatch) (attendance.Outcome, error) {
 	typ := attendance.FactCreated
 	switch {

@@ -7,12 +7,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// putNotice creates the only notice with its key, or changes one; see [attendance.Notice.MayBecome].
+// putNotice creates or updates a notice, which is the state of one message to a guardian's phone. There is at most one
+// notice per [attendance.NoticeKey], and [attendance.Notice.MayBecome] limits the changes of its state.
 func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.Outcome, error) {
 	if _, reason, err := a.changeableUser(n.UserID); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, f.ID, err)
 	}
-	all, err := a.noticesBeside(n)
+	all, err := a.relatedNotices(n)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -34,7 +35,8 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 		typ = attendance.FactCreated
 	}
 
-	// A night's arrival on Monday is still needed on Tuesday. Wednesday's first bulletin deletes it.
+	// A bulletin is a message about an arrival, for example. Yesterday's bulletins are kept, because a night session
+	// that began on Monday still needs them on Tuesday. Wednesday's first bulletin deletes Monday's.
 	if n.IsBulletin() {
 		if err := a.DropPassages(n.UserID, n.Day-1); err != nil {
 			return attendance.Outcome{}, err
@@ -46,8 +48,9 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 	return a.saveFact(typ, f)
 }
 
-// noticesBeside returns the stored notices that may have the key of a notice.
-func (a *applier) noticesBeside(n attendance.Notice) ([]store.Notice, error) {
+// relatedNotices returns a list of stored notices that includes the notice with n's key and the notice that n retracts,
+// if they exist.
+func (a *applier) relatedNotices(n attendance.Notice) ([]store.Notice, error) {
 	if n.IsBulletin() {
 		return a.Bulletins(n.UserID)
 	}

@@ -11,8 +11,8 @@ func (a *applier) namesUnknownUser(x attendance.ObservationChanges) bool {
 	return slices.ContainsFunc(x.Added, func(o attendance.Observation) bool { return o.UserID >= a.Meta().NextUser })
 }
 
-// changeObservations stores the observations of a roll call or a lesson, each change with its own event. lesson is 0
-// for a roll call.
+// changeObservations deletes and adds the observations of a roll call or a lesson, each with its own event. An
+// observation is a teacher's mark for one person in one session. lesson is the lesson's id, or 0 for a roll call.
 //
 // It leaves the days of a closed month unchanged, so a lesson that is entered late changes no attendance code in a
 // signed report.
@@ -51,7 +51,7 @@ func (a *applier) changeObservation(typ attendance.EventType, f attendance.Fact)
 	return err
 }
 
-// deleteObservations deletes those observations of some users on some days that a function selects.
+// deleteObservations deletes the users' observations on the given days for which selects returns true.
 func (a *applier) deleteObservations(
 	users []uint64, days attendance.DayRange, selects func(attendance.Observed) bool,
 ) error {

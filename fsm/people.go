@@ -12,7 +12,7 @@ import (
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }
 
-// changeableUser returns a user, or the reason to refuse every change.
+// changeableUser returns a user, or a reason to refuse the command if the user is unknown or erased.
 func (a *applier) changeableUser(id uint64) (attendance.User, attendance.Reason, error) {
 	u, ok, err := a.user(id)
 	if err != nil {
@@ -27,7 +27,8 @@ func (a *applier) changeableUser(id uint64) (attendance.User, attendance.Reason,
 	return u, attendance.NoReason, nil
 }
 
-// found returns ok = false instead of ErrNotFound.
+// found wraps the result of a lookup. It reports whether the value exists, and does not treat store.ErrNotFound as an
+// error.
 func found[T any](v T, err error) (T, bool, error) {
 	if errors.Is(err, store.ErrNotFound) {
 		return v, false, nil
@@ -39,7 +40,7 @@ func (a *applier) deactivateUser(b attendance.DeactivateUser) (attendance.Outcom
 	return a.putUser(attendance.PutUser{UserID: b.UserID, Active: new(false)}, attendance.UserDeactivated)
 }
 
-// putUser creates or changes a user. typ is the type of the event about a change.
+// putUser creates or changes a user. typ is the event type for a change; a new user always gets UserCreated.
 func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (attendance.Outcome, error) {
 	now := a.Meta().Clock
 	old := attendance.User{CreatedAt: now}
@@ -139,7 +140,7 @@ func (a *applier) saveInactiveDays(u, old attendance.User) error {
 	return a.PutInactiveDays(u.ID, days)
 }
 
-// savePassword stores a password hash, unless it is empty.
+// savePassword stores a password hash, unless it is empty. A password that another user sets is temporary.
 func (a *applier) savePassword(user uint64, hash string) error {
 	if hash == "" {
 		return nil
@@ -179,7 +180,7 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	if err := a.savePassword(id, passwordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if typ == attendance.SessionsEnded && !a.sentBy(id) { // the phone may be lost or replaced
+	if typ == attendance.SessionsEnded && !a.sentBy(id) { // The user's phone may be lost or replaced.
 		if err := a.PutPhones(id, attendance.Phones{}); err != nil {
 			return attendance.Outcome{}, err
 		}
@@ -236,7 +237,8 @@ func (a *applier) putGroup(b attendance.PutGroup) (attendance.Outcome, error) {
 	return a.decideGroup(typ, change)
 }
 
-// decideGroup stores a change of a group as of today, unless planned people leave no room for it.
+// decideGroup stores a change of a group that takes effect today. It refuses the change if the group would be too large
+// once its future members have joined.
 func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupChange) (attendance.Outcome, error) {
 	memberships, err := a.datedToday(change)
 	if err != nil {
@@ -258,8 +260,8 @@ func (a *applier) decideGroup(typ attendance.EventType, change attendance.GroupC
 	return a.decide(typ, change)
 }
 
-// changes returns the users that join a group and those that leave it. Users that are in both lists
-// only leave. The lists are ascending.
+// changes returns the users in add who are not yet in the group, and the users in remove who are in it. A user in both
+// lists counts only as removed. All lists are ascending.
 func (a *applier) changes(group uint64, part store.Part, add, remove []uint64) (joining, leaving []uint64) {
 	for _, id := range add {
 		if _, removed := slices.BinarySearch(remove, id); !removed && !a.Belongs(group, part, id) {
@@ -330,6 +332,7 @@ func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, err
 	return a.decide(attendance.GroupDeleted, attendance.GroupChange{Group: g})
 }
 
+// putToken creates or updates the token of a device, a machine or an API client.
 func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	now := a.Meta().Clock
 	typ := attendance.TokenUpdated
@@ -338,7 +341,8 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	if b.TokenID == 0 {
 		token.SetBack = a.Meta().SetBack
 		if b.Scope == attendance.MachineScope {
-			token.Salt = a.salt.Of(0) // no event has this number
+			// Events derive their salts from their seqs, which start at 1, so this salt differs from all of theirs.
+			token.Salt = a.salt.Of(0)
 		}
 		if b.Scope == attendance.APIScope {
 			if admin, err := a.sentByAdmin(); err != nil || !admin {
@@ -373,7 +377,8 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 		case err != nil:
 			return attendance.Outcome{}, err
 		case holder.Revoked && token.ID == 0 && token.Serial != "" && token.Serial == holder.Serial:
-			token.ID, token.Salt = holder.ID, holder.Salt // the machine keeps its stamp and its lines
+			// A revoked machine is added again. It keeps its id, and so its upload cursor and its uploaded check-ins.
+			token.ID, token.Salt = holder.ID, holder.Salt
 		case taken && holder.ID != b.TokenID:
 			return a.refuse(attendance.TokenTaken, b.TokenID)
 		}
@@ -393,7 +398,8 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	return a.saveToken(typ, token, old)
 }
 
-// pair replaces the hash of a pairing code by that of the device's secret.
+// pair completes the pairing of a device. It replaces the hash of the token's pairing code with the hash of the
+// device's own secret.
 func (a *applier) pair(old attendance.Token, hash [32]byte) (attendance.Outcome, error) {
 	m := a.Meta()
 	_, taken, err := found(a.TokenByHash(hash))

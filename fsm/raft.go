@@ -189,7 +189,7 @@ func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
 		return errors.Join(err, state.Close())
 	}
 
-	defer hold(r.applying)() // only for the entries that have come during the first round
+	defer hold(r.applying)() // Block Raft only for the entries delivered during the first catchUp.
 	if err := errors.Join(copied.catchUp(r, logs), state.Close()); err != nil {
 		return err
 	}
@@ -200,7 +200,7 @@ func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
 	return r.install(path)
 }
 
-// catchUp applies the entries of the log that were delivered to another machine.
+// catchUp applies the log entries that Raft has delivered to other, and that r lacks.
 func (r *Raft) catchUp(other *Raft, logs raft.LogStore) error {
 	const batchSize = 64
 	from, err := r.Delivered()
@@ -286,7 +286,7 @@ func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapsho
 	if err != nil {
 		return false, fmt.Errorf("read the log: %w", err)
 	}
-	// Only raft.db has the votes. A node that has lost them must not vote again.
+	// Only raft.db records this node's votes. A node that has lost them could vote twice in one term.
 	if (m.Applied > 0 || found) && !logExisted {
 		return false, fmt.Errorf("%w: this node has lost its votes and may not vote again: %s",
 			ErrLogMissing, advice.NewNode)
@@ -304,7 +304,7 @@ func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapsho
 		return false, fmt.Errorf("%w: the newest snapshot belongs to cluster %s, state.db to %s: put back the right "+
 			"state.db, or move it away to rebuild it from the snapshot", ErrForeignLog, newest.Cluster, m.Cluster)
 	}
-	// Between the last command of the snapshot and raft's index for it are only barriers.
+	// Raft's index for the snapshot may exceed the state's. The entries in between are barriers, which change nothing.
 	if have := max(m.Applied, covered); first > have+1 {
 		return false, fmt.Errorf("%w: it ends at entry %d and the log begins at %d, with no snapshot between: %s",
 			ErrStateBehind, have, first, advice.NewNode)

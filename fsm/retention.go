@@ -77,7 +77,8 @@ func (a *applier) pruneDaily() error {
 	return a.PutRetention(r)
 }
 
-// eraseLocations does one step of the erasure of old coordinates. Its event makes the exports do the same.
+// eraseLocations does one step of the erasure of old coordinates. It appends an event, from which the export targets
+// learn to erase their copies.
 func (a *applier) eraseLocations() error {
 	erased, err := a.EraseLocations(a.today(), erasePerStep)
 	if err == nil && erased.Last != 0 {
@@ -109,7 +110,8 @@ func (a *applier) releaseOldYears() error {
 	return errors.Join(err, a.PutRetention(r))
 }
 
-// reviseDeletion limits a deletion that has started to what is still due, after a change of the years or of the clock.
+// reviseDeletion limits a running deletion to the events that are still due for it. It is called after the number of
+// retained years or the clock has changed.
 func (a *applier) reviseDeletion() error {
 	if a.Retention().Due == 0 {
 		return nil
@@ -121,7 +123,7 @@ func (a *applier) reviseDeletion() error {
 	}
 	a.SetMeta(func(m *store.Meta) {
 		m.PruneThrough = min(m.PruneThrough, through)
-		m.Floor = min(m.Floor, m.Clock-p.Deferral-p.Window) // a higher one would send new check-ins to review
+		m.Floor = min(m.Floor, m.Clock-p.Deferral-p.Window) // A higher floor would send new check-ins to review.
 	})
 	return nil
 }
@@ -132,7 +134,8 @@ func (a *applier) noteRetention(action string, r store.Retention) error {
 	return err
 }
 
-// rejectOldReviews rejects the oldest open reviews whose check-in or record is released for deletion.
+// rejectOldReviews rejects the oldest open reviews whose check-in or record is due for deletion, because an open review
+// blocks that deletion.
 func (a *applier) rejectOldReviews() error {
 	if a.IsHeld() {
 		return nil
@@ -147,7 +150,8 @@ func (a *applier) rejectOldReviews() error {
 		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
 			continue
 		}
-		// Most claims and many unknown badges stay open, and an event would keep their time for more years.
+		// Offline claims and unknown badges are often never reviewed. They are dropped without an event, because the
+		// new event would keep the check-in's time for several more years.
 		switch tap.Reason {
 		case attendance.OfflineClaim:
 			err = a.DropClaim(seq, tap)

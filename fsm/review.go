@@ -114,8 +114,9 @@ func (a *applier) completeReview(
 	return tap, nil
 }
 
-// resolveClaim applies a person's decision whether the claimed time of an offline check-in counts
-// as first seen. The check-in is from below attendance.SchoolDayLevel.
+// resolveClaim decides the review of an offline check-in from below attendance.SchoolDayLevel. Such a check-in already
+// counts at its time of receipt, in the record id. Accepting it lowers that record's first_seen_at to the client's
+// time.
 func (a *applier) resolveClaim(b attendance.Resolve, tap attendance.Tap, id uint64) (attendance.Outcome, error) {
 	typ, firstSeen := attendance.ClaimRejected, attendance.MaxMillis // lowers nothing
 	if b.Accept {

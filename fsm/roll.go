@@ -6,7 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// putRollCall stores a roll call in place of the earlier one of its session.
+// In a roll call, a teacher takes the attendance of a group for one session of the day. The command PutRoll stores it
+// with the facts that follow from the teacher's form: observations (one mark per person), leave notes and corrections.
+
+// putRollCall stores a roll call. It replaces the group's earlier roll call for the same session.
 func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
 	_, ok, err := found(a.Group(call.GroupID))
 	if err != nil {
@@ -26,7 +29,8 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 
 	call.At = a.Meta().Clock
 	before, _ := old.Content.(attendance.RollCall)
-	if before.IsObserved && !call.IsObserved { // A list sent through the API replaces only the absent marks.
+	// A plain list of the missing, as sent through the API, replaces the earlier absent marks. Present marks stay.
+	if before.IsObserved && !call.IsObserved {
 		isMiss := func(o attendance.Observed) bool {
 			return o.IsOfRoll() && o.GroupID == call.GroupID && o.Session == call.Session && !o.IsTick()
 		}
@@ -35,7 +39,8 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 		}
 	}
 	if replaces && call.Afterwards && !before.Afterwards {
-		// A pupil who was not in class on Monday at 07:20 keeps that remark if Monday is corrected on Tuesday.
+		// Keep the time of the roll call that was taken during the session. A pupil who was missing on Monday at 07:20
+		// then keeps the flag NotInClass if the teacher edits Monday's roll call on Tuesday.
 		call.At, call.Afterwards = before.At, false
 	}
 	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
@@ -47,7 +52,7 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
-	case reason == attendance.FactChanged: // The node sends a new command under the same key.
+	case reason == attendance.FactChanged: // Leave the key unused: the node builds the command again.
 		return a.withoutKey().refuse(reason, 0)
 	case reason != attendance.NoReason:
 		return a.refuse(reason, 0)
@@ -117,9 +122,11 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 	return facts, attendance.NoReason, nil
 }
 
-// lastEventBefore returns the newest event that the teacher of a roll call could know. Her corrections take their place
-// after it. So a pupil who is corrected to absent at 07:19 and checks in at 09:00 is on the evacuation list, also if
-// the roll call arrives at 11:00.
+// lastEventBefore returns the seq of the newest event at the time when the teacher saved the roll call. The roll call's
+// corrections are ordered right after that event, however late the roll call arrives.
+//
+// For example, a teacher corrects a pupil to absent at 07:19, the pupil checks in at 09:00, and the roll call reaches
+// the server at 11:00. The check-in is newer than the correction, so the pupil is on the evacuation list.
 func (a *applier) lastEventBefore(call attendance.RollCall) (uint64, error) {
 	if call.SavedAt == 0 {
 		return a.Meta().Seq, nil
@@ -128,7 +135,8 @@ func (a *applier) lastEventBefore(call attendance.RollCall) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	return max(first-1, 1), nil // A correction after the event 0 would be a whole one.
+	// The result must not be 0: a Correction whose After is 0 replaces earlier corrections instead of amending them.
+	return max(first-1, 1), nil
 }
 
 // isOutdated reports whether the stored roll call, or a note or a correction about one of its people on its day, has

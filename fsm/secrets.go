@@ -2,8 +2,8 @@ package fsm
 
 import "github.com/hadir-school/hadir/attendance"
 
-// replaceSecrets replaces the links or the cards of some users. Only an unknown group refuses it, so it is never done
-// in part.
+// replaceSecrets gives each of b.Users a new guardian link or a new printed card, which invalidates the old one. The
+// only reason for a refusal is an unknown group, so the command is never applied in part.
 func (a *applier) replaceSecrets(b attendance.ReplaceSecrets) (attendance.Outcome, error) {
 	_, ok, err := found(a.Group(b.GroupID))
 	if err != nil {
@@ -27,7 +27,7 @@ func (a *applier) replaceSecrets(b attendance.ReplaceSecrets) (attendance.Outcom
 	return a.decide(attendance.AuditNoted, attendance.AuditNote{Action: b.Kind.ReplacedAction(), Subject: subject})
 }
 
-// replaceLink has no effect on a user without a link, such as one who was erased meanwhile.
+// replaceLink replaces a user's guardian link. It skips a user without a link, such as a user who was just erased.
 func (a *applier) replaceLink(b attendance.ReplaceSecrets, user uint64) error {
 	old, _, err := a.Link(user)
 	if _, _, err := found(old, err); err != nil || !old.IsIssued() {
@@ -38,7 +38,7 @@ func (a *applier) replaceLink(b attendance.ReplaceSecrets, user uint64) error {
 	return err
 }
 
-// replaceCard has no effect on a user without a printed card.
+// replaceCard replaces the code of a user's printed card. It skips a user without such a card.
 func (a *applier) replaceCard(b attendance.ReplaceSecrets, user uint64) error {
 	old, _, err := a.user(user)
 	if err != nil || old.PrintedCard == "" {

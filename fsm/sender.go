@@ -5,7 +5,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// admit returns the reason to refuse the command because of who has sent it.
+// admit returns the reason why the command's sender may not send it, or NoReason. The receiving node has checked the
+// sender too, but a session or a token may have been revoked since.
 func (a *applier) admit() (attendance.Reason, error) {
 	if a.Principal.Kind == attendance.GuardianPrincipal {
 		return a.admitGuardian()
@@ -42,8 +43,8 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 	return attendance.NoReason, nil
 }
 
-// refuseSender refuses a command that admit has a reason against. A revoked sender leaves the key unused, because it
-// belongs to the user, who may send the change again from a valid session.
+// refuseSender refuses a command for the reason that admit returned. If the sender's access was revoked, the
+// idempotency key stays unused, so that the user can retry from a valid session.
 func (a *applier) refuseSender(reason attendance.Reason) (attendance.Outcome, error) {
 	switch {
 	case a.Body.Op().Quiet():

@@ -5,10 +5,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A login session is a signed token, which is valid without any stored row. The state stores a session for two reasons:
+// to list it among the user's devices, and to reject its token after a sign-out. Extending a session issues a new token
+// with the same id and a later expiry.
+
 // sessionMargin is how long a session stays stored after it expires. Nodes check tokens by their own clocks, which
 // may be behind.
 const sessionMargin = attendance.DayMillis
 
+// listSession adds a session to the user's list, or stores its extension. A session that has ended stays ended.
 func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, error) {
 	u, ok, err := a.user(b.UserID)
 	if err != nil {
@@ -26,11 +31,13 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 	return attendance.NoReason, err
 }
 
-// isExtension reports whether one token of a session lasts longer than another.
+// isExtension reports whether s expires later than the other token of the same session.
 func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
 
+// endSession signs a session out. If the user then has too many ended sessions, it ends all of the user's sessions
+// instead, which needs no row for each.
 func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error) {
 	u, ok, err := a.user(b.UserID)
 	switch {
@@ -40,13 +47,14 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 		return a.refuse(attendance.UnknownUser, b.UserID)
 	}
 
-	// The sign-out may have come with an earlier token. The row must outlast the latest one.
+	// The sign-out may carry a token from before an extension. The row must stay until the newest token expires.
 	session := attendance.SignIn(b)
 	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if !isStored { // A full list may have dropped the row of an extension.
+	// The row of an extension may have been dropped from a full list, so assume the latest possible expiry.
+	if !isStored {
 		stored.SignIn = session
 		stored.Expires = a.Meta().Clock + attendance.MaxSessionLife
 	}
@@ -63,8 +71,8 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 	return a.decide(attendance.SignedOut, attendance.SessionEnd{UserID: u.ID, ID: b.ID})
 }
 
-// saveSession stores a session, and deletes those of the user that are invalid anyway or exceed the list. It returns
-// how many ended ones remain.
+// saveSession stores a session. It then deletes the user's sessions that are invalid without their row, and the oldest
+// listed sessions beyond attendance.MaxListedSessions. It returns the number of ended sessions that remain.
 func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended int, err error) {
 	if err := a.PutSignIn(session); err != nil {
 		return 0, err

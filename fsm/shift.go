@@ -11,6 +11,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file runs time corrections. A time correction (attendance.Shift) moves the events that a wrong clock has dated.
+// For example, a server starts at 06:40 with a clock that shows 13:40. A check-in at 06:42 is dated 13:42, and a
+// correction by minus seven hours moves it to 06:42.
+//
+// Stored events never change. The old record is withdrawn by a new event, and the check-in is decided again at the
+// correct time. A time correction is first offered to a person, who accepts or declines it. An accepted correction runs
+// in steps, one per PutShift command.
+
 // shiftPerStep is the number of events that one step of a time correction examines. Check-ins wait for the step.
 const shiftPerStep = 250
 
@@ -30,7 +38,8 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
 		all = append(all, b.Shift)
 	}
-	// The leader's own commands have no key. The answer of a machine's operator has one.
+	// Only a person's answer says that the clock was correct. An operator's answer from the command line is sent as the
+	// system, too, but unlike the leader's own commands it has an idempotency key.
 	isAnswer := a.Principal.Kind != attendance.SystemPrincipal || a.Key != ""
 	if b.State == attendance.ShiftDeclined && isAnswer {
 		if all, err = a.afterDecline(all, b.Shift); err != nil {
@@ -166,7 +175,7 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendance.Tap {
 	now := a.Meta().Clock
 	if tap.OwnTime && tap.Reason == attendance.TooOld {
-		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // The wrong clock also determined its age.
+		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // It seemed too old only by the wrong clock.
 	}
 	tap.At = min(tap.At+by, now)
 	if tap.Claim != attendance.LostReceipt || a.level < attendance.DoubtLevel {
@@ -184,9 +193,9 @@ func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendan
 	return tap
 }
 
-// withdraw withdraws a record, unless it is already withdrawn. Its duplicates outside the time correction have correct
-// times, and are decided again: a real departure at 13:42 must not be lost to an arrival that a wrong clock dated
-// 13:40.
+// withdraw withdraws the record id, unless it is already withdrawn. It decides those of the record's duplicates again
+// that s does not cover, because their times are correct. For example, a real check-in at 13:42 must not stay a
+// duplicate of a check-in that a wrong clock dated 13:40.
 func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 	e, err := a.Event(id)
 	if err != nil || a.IsWithdrawn(id) {
@@ -227,13 +236,15 @@ func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 	return nil
 }
 
+// withoutPersonalData returns tap without coordinates, badge value and note, for copying into a new event.
 func withoutPersonalData(tap attendance.Tap) attendance.Tap {
-	tap.Location = tap.Location.Erase() // A copy would expire later than the check-in's.
+	tap.Location = tap.Location.Erase() // A copy would be kept for longer than the original.
 	tap.Badge.Value, tap.Note = "", ""
 	return tap
 }
 
-// decideAgain decides the check-in of an event once more, for its first sender, and marks that event as replaced.
+// decideAgain decides the check-in of the event e once more, at the time in old and on behalf of its original sender.
+// It marks e as replaced by the new decision.
 func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) (err error) {
 	tap := withoutPersonalData(old)
 	if tap.UserID == 0 {
@@ -269,7 +280,8 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 	return a.CloseReview(e.Seq, out.Seq)
 }
 
-// reviewAgain decides a check-in that has waited for a person. It waits again unless its time was the only reason.
+// reviewAgain decides a check-in that was waiting for a review. It opens a new review unless the wrong time was the
+// only reason for the first.
 func (a *applier) reviewAgain(tap attendance.Tap) (attendance.Outcome, error) {
 	u, known, err := a.user(tap.UserID)
 	if err != nil {

@@ -8,6 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file applies a time correction (see shift.go) to changes of memberships and accounts that took effect "today".
+// For example, on 10 June the clock shows 20 July, and a pupil is added to a class. The correction moves the start of
+// that membership from 20 July to 10 June.
+
 // dayShift contains the day on which a wrong clock dated a change, and the correct day.
 type dayShift struct{ wrong, right attendance.Day }
 
@@ -17,6 +21,7 @@ func (a *applier) dayShift(e attendance.Event, by attendance.Millis) (s dayShift
 	return s
 }
 
+// move returns the correct day if d is the wrong day, and otherwise d.
 func (s dayShift) move(d attendance.Day) attendance.Day {
 	if d == s.wrong {
 		return s.right
@@ -24,7 +29,7 @@ func (s dayShift) move(d attendance.Day) attendance.Day {
 	return d
 }
 
-// shiftInactiveDays corrects the day of a deactivation or an activation that was dated ahead.
+// shiftInactiveDays corrects the day of a deactivation or an activation that was dated in the future.
 func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 	u, err := a.User(user)
 	if err != nil {
@@ -42,7 +47,7 @@ func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 	return a.PutInactiveDays(user, days)
 }
 
-// shiftMemberships corrects the day of the changes that an event has made as of its own day.
+// shiftMemberships moves the membership changes that e made on the wrong day to the correct day.
 func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 	if s.wrong == s.right {
 		return nil
@@ -55,7 +60,8 @@ func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 	var groups []uint64
 	for _, m := range all {
 		ends := s
-		if e.Type == attendance.GroupDeleted && m.Part == store.Responsible { // They keep the day of the deletion.
+		// The teachers of a deleted group stay one day longer than its members; see store.Tx.ArchiveGroup.
+		if e.Type == attendance.GroupDeleted && m.Part == store.Responsible {
 			ends = dayShift{s.wrong + 1, s.right + 1}
 		}
 		m.Days = moveDays(m.Days, ends.move)
@@ -72,7 +78,7 @@ func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 	return err
 }
 
-// changedBy returns the memberships that an event has changed as of a day.
+// changedBy returns the memberships that e may have changed with effect from day.
 func (a *applier) changedBy(e attendance.Event, day attendance.Day) (changed []store.Membership, err error) {
 	groups, users := e.DatedToday(day)
 	if e.Type == attendance.GroupDeleted {

@@ -8,18 +8,23 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file moves what people have entered for "today" under a wrong clock. The wrong day gets back what it had.
+// This file applies a time correction (see shift.go) to the facts that people entered for "today" while the clock was
+// wrong: roll calls, lessons, leave notes and corrections. For example, on Tuesday the clock shows Monday, and a
+// teacher enters a sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
+//
+// In names, "right" means by the correct clock. The types save and history are in shiftsaves.go.
 
 // misdated is a change to a fact that was dated by a wrong clock.
 type misdated struct {
-	attendance.Fact // as the event has it
+	attendance.Fact // the version in the event
 	dayShift
 	event attendance.Event
 	shift attendance.Shift
-	at    attendance.Millis // the right time of the event
+	at    attendance.Millis // the correct time of the event
 }
 
-// shiftFact moves the change of a fact, and marks its event as replaced. It leaves a closed month as it is.
+// shiftFact applies s to the event e, which stored f, and marks e as replaced. It changes nothing if the wrong or the
+// correct day is in a closed month, whose report is final.
 func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance.Fact) error {
 	x := misdated{Fact: f, dayShift: a.dayShift(e, s.By), event: e, shift: s, at: min(e.At+s.By, a.Meta().Clock)}
 	isClosed, err := a.isClosed(f, x.wrong, x.right)
@@ -45,7 +50,7 @@ func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance
 	return a.CloseReview(e.Seq, a.Meta().Seq)
 }
 
-// isClosed reports whether the person or the group of a fact has closed the month of one of some days.
+// isClosed reports whether any of the days is in a month that is closed for the person or a group that f is about.
 func (a *applier) isClosed(f attendance.Fact, days ...attendance.Day) (bool, error) {
 	for _, day := range days {
 		if isClosed, err := a.IsClosedFor(f.Subject(), day); err != nil || isClosed {
@@ -60,9 +65,11 @@ func (a *applier) isClosed(f attendance.Fact, days ...attendance.Day) (bool, err
 	return false, nil
 }
 
-// rightLook returns the look, at the correct time, of a roll call that was saved for a session. ok is false if the user
-// has no such session. If the clock was wrong by an hour or more, a roll call for the running session moves to the
-// session that was really running.
+// rightLook returns the correct session and time (an [attendance.Look]) for a user's entry that was saved for the
+// session with the given day and number. ok is false if the user has no such session.
+//
+// The entry normally keeps its session number, and moves to the correct day. But if it was for the session that seemed
+// to be running, and the clock was wrong by an hour or more, it moves to the session that was really running.
 func (a *applier) rightLook(
 	x misdated, user uint64, day attendance.Day, number uint8,
 ) (_ attendance.Look, ok bool, _ error) {
@@ -82,7 +89,8 @@ func (a *applier) rightLook(
 	return f.LookAtRoll(s, x.at), s.Number != 0, nil
 }
 
-// numberedSession returns a session of a day. Its number is 0 if the day has fewer.
+// numberedSession returns the session of a day with the given number, counted from 1. The result's Number is 0 if the
+// day has fewer sessions.
 func numberedSession(f *attendance.JudgeInput, day attendance.Day, number uint8) attendance.DatedSession {
 	s := attendance.DatedSession{Day: day}
 	if all := f.Sessions(day); int(number) <= len(all) {
@@ -99,7 +107,8 @@ func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.JudgeI
 	return register.Schedule(user)
 }
 
-// shiftNote moves the creation of a note for the wrong day, or its withdrawal by a misdated roll call or lesson.
+// shiftNote corrects the time of one save of a note. If that save created the note for just the wrong day, the note
+// moves to the correct day. If it withdrew the note, deriveNote determines whether the withdrawal still applies.
 func (a *applier) shiftNote(x misdated) error {
 	h, err := a.historyOf(x, x.ID)
 	if err != nil {
@@ -121,11 +130,13 @@ func (a *applier) shiftNote(x misdated) error {
 	return a.redate(h, h, []save{s}, func(h history) error { return a.deriveNote(h, n) })
 }
 
-// deriveNote stores a note in the state of its last save. A roll call or a lesson withdraws only a note for its own
-// day.
+// deriveNote stores n, and undoes its withdrawal if that was a mistake. A roll call or a lesson withdraws only notes
+// for its own day. So if the last save is such a withdrawal, and its correct day is outside the note's days, the note
+// returns to the state of the save before.
 func (a *applier) deriveNote(h history, n attendance.Note) error {
 	last := h.saves[len(h.saves)-1]
 	was, _ := last.Content.(attendance.Note)
+	// A withdrawal by a roll call or a lesson is a side effect, so its event has no key.
 	isByForm := was.State == attendance.Withdrawn && last.event.Key == "" && was.Batch == 0
 	if isByForm && len(h.saves) > 1 {
 		if !n.Days().Has(last.right.Day) {
@@ -137,8 +148,8 @@ func (a *applier) deriveNote(h history, n attendance.Note) error {
 	return a.saveDerived(h, attendance.Fact{ID: h.stored.ID, Content: n})
 }
 
-// rightDeparture returns the beginning of a note at the right time. The clock has given it only for a pupil who was
-// sent home, or has got a permit, at that moment.
+// rightDeparture returns the corrected time of day at which a note begins. That time changes only if it came from the
+// clock: the note is about leaving school, and begins at the minute when it was saved, or the minute before.
 func (a *applier) rightDeparture(x misdated, n attendance.Note) attendance.Bound {
 	_, wrong := a.Params().Zone.Day(x.event.At)
 	_, right := a.Params().Zone.Day(x.at)
@@ -151,8 +162,10 @@ func (a *applier) rightDeparture(x misdated, n attendance.Note) attendance.Bound
 	return moved
 }
 
-// shiftCorrection moves the current version of a correction that was created for the wrong day. If a roll call created
-// it to mark a person absent despite that day's evidence, the moved correction only reverts an earlier corrected code.
+// shiftCorrection moves a correction (a manual override of a person's attendance) from the wrong day to the correct
+// day. A roll call creates a correction to Absent only to overrule evidence of presence, and that evidence belongs to
+// the wrong day. On the correct day, such a correction therefore only clears the code of an earlier correction. If
+// there is nothing to clear, it is deleted.
 func (a *applier) shiftCorrection(x misdated) error {
 	f, _, err := found(a.Fact(attendance.CorrectionFact, x.ID))
 	if err != nil {
@@ -180,7 +193,7 @@ func (a *applier) shiftCorrection(x misdated) error {
 
 	var none attendance.Override
 	if c.Code == 0 && c.In == none && c.Out == none {
-		if mayClear, err := a.hasEarlier(c, x.wrong); err != nil || !mayClear {
+		if mayClear, err := a.hasEarlierCorrection(c, x.wrong); err != nil || !mayClear {
 			return err
 		}
 	}
@@ -188,8 +201,9 @@ func (a *applier) shiftCorrection(x misdated) error {
 	return err
 }
 
-// hasEarlier reports whether an earlier correction has the day of a moved one, or may yet follow it from the wrong day.
-func (a *applier) hasEarlier(c attendance.Correction, wrong attendance.Day) (bool, error) {
+// hasEarlierCorrection reports whether the user has a correction older than c on c's day, or on the wrong day, from
+// which it may still move to c's day.
+func (a *applier) hasEarlierCorrection(c attendance.Correction, wrong attendance.Day) (bool, error) {
 	for _, day := range []attendance.Day{c.Day, wrong} {
 		entered, err := a.FactsAbout(c.UserID, day.Only())
 		if err != nil {

@@ -7,7 +7,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// shiftLesson moves a save of a lesson to its right time and day. The lesson keeps its hours.
+// This file applies a time correction to lessons. Each time that a teacher stores a lesson is a save; see
+// shiftsaves.go. For example, on Tuesday the clock shows Monday, so a teacher's entry for 07:00 overwrites Monday's
+// lesson. The correction moves that save to a lesson on Tuesday, and derives Monday's lesson again from its remaining
+// saves.
+
+// shiftLesson moves a save of a lesson to its correct time and day. The lesson's start and end times stay unchanged.
 func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	from, err := a.historyOf(x, x.ID)
 	if err != nil {
@@ -17,14 +22,15 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	if i < 0 {
 		return nil
 	}
-	if from.saves[i].omitsAllPupils() { // It moves only together with the save that it amends; see leftOver.
+	// Such a save changes its day only together with the save that it amends; see dependentSaves.
+	if from.saves[i].omitsAllPupils() {
 		x.right = from.session.Day
 	}
 	from.saves[i].right = store.Dating{At: x.rightTimeOf(from.saves[i]), Day: x.right}
-	moved := append([]save{from.saves[i]}, a.leftOver(from, from.saves[i])...)
+	moved := append([]save{from.saves[i]}, a.dependentSaves(from, from.saves[i])...)
 
 	l.Day = x.right
-	id, hasRoom, err := a.rightLesson(from, l.Slot)
+	id, hasRoom, err := a.targetLesson(from, l.Slot)
 	if err != nil || !hasRoom {
 		return err
 	}
@@ -43,10 +49,13 @@ func (s save) omitsAllPupils() bool {
 	return len(l.Unmentioned) > 0 && len(l.Unmentioned) == len(l.Pupils())
 }
 
-// leftOver returns the later changes to a lesson that move together with a save, because they would have no effect
-// without it. A teacher who edits the topic of "Monday's" lesson on Wednesday means Tuesday's lesson. A change that
-// names no pupil always follows the save before it.
-func (a *applier) leftOver(h history, moved save) (all []save) {
+// dependentSaves returns the saves that directly follow the moved save and only amend it, so that they must move to the
+// same day. These are:
+//
+//   - a save that names no pupil;
+//   - a save made on another day than the lesson's, if no earlier save stays in the lesson. For example, Tuesday's
+//     lesson was stored under Monday. A teacher who edits its topic on Wednesday means Tuesday's lesson.
+func (a *applier) dependentSaves(h history, moved save) (all []save) {
 	keepsEarlierSave := false
 	for _, s := range h.saves {
 		if !h.holds(s) {
@@ -68,9 +77,10 @@ func (a *applier) leftOver(h history, moved save) (all []save) {
 	return all
 }
 
-// rightLesson returns the id of the lesson that takes a save for a slot, or 0 for a new one. That is the lesson which
-// has another save of the same history for that day, or else the one with the slot.
-func (a *applier) rightLesson(from history, slot attendance.Slot) (id uint64, hasRoom bool, _ error) {
+// targetLesson returns the id of the lesson to which a save for slot moves, or 0 if a lesson must be created. It
+// prefers a lesson on that day to which another save of the same history has already moved, and then the lesson that
+// has the slot. hasRoom is false if the group already has too many lessons on that day.
+func (a *applier) targetLesson(from history, slot attendance.Slot) (id uint64, hasRoom bool, _ error) {
 	if slot.Day == from.session.Day {
 		return from.stored.ID, true, nil
 	}
@@ -89,11 +99,12 @@ func (a *applier) rightLesson(from history, slot attendance.Slot) (id uint64, ha
 		}
 	}
 
-	reason, id, err := a.findRoom(0, slot)
+	reason, id, err := a.checkSlot(0, slot)
 	return id, reason != attendance.TooMany, err
 }
 
-// deriveLesson stores the last save of a lesson, with the observations of all its saves.
+// deriveLesson rebuilds a lesson from its history. The content is that of the last save that counts, and the
+// observations follow from all saves. If no save counts, the lesson is deleted.
 func (a *applier) deriveLesson(h history) (err error) {
 	f := attendance.Fact{ID: h.stored.ID}
 	var first attendance.Millis
@@ -130,8 +141,8 @@ func (a *applier) deriveLesson(h history) (err error) {
 	return a.saveDerived(h, f)
 }
 
-// rebaseLesson returns l with each unmentioned pupil in the list that previous has for that pupil, if any. previous is
-// the preceding save on the correct day.
+// rebaseLesson returns l as if it had been saved on top of previous, the preceding save on the correct day. Each pupil
+// whom l does not mention is present, late or missing as in previous, or is unlisted if previous omits the pupil.
 func rebaseLesson(l, previous attendance.Lesson) attendance.Lesson {
 	rebase := func(list, before []uint64) []uint64 {
 		kept := attendance.Minus(before, attendance.Minus(before, l.Unmentioned))

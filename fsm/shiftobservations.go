@@ -7,27 +7,37 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file rebuilds observations after a time correction has moved saves of a roll call or a lesson; see
+// shiftsaves.go. An observation is a teacher's mark for one person in one session: present, late or absent. The marks
+// are rebuilt by replaying the saves of the correct session in order.
+//
+// Moving the stored observations is not enough, because a save stores a mark only if it adds to what is known. For
+// example, on Tuesday the clock shows Monday. A teacher marks Ani present, but no observation is stored, because Ani
+// scanned her card on Monday. Tuesday needs that mark, so it is taken from the save's lists of present and missing
+// people.
+
 // observer contains the rules by which a roll call or a lesson produces observations.
 type observer interface {
-	// owns reports whether an observation is of the fact with an id, in the session of a version of that fact.
+	// owns reports whether o belongs to this version of the roll call or lesson f.
 	owns(f attendance.Fact, o attendance.Observation) bool
-	// listed returns what the lists of a save have for each of its people.
+	// listed returns the mark of each person in the lists of s, by user id.
 	listed(s save) map[uint64]attendance.Code
-	// isAboutAll reports whether a save also speaks for the people whom it does not list.
+	// isAboutAll reports whether s also makes a statement about the people whom it does not list.
 	isAboutAll(s save) bool
-	// observe returns the observation of a save at a time. ok is false if the person has no such session.
+	// observe returns the observation for a user whom s marked as saw at the given time. ok is false if the mark yields
+	// no observation, for example because the user has no such session.
 	observe(s save, user uint64, saw attendance.Code, at attendance.Millis) (_ attendance.Observation, ok bool, _ error)
-	// isAlike reports whether two answers are the same but for details.
+	// isAlike reports whether two marks count as the same.
 	isAlike(a, b attendance.Code) bool
-	// keepsEarlier reports whether an observation stays when a later save has another answer.
+	// keepsEarlier reports whether an observation stays when a later save has a different mark.
 	keepsEarlier() bool
 }
 
-// form is a save with the events that it produced about its people.
+// form is a save together with its marks, and with the events about single people that its command stored.
 type form struct {
 	save
 	listed  map[uint64]attendance.Code
-	changes map[uint64][]attendance.Event // of its observations and corrections, by user
+	changes map[uint64][]attendance.Event // events of observations and corrections, by user
 }
 
 // replay derives the observations of a roll call or a lesson from its saves.
@@ -40,8 +50,8 @@ type replay struct {
 	first  uint64 // the first event of the first save
 }
 
-// deriveObservations makes the observations of a fact those that its saves leave, in their order and at their right
-// times. f is what saveDerived will get.
+// deriveObservations replaces the stored observations of a roll call or a lesson with those that result from replaying
+// the saves in h at their correct times. f is the new version of the fact, and has no content if it is being deleted.
 func (a *applier) deriveObservations(h history, f attendance.Fact, by observer) error {
 	if f.Content == nil {
 		f = h.stored
@@ -53,14 +63,15 @@ func (a *applier) deriveObservations(h history, f attendance.Fact, by observer) 
 		}
 	}
 	for _, user := range r.people {
-		if err := r.store(f, user); err != nil {
+		if err := r.updateUser(f, user); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// addForm reads the events that a command has stored before that of its save.
+// addForm adds s to r.forms. A command stores its observations and corrections directly before the event of the save,
+// at the same time and without a key, so addForm finds them by reading backwards.
 func (r *replay) addForm(s save) error {
 	x := form{s, r.listed(s), make(map[uint64][]attendance.Event)}
 	for seq := s.Seq - 1; seq >= r.Meta().FirstSeq; seq-- {
@@ -83,8 +94,8 @@ func (r *replay) addForm(s save) error {
 	return nil
 }
 
-// store replaces those observations of a user that differ from the derived ones.
-func (r *replay) store(f attendance.Fact, user uint64) error {
+// updateUser derives a user's observations for f, and stores the difference from the existing observations.
+func (r *replay) updateUser(f attendance.Fact, user uint64) error {
 	u, err := r.User(user)
 	if err != nil || u.Erased {
 		return err
@@ -94,7 +105,7 @@ func (r *replay) store(f attendance.Fact, user uint64) error {
 		return err
 	}
 	stored = slices.DeleteFunc(stored, func(o attendance.Observed) bool { return !r.owns(f, o.Observation) })
-	want, err := r.derive(user, r.before(f, user, stored))
+	want, err := r.derive(user, r.initial(f, user, stored))
 	if err != nil {
 		return err
 	}
@@ -119,8 +130,9 @@ func (r *replay) store(f attendance.Fact, user uint64) error {
 	return r.changeObservations(changes, lesson)
 }
 
-// before returns the observations that a user had before the first save that was found.
-func (r *replay) before(f attendance.Fact, user uint64, stored attendance.Observations) attendance.Observations {
+// initial returns the observations for f that a user had before the first known save, including those that a save has
+// since deleted. The replay starts from them.
+func (r *replay) initial(f attendance.Fact, user uint64, stored attendance.Observations) attendance.Observations {
 	all := slices.Clone(stored)
 	for _, x := range r.forms {
 		for _, e := range x.changes[user] {
@@ -133,10 +145,11 @@ func (r *replay) before(f attendance.Fact, user uint64, stored attendance.Observ
 	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return o.Seq >= r.first })
 }
 
-// derive returns the observations of a user after all saves.
+// derive replays all saves on rows, a user's initial observations, and returns the result.
 //
-// A form stores only what is not known already. So the lists of a save complete its observations if it was made on the
-// wrong day, or on top of a save of another day. The lists are not used for a user whom the save does not mention.
+// A save is misled if it was made for the wrong session, or after a save that belongs to another session. Its form then
+// showed the wrong evidence, so it may have stored too few observations. derive adds those from the save's lists,
+// unless the save does not mention the user.
 func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance.Observations, err error) {
 	days, followsOther := r.session.Day.Only(), false
 	for _, x := range r.forms {
@@ -161,9 +174,12 @@ func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance
 	return rows, nil
 }
 
-// renewsMarks reports whether the changes of a save apply to a user whom it does not mention. Such changes renew marks
-// that the save found, so a misled save needs marks in the correct session. The save that created a roll call found no
-// marks, and its changes are default marks that an earlier save overrules; see withDefaultMarks.
+// renewsMarks reports whether the events that x stored about a user apply although x does not mention that user. rows
+// contains the user's marks so far.
+//
+// Such events only renew marks that the save found. For a misled save (see derive), they therefore apply only if the
+// correct session has marks, too. They never apply for the save that created a roll call. That save found no marks, and
+// stored default marks that an earlier save overrules; see withDefaultMarks.
 func (x form) renewsMarks(rows attendance.Observations, isMisled bool) bool {
 	return !x.isCreation() && (!isMisled || len(rows) > 0)
 }
@@ -183,7 +199,7 @@ func (r *replay) countsFor(x form, user uint64) bool {
 	})
 }
 
-// applyChanges repeats what a save has done to the observations of a user.
+// applyChanges returns a copy of a user's observations with the additions and deletions that the save x made.
 func (r *replay) applyChanges(x form, user uint64, before attendance.Observations) (attendance.Observations, error) {
 	rows := slices.Clone(before)
 	for _, e := range x.changes[user] {
@@ -199,7 +215,8 @@ func (r *replay) applyChanges(x form, user uint64, before attendance.Observation
 		isAlike := func(old attendance.Observed) bool { return r.isAlike(old.Saw, o.Saw) }
 		if e.Type == attendance.FactDeleted {
 			isSame := func(old attendance.Observed) bool { return old.ID == f.ID }
-			if !slices.ContainsFunc(rows, isSame) { // The form has shown another observation in its place.
+			// The deleted observation is not in this session, so delete the equivalent mark instead.
+			if !slices.ContainsFunc(rows, isSame) {
 				isSame = isAlike
 			}
 			rows = slices.DeleteFunc(rows, isSame)
@@ -207,7 +224,8 @@ func (r *replay) applyChanges(x form, user uint64, before attendance.Observation
 		}
 
 		at := x.rightTime(o)
-		if i := slices.IndexFunc(before, isAlike); i >= 0 && o.IsTick() { // It keeps the first mark's time.
+		// A repeated mark of presence keeps the time of the first mark.
+		if i := slices.IndexFunc(before, isAlike); i >= 0 && o.IsTick() {
 			at, rows = before[i].At, slices.DeleteFunc(rows, isAlike)
 		}
 		o, ok, err := r.retime(x.save, o, at)
@@ -221,8 +239,9 @@ func (r *replay) applyChanges(x form, user uint64, before attendance.Observation
 	return rows, nil
 }
 
-// rightTime returns when the teacher has really saved an observation. That is a moment before the decision, unless the
-// observation has got the time of an earlier one or of the hours.
+// rightTime returns the corrected time of an observation that s stored. An observation that was dated less than a
+// minute before the save's event keeps that distance. Any other gets the corrected time of the save, because its own
+// time came from an earlier mark or from the session's hours.
 func (s save) rightTime(o attendance.Observation) attendance.Millis {
 	if lag := s.dated.At - o.At; !o.Afterwards && 0 < lag && lag < attendance.MinuteMillis {
 		return s.right.At - lag
@@ -230,7 +249,8 @@ func (s save) rightTime(o attendance.Observation) attendance.Millis {
 	return s.right.At
 }
 
-// retime returns an observation of a save at its right time. ok is false if the right day has no session for it.
+// retime returns o, which s stored, as it would be at the corrected time at. ok is false if s has moved to another
+// session in which the mark yields no observation.
 func (r *replay) retime(
 	s save, o attendance.Observation, at attendance.Millis,
 ) (_ attendance.Observation, ok bool, _ error) {
@@ -246,8 +266,9 @@ func (r *replay) retime(
 	return o, true, nil
 }
 
-// complete adds the observation that follows from the lists of a save, unless the user has one like it. A user who was
-// missing with leave on one of the days stays unknown, because the teacher may have meant that leave again.
+// complete adds the mark that the lists of x have for a user, unless rows contains an equivalent mark. It adds no
+// absent mark for a user with approved leave on any of the days, because the teacher may have listed the user as
+// missing only because of that leave.
 func (r *replay) complete(
 	x form, user uint64, rows attendance.Observations, days attendance.DayRange,
 ) (attendance.Observations, error) {
@@ -272,8 +293,9 @@ func (r *replay) complete(
 	return append(rows, attendance.Observed{Observation: o}), nil
 }
 
-// leavesMark reports whether a user is already marked in the session, and a save did not change the user's row. If that
-// form showed another answer, the reason was other evidence, which may be from the wrong day.
+// leavesMark reports whether a user's existing mark stands: the user is already marked in the session, and the teacher
+// did not change the user's row in x. If x lists another mark, its form preselected that mark from other evidence,
+// which may be from the wrong day.
 //
 // For example, on Tuesday the clock shows Monday evening. The teacher marks Ani absent, and then saves again for Budi.
 // The second form shows Ani as present, because she scanned her card on Monday. She stays absent on Tuesday.
@@ -298,8 +320,8 @@ func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) 
 	}), nil
 }
 
-// shiftAtWork moves the observation of a teacher who saved a roll call or a lesson. Other observations move with their
-// roll call or lesson.
+// shiftAtWork moves an observation about the teacher who saved a roll call or a lesson, which shows that the teacher
+// was at work. Observations about other people move with their roll call or lesson.
 func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if !o.IsOwn() {
 		return nil

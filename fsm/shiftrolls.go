@@ -7,7 +7,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// shiftRoll moves a save of a roll call to its right time and session. It stays if its group has no such session.
+// This file applies a time correction to roll calls. Each time that a teacher stores a roll call is a save;
+// shiftsaves.go explains how saves move between sessions.
+
+// shiftRoll moves a save of a roll call to its correct time and session. It does nothing if no member of the group has
+// such a session.
 func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 	from, err := a.historyOf(x, x.ID)
 	if err != nil {
@@ -53,7 +57,8 @@ func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok boo
 	return attendance.Look{}, false, nil
 }
 
-// deriveRoll stores the last save of a session as its roll call, with the observations of all its saves.
+// deriveRoll rebuilds a roll call from its history. The content is that of the session's last save, and the
+// observations follow from all saves. If the session has no save left, the roll call is deleted.
 func (a *applier) deriveRoll(h history) error {
 	h = withDefaultMarks(h)
 	f := attendance.Fact{ID: h.stored.ID}
@@ -138,13 +143,14 @@ func (rolls) listed(s save) map[uint64]attendance.Code {
 	for _, user := range call.Missing {
 		all[user] = attendance.Absent
 	}
-	for _, user := range call.Present { // If Missing has the user too, it only repeats an earlier save.
+	for _, user := range call.Present { // This overrides Missing, which may only repeat an earlier save.
 		all[user] = attendance.Present
 	}
 	return all
 }
 
-// isAboutAll is true only for a bare list of the missing, which applies to the whole group.
+// isAboutAll is true only for a roll call without observations. It lists just the missing members, and so implies that
+// all others were present.
 func (rolls) isAboutAll(s save) bool {
 	call, _ := s.Content.(attendance.RollCall)
 	return !call.IsObserved

@@ -8,23 +8,25 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file makes the order of time corrections irrelevant. A time correction assigns a save its correct time, day and
-// session. The facts that the save leaves and joins are then derived again from all their saves.
+// A save is one version of a roll call, a lesson or a note, as a person stored it. A time correction (see shift.go)
+// assigns a save its correct time, day and session. The fact that the save leaves and the fact that it joins are then
+// derived again from all their saves, so the order of several time corrections does not matter.
 //
-// For example, on Tuesday the clock shows Monday, so Tuesday's roll call replaces Monday's. The roll call now has two
+// For example, on Tuesday the clock shows Monday, so Tuesday's roll call replaces Monday's. The roll call then has two
 // saves. After the time correction, Monday is derived from the first save and Tuesday from the second, even if another
-// time correction has dated the first.
+// time correction has already changed the time of the first.
 
 // save is a version of a roll call, a lesson or a note that a person has stored.
 type save struct {
 	attendance.Fact
 	event        attendance.Event
-	dated, right store.Dating // They are equal until a time correction.
-	replacedBy   uint64       // the last event of that time correction; 0 without one
+	dated, right store.Dating // as stored and as corrected; equal until a time correction
+	replacedBy   uint64       // last event that the correction of this save stored; 0 if uncorrected
 }
 
 func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session == b.Session }
 
+// hasMoved reports whether a time correction has assigned the save to another day or session.
 func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
 
 // isCreation reports whether the save created its fact, and so was made without knowledge of any other save.
@@ -41,7 +43,8 @@ func (s save) omits(user uint64) (isOmitted bool) {
 	return isOmitted
 }
 
-// takenAt returns the time of a form that has waited on a phone for at least a minute, and 0 for any other save.
+// takenAt returns when the teacher saved the form on the phone, if it reached the server at least a minute later.
+// Otherwise, it returns 0.
 func (s save) takenAt() (at attendance.Millis) {
 	if call, ok := s.Content.(attendance.RollCall); ok {
 		at = call.SavedAt
@@ -55,8 +58,9 @@ func (s save) takenAt() (at attendance.Millis) {
 	return at
 }
 
-// rightTimeOf returns when a teacher has really saved a form. A phone follows the clock of the site, so a form that has
-// waited there moves as far as its event does, unless it is from before the clock went wrong.
+// rightTimeOf returns the correct time at which the teacher made the save s. That is normally the corrected time of its
+// event. A form that waited on a phone has its own, earlier time. Phones follow the server's clock, so that time is
+// corrected by the same amount, unless it is from before the clock went wrong.
 func (x misdated) rightTimeOf(s save) attendance.Millis {
 	takenAt := s.takenAt()
 	if takenAt == 0 || s.Seq != x.event.Seq {
@@ -80,15 +84,18 @@ func sessionOf(f attendance.Fact) store.Dating {
 // history is a fact with all its saves, in the order of their events.
 type history struct {
 	stored  attendance.Fact // zero for a fact that a time correction is about to create
-	session store.Dating
+	session store.Dating    // the day and session that the fact is for
 	saves   []save
-	isCut   bool // it was changed so long after the misdated event that the search has not reached that
+
+	// isTruncated is set if the search for saves ended at maxEventsBack before it reached the misdated event.
+	isTruncated bool
 }
 
-// holds reports whether a save belongs to the session.
+// holds reports whether s, as corrected, belongs to the day and session of h.
 func (h history) holds(s save) bool { return isSameSession(s.right, h.session) }
 
-// yields reports whether s has moved to the session, and a person made the later save there before the time correction.
+// yields reports whether s is overridden by the second save. That is the case if a time correction moved s into h's
+// session, and a person made the second save directly in that session, after s but before the correction.
 func (h history) yields(s, later save) bool {
 	return s.hasMoved() && h.holds(later) && !later.hasMoved() && s.Seq < later.Seq && later.Seq < s.replacedBy
 }
@@ -108,8 +115,8 @@ func (h *history) add(s save) {
 	slices.SortFunc(h.saves, func(a, b save) int { return cmp.Compare(a.Seq, b.Seq) })
 }
 
-// find returns the index of the save that a misdated event refers to, or -1. If an earlier time correction stored a
-// version under a wrong date, that version refers to the save that the correction dated.
+// find returns the index of the save that the event of x refers to, or -1. That event is either the save itself, or a
+// version that an earlier time correction derived from the save while the clock still showed the wrong day.
 func (h history) find(x misdated) int {
 	return slices.IndexFunc(h.saves, func(s save) bool {
 		return h.holds(s) && (s.Seq == x.event.Seq || s.replacedBy == x.event.Seq && x.wrong != x.right)
@@ -120,8 +127,8 @@ func (h history) find(x misdated) int {
 // changed weeks later.
 const maxEventsBack = 50_000
 
-// historyOf returns the history of the fact with an id, which has the kind of a misdated one. It is zero if there is no
-// such fact.
+// historyOf returns the history of the fact that has the given id and the same kind as x. It returns the zero value if
+// there is no such fact.
 func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	stored, ok, err := found(a.Fact(x.Kind(), id))
 	if err != nil || !ok {
@@ -133,7 +140,7 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 		return history{}, err
 	}
 
-	h := history{stored: stored, session: sessionOf(stored), isCut: !isWhole && x.event.Seq < oldest}
+	h := history{stored: stored, session: sessionOf(stored), isTruncated: !isWhole && x.event.Seq < oldest}
 	for _, seq := range seqs {
 		if seq < a.Meta().FirstSeq {
 			continue
@@ -147,7 +154,7 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	return h, nil
 }
 
-// otherHistory returns the history with an id. It reads it only if it is another than the one already read.
+// otherHistory is like historyOf, but reuses the given history if that is already the history of the fact id.
 func (a *applier) otherHistory(x misdated, read history, id uint64) (history, error) {
 	if id == read.stored.ID {
 		return read, nil
@@ -155,8 +162,9 @@ func (a *applier) otherHistory(x misdated, read history, id uint64) (history, er
 	return a.historyOf(x, id)
 }
 
-// findSaves searches the events back to the creation of a fact, or to a version that lists its saves. isWhole is false
-// if both are before the oldest event.
+// findSaves returns the seqs of a fact's saves. It reads the events backwards until it finds the fact's creation, or a
+// version that a time correction derived, whose saves are stored as a list. isWhole is false if it finds neither at or
+// after the event oldest.
 func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint64, isWhole bool, _ error) {
 	for seq := stored.Seq; seq >= max(oldest, a.Meta().FirstSeq); seq-- {
 		e, err := a.Event(seq)
@@ -179,6 +187,7 @@ func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint6
 	return seqs, false, nil
 }
 
+// readSave returns the save in the event seq, with the result of any earlier time correction.
 func (a *applier) readSave(seq uint64) (save, error) {
 	e, err := a.Event(seq)
 	if err != nil {
@@ -201,10 +210,10 @@ func (a *applier) readSave(seq uint64) (save, error) {
 	return s, nil
 }
 
-// redate assigns some saves of the history from their correct time, day and session, and derives the facts again. to is
-// the history that now contains them.
+// redate stores the corrected time, day and session of saves, which move from one history to another, and derives both
+// facts again. from and to may be the same history. It does nothing if to is truncated.
 func (a *applier) redate(from, to history, saves []save, derive func(history) error) error {
-	if to.isCut {
+	if to.isTruncated {
 		return nil
 	}
 	from.saves = slices.Clone(from.saves)
@@ -233,7 +242,8 @@ func (a *applier) redate(from, to history, saves []save, derive func(history) er
 	return nil
 }
 
-// saveDerived stores the version of a fact that follows from a history. Without content, it deletes the fact.
+// saveDerived stores f, the version of a fact that was derived from h, with the list of its saves. If f has no content,
+// it deletes the fact instead.
 func (a *applier) saveDerived(h history, f attendance.Fact) error {
 	if f.Content == nil {
 		_, err := a.saveFact(attendance.FactDeleted, h.stored)

@@ -45,7 +45,8 @@ func (a *applier) firstOpenDay() (attendance.Day, error) {
 	return a.today(), nil
 }
 
-// shiftStaffPauses moves to tomorrow the beginnings and ends that a wrong clock has dated on some days ahead.
+// shiftStaffPauses is part of a time correction. ahead contains the future days that the wrong clock showed. A pause
+// that was begun or ended on such a day begins or ends tomorrow instead.
 func (a *applier) shiftStaffPauses(ahead attendance.DayRange) error {
 	days, err := a.StaffPauses()
 	if err != nil || len(days) == 0 {

@@ -89,7 +89,8 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	return attendance.NoReason, nil
 }
 
-// noteNewRules sets [attendance.NewRulesItem] if a school that has attendance codes reaches ObservationLevel.
+// noteNewRules sets [attendance.NewRulesItem] if level raises the state to ObservationLevel or beyond, and the school
+// already has attendance codes. The rules for computing those codes change at that level.
 func (a *applier) noteNewRules(level uint32) error {
 	m := a.Meta()
 	hasLetters := m.Groups > 0 && a.Params().CountsFrom <= a.DayAt(m.Clock)
@@ -99,6 +100,8 @@ func (a *applier) noteNewRules(level uint32) error {
 	return a.PutItem(attendance.Item{Name: attendance.NewRulesItem, Value: []byte("true"), Version: m.Seq})
 }
 
+// exportMark stores the watermark of an export target, which is the seq of the last event that the target has received.
+// Events are not deleted before every target has them.
 func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {
 	marks := a.Watermarks()
 	_, known := marks[b.Target]
@@ -114,8 +117,9 @@ func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error)
 	return attendance.NoReason, a.PutWatermark(b.Target, b.Seq)
 }
 
-// prune raises the floor at once and permits the deletion of events up to ThroughSeq, which later entries carry out in
-// steps. It refuses to delete what the duplicate rule, an idempotency key or an export target may need.
+// prune permits the deletion of events up to b.ThroughSeq, which later entries carry out in steps. It also raises
+// Meta.Floor, the time below which records may be deleted. It refuses to delete what the duplicate rule, an idempotency
+// key or an export target may need.
 func (a *applier) prune(b attendance.Prune) attendance.Reason {
 	m, params := a.Meta(), a.Params()
 	if reason := params.CheckPrune(b.Floor, m.Clock, m.Floor, b.ThroughSeq); reason != attendance.NoReason {
@@ -140,9 +144,9 @@ func (a *applier) prune(b attendance.Prune) attendance.Reason {
 
 const withNewDirectory = "keep the data directory for analysis and start this node as a new one with another directory"
 
-// verify compares this node's history with the proposer's. The proposer had an entry that ends with
-// the seq before it proposed. A node that has not reached the seq, or has no entry that ends there,
-// has another history, too.
+// verify compares this node's chain hash after the event b.Seq with the leader's, and returns ErrDiverged if they
+// differ. The leader chose b.Seq as the last event of an entry that it had applied. So this node has also diverged if
+// it has not reached b.Seq, or if none of its entries ends there.
 func (a *applier) verify(b attendance.Verify) (attendance.Reason, error) {
 	own, kept := a.ChainAt(b.Seq)
 	if !kept {
