@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// SignIn is a stored login session. A session is stored if it is listed for its user, or was ended before its expiry.
+// SignIn is a stored login session. A session's signed token is valid without a row. A row exists to show the session
+// in the user's list of devices, or to reject its token after a sign-out.
 type SignIn struct {
 	attendance.SignIn
 	Ended bool

@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// Reports about past days must still show a class that has since been deleted. A deleted group is therefore archived if
+// it has a history: a member or a lesson on a day that is still retained. The archive keeps the group and its past
+// memberships, until those days are deleted too.
+
 // ArchivedGroups returns the groups that were deleted and have a history, by id.
 func (r *ReadTx) ArchivedGroups() ([]attendance.Group, error) {
 	if r.tx.Bucket(bucketArchive) == nil {
@@ -17,7 +21,7 @@ func (r *ReadTx) ArchivedGroups() ([]attendance.Group, error) {
 	return list(r.tx, bucketArchive, 0, math.MaxInt, attendance.DecodeGroup)
 }
 
-// IsArchived reports whether a group was deleted and has a history.
+// IsArchived reports whether a group was deleted and is kept in the archive.
 func (r *ReadTx) IsArchived(group uint64) bool { return r.value(bucketArchive, keySeq(group)) != nil }
 
 // AnyGroup returns a group, even if it is archived, or ErrNotFound.

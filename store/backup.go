@@ -301,8 +301,11 @@ func (c *backupReader) decompress(w io.Writer) error {
 
 // unpack decompresses the state into f, and checks its pages.
 func (c *backupReader) unpack(f *os.File) error {
-	if err := c.decompress(f); err != nil || c.header.Level > attendance.Level { // a later level may have more buckets
+	if err := c.decompress(f); err != nil {
 		return err
+	}
+	if c.header.Level > attendance.Level {
+		return nil // A newer level may have buckets that the check does not know.
 	}
 	if err := checkCopy(f); err != nil {
 		return damaged("the state in it is damaged", fmt.Errorf("%w: %w", ErrCorrupt, err))

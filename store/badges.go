@@ -9,7 +9,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// badgePrefixes distinguish the other badges from a card, which begins with a digit.
+// A badge is what a device reads to identify a person: a card, a barcode or an attendance machine's PIN. This file
+// finds the holder of a badge, and indexes the check-ins whose badge has no holder, which wait for a review.
+
+// badgePrefixes contains the letter that precedes a badge's value in a key of the bucket cards. A card number needs no
+// prefix, because it begins with a digit.
 var badgePrefixes = map[attendance.IdentifierKind]string{
 	attendance.MachinePIN: "p", attendance.PrintedCard: "q", attendance.Barcode: "r", attendance.Ambiguous: "s",
 }
@@ -48,7 +52,8 @@ func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
 	return r.HolderIDFor(r.meta.Level, badge)
 }
 
-// HolderIDFor returns the id of the user who holds a badge, by the rule of a command level.
+// HolderIDFor is like [ReadTx.HolderID], but applies the rules of the given command level. Below
+// [attendance.MemoryLevel], a PIN must match exactly.
 func (r *ReadTx) HolderIDFor(level uint32, badge attendance.Identifier) (uint64, error) {
 	u, err := r.Holder(badge)
 	if !errors.Is(err, ErrNotFound) {
@@ -117,7 +122,7 @@ func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) i
 	prefix := badgePrefix(day, only)
 	return func(yield func(attendance.Identifier, uint64) bool) {
 		for k := range r.rows(bucketCards, prefix, len(prefix)) {
-			if only.Kind != 0 && len(k) > len(prefix)+idLen { // a longer PIN with the same beginning
+			if only.Kind != 0 && len(k) > len(prefix)+idLen { // This is a longer value with the same prefix.
 				return
 			}
 			if !yield(badgeOf(k), seqOf(k[len(k)-idLen:])) {
@@ -132,7 +137,7 @@ func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) i
 func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	if tap, _ := e.Detail.(attendance.Tap); tap.ByBadge() && tap.UserID == 0 {
 		if by, resolved := r.ResolvedBy(e.Seq); resolved {
-			e, _ = r.Event(by) // EraseEvents fails when it reaches a damaged one
+			e, _ = r.Event(by) // EraseEvents reports a damaged event when it reaches it.
 			return r.DataSubject(e)
 		}
 	}

@@ -6,8 +6,9 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// boltTx is a transaction that keeps the buckets it has opened, each with a cursor. bbolt keeps buckets only while it
-// writes, and allocates a cursor for each row that is read. That would be more than half of the garbage of a report.
+// boltTx is a bbolt transaction that caches the buckets it has opened, each with one reusable cursor. bbolt itself
+// caches buckets only in write transactions, and allocates a cursor for each Get. Without this cache, those allocations
+// would be more than half of the garbage that a report produces.
 type boltTx struct {
 	*bbolt.Tx
 	opened []openedBucket
@@ -37,7 +38,8 @@ func (t *boltTx) open(name []byte) *openedBucket {
 	return &t.opened[len(t.opened)-1]
 }
 
-// cursor returns a cursor at any position, or nil if the state lacks the bucket. The caller passes it to release.
+// cursor returns a cursor at an undefined position, or nil if the bucket does not exist. The caller must pass the
+// cursor to release when it is done.
 func (t *boltTx) cursor(name []byte) *bbolt.Cursor {
 	o := t.open(name)
 	if t.Writable() {
@@ -58,7 +60,8 @@ func (t *boltTx) cursor(name []byte) *bbolt.Cursor {
 // release makes a cursor available for the next read of its bucket.
 func (t *boltTx) release(name []byte, c *bbolt.Cursor) { t.open(name).idle = c }
 
-// value returns the value of a key, or nil. It is memory of the database.
+// value returns the value of a key, or nil. The result points into the database, and is valid only during the
+// transaction.
 func (t *boltTx) value(bucket, key []byte) []byte {
 	c := t.cursor(bucket)
 	if c == nil {

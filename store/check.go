@@ -18,20 +18,21 @@ const (
 	rowsPerStep   = 1_000
 )
 
-// progress is how far a check of the whole state has come. The pages come first, so that bbolt reads only sound ones.
-// Every step is right in any transaction, whatever was written since the step before.
+// progress is the position of a check of the whole state. The check runs in steps: first bbolt's pages, so that bbolt
+// itself reads only verified pages, then the meta row, the events, and the other rows. Each step may run in a different
+// transaction, whatever was written in between.
 type progress struct {
 	pagesDone bool
-	page      place
-	event     uint64 // the next one; 0 before the scalars
+	page      place  // where the check of the pages continues
+	event     uint64 // next seq to check; 0 until the meta row is checked
 	eventDone bool
-	check     int // of rowChecks
-	row       []byte
+	check     int    // index of the current entry of rowChecks
+	row       []byte // next key to check in that entry's bucket
 }
 
 func (p *progress) done() bool { return p.check == len(rowChecks) }
 
-// step checks the next part of the state. It returns ErrCorrupt for damage, and marks the file.
+// step checks the next part of the state. If it finds corruption, it marks the file as damaged and returns ErrCorrupt.
 func (p *progress) step(path string, tx *transaction) error {
 	cause := func() (err error) {
 		defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
@@ -109,8 +110,8 @@ func (s *State) Check() error {
 	return snapshot.Check(context.Background())
 }
 
-// Scrub checks the whole state in many short transactions. It calls pause after each, and stops at its first error. If
-// the file is replaced meanwhile, it begins again.
+// Scrub is like [State.Check], but uses many short transactions. It calls pause after each of them, and stops if pause
+// returns an error. If the file is replaced meanwhile, it starts over.
 func (s *State) Scrub(pause func() error) error {
 	var p progress
 	var checking *file
@@ -177,8 +178,8 @@ func (s *State) MarkDamaged(cause error) {
 	}
 }
 
-// Suspected reports whether a View has returned ErrCorrupt since the last call. Only a check proves that the cause is
-// in this file.
+// Suspected reports whether [State.View] has returned ErrCorrupt since the last call of Suspected. The error may have
+// come from the caller's function, so only a check proves that this file is damaged.
 func (s *State) Suspected() bool { return s.suspected.Swap(false) }
 
 // Guard runs f, which uses a transaction, and converts the symptoms of corruption to ErrCorrupt: a fault on mapped

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A claim is a check-in that a user's phone made offline, and delivered later. Only the phone vouches for its time, so
+// it is "open" until a person reviews it. This file indexes the open claims by user and time.
+
 // claims: user(8) time(8) seq(8)
 func keyClaim(user uint64, at attendance.Millis, seq uint64) []byte {
 	return slices.Concat(appendMillis(keySeq(user), at), keySeq(seq))
@@ -29,8 +32,8 @@ func (r *ReadTx) Claims(user uint64, from, until attendance.Millis) (all []atten
 	return all, nil
 }
 
-// OpenSince yields the events after a seq that wait for a review, by seq. It omits the claims and the unknown badges
-// of days before oldest.
+// OpenSince yields, in order, the seqs greater than after of the events that wait for a review. It omits claims and
+// check-ins with an unknown badge if their day is before oldest.
 func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		for k, v := range r.rows(bucketOpen, keySeq(after+1), 0) {

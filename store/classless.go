@@ -7,9 +7,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// classless returns the days around the period on which a pupil is in departments alone, and they count as clubs. They
-// do after the pupil has left a class, and before the pupil's first class while other people are in one. So a graduate
-// gets no A from the scouts, and the pupils of a school that has only departments keep theirs.
+// classless returns the days in g's range, widened by a day, on which a pupil is in no class and need not attend the
+// groups that remain. A group that is not a class is a department, and for such a pupil it is only a club. This
+// applies:
+//
+//   - after the pupil has left a class, so that a graduate who is still listed in the scouts is not marked absent;
+//   - before the pupil's first class, on days when other people are in a class. In a school that has only departments,
+//     pupils must therefore attend them.
 func (g *Register) classless(u attendance.User, f *attendance.JudgeInput) (days attendance.DaySet, err error) {
 	if u.Role != attendance.Student {
 		return nil, nil
@@ -36,7 +40,8 @@ func (g *Register) classless(u attendance.User, f *attendance.JudgeInput) (days 
 	return append(days, inClubs.Within(left.Onwards())...), nil
 }
 
-// firstClass returns the days on which a user first joined a class, and first left one. Each is Forever for never.
+// firstClass returns the day on which a user first joined a class, and the day on which the user first left a class.
+// Each is [attendance.Forever] if that never happened.
 func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err error) {
 	all, err := g.tx.MembershipsOf(user)
 	if err != nil {
@@ -50,7 +55,7 @@ func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err err
 		}
 		for _, p := range g.site.DaysAsClass(m.Group, m.Days) {
 			joined = min(joined, p.Since)
-			if !m.Days.Overlaps(p.Until.Only()) { // Otherwise the class has become a department.
+			if !m.Days.Overlaps(p.Until.Only()) { // Otherwise, the user stayed, and the group's kind changed.
 				left = min(left, p.Until)
 			}
 		}
@@ -58,7 +63,7 @@ func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err err
 	return joined, left, nil
 }
 
-// daysWithClasses returns the days around the period on which some class has a member.
+// daysWithClasses returns the days in g's range, widened by a day, on which any class has a member.
 func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 	if g.classDays != nil {
 		return g.classDays, nil

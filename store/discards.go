@@ -7,8 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// repeatsOfDiscarded returns the duplicates of each record that a correction discards, if they were decided after that
-// correction. The rule has refused them only because of a check-in that does not count.
+// A correction can discard a check-in, for example if a friend scanned a pupil's card. The record then stays stored,
+// but does not count for attendance.
+
+// repeatsOfDiscarded returns the duplicates of the discarded records in f that were decided after the discarding
+// correction. They count in place of the record. For example, a scan at 06:50 is discarded at 06:52, and the pupil
+// really arrives at 06:53. The second scan is a duplicate only because of a check-in that does not count.
 func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.Sighting, err error) {
 	for _, fact := range f.Entered {
 		c, _ := fact.Content.(attendance.Correction)
@@ -34,7 +38,8 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 	return all, nil
 }
 
-// isDiscarded reports whether a correction discards a record, or a duplicate with its record.
+// isDiscarded reports whether a correction discards the check-in of e. A duplicate is discarded together with its
+// record, unless it was decided after the correction.
 func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
 	id := cmp.Or(tap.Winner, e.Seq)
 	if r.IsWithdrawn(id) || id < r.meta.FirstSeq {

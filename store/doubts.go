@@ -2,7 +2,12 @@ package store
 
 import "github.com/hadir-school/hadir/attendance"
 
-// markDoubted sets [attendance.Observed.DoubtedAt] in the observations of f.
+// Restoring a backup loses what happened after the backup, which can make an absent mark unreliable. For example, a
+// teacher marks a pupil absent at 07:20, and at 10:00 a backup from 07:30 is restored. The pupil may have arrived at
+// 08:00, so the mark is "doubted", and the pupil's attendance is unknown.
+
+// markDoubted sets [attendance.Observed.DoubtedAt] in each absent mark of f that precedes a restore which lost a part
+// of its session.
 func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
 	for i := range f.Observations {
 		o := &f.Observations[i]
@@ -28,7 +33,7 @@ func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
 	return nil
 }
 
-// restoredAt returns the time of the last restore that has lost a part of a person's session, or 0.
+// restoredAt returns the time of the last restore that may have lost an arrival for a person's session, or 0.
 func (r *ReadTx) restoredAt(f *attendance.JudgeInput, day attendance.Day, number uint8) (attendance.Millis, error) {
 	lost, err := r.LostIntervals()
 	if err != nil || len(lost) == 0 {
@@ -43,9 +48,9 @@ func (r *ReadTx) restoredAt(f *attendance.JudgeInput, day attendance.Day, number
 	return lost.RestoredAt(session.Arrivals(f.Zone)), nil
 }
 
-// statedAt returns the time up to which an observation speaks for its session. Monday's roll call that is entered on
-// Tuesday states what the teacher knows on Tuesday. A lesson that ends at 08:45 says nothing about 09:00, whenever it
-// is entered.
+// statedAt returns the time up to which an absent mark is known to be true. For Monday's roll call that is entered on
+// Tuesday, that is Tuesday, because the teacher knows the whole session. A lesson that ends at 08:45 says nothing about
+// 09:00, whenever it is entered.
 func (r *ReadTx) statedAt(o attendance.Observed) (attendance.Millis, error) {
 	if !o.IsOfRoll() || !o.Afterwards || o.Seq < r.meta.FirstSeq {
 		return o.At, nil

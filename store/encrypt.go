@@ -24,7 +24,8 @@ func FingerprintOf(key []byte) Fingerprint {
 // String returns the fingerprint in hexadecimal.
 func (f Fingerprint) String() string { return hex.EncodeToString(f[:]) }
 
-// workFactor is the lowest cost of scrypt. The key is the passphrase of the age file, and too random to guess.
+// workFactor is the lowest cost that scrypt allows. The key serves as the passphrase of the age file. It is 32 random
+// bytes, so a higher cost would add no protection against guessing.
 const workFactor = 1
 
 // WriteEncrypted is like Write, but encrypts the backup with key, which must be 32 random bytes.

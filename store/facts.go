@@ -10,9 +10,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and
-// closings. Places have a bit without a group. Guardians have a bit beside their subject, so that reads for attendance
-// codes skip them.
+// A fact is an entered input of attendance, such as a schedule, a leave note or a roll call. Its key begins with its
+// subject: the id of the user whom it is about, or 0 for the whole site. One scan thus reads a person's facts.
+//
+// Some kinds of fact are numerous, or irrelevant to that scan. For each of them, one of these bits is set in the
+// subject, which moves the kind to a key range of its own. For example, the roll calls of group 7 are stored under
+// rollCallBit|7, and the guardians of pupil 12 under guardianBit|12. Places are stored under placeBit alone.
 const (
 	rollCallBit = 1 << 63
 	closingBit  = 1 << 62
@@ -20,15 +23,16 @@ const (
 	guardianBit = 1 << 60
 	noticeBit   = 1 << 58 // see noticesUnder
 	linkBit     = 1 << 59
-	bulletinBit = 1 << 57 // beside the pupil, so that reads of attendance notices skip the bulletins
+	bulletinBit = 1 << 57 // with the pupil's id
 	lessonBit   = 1 << 56 // see lessonsUnder
 
-	observationBit = 1 << 55 // beside the person, so that reads of notes and corrections skip the many observations
+	observationBit = 1 << 55 // with the person's id
 
-	earlierTotalsBit = 1 << 54 // beside the pupil, so that reads for attendance codes skip them
+	earlierTotalsBit = 1 << 54 // with the pupil's id
 )
 
-// factBits has the kinds that are not filed under their subject. Each attendance.GroupContent needs a bit.
+// factBits contains the bit of each kind that has a key range of its own. Each attendance.GroupContent needs a bit, or
+// its group's id would be taken for a user's.
 var factBits = map[attendance.FactKind]uint64{
 	attendance.RollCallFact: rollCallBit,
 	attendance.ClosingFact:  closingBit,
@@ -42,7 +46,7 @@ var factBits = map[attendance.FactKind]uint64{
 	attendance.EarlierTotalsFact: earlierTotalsBit,
 }
 
-// filedUnder returns what the key of a fact has in the place of the subject.
+// filedUnder returns the number with which the key of a fact begins: its subject or group, with the bit of its kind.
 func filedUnder(c attendance.Content) (uint64, error) {
 	if n, ok := c.(attendance.Notice); ok {
 		if n.IsBulletin() {
@@ -64,12 +68,14 @@ func filedUnder(c attendance.Content) (uint64, error) {
 	return bit | c.Subject(), nil
 }
 
-// facts: subject(8) day after its last(4) kind(1) id(8). So a read of recent days skips the older facts.
+// keyFact returns a key of the bucket facts: subject(8) until(4) kind(1) id(8). until is the day after the fact's last
+// day, so a read of recent days skips the older facts.
 func keyFact(subject uint64, until attendance.Day, id []byte) []byte {
 	return append(appendDay(keySeq(subject), until), id...)
 }
 
-// fact_ids: kind(1) id(8). The kind alone is the key of its last id.
+// keyFactID returns a key of the bucket fact_ids: kind(1) id(8). The row whose key is the kind alone stores the last id
+// that was allocated for that kind.
 func keyFactID(kind attendance.FactKind, id uint64) []byte {
 	return append([]byte{byte(kind)}, keySeq(id)...)
 }
@@ -249,7 +255,7 @@ func (t *Tx) PutFact(f attendance.Fact) error {
 	return errors.Join(t.DeleteFact(f), t.put(bucketFacts, key, f.Encode()), t.put(bucketFactIDs, id, key), t.reload(f))
 }
 
-// reload updates what is in memory after the change of a fact.
+// reload refreshes the cached places if the changed fact is a place.
 func (t *Tx) reload(changed attendance.Fact) error {
 	if changed.Kind() != attendance.PlaceFact {
 		return nil

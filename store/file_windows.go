@@ -12,8 +12,8 @@ const (
 	replacesMappedFiles = false
 )
 
-// openMovable opens or creates a file for reading and writing. Unlike that of os.OpenFile, it can be renamed while it
-// is open.
+// openMovable opens or creates a file for reading and writing. Unlike a file from os.OpenFile, it can be renamed while
+// it is open.
 func openMovable(name string, _ int, _ os.FileMode) (*os.File, error) {
 	const share = windows.FILE_SHARE_READ | windows.FILE_SHARE_WRITE | windows.FILE_SHARE_DELETE
 	path, err := windows.UTF16PtrFromString(name)

@@ -60,14 +60,15 @@ func (r *ReadTx) unwrittenTimes() map[string][]byte {
 	return rows
 }
 
-// writeKeys writes the decisions under all keys since the day of the oldest valid one, in the form of the
-// bucket keys. It collects one day at a time: all of them could take more memory than the node has.
+// writeKeys hashes the idempotency keys from the UTC day of Meta.KeyFloor on, each as a row of the bucket keys. It
+// derives the rows from the events, because check-ins have no stored row. It collects one day at a time, because all
+// days together might not fit in memory.
 func (r *ReadTx) writeKeys(h hash.Hash) error {
 	day := attendance.UTCDay(r.meta.KeyFloor)
 	seq := r.meta.FirstSeq
 	seq += uint64(sort.Search(int(r.meta.Seq+1-seq), func(i int) bool {
 		e, err := r.Event(seq + uint64(i))
-		return err != nil || attendance.UTCDay(e.Elapsed()) >= day // the loop returns the error
+		return err != nil || attendance.UTCDay(e.Elapsed()) >= day // The loop below returns the error.
 	}))
 	for ; seq <= r.meta.Seq; day++ {
 		decisions := make(map[string]uint64) // newest event under each key

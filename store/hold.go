@@ -2,6 +2,9 @@ package store
 
 import "github.com/hadir-school/hadir/attendance"
 
+// Early releases never deleted data. Upgrading must not start to delete a school's old data unasked, so such a state is
+// put on hold: nothing expires until an administrator chooses how long to keep it.
+
 // PredatesRetention reports whether the state contains events from a release that never deleted data, and is still
 // below [attendance.RetentionLevel].
 func (r *ReadTx) PredatesRetention() (bool, error) {

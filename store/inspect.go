@@ -68,7 +68,8 @@ func InspectSnapshot(path string, f func(*ReadTx, *Snapshot) error) error {
 	})
 }
 
-// Schema returns the schema of the file. Only InspectState shows an older one.
+// Schema returns the schema version of the file. It can be older than the constant Schema only in [InspectState],
+// because OpenState upgrades the file.
 func (r *ReadTx) Schema() uint64 {
 	return attendance.NewReader(r.tx.Bucket(bucketMeta).Get(rowSchema)).Uint()
 }

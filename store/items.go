@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A row of the bucket items has a checksum, because no event can prove its value.
+// encodeItem returns the row of an item, which is a named value that all nodes share, such as the school's logo. The
+// row has its own checksum, because no event contains the value, and so the hash chain does not cover it.
 func encodeItem(item attendance.Item) []byte {
 	w := attendance.NewWriter(nil)
 	w.Uint(item.Version)

@@ -7,7 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// otherKinds returns the days on which groups had another kind than now; nil if none had.
+// A group's kind is either class or department, and affects its members' attendance. Changing the kind must leave past
+// days as they were, so the state stores the days on which each group had the other kind. For example, if a class
+// becomes a department on 10 March, it still counts as a class up to and including that day.
+
+// otherKinds returns, by group, the days on which the group's kind differed from its current kind. It returns nil if
+// there are no such days.
 func (r *ReadTx) otherKinds() (all map[uint64]attendance.DaySet, err error) {
 	for k, v := range r.rows(bucketOtherKinds, nil, 0) {
 		if all == nil {

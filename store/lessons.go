@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// lessonGroup selects the group from the result of lessonsUnder.
+// lessonGroup is the mask for the group's id in a result of lessonsUnder.
 const lessonGroup = 1<<32 - 1
 
 // lessonsUnder returns the value that replaces the subject in a lesson's key. Lessons are thus stored together by day,
@@ -77,7 +77,7 @@ func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.DayRange) iter.Seq2[
 	return func(yield func(k, v []byte) bool) {
 		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {
 			for _, group := range groups {
-				if group > lessonGroup { // No group has such an id, and its key would be that of another.
+				if group > lessonGroup { // No such group exists, and the mask would select another group.
 					break
 				}
 				for k, v := range r.rows(bucketFacts, keySeq(lessonsUnder(day, group)), idLen) {
@@ -118,8 +118,8 @@ func decodeLessons(rows iter.Seq2[[]byte, []byte], keep func([]byte) (bool, erro
 	}
 }
 
-// expiredFacts yields the stored facts that end before a day. It leaves the lessons at the first one that is kept,
-// because all later ones are kept, too.
+// expiredFacts yields the encoded facts that end before the day first. Lessons are sorted by day, so at the first
+// retained lesson it skips all remaining lessons.
 func (r *ReadTx) expiredFacts(first attendance.Day) iter.Seq[[]byte] {
 	const afterLessons = lessonBit << 1
 	return func(yield func([]byte) bool) {

@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Link returns the guardians' link of a pupil with the id of its fact, or ErrNotFound.
+// Link returns a pupil's link and the id of its fact, or ErrNotFound. A link is the secret URL at which guardians view
+// the pupil's attendance.
 func (r *ReadTx) Link(pupil uint64) (link attendance.Link, id uint64, err error) {
 	all, err := r.FactsAbout(linkBit|pupil, attendance.Always())
 	if err != nil {

@@ -10,15 +10,21 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// Memberships consist of whole days, but they change in the middle of a day. For example, a pupil attends class 7A in
+// the morning, and is moved to 7B at 11:00. The stored membership then says 7B for that day, although the attendance
+// belongs in 7A's report. A list change (attendance.ListChange) therefore records the person's previous groups, and the
+// notes, corrections and observations at that moment. Readers "settle" the day from these records: they determine which
+// groups it counts for.
+
 // list_changes: user(8) day(4) seq(8); former_members: group(8) day(4) user(8)
 func keyOnDay(a uint64, day attendance.Day, b uint64) []byte {
 	return binary.BigEndian.AppendUint64(appendDay(keySeq(a), day), b)
 }
 
-// listChange is a change as it is stored.
+// listChange is the stored form of an [attendance.ListChange]. It refers to the facts in Stood by their events.
 type listChange struct {
 	attendance.ListChange
-	stood []uint64 // the events of the facts in Stood, which is empty
+	stood []uint64 // seqs of those events; Stood itself is not stored
 }
 
 func (c *listChange) fields() []any { return []any{&c.At, &c.Named, &c.Before, &c.stood} }
@@ -31,7 +37,7 @@ func decodeListChange(k, v []byte) (c listChange, err error) {
 	return c, nil
 }
 
-// listChanges returns the changes of a user in a period, for each day that has some.
+// listChanges returns a user's list changes during p, grouped by day. Days without a change are omitted.
 func (r *ReadTx) listChanges(user uint64, p attendance.DayRange) (days [][]attendance.ListChange, err error) {
 	for k, v := range r.rows(bucketListChanges, keyOnDay(user, p.Since, 0), idLen) {
 		c, err := decodeListChange(k, v)
@@ -49,8 +55,8 @@ func (r *ReadTx) listChanges(user uint64, p attendance.DayRange) (days [][]atten
 	return days, nil
 }
 
-// factsOfEvents returns the facts that stood at a change. Those that were changed or deleted since are in their events,
-// unless these went with an earlier school year.
+// factsOfEvents returns the versions of the facts that c.stood refers to. A version that has since been changed or
+// deleted is read from its event. It is omitted if that event was deleted with an old school year.
 func (r *ReadTx) factsOfEvents(user uint64, c listChange) ([]attendance.Fact, error) {
 	if len(c.stood) == 0 {
 		return nil, nil
@@ -183,7 +189,8 @@ func (t *Tx) DropListChanges(p attendance.DayRange, limit int) (n int, err error
 	return n, err
 }
 
-// settle applies the changes of a user to the days in f.Groups.
+// settle adjusts f.Groups and f.LastDays for each day on which the user has list changes; see
+// [attendance.JudgeInput.Settle].
 func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 	days, err := g.tx.listChanges(u.ID, g.period.Widen(1).Within(g.first.Onwards()))
 	if err != nil {
@@ -204,7 +211,8 @@ func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 	return nil
 }
 
-// factsAround returns the facts of the day of some changes, also those about the earlier groups.
+// factsAround returns the input for settling one day's changes. It includes the facts about the groups that the user
+// was in before those changes.
 func (g *Register) factsAround(
 	u attendance.User, groups map[uint64]attendance.DaySet, changes []attendance.ListChange,
 ) (f attendance.JudgeInput, err error) {
@@ -252,7 +260,7 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendan
 		if err != nil {
 			return nil, err
 		}
-		if !f.IsMember(day) { // a day without an attendance code stays with its list
+		if !f.IsMember(day) { // A day without an attendance code follows the stored memberships.
 			continue
 		}
 		for group, listed := range groups {

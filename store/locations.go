@@ -6,7 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// locationsChecked returns the last event that EraseLocations has examined, or that was deleted before.
+// The coordinates of a check-in are kept for a limited number of days. This file erases them from the stored events, in
+// seq order. A row in the meta bucket records how far the erasure has come.
+
+// locationsChecked returns the seq up to which all events have been examined by EraseLocations, or deleted.
 func (r *ReadTx) locationsChecked() uint64 {
 	checked := r.meta.FirstSeq - 1
 	if v := r.tx.Bucket(bucketMeta).Get(rowLocations); v != nil {
@@ -21,7 +24,8 @@ func (r *ReadTx) LocationsDue(today attendance.Day) (bool, error) {
 	return due, err
 }
 
-// nextExpiredLocation returns the event after a seq, if it is too old to have coordinates on a day.
+// nextExpiredLocation returns the event with the seq after+1. ok reports whether that event exists, and is too old to
+// keep coordinates as of today.
 func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e attendance.Event, ok bool, err error) {
 	if r.meta.Level < attendance.PlaceLevel || after >= r.meta.Seq || r.IsHeld() {
 		return e, false, nil
@@ -34,8 +38,9 @@ func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e atte
 	return e, err == nil && at < r.params.Zone.StartFor(r.meta.Level, r.params.FirstLocatedDay(today)), err
 }
 
-// latestTimeOf returns the time of an event, or the time to which the clock was set back after it, if that is earlier.
-// So an event of a clock that was ahead neither delays the expiry of later ones, nor hastens that of earlier ones.
+// latestTimeOf returns the latest time at which e can really have happened. That is e.At, or the time to which the
+// clock was later set back, if that is earlier. For example, if the clock showed 2030 and was set back to 2027, the
+// event counts as from 2027. It would otherwise block the erasure of all later events for three years.
 func (r *ReadTx) latestTimeOf(e attendance.Event) (attendance.Millis, error) {
 	if r.meta.Level < attendance.ClockLevel || e.SetBack == r.meta.SetBack {
 		return e.Elapsed() - r.meta.SetBack, nil
@@ -77,7 +82,8 @@ func (t *Tx) EraseLocations(today attendance.Day, limit int) (erased attendance.
 		if !tap.Location.Known {
 			continue
 		}
-		// Personal data is erased as a whole. A reviewer's note must stay, and so must a card that lacks a holder.
+		// An event's personal data can only be erased as a whole, but a reviewer's note and an unknown badge must stay.
+		// Such an event keeps its coordinates, so the returned range must end before it.
 		if tap.Note != "" || tap.ByBadge() && tap.UserID == 0 {
 			break
 		}

@@ -45,8 +45,8 @@ func (r *ReadTx) Losses() (all []Loss, _ error) {
 	return all, nil
 }
 
-// LostIntervals returns the time from the surviving state to the restore, for each loss. The result is never nil.
-// A read-only transaction caches it, so the caller must not modify it.
+// LostIntervals returns, for each loss, the interval from the last time in the restored state until the restore. Unless
+// there is an error, the result is not nil. A read-only transaction caches it, so the caller must not modify it.
 func (r *ReadTx) LostIntervals() (attendance.LostIntervals, error) {
 	if r.lost != nil {
 		return r.lost, nil
@@ -106,8 +106,9 @@ func (r *ReadTx) FirstRecentDay(today attendance.Day) (attendance.Day, error) {
 	return first, nil
 }
 
-// endOf returns when a loss has ended. The clock of a new PC may be wrong by years, so the result is the earliest
-// plausible one of three times: RestoredAt, the next event, and the next event after the clock was set back.
+// endOf returns the end of a loss's interval. The restore may have run on a new PC whose clock was wrong by years, so
+// endOf considers three times: l.RestoredAt, the first event with a later time than l.Clock, and the first event after
+// the clock was next set back. It returns the earliest of those that lie after l.Clock, or MaxMillis if none does.
 func (r *ReadTx) endOf(l Loss) (attendance.Millis, error) {
 	resumed, err := r.timeOfNext(l.Seq, func(e attendance.Event) bool { return e.Elapsed() > l.Clock+l.SetBack })
 	if err != nil {

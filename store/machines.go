@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// An attendance machine, such as a fingerprint reader, uploads its log. A line is one check-in from that log. Lines
+// that need a person's approval wait in the machine's bundle. A machine may send the same line again years later, so
+// the bucket lines remembers the key of every decided line until its school year is deleted.
+
 // Machine is the upload state of an attendance machine.
 type Machine struct {
 	Stamp   string // upload cursor; "" before the first upload
@@ -18,7 +22,7 @@ type Machine struct {
 	Memory  attendance.Memory
 }
 
-// fields returns the fields of a row. Rows from below attendance.MemoryLevel end before the memory.
+// fields returns the fields of a row. A row omits Memory if that is zero, as it is below attendance.MemoryLevel.
 func (m *Machine) fields(withMemory bool) []any {
 	if !withMemory {
 		return []any{&m.Stamp, &m.Waiting}
@@ -167,7 +171,8 @@ func (r *ReadTx) AsKnown(
 	return l, nil
 }
 
-// hasLinesAt reports whether a line with a time is in the bundle of a machine, or has left any bundle.
+// hasLinesAt reports whether a line with the wall-clock time wall is waiting in the machine's bundle, or was decided or
+// dismissed for any machine.
 func (r *ReadTx) hasLinesAt(machine uint64, wall attendance.Millis) bool {
 	prefix := attendance.LineKeyPrefix(wall)
 	return r.hasPrefix(bucketLines, []byte(prefix)) || r.hasPrefix(bucketBundles, keyLine(machine, prefix))

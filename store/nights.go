@@ -21,8 +21,8 @@ func (r *ReadTx) Nights(now attendance.Millis) (Nights, error) {
 	return slices.DeleteFunc(all, func(s attendance.DatedSession) bool { return s.Day == today }), nil
 }
 
-// runningSessions returns those of the site, the groups and the people, each once. It returns none for a school without
-// nights.
+// runningSessions returns the distinct sessions that are running at now for the site, a group or a person. To save
+// work, it returns nil if the school has no session that is open at midnight.
 func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedSession, err error) {
 	today := r.dayOf(now)
 	g, err := r.Register(today.Only())

@@ -7,7 +7,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Notice is a stored notice.
+// Notice is a stored [attendance.Notice]: the state of one message to a guardian's phone. A notice reports an absence
+// or lateness, or is a bulletin, such as a message about an arrival. ID and Seq are those of its fact.
 type Notice struct {
 	ID, Seq uint64
 	attendance.Notice
@@ -24,8 +25,8 @@ func noticeOf(f attendance.Fact) Notice {
 	return Notice{f.ID, f.Seq, n}
 }
 
-// noticesUnder returns what the key of a notice has in the place of the subject. The day comes before the pupil, so the
-// notices of one day, and those of one pupil on it, are each one range.
+// noticesUnder returns the number that replaces the subject in a notice's key. The day comes before the pupil, so one
+// scan finds all notices of a day, or those of one pupil on that day.
 func noticesUnder(day attendance.Day, pupil uint64) uint64 {
 	return noticeBit | uint64(day)<<32 | pupil
 }

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// An observation is a teacher's mark for one person in one session: present, late or absent. Most observations are
+// stored as facts. A roll call that only lists the missing members stores none, so its observations are derived when
+// they are read.
+
 // Observations returns a user's stored observations during p.
 func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Observations, error) {
 	facts, err := r.factsOfDays(observationBit|user, p)
@@ -16,8 +20,7 @@ func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Ob
 	return attendance.ObservationsIn(facts), nil
 }
 
-// factsOfDays returns the facts with a subject on some days. Each such fact must last one day. It reads none after the
-// period.
+// factsOfDays is like FactsAbout for facts that each last one day. That lets it stop at the first fact after p.
 func (r *ReadTx) factsOfDays(subject uint64, p attendance.DayRange) (all []attendance.Fact, _ error) {
 	for k, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
 		if dayOf(k[idLen:]) > p.Until {
@@ -54,7 +57,8 @@ func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet
 	return all, nil
 }
 
-// withRollCalls merges sorted observations with those that sorted roll calls imply for a user on some days.
+// withRollCalls merges a user's stored observations, rest, with those that calls imply for the user on the given days.
+// Both inputs and the result are sorted.
 func withRollCalls(
 	rest attendance.Observations, calls []attendance.RollCall, user uint64, days attendance.DaySet,
 ) attendance.Observations {

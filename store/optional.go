@@ -5,12 +5,15 @@ import (
 	"iter"
 )
 
-// The methods in this file also work on optionalBuckets: a missing bucket is like an empty one.
+// The buckets in optionalBuckets exist only once they have had a row. The methods in this file treat a missing bucket
+// as empty, and put creates it.
 
-// value returns the value of a key, or nil. It is memory of the database.
+// value returns the value of a key, or nil. The result points into the database, and is valid only during the
+// transaction.
 func (r *ReadTx) value(bucket, key []byte) []byte { return r.tx.value(bucket, key) }
 
-// rows yields the rows from a key on that share its first prefixLen bytes. They are memory of the database.
+// rows yields the rows with keys at or after from that share its first prefixLen bytes. Keys and values point into the
+// database, and are valid only during the transaction.
 func (r *ReadTx) rows(bucket, from []byte, prefixLen int) iter.Seq2[[]byte, []byte] {
 	return func(yield func(k, v []byte) bool) {
 		c := r.tx.cursor(bucket)

@@ -18,7 +18,8 @@ type outboxTx struct {
 
 func (t *outboxTx) put(bucket, k, v []byte) error { return t.tx.Bucket(bucket).Put(k, v) }
 
-// decodeOutboxRow decodes a row of the bucket for the state.
+// decodeOutboxRow decodes the entry at position n from the bucket that holds entries in the given state. A decoding
+// error is returned in the field Damaged.
 func decodeOutboxRow(n uint64, state OutboxState, v []byte) OutboxEntry {
 	e := OutboxEntry{N: n, State: state}
 	row := v
@@ -63,7 +64,8 @@ func (t *outboxTx) addWaiting(n, subject uint64, row []byte) error {
 	return err
 }
 
-// removeWaiting removes a waiting row and returns it, or nil. Its key stays.
+// removeWaiting removes the waiting entry n and returns its row, or nil if there is none. The entry's idempotency key
+// stays indexed.
 func (t *outboxTx) removeWaiting(n uint64) ([]byte, error) {
 	bucket := t.tx.Bucket(bucketOutbox)
 	row := bytes.Clone(bucket.Get(keySeq(n)))

@@ -12,13 +12,14 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// bbolt has checksums only in its two meta pages, and trusts all others: a wrong page number may send it in a circle.
-// Its own check runs in one transaction, and in a goroutine where a fault ends the process. So the pages are read
-// from the file here, with every bound checked. The layout is version 2 of bbolt's, in the machine's byte order.
+// This file verifies the structure of a bbolt file. bbolt has checksums only in its two meta pages, and trusts all
+// other pages, so a damaged page number can send it into an endless loop. Its own Tx.Check is unsuitable: it needs one
+// long transaction, and runs in a goroutine where a memory fault ends the process. The code here therefore reads the
+// pages from the file itself, and checks every bound. The layout is bbolt's version 2, in the machine's byte order.
 const (
 	pageHeader  = 16 // id(8) flags(2) count(2) overflow(4)
 	pageElement = 16 // of a leaf: flags(4) offset(4) key size(4) value size(4); of a branch: offset(4) key size(4) id(8)
-	bucketValue = 16 // root page(8) sequence(8), and the only page if the root is 0
+	bucketValue = 16 // root page(8) sequence(8); if the root is 0, the bucket's only page follows inline
 
 	branchPage   = 0x01
 	leafPage     = 0x02
@@ -36,8 +37,8 @@ var native = binary.NativeEndian
 // pages are the pages of a file as of one transaction.
 type pages struct {
 	file      io.ReaderAt
-	root, end uint64
-	free      []uint64 // ascending, with those of the freelist itself
+	root, end uint64   // ids of the root page, and of the first page beyond the data
+	free      []uint64 // ids of the free pages and of the freelist's own pages, ascending
 }
 
 // element is a row of a leaf, or a child of a branch.
@@ -47,7 +48,8 @@ type element struct {
 	flags      uint32
 }
 
-// firstPage keeps the first page that is written to it, and then fails.
+// firstPage is a writer that keeps the data of the first Write, and fails it to abort the copy. pagesOf uses it to get
+// a transaction's meta page from Tx.WriteTo.
 type firstPage []byte
 
 func (p *firstPage) Write(b []byte) (int, error) {
@@ -117,8 +119,8 @@ func (p *pages) read(id uint64) ([]byte, error) {
 	return page, nil
 }
 
-// elements returns the elements of a branch or a leaf. bbolt writes them in order and without gaps, so a wrong count,
-// offset or size shows.
+// elements returns the elements of a branch or leaf page. bbolt writes them in order and without gaps, which lets this
+// function detect a wrong count, offset or size.
 func elements(page []byte) ([]element, error) {
 	if len(page) < pageHeader {
 		return nil, errors.New("header is truncated")
@@ -163,11 +165,12 @@ type treeWalk struct {
 	budget int    // leaves that are left to check
 	next   []byte // first key of the first leaf that the budget has left out; nil at the end of the tree
 
-	flags uint32              // of every row
-	row   func(element) error // optional
+	flags uint32              // the flags that every row must have
+	row   func(element) error // called for each row, if not nil
 }
 
-// page checks the tree below a page. It must begin with the key first and end before limit, unless they are nil.
+// page checks the tree below the page id. Its first key must equal first, and all keys must be less than limit. A nil
+// bound is not checked.
 func (w *treeWalk) page(id uint64, first, limit []byte, depth int) error {
 	page, err := w.read(id)
 	if err != nil {
@@ -219,8 +222,8 @@ func (w *treeWalk) leaf(all []element) error {
 	return nil
 }
 
-// buckets checks the tree of the buckets, and the small buckets that are inside it. It returns the others by name,
-// with their root as child.
+// buckets checks the root tree, which lists the buckets, and the small buckets that are stored inline in it. It returns
+// the other buckets, each with its name in key and its root page in child.
 func (p *pages) buckets() (trees []element, err error) {
 	known := slices.Concat(firstBuckets, datedBuckets, optionalBuckets, [][]byte{bucketFiller})
 	w := treeWalk{pages: p, budget: math.MaxInt, flags: bucketFlag, row: func(e element) error {

@@ -8,6 +8,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// Memberships are stored in two forms. The bucket periods has all days of each membership: past, present and planned.
+// The bucket members lists only the memberships in effect on the current day, so that a permission check needs no
+// clock. A state from below attendance.PeopleLevel has only the second form, and is not "dated".
+
 // Membership contains the days on which a user is a member or a teacher of a group.
 type Membership struct {
 	Group uint64
@@ -54,7 +58,7 @@ func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, e
 	switch {
 	case r.dated():
 		m.Days, err = decodeDaySet(r.value(bucketPeriods, keyMember(group, part, user)))
-	case r.Belongs(group, part, user): // since the group was created
+	case r.Belongs(group, part, user): // Without dates, it counts from the group's creation.
 		g, err := r.Group(group)
 		if err != nil {
 			return Membership{}, err
@@ -94,7 +98,8 @@ func (r *ReadTx) MembershipsOf(user uint64) ([]Membership, error) {
 	})
 }
 
-// memberships calls read with the rest of each key that begins with id.
+// memberships scans the keys of a bucket that begin with id, and returns the result of read for the part and the second
+// id in each key.
 func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (Membership, error)) ([]Membership, error) {
 	var all []Membership
 	for k := range r.rows(bucket, keySeq(id), idLen) {

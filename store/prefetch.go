@@ -8,24 +8,24 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// maxGap is the largest difference of two ids whose accepted times are read in one pass. A seek costs as much as about
-// that many steps.
+// maxGap is the largest difference between two ids for which stepping a cursor is cheaper than a new seek.
 const maxGap = 4
 
-// prefetched has the accepted times of some users, each in the order of userDay, day after day.
+// prefetched contains the rows of the bucket times that Prefetch has read. Each user's rows are sorted by day, and
+// newest first within a day.
 type prefetched struct {
 	days  attendance.DayRange // in UTC
 	users []uint64            // ascending
-	rows  [][]timeRow         // by the index of the user
+	rows  [][]timeRow         // rows[i] belongs to users[i]
 }
 
 // Prefetch speeds up Read for the given users, whose ids must be ascending. Records are indexed by day and user, so
 // Read alone needs one seek per day and user. Prefetch needs one seek per day and run of nearby ids.
 func (g *Register) Prefetch(users []uint64) {
-	const margin = 4 // days, for nights and zones
+	const margin = 4 // extra days, for night sessions and time zones
 	p := prefetched{days: g.period.Widen(margin), users: users, rows: make([][]timeRow, len(users))}
 	for i := range p.rows {
-		if i < len(g.prefetched.rows) { // of the class before
+		if i < len(g.prefetched.rows) { // Reuse the memory of the previous call.
 			p.rows[i] = g.prefetched.rows[i][:0]
 		} else {
 			p.rows[i] = make([]timeRow, 0, p.days.Len()*3/2) // two check-ins on five days of a week
@@ -45,7 +45,7 @@ func (g *Register) Prefetch(users []uint64) {
 	g.prefetched = p
 }
 
-// readRun appends the times of a day to the rows of some users.
+// readRun reads one UTC day's rows for a run of users with nearby ids, and appends those of users[i] to rows[i].
 func readRun(tx *ReadTx, day attendance.Day, users []uint64, rows [][]timeRow) {
 	i := 0
 	tx.times(timeRow{day: day, user: users[0]}, func(row timeRow) bool {
@@ -94,8 +94,8 @@ func (g *Register) userDays(user uint64, first, last attendance.Day) (all []time
 // seqRange is the half-open range of seqs [from, until).
 type seqRange struct{ from, until uint64 }
 
-// hasOverlay reports whether a later event has changed a record. Few records are changed, so one seek also answers the
-// question for all records up to the next changed one.
+// hasOverlay reports whether a later event has changed the record seq. Few records are changed, so it remembers the
+// next changed record, and answers for all records before that without another seek.
 func (g *Register) hasOverlay(seq uint64) bool {
 	if seq < g.overlayGap.from || seq > g.overlayGap.until || g.tx.tx.Writable() {
 		g.overlayGap = seqRange{seq, g.tx.nextOverlay(seq)}

@@ -6,6 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A promotion moves the pupils of one class to another on a given day, usually at the start of a school year. The last
+// promotion out of each class is stored, so that it can be undone, and so that no pupil moves up twice. For example, if
+// 7A is promoted to 8A, and 8A to 9A on the same day, the former pupils of 7A stay in 8A.
+
 // Promotions returns the last promotion of each group, unless it was undone, by group.
 func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
 	if !r.dated() {
@@ -31,8 +35,9 @@ func (r *ReadTx) PromotedUsers(b attendance.Promote) ([]uint64, error) {
 	return attendance.Minus(users, attendance.Union(b.Except, moved)), nil
 }
 
-// promotable returns the members of the class on the day of the promotion, without those who enter it on that day.
-// On the first day of a class, all members are new, so it omits only those whom another promotion has brought.
+// promotable returns the members of the class on the day of the promotion, except those who join it on that day. If the
+// class was created on that day, all its members are new, so it omits only those whom another promotion has moved into
+// it.
 func (r *ReadTx) promotable(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, _ error) {
 	class, err := r.Group(b.From)
 	if err != nil {

@@ -96,7 +96,7 @@ type pager struct {
 	last Cursor // of the last row examined
 
 	events   *bbolt.Cursor
-	eventKey []byte // the position of events; nil for none
+	eventKey []byte // key at which the cursor events stands; nil for none
 }
 
 // event is like [ReadTx.Event]. The records of a page usually have nearby ids, in descending order, so it steps back
@@ -115,8 +115,9 @@ func (p *pager) event(seq uint64) (attendance.Event, error) {
 	return decodeEvent(seq, p.tx.visible(value))
 }
 
-// visit examines a row of an index, and adds its record to the page if the row and the event match
-// the query. It returns false, without examining the row, at the end of the page.
+// visit examines the index row at the position at, and adds its record to the page if it matches the query. matches is
+// the result of the filters that need only the index row. If the page is already full, visit returns false and does
+// nothing.
 func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
 	if len(p.page) == p.q.Limit {
 		return false, nil
@@ -141,7 +142,7 @@ func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
 	return true, nil
 }
 
-// ofAll walks the day list backwards.
+// ofAll fills the page from the bucket days, newest first. It returns the cursor of the next page, or zero at the end.
 func (p *pager) ofAll() (Cursor, error) {
 	last := p.q.To
 	if !p.q.Before.IsZero() {
@@ -240,7 +241,7 @@ func (p *pager) lookUp(day attendance.Day) iter.Seq2[Cursor, []byte] {
 
 	return func(yield func(Cursor, []byte) bool) {
 		for _, at := range slices.Backward(positions) {
-			row := p.tx.value(bucketDays, keyDay(day, at.At, at.Seq)) // It is nil for a time of another local day.
+			row := p.tx.value(bucketDays, keyDay(day, at.At, at.Seq)) // nil if the record is of another local day
 			if row != nil && !yield(at, row) {
 				return
 			}
@@ -330,7 +331,7 @@ func encodeDayRow(kind attendance.Kind, user uint64, node string) []byte {
 	return append(b, node...)
 }
 
-// decodeDayRow returns the type, the user and the node. The node is memory of the database.
+// decodeDayRow decodes the result of encodeDayRow. node points into v.
 func decodeDayRow(v []byte) (kind attendance.Kind, user uint64, node []byte, err error) {
 	if len(v) < 2 {
 		return 0, 0, nil, fmt.Errorf("%w: day entry is too short", ErrCorrupt)

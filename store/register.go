@@ -8,10 +8,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Register loads the input of [attendance.Judge] for a range of days. It is valid as long as its transaction.
+// Register loads what [attendance.Judge] needs to compute people's attendance codes for a range of days: memberships,
+// schedules, notes, teachers' marks and check-ins. It reads the data that people share only once, so use one Register
+// for a whole report. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly speeds up reads that need only attendance codes. It skips the events of check-ins, so their
-	// remoteness is unavailable. Codes and minutes late are unaffected.
+	// LettersOnly speeds up reads that need only attendance codes. It reads check-ins from the index instead of their
+	// events, so it cannot tell whether one was made away from school. Codes and minutes late are unaffected.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -76,9 +78,9 @@ func (r *ReadTx) readSiteFacts(p attendance.DayRange) (f attendance.JudgeInput, 
 	return f, err
 }
 
-// readGroupKinds sets the fields of f about the kinds of the groups. They are the same for all periods.
+// readGroupKinds sets f.OtherKind and f.Departments, which are the same for every range of days.
 func (r *ReadTx) readGroupKinds(f *attendance.JudgeInput) (err error) {
-	for _, kept := range r.sites {
+	for _, kept := range r.sites { // Any cached range will do.
 		f.OtherKind, f.Departments = kept.OtherKind, kept.Departments
 		return nil
 	}
@@ -93,7 +95,7 @@ func (r *ReadTx) readGroupKinds(f *attendance.JudgeInput) (err error) {
 // Departments returns the ids of all groups that are not classes, including archived groups. The caller must not modify
 // the result.
 func (r *ReadTx) Departments() (ids []uint64, err error) {
-	for _, kept := range r.sites {
+	for _, kept := range r.sites { // Any cached range will do.
 		return kept.Departments, nil
 	}
 
@@ -149,7 +151,8 @@ func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendanc
 	return g.entered(u)
 }
 
-// entered returns the memberships of a user, and what people have entered for the user.
+// entered returns a user's memberships and the facts that people have entered, such as schedules and notes. It omits
+// observations and check-ins; see facts.
 func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err error) {
 	f = g.site
 	if f.Groups, err = g.judgedDays(u); err != nil {
@@ -165,7 +168,7 @@ func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err erro
 	return f, err
 }
 
-// addEntered sets what people have entered for a user and for the groups in f.
+// addEntered sets f.Entered to the facts about the user, the site and the groups in f.Groups, sorted by seq.
 func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err error) {
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return err
@@ -180,7 +183,8 @@ func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err 
 	return nil
 }
 
-// factsFor returns the facts about the site and some groups. Judge would skip those of other groups again for each day.
+// factsFor returns the facts about the site and the given groups. Filtering them once here saves Judge from skipping
+// the facts of other groups on each day.
 func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fact {
 	if g.lastFacts != nil && maps.EqualFunc(groups, g.lastGroups, bothSet) {
 		return g.lastFacts
@@ -197,6 +201,7 @@ func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fa
 
 func bothSet(a, b attendance.DaySet) bool { return (a != nil) == (b != nil) }
 
+// facts returns the complete input of [attendance.Judge] for a user.
 func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error) {
 	if f, err = g.entered(u); err != nil {
 		return f, err
@@ -223,8 +228,8 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	return f, nil
 }
 
-// judgedDays returns the days of a user in each group, without those on which a check-in was impossible, was not
-// wanted, or may have been deleted.
+// judgedDays returns, by group, the days for which a user gets attendance codes. These are the days of membership,
+// except those on which the account was inactive, staff attendance was paused, or records may have been deleted.
 func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.DaySet, error) {
 	excluded, err := g.tx.InactiveDays(u)
 	if err != nil {
@@ -249,7 +254,8 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.DaySet, 
 	return groups, nil
 }
 
-// sightings returns the records of a user that were first seen between two times, and perhaps some later ones.
+// sightings returns a user's records in the form that Judge needs. It includes all that were first seen in [from,
+// until), and possibly some later ones.
 func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
 	r := g.tx
 	until += r.params.Window
@@ -270,7 +276,8 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		if err != nil {
 			return nil, err
 		}
-		// A claim that was accepted below attendance.SchoolDayLevel can be for any earlier day.
+		// Below attendance.SchoolDayLevel, an accepted claim could lower FirstSeenAt to any earlier day. Ignore such a
+		// time.
 		if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
 			record.FirstSeenAt = record.At
 		}
@@ -290,8 +297,9 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 	return all, nil
 }
 
-// withDuplicates returns the sighting of a record with the evidence of a duplicate that proves more. A pupil who checks
-// in over the internet at 06:50, and taps a card at 06:52, is at school.
+// withDuplicates returns x with the evidence of any duplicate that proves the person was at school. For example, a
+// pupil checks in over the internet at 06:50, and scans a card at the gate at 06:52. The scan is a duplicate, but shows
+// that the pupil is there.
 func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.Sighting, error) {
 	for _, seq := range r.Trail(x.Seq, 0, MaxPage) {
 		e, err := r.Event(seq)
@@ -305,7 +313,8 @@ func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.
 	return x, nil
 }
 
-// claims returns the open claims of a user between two times, with the remoteness of each.
+// claims returns a user's open claims in [from, until). Unless g.LettersOnly is set, it adds from their events whether
+// each was made away from school.
 func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attendance.Claim, error) {
 	all, err := g.tx.Claims(user, from, until)
 	if err != nil || g.LettersOnly {
@@ -329,7 +338,7 @@ func (g *Register) record(row timeRow) (attendance.Record, error) {
 	return g.tx.Record(row.seq)
 }
 
-// firstDay returns the local day from which on all records are kept; 0 before the first deletion.
+// firstDay returns the first local day whose records are all retained, or 0 if no event was ever deleted.
 func (r *ReadTx) firstDay() (attendance.Day, error) {
 	if r.meta.FirstSeq == 1 {
 		return 0, nil

@@ -13,12 +13,13 @@ type Later struct {
 	Observations attendance.Observations
 }
 
-// Rewind splits the facts of a person at a time. It goes by when a card was read and when a teacher saved a form,
-// and never by when they reached the server. Schedules and memberships stay as they are now.
+// Rewind splits a person's facts and check-ins at a time. The first result is the input as of that time, and the second
+// contains the facts that were saved since. Rewind uses the times at which a card was read or a teacher saved a form,
+// not those at which they reached the server. Schedules and memberships stay as they are now.
 //
-// For example, a roll call is saved at 07:19 and delivered at 11:00. At a split time of 08:49, the first result
-// contains its sick note. The second result contains a correction from 09:00, and a note that was approved at 09:00.
-// Changing the text or the last day of a note does not change its time.
+// For example, a roll call is saved at 07:19 and delivered at 11:00. For a split at 08:49, the first result contains
+// its sick note. The second result contains a correction from 09:00, and a note that was approved at 09:00. Changing
+// the text or the last day of a note does not change its time.
 func (r *ReadTx) Rewind(
 	f attendance.JudgeInput, to attendance.Millis,
 ) (then attendance.JudgeInput, later Later, _ error) {
@@ -47,8 +48,9 @@ func (r *ReadTx) Rewind(
 	return then, later, err
 }
 
-// SavedAt returns when a person saved a version of a fact. A roll call or a lesson has the time of its form, and an
-// observation has a later time if the teacher has changed its row since.
+// SavedAt returns when a person saved a version of a fact. For a fact that came with a roll call or a lesson, that is
+// when the teacher saved the form, which may be long before the server received it. An observation's own time is used
+// if it is later.
 func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 	e, err := r.decisionOf(f.Seq)
 	if err != nil {
@@ -66,11 +68,11 @@ func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 	return e.At, nil
 }
 
-// decisionOf returns the last event of the command that has stored an event. The events of a command are adjacent and
-// have one time, and only the last one has the key.
+// decisionOf returns the decision event of the command that stored the event seq. The events of a command are adjacent
+// and have the same time, and only the last has the idempotency key.
 //
-// The transaction remembers the events that it has passed. Otherwise each row of a roll call would read a note for
-// 1,000 people to its end.
+// The transaction caches the result for long commands. For example, a note for 1,000 people has 1,000 events, and each
+// lookup would otherwise read all that follow.
 func (r *ReadTx) decisionOf(seq uint64) (attendance.Event, error) {
 	e, err := r.Event(seq)
 	if err != nil {

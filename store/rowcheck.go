@@ -10,10 +10,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The checks in this file ask only for what every release has kept true. Their errors name no personal data.
+// The checks in this file test only invariants that every release has maintained, so that an old file passes. Their
+// errors contain no personal data.
 
-// checkEvents checks the events from a seq up to the next permanent checkpoint, and returns the seq after them: each
-// must decode, have its rows, and continue the chain, which also covers its personal part.
+// checkEvents checks the events from a given seq up to the next permanent checkpoint, and returns the seq after them.
+// Each event must decode, have its index rows, and continue the hash chain, which also covers its personal data.
 func (r *ReadTx) checkEvents(from uint64) (next uint64, err error) {
 	m := r.meta
 	from = max(from, m.FirstSeq)
@@ -77,7 +78,8 @@ func (r *ReadTx) hasRecordRows(e attendance.Event, seekDay func([]byte) (k, v []
 	return bytes.Equal(r.value(bucketTimes, row.key()), row.value())
 }
 
-// rowChecks report whether a row of a bucket is sound. One may panic on a row that is too short.
+// rowChecks lists, by bucket, functions that report whether a row is valid. A function may panic on a row that is too
+// short, which progress.step reports as corruption.
 var rowChecks = []struct {
 	bucket []byte
 	sound  func(r *ReadTx, k, v []byte) bool
@@ -207,7 +209,7 @@ func (r *ReadTx) checkRows(check int, from []byte, limit int) (next []byte, err 
 	return nil, nil
 }
 
-// checkScalars checks that the file has what OpenState needs, and the scalars that this process has in memory.
+// checkScalars repeats the checks of OpenState, and verifies that the stored meta row equals the copy in memory.
 func (r *ReadTx) checkScalars() error {
 	stored, err := newReadTx(r.tx.Tx)
 	if err != nil {

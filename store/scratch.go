@@ -15,8 +15,8 @@ func (r *ReadTx) ScratchSpace() (dir string, bytes uint64) {
 	return filepath.Dir(r.tx.DB().Path()), uint64(r.tx.Size())
 }
 
-// WithScratch calls f with a temporary copy of the state, which f may change. After a crash, CleanIncoming removes the
-// copy.
+// WithScratch calls f with a temporary copy of the state, which f may change, for example to preview a time correction.
+// After a crash, CleanIncoming removes the copy.
 func (r *ReadTx) WithScratch(ctx context.Context, f func(*State) error) (err error) {
 	dir, _ := r.ScratchSpace()
 	file, err := os.CreateTemp(dir, "scratch-*.incoming")

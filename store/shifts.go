@@ -11,6 +11,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A time correction (attendance.Shift) moves the events that a wrong clock has dated, for example by minus seven hours
+// if the clock showed 13:40 at 06:40. This file stores time corrections and their results, and finds the events that a
+// correction affects. Package fsm applies it. A clock run is a period in which the clock ran without a restart or a
+// jump (a step).
+
 // Shifts returns the proposed and running time corrections, oldest first.
 func (r *ReadTx) Shifts() ([]attendance.Shift, error) {
 	return readList(r, bucketShifts, (*attendance.Shift).Fields)
@@ -80,7 +85,8 @@ func (r *ReadTx) GapAt(at attendance.Millis) (gap attendance.Span, err error) {
 	return attendance.Span{From: before.At, Until: after.At}, nil
 }
 
-// firstEvent returns the first event from a seq on that matches, or Seq + 1. All later ones must match, too.
+// firstEvent returns the seq of the first event at or after from that matches, or Meta.Seq + 1. It uses a binary
+// search, so every event after a matching one must match too.
 func (r *ReadTx) firstEvent(from uint64, matches func(attendance.Event) bool) (seq uint64, err error) {
 	skipped := sort.Search(int(r.meta.Seq+1-from), func(i int) bool {
 		e, failed := r.Event(from + uint64(i))
@@ -106,9 +112,11 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 	}
 }
 
-// shiftedFor returns the event that s examines in place of the event seq, and reports whether s would change it. A
-// later acceptance replaces its review. Likewise, a new decision replaces a duplicate whose record another time
-// correction has withdrawn.
+// shiftedFor returns the event that s must examine for the event seq, and reports whether s would change it. That is
+// normally the event itself. It is a later event, beyond s.Last, in two cases:
+//
+//   - seq opened a review, and the later event resolved it;
+//   - seq was a duplicate, and was decided again at the same time because another time correction withdrew its record.
 func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
 	e, err := r.Event(seq)
 	if err != nil {
@@ -177,8 +185,9 @@ func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
 	return run.Step() != 0 && s.Until <= run.Began, nil
 }
 
-// isShifted reports whether a time correction covers e, and e is either a check-in that counts or may count, or a
-// change as of a day.
+// isShifted reports whether s would change e. s must cover e, and e must be one of these: a check-in that counts or
+// awaits a review, a fact that was entered for "today", or a change of an account or a membership that took effect
+// "today".
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
 	if _, replaced := r.ResolvedBy(e.Seq); replaced {
 		return false, nil
@@ -192,7 +201,8 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 		if !e.Type.MakesRecord() && !e.Type.IsDuplicate() {
 			return e.Type == attendance.TapReview, nil
 		}
-		if r.dayOf(d.At+s.By) != d.Day { // A correction is about its own day.
+		// A correction that discards the check-in applies only to its old day, so the check-in moves regardless.
+		if r.dayOf(d.At+s.By) != d.Day {
 			return true, nil
 		}
 		discarded, err := r.isDiscarded(e, d)
@@ -267,8 +277,8 @@ func (t *Tx) Withdraw(e attendance.Event) error {
 	return errors.Join(err, t.put(bucketWithdrawn, keySeq(e.Seq), []byte{1}))
 }
 
-// unlistRecord deletes the rows of a record in the buckets days and times. Another record may have the time of one that
-// was withdrawn.
+// unlistRecord deletes the rows of a record in the buckets days and times. It skips a withdrawn record, whose rows are
+// already gone: its key in times may by now belong to another record.
 func (t *Tx) unlistRecord(e attendance.Event, tap attendance.Tap) error {
 	if !e.Type.MakesRecord() || t.IsWithdrawn(e.Seq) {
 		return nil

@@ -6,10 +6,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// signedLetter returns Absent or Unknown from the first group whose last closing revision has one of these codes for a
-// user's absence. Otherwise it returns 0. The choice between the two codes depends on the classmates and on the rules,
-// and neither may change a signed report.
-func (t *Turnouts) signedLetter(user uint64, a attendance.Absence) (attendance.Code, error) {
+// signedCode returns the code that a closed month's signed report has for a user's absence: Absent or Unknown. It uses
+// the first of the groups whose last revision has one of those codes, and returns 0 if none has. The choice between the
+// two codes depends on the classmates' check-ins and on the rules, and later changes to either must not alter a signed
+// report.
+func (t *Turnouts) signedCode(user uint64, a attendance.Absence) (attendance.Code, error) {
 	groups, s := a.Groups, a.Session
 	if t.Sheet != 0 {
 		groups = slices.Concat([]uint64{t.Sheet}, groups)
@@ -31,7 +32,8 @@ func (t *Turnouts) signedLetter(user uint64, a attendance.Absence) (attendance.C
 	return 0, nil
 }
 
-// closing returns the last revision of a month, or the zero value. It decodes each at most once.
+// closing returns the last revision of a group's closed month, or the zero value if the month is open. It caches the
+// result.
 func (t *Turnouts) closing(group uint64, month attendance.DayRange) (x attendance.Closing, _ error) {
 	key := during{group, month}
 	if x, ok := t.closings[key]; ok {

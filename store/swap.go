@@ -5,14 +5,14 @@ import (
 	"os"
 )
 
-// asideSuffix ends the name that the old state has during a swap.
+// asideSuffix is appended to the name of the old state file during a swap.
 const asideSuffix = ".replaced"
 
-// moveIn renames the open file at path to the state's name. It returns where the old file is left, or "" if that has
-// no name any more. After an error, the old file is still the state.
+// moveIn renames the open file at path to s.path. It returns the new name of the old state file, which the caller must
+// remove, or "" if the rename has unlinked it. After an error, the old file is still the state.
 //
-// Windows renames a mapped file but does not replace one, so the two files swap their names there. Closing the old one
-// first could wait forever: raft may hold a snapshot of it until the replacement has ended.
+// Windows can rename a mapped file, but cannot replace one, so there the two files swap their names. Closing the old
+// file first could deadlock: Raft may hold a snapshot of it until the replacement has finished.
 func (s *State) moveIn(path string) (left string, err error) {
 	if !s.swap {
 		return "", os.Rename(path, s.path)
@@ -26,14 +26,15 @@ func (s *State) moveIn(path string) (left string, err error) {
 		return "", errors.Join(err, os.Rename(aside, s.path))
 	}
 	s.opts.failpoint("replace.swapped")
-	// The next swap needs the name, possibly before the readers of this file have ended.
+	// Rename the old file once more, because the next swap may need its temporary name while it still has readers.
 	if os.Rename(aside, path) != nil {
 		return aside, nil //nolint:nilerr // the state is replaced
 	}
 	return path, nil
 }
 
-// undoSwap cleans up after a crash during moveIn. The old file is the state again, unless the new one has the name.
+// undoSwap cleans up after a crash during moveIn. If the new file already has the name path, it removes the old file.
+// Otherwise, it moves the old file back.
 func undoSwap(path string) error {
 	aside := path + asideSuffix
 	if interrupted, err := Exists(aside); err != nil || !interrupted {

@@ -6,11 +6,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Turnouts determines whether a missing person is Absent or Unknown; see [attendance.Absence]. In a closed month, it
-// follows the signed report. It computes a group's turnout on demand, at most once per day, and is valid as long as its
-// transaction.
+// Turnouts determines whether a missing person is Absent or Unknown; see [attendance.Absence]. A missing check-in
+// proves an absence only if the school's check-in devices ("the gate") were working. The evidence for that is the
+// group's turnout: how many of its members checked in. For example, if none of a class's 30 pupils checked in during a
+// power cut, they are Unknown instead of Absent. In a closed month, the signed report decides.
 //
-// It checks no permissions. A pupil's result reveals nothing about classmates beyond their effect on that pupil's code.
+// A Turnouts computes a group's turnout on demand, at most once per day, and is valid as long as its transaction. It
+// checks no permissions. A pupil's result reveals nothing about classmates beyond their effect on that pupil's code.
 type Turnouts struct {
 	// Sheet is the group whose report is being read, or 0. A club and a class may have signed different codes for the
 	// same pupil. The club's code applies in the club's report, and the class's code everywhere else.
@@ -46,7 +48,7 @@ type judgedUser struct {
 	own   []attendance.OwnTurnouts
 }
 
-// during is a group or a user on some days.
+// during is a cache key: the id of a group or a user, and a range of days.
 type during struct {
 	id   uint64
 	days attendance.DayRange
@@ -111,7 +113,7 @@ func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
 	return all, nil
 }
 
-// markUnknown replaces the absences of a user that are unknown.
+// markUnknown replaces Absent by Unknown in j.Letters wherever IsUnknown reports true.
 func (t *Turnouts) markUnknown(j *Judged) error {
 	for i, letters := range j.Letters {
 		for session, code := range letters {
@@ -146,7 +148,7 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 		return false, nil
 	}
 
-	signed, err := t.signedLetter(user, a)
+	signed, err := t.signedCode(user, a)
 	if err != nil {
 		return false, err
 	}
@@ -196,8 +198,8 @@ func (t *Turnouts) GateWorked(a attendance.Absence) (bool, error) {
 	return t.workedInAnyClass(a.Session.Day)
 }
 
-// workedInAnyClass reports whether the gate has worked for a session of some class. On a usual day, the first class
-// decides.
+// workedInAnyClass reports whether enough pupils of any class checked in for a session of the day. On a normal day, it
+// needs to count only the first class.
 func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
 	if worked, ok := t.inAny[day]; ok {
 		return worked, nil
@@ -301,8 +303,8 @@ func (t *Turnouts) count(group uint64, day attendance.Day) (all attendance.Turno
 	return all, nil
 }
 
-// ownTurnouts returns what a user adds to the turnouts of a group. It reads what was entered once for the period,
-// because the same classmates decide the absences of all its days.
+// ownTurnouts returns a user's contribution to a group's turnouts on a day. It caches the user's schedule for t's whole
+// range, because the same classmates are counted for each of its days.
 func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none attendance.OwnTurnouts, _ error) {
 	if j, ok := t.judged[user]; ok && t.period.Has(day) {
 		if !j.facts.InAny(day, group) {
@@ -335,7 +337,7 @@ func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none att
 	return f.OwnTurnouts(day), nil
 }
 
-// around returns the period if it has a day, or else that day.
+// around returns t's range if that includes day, and otherwise just that day.
 func (t *Turnouts) around(day attendance.Day) attendance.DayRange {
 	if t.period.Has(day) {
 		return t.period

@@ -6,10 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// version is what a transaction has in memory: scalars that it need not decode, and the rows that are
-// not in the file yet.
+// version is the in-memory part of the state as of one commit: decoded copies of frequently read rows, and the index
+// rows that are not yet in the file. A transaction must use the version that matches its view of the file.
 type version struct {
-	id         int // of the transaction that wrote it
+	id         int // id of the bbolt transaction that wrote it
 	meta       Meta
 	params     attendance.Params
 	retention  *Retention
@@ -25,25 +25,24 @@ type Principals struct {
 	SessionEpoch uint64
 }
 
-// versions has the versions of the last two write transactions, the newer one first. A commit takes
-// effect between the moments before and after it, so a reader looks for the one that belongs to its
-// own transaction.
+// versions contains the versions of the last two write transactions, the newer one first. A version is published just
+// before its database commit, so a reader that begins around that time may see either state of the file. It picks the
+// matching version by its transaction id.
 type versions struct{ last atomic.Pointer[[2]version] }
 
-// publish must be called before the commit.
+// publish adds the version of a transaction that is about to commit.
 func (v *versions) publish(next version) {
 	last := [2]version{next}
 	if old := v.last.Load(); old != nil {
 		last[1] = old[0]
-		if old[0].id == next.id { // the commit has failed
+		if old[0].id == next.id { // The previous commit failed, so its id is reused.
 			last[1] = old[1]
 		}
 	}
 	v.last.Store(&last)
 }
 
-// at returns the version of the state that a read transaction sees. ok is false if there were two
-// commits since it began.
+// at returns the version for the transaction id. ok is false if two newer versions have been published since.
 func (v *versions) at(id int) (found version, ok bool) {
 	for _, version := range v.last.Load() {
 		if version.id == id {

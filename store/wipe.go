@@ -15,9 +15,9 @@ var ErrPagesInUse = errors.New("old pages are in use")
 var bucketFiller = []byte("filler")
 
 const (
-	wipePages      = 256 // filled by one transaction
-	spareRounds    = 16  // transactions beyond those that the free pages need
-	fillersPerPage = 7   // with their keys and headers
+	wipePages      = 256 // pages that one transaction fills
+	spareRounds    = 16  // extra transactions, for pages that are freed meanwhile
+	fillersPerPage = 7   // rows per page, which leaves room for their keys and headers
 	fillerSize     = pageSize / (fillersPerPage + 1)
 )
 
@@ -49,8 +49,9 @@ func (o *Outbox) Wipe(ctx context.Context) error {
 	})
 }
 
-// wipe fills the free pages with rows of zeros in short transactions, and then deletes those. Roll back a write
-// transaction first: its beginning frees the pages that no reader uses.
+// wipe overwrites the free pages by filling them with rows of zeros, in short transactions, and then deletes those
+// rows. The caller must first begin and roll back a write transaction, because only then does bbolt release the pending
+// pages that no reader uses any more.
 func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt.Tx) error) error) error {
 	if stats().PendingPageN > 0 {
 		return ErrPagesInUse
@@ -77,8 +78,8 @@ func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt
 	return err
 }
 
-// addFillers uses up to wipePages free pages. It adds as many as other writes have just freed, so that the free ones run
-// out under any load.
+// addFillers fills up to wipePages free pages with rows of zeros. It also adds rows for the pages that other writes
+// have just freed, so that the free pages run out even under load.
 func addFillers(tx *bbolt.Tx) error {
 	stats := tx.DB().Stats()
 	pages := min(stats.FreePageN, wipePages) + stats.PendingPageN
