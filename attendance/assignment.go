@@ -22,7 +22,8 @@ func (t Target) String() string { return nameOf(targetNames, t) }
 var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: "person"}
 
 // ClassWeek specifies whether a department's schedule or special day overrides the class schedule of members who are
-// also in a class. The values are append-only.
+// also in a class. A department is any group that is not a class, such as the staff or a club. The values are
+// append-only.
 type ClassWeek uint8
 
 // ClassWeek values. With the zero value, which all facts from below HoursLevel have, a department's fact applies in the
@@ -39,7 +40,8 @@ func (w ClassWeek) check(groups []uint64) error {
 	return nil
 }
 
-// chosen returns the value without the default, which a node adds.
+// chosen returns the value as the client chose it, for the body hash. The receiving node fills in KeepClass as the
+// default, so KeepClass is hashed like the zero value.
 func (w ClassWeek) chosen() ClassWeek {
 	if w == KeepClass {
 		return 0
@@ -85,7 +87,7 @@ func (a Assignment) To() Target {
 	return ToSite
 }
 
-// rank orders assignments by their target. One that replaces the week of a class is between a group and a person.
+// rank orders assignments by precedence: site, group, group with ReplaceClass, person. The highest rank wins.
 func (a Assignment) rank() int {
 	if a.ClassWeek == ReplaceClass {
 		return 2*int(ToGroup) + 1

@@ -33,7 +33,7 @@ func (PutBatch) Op() Op { return OpPutBatch }
 // People returns the users of a new batch, ascending.
 func (b PutBatch) People() []uint64 { return Union(b.Users, b.Members) }
 
-// For returns the note of one person.
+// For returns the batch's note for one user.
 func (b PutBatch) For(user uint64) Note {
 	b.Note.UserID = user
 	return b.Note
@@ -62,7 +62,8 @@ func (b PutBatch) check() error {
 	return cmp.Or(b.For(1).check(), checkIDs(b.Users), checkIDs(b.Groups), checkIDs(b.Members))
 }
 
-// The key protects neither Seq nor Members, because a retry may find others.
+// canon omits Seq and Members from the body hash. The receiving node reads both from its state, so they may differ in a
+// retry of the same request.
 func (b PutBatch) canon(c codec) {
 	Fact{ID: b.ID, Content: b.Note}.canon(c)
 	c.fields(&b.Delete, &b.Users, &b.Groups)

@@ -16,7 +16,8 @@ func BreakAmong(sessions []Hours, start, end Minute) Break {
 	return Break{day.During(start), day.During(end)}
 }
 
-// Extent returns the hours from the first start to the last end; zero without sessions.
+// Extent returns the hours from the start of the first session to the end of the last. It returns the zero value if
+// there are no sessions.
 func Extent(sessions []Hours) Hours {
 	if len(sessions) == 0 {
 		return Hours{}
@@ -58,20 +59,22 @@ func (f *JudgeInput) Break(day Day) Break {
 	return v.Breaks[day.Weekday()].Within(f.Sessions(day))
 }
 
-// deductBreak sets the minutes of a break that the sessions of a day lose.
+// deductBreak sets Work.Break in each of a day's sessions. It deducts the part of the scheduled break, pause, that the
+// person spent at school.
 //
-// A time away that touches the break counts as a part of it, so that no break is deducted twice. With a break from
-// 12:00 to 13:00, a person who is out from 12:30 to 13:15 loses only another 15 minutes. An errand at 09:00 is no
-// break, and a person who goes home at 12:20 loses 20 minutes.
+// An absence between two stays that overlaps or adjoins the break counts as break taken, so that no break is deducted
+// twice. With a break from 12:00 to 13:00, a person who is out from 12:30 to 13:15 has taken 45 minutes, so only 15
+// more are deducted. An errand at 09:00 does not count as a break. For a person who goes home at 12:20, 20 minutes are
+// deducted.
 func deductBreak(all []Work, pause Span) {
-	var due, left Millis
+	var due, leftAt Millis
 	for _, w := range all {
 		for _, stay := range w.Stays {
 			due += stay.overlap(pause)
-			if away := (Span{left, stay.From}); left != 0 && away.From <= pause.Until && pause.From <= away.Until {
+			if away := (Span{leftAt, stay.From}); leftAt != 0 && away.From <= pause.Until && pause.From <= away.Until {
 				due -= away.Until - away.From - away.overlap(pause)
 			}
-			left = stay.Until
+			leftAt = stay.Until
 		}
 	}
 

@@ -5,8 +5,9 @@ import (
 	"errors"
 )
 
-// Topic is the subject of a bulletin. A bulletin is a [Notice] about something other than an attendance code, so it is
-// never held back or retracted. The values are append-only, and 0 denotes a notice about an attendance code.
+// Topic is the subject of a bulletin. A bulletin is a message to a guardian ([Notice]) about something other than an
+// attendance code, such as "your child has arrived". Unlike a message about an absence, it is never held back or
+// retracted. The values are append-only, and 0 denotes a notice about an attendance code.
 type Topic uint8
 
 // Bulletin topics.
@@ -16,7 +17,7 @@ const (
 	DepartureTopic Topic = 3
 	SentHomeTopic  Topic = 4 // the pupil was sent home ill
 	KeyTopic       Topic = 5 // a guardian has requested a one-time link to the guardians' pages
-	StayedTopic    Topic = 6 // the entry reported under SentHomeTopic was withdrawn
+	StayedTopic    Topic = 6 // the note that SentHomeTopic reported was withdrawn
 )
 
 // String returns the name used in the API.
@@ -47,7 +48,8 @@ type Choice struct {
 	Starts   uint8 // how often Arrivals was enabled on that day
 }
 
-// MaxDailyStarts limits Choice.Starts, and thereby the number of events that the holder of a link can cause.
+// MaxDailyStarts limits Choice.Starts. Each change of a Choice stores an event, so this limits the events that a
+// guardian can cause by switching the messages on and off.
 const MaxDailyStarts = 5
 
 // With returns the choice after subscribing or unsubscribing. ok is false if subscribing would exceed MaxDailyStarts.

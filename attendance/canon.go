@@ -9,14 +9,12 @@ import (
 	"slices"
 )
 
-// The canonical encoding: fields in a fixed order, integers as minimal varints (signed ones
-// zigzag), strings and byte strings after their length, one byte for a bool. A value has exactly
-// one encoding and an encoding exactly one value, so equal bytes mean equal content. Every stored
-// layout starts with a version byte. A new field is appended in a new version, and all earlier
-// versions stay readable (tests/compat).
+// The canonical encoding: fields in a fixed order, integers as minimal varints (signed ones zigzag), strings and byte
+// strings after their length, one byte for a bool. A value has exactly one encoding and an encoding exactly one value,
+// so equal bytes mean equal content. Every stored layout starts with a version byte. A new field is appended in a new
+// version, and all earlier versions stay readable (tests/compat).
 
-// ErrCanon reports that stored bytes are not a canonical encoding: the file is damaged or was
-// written by a newer version.
+// ErrCanon reports that stored bytes are not a canonical encoding: the file is damaged or is from a newer version.
 var ErrCanon = errors.New("not a canonical encoding")
 
 // Writer appends canonical fields to a byte slice. The zero value is ready to use.
@@ -65,9 +63,8 @@ func (w *Writer) IDs(ids []uint64) {
 	}
 }
 
-// Reader reads canonical fields from a byte slice. After the first error every field reads as zero,
-// and Err returns that error. The values it returns do not share memory with the input, which may
-// belong to a database transaction.
+// Reader reads canonical fields from a byte slice. After the first error every field reads as zero, and Err returns
+// that error. The returned values share no memory with the input, which may belong to a database transaction.
 type Reader struct {
 	b   []byte
 	err error
@@ -197,12 +194,12 @@ func (r *Reader) IDs() []uint64 {
 	return ids
 }
 
-// codec writes the fields of a value, or reads them if r is set. One list of fields serves both
-// directions, so they cannot differ.
+// codec writes the fields of a value to w, or reads them from r if r is set. A type's canon method lists its fields
+// once for both directions, so the encoder and the decoder cannot differ.
 type codec struct {
 	w        *Writer
 	r        *Reader
-	personal *codec // of the part for personal data; nil for a single part
+	personal *codec // encodes the separate part for personal data; nil if there is no such part
 }
 
 // version writes or checks the version byte of a layout that has only had version 1.
@@ -215,8 +212,8 @@ func (c codec) version() {
 }
 
 // layout writes or reads the version byte of a layout whose versions 2, 3, … append fields, and returns the version.
-// needs reports for each of them whether the value needs it. A value has the lowest possible version, so older values
-// keep their bytes.
+// needs[0] reports whether the value needs version 2, needs[1] version 3, and so on. A value is written with the lowest
+// possible version, so older values keep their bytes.
 func (c codec) layout(needs ...bool) uint64 {
 	if c.r != nil {
 		return c.r.Version(uint64(len(needs)) + 1)
@@ -231,7 +228,8 @@ func (c codec) layout(needs ...bool) uint64 {
 	return version
 }
 
-// requireExtension refuses appended fields that the value does not need: it has a shorter encoding.
+// requireExtension fails the decoding unless needed is true. Callers pass whether the optional fields that were just
+// read are set. If all are zero, the value has a shorter encoding, and only that encoding is canonical.
 func (c codec) requireExtension(needed bool) {
 	if !needed {
 		c.r.fail("appended fields are empty")
@@ -347,21 +345,24 @@ func (c Command) BodyHash() BodyHash {
 	return BodyHash(sum[:16])
 }
 
+// The canon methods of command bodies write the input of [Command.BodyHash]. A field from a later command level is
+// written only if it is set, so that a retry of an older request still has the same hash after an upgrade.
+
 func (b CheckIn) canon(c codec) {
-	if b.BySchedule { // the estimate of a retry may differ
+	if b.BySchedule { // Kind is then the node's estimate, which may differ in a retry.
 		b.Kind = 0
 	}
 	c.fields(&b.UserID, (*uint8)(&b.Kind))
 	b.Location.canon(c)
 	c.fields(&b.ClientTime, &b.Offline)
-	if b.Badge.Value != "" { // keys of earlier levels keep their hash, also after an erasure
+	if b.Badge.Value != "" { // The value is also empty after an erasure.
 		c.fields(&b.Badge.Value)
 	}
 }
 
 func (b Resolve) canon(c codec) {
 	c.fields(&b.Seq, &b.Accept, &b.Note)
-	if b.At != 0 { // Keys of earlier levels keep their hash.
+	if b.At != 0 {
 		c.fields(&b.At)
 	}
 }
@@ -369,35 +370,35 @@ func (b Resolve) canon(c codec) {
 func (b PutUser) canon(c codec) {
 	c.fields(&b.UserID, &b.Name, &b.Email, (*uint8)(&b.Role))
 	if b.Active == nil && b.UserID != 0 {
-		c.w.Uint(2) // 0 and 1 are false and true
+		c.w.Uint(2) // This means "unchanged"; 0 and 1 are false and true.
 	} else {
 		c.w.Bool(b.Active != nil && *b.Active)
 	}
-	if b.extended() { // keys of earlier levels keep their hash
+	if b.extended() {
 		c.fields((*uint8)(&b.Sex))
 	}
 	for _, id := range b.Identifiers {
 		c.fields((*uint8)(&id.Kind), &id.Value)
 	}
 	if b.Nickname != nil {
-		c.w.Uint(0) // no kind of identifier
+		c.w.Uint(0) // No identifier has kind 0, so a nickname cannot hash like an identifier.
 		c.fields(b.Nickname)
 	}
-	if b.NonTeaching != nil { // One byte is shorter than any identifier.
+	if b.NonTeaching != nil { // This single byte cannot be mistaken for an identifier, which takes at least two.
 		c.fields(b.NonTeaching)
 	}
 }
 
 func (b Promote) canon(c codec) {
 	c.fields(&b.From, &b.To, (*int32)(&b.On), &b.Except)
-	if b.Once { // Keys of earlier levels keep their hash.
+	if b.Once {
 		c.fields(&b.Once)
 	}
 }
 
 func (b Join) canon(c codec) {
 	b.Change().canon(c)
-	if b.KeepsClasses { // Keys of earlier levels keep their hash.
+	if b.KeepsClasses {
 		c.fields(&b.KeepsClasses)
 	}
 }
@@ -428,7 +429,7 @@ func (b Audit) canon(c codec)            { c.fields(&b.Action, &b.Subject, &b.No
 
 func (b PutToken) canon(c codec) {
 	c.fields(&b.TokenID, &b.Name, &b.Groups)
-	if b.Scope != CheckInScope { // keys from before there were scopes keep their hash
+	if b.Scope != CheckInScope {
 		c.fields((*uint8)(&b.Scope))
 	}
 	if b.Serial != "" || b.OwnDirection {
@@ -596,7 +597,7 @@ func encode(canon func(codec)) []byte {
 }
 
 func decode[T any](b []byte, canon func(*T, codec)) (T, error) {
-	var state struct { // Both escape, and this takes one allocation.
+	var state struct { // Both fields escape to the heap, and one struct needs only one allocation.
 		value  T
 		reader Reader
 	}

@@ -13,11 +13,15 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// A card is a number. One that fits in 32 bits is stored as ten decimal digits. A longer one is stored as longPrefix
-// and 5, 7 or 10 bytes in hexadecimal, whichever is the shortest that holds it.
+// Card readers type the same card number in different formats: decimal or hexadecimal, and with the bytes in either
+// order. For example, 0563537489, 2196E651 and 51E69621 may all be one card. This file converts each format to one
+// stored form, so that a card works on every reader.
+
+// A number that fits in 32 bits is stored as ten decimal digits. A longer number is stored as longPrefix and 5, 7 or 10
+// bytes in hexadecimal, whichever is the shortest that holds it.
 const (
 	shortCardBytes = 4
-	wiegandDigits  = 5 // after the comma
+	wiegandDigits  = 5 // digits after the comma in the Wiegand notation 188,24910
 	longPrefix     = "0x"
 )
 
@@ -84,8 +88,8 @@ var (
 	framedCard = regexp.MustCompile(`^[;%](.+)\?$`)
 	// groupedCard matches bytes with separators, such as 04:A1:B2:C3.
 	groupedCard = regexp.MustCompile(`^[[:xdigit:]]{2}([ :-][[:xdigit:]]{2}){3,}$`)
-	// wiegandCard matches a facility code and a number of 16 bits. That needs all five digits: a spreadsheet that takes
-	// the comma for a decimal one drops the last zero.
+	// wiegandCard matches a facility code, a comma and a 16-bit number. The number must have all five digits, because a
+	// spreadsheet that reads 188,24910 as a decimal fraction drops the last zero.
 	wiegandCard = regexp.MustCompile(`^(\d{1,5}),(\d{5})$`)
 )
 
@@ -98,7 +102,7 @@ func BareCard(text string) string {
 	return text
 }
 
-// number returns the bytes of a card, or nil if text is none.
+// number parses text and returns the bytes of the card number, or nil if text is not a card number.
 func (f CardFormat) number(text string) []byte {
 	switch {
 	case !f.IsKnown():
@@ -117,7 +121,7 @@ func (f CardFormat) number(text string) []byte {
 // whose format is evident, such as a number with the prefix 0x.
 func (f CardFormat) Writes(text string) bool { return f.ownCard(BareCard(text)) != nil }
 
-// ownCard reads a text in the format of a tested reader.
+// ownCard parses text strictly in the format f. It returns nil if text does not have that format.
 func (f CardFormat) ownCard(text string) (b []byte) {
 	switch {
 	case f.IsHex():
@@ -139,7 +143,8 @@ func (f CardFormat) ownCard(text string) (b []byte) {
 	return b
 }
 
-// evidentCard reads a text that shows its own format: with longPrefix, with a comma, or long and with a letter.
+// evidentCard parses a text whose format is evident: it begins with longPrefix, is a hexadecimal number of more than 32
+// bits with a letter, or contains a comma. It returns nil for any other text.
 func evidentCard(text string) []byte {
 	if digits, found := strings.CutPrefix(strings.ToLower(text), longPrefix); found {
 		return hexCard(digits)
@@ -150,7 +155,7 @@ func evidentCard(text string) []byte {
 	return commaCard(text)
 }
 
-// cardNumber returns the stored form of a number that a person has written, or "" if text is none.
+// cardNumber returns the stored form of a number that a person has written, or "" if text is not a card number.
 func cardNumber(text string) string {
 	bare := BareCard(text)
 	if groupedCard.MatchString(text) {
@@ -159,7 +164,8 @@ func cardNumber(text string) string {
 	return storedCard(writtenCard(bare))
 }
 
-// writtenCard reads a number without a format.
+// writtenCard parses a number whose format is unknown. Digits alone are read as decimal, unless their count shows that
+// they are hexadecimal. It returns nil for an invalid or ambiguous text.
 func writtenCard(text string) []byte {
 	if !isDigits(text) {
 		if b := hexCard(text); b != nil {
@@ -172,9 +178,9 @@ func writtenCard(text string) []byte {
 	switch {
 	case len(b) == shortCardBytes:
 		return b
-	case len(text) <= 10: // five bytes in either base, or a mistake
+	case len(text) <= 10: // Ten digits above 32 bits are ambiguous: decimal, hexadecimal, or a typo.
 		return nil
-	case len(text) == 14, len(text) == 20 && !strings.HasPrefix(text, "000"): // no card has so many decimal digits
+	case len(text) == 14, len(text) == 20 && !strings.HasPrefix(text, "000"): // 7 or 10 bytes in hexadecimal
 		return hexCard(text)
 	}
 	return b
@@ -190,7 +196,7 @@ func decimalCard(text string) []byte {
 	return fitCard(n)
 }
 
-// hexCard reads up to 32 bits, or all digits of a longer card. A part of a longer card is no card.
+// hexCard parses a hexadecimal number of up to 32 bits, or of exactly one of the cardSizes. It returns nil otherwise.
 func hexCard(text string) []byte {
 	if n, err := strconv.ParseUint(text, 16, 32); err == nil {
 		return binary.BigEndian.AppendUint32(nil, uint32(n))
@@ -217,7 +223,7 @@ func commaCard(text string) (b []byte) {
 	return b
 }
 
-// fitCard returns a number in the smallest size of a card that holds it, or nil if none does.
+// fitCard returns the bytes of n in the smallest of the cardSizes that holds it, or nil if n is too large.
 func fitCard(n *big.Int) []byte {
 	for _, size := range cardSizes {
 		if n.BitLen() <= 8*size {

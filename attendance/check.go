@@ -18,7 +18,7 @@ func need(field string, value uint64) error {
 	return nil
 }
 
-// checkIDs returns an error unless ids are ascending and distinct, so that one set has one form.
+// checkIDs returns an error unless ids are ascending, distinct and not 0, so that a set has only one encoding.
 func checkIDs(ids []uint64) error {
 	for i, id := range ids {
 		if id == 0 || (i > 0 && id <= ids[i-1]) {
@@ -50,7 +50,7 @@ func CheckText(field, s string, maxBytes int) error {
 	if !utf8.ValidString(s) {
 		return invalid.New(field, invalid.NotUTF8)
 	}
-	// Only the set Cc, which is fixed: wider Unicode classes differ between Go versions.
+	// IsControl tests only the Unicode category Cc, which is fixed. Wider categories differ between Go versions.
 	if strings.ContainsFunc(s, unicode.IsControl) {
 		return invalid.New(field, invalid.Control)
 	}

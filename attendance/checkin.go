@@ -6,11 +6,15 @@ import (
 	"strconv"
 )
 
-// LostReceipt replaces an unreliable time of receipt below DoubtLevel, where CheckIn.InDoubt is unavailable. It lies in
-// the future, so the check-in is sent to review.
+// LostReceipt is the CheckIn.ReceivedAt that stands for an unreliable time of receipt in a cluster below DoubtLevel,
+// which lacks CheckIn.InDoubt. It lies in the future, so the check-in is sent to review.
 const LostReceipt = MaxMillis
 
-// CheckIn records an arrival or a departure.
+// CheckIn is the command that records an arrival or a departure.
+//
+// A claim is an offline check-in whose time comes from the user's phone; see [Claim]. A gate code is a changing code on
+// a screen at the school gate, which shows that the user was there. The outbox is the queue in which a node stores
+// check-ins while the cluster cannot decide them.
 type CheckIn struct {
 	UserID       uint64
 	Badge        Identifier // a card or PIN read by a device, instead of UserID; the state machine finds its holder

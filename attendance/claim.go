@@ -6,6 +6,10 @@ import (
 )
 
 // Claim is an offline check-in from a phone that no reviewer has accepted or rejected yet.
+//
+// Its time comes from the phone's clock, which the user can change. A claim therefore counts without a review only if
+// lying about the time would gain nothing. With school from 07:00, a claim for 06:40 that is delivered at 06:55 counts
+// at once. If it is delivered at 07:30, it would turn late into present, so it waits for a reviewer.
 type Claim struct {
 	Seq       uint64 // seq of the claim's event
 	Kind      Kind
@@ -57,7 +61,7 @@ func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 	return Span{max(0, f.Zone.At(day, first)), f.Zone.At(day, last+1)}
 }
 
-// withinReach appends the records within reach to seen, and returns the claims within reach.
+// withinReach appends the records of the days j.reach to seen, and also returns the claims of those days.
 func (j *judge) withinReach(seen []Sighting) ([]Sighting, []Claim) {
 	from, until := j.Zone.Bounds(j.reach)
 	for _, x := range j.Records {
@@ -70,7 +74,7 @@ func (j *judge) withinReach(seen []Sighting) ([]Sighting, []Claim) {
 	return seen, j.Claims[first:end]
 }
 
-// withClaims returns the records and all claims within reach.
+// withClaims returns the records of the days j.reach, and all claims of those days as if they were accepted.
 func (j *judge) withClaims() []Sighting {
 	seen, claims := j.withinReach(nil)
 	for _, c := range claims {
@@ -79,8 +83,8 @@ func (j *judge) withClaims() []Sighting {
 	return seen
 }
 
-// admitClaims returns the records within reach with the claims that count without a person, and the other claims. It
-// uses the memory of buffer.
+// admitClaims returns the check-ins that count on the days j.reach: the records, and the claims that need no review.
+// doubted contains the other claims. seen reuses the memory of buffer.
 func (j *judge) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim) {
 	seen, claims := j.withinReach(buffer)
 	for _, c := range claims {
@@ -93,8 +97,12 @@ func (j *judge) admitClaims(buffer []Sighting) (seen []Sighting, doubted []Claim
 	return seen, doubted
 }
 
-// isHarmless reports whether a false claim would gain nothing over a check-in at its delivery. That would be the
-// arrival for the same session, with the same code. Likewise, it would replace a departure or undo an early one.
+// isHarmless reports whether c gains nothing over an ordinary check-in at the time of its delivery. It compares the
+// results without c, with c at the claimed time, and with c at the time of delivery. In any session, c gains if it:
+//
+//   - changes the arrival, and the delivery would not, or would lead to another attendance code;
+//   - replaces a recorded departure, and the delivery would not; or
+//   - is a return that changes the minutes of an early departure, and the delivery would not.
 func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 	claimed, delivered := j.marks(with(seen, c, c.At)), j.marks(with(seen, c, c.Delivered))
 	for i, m := range j.marks(seen) {
@@ -114,7 +122,7 @@ func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 	return true
 }
 
-// with returns a copy of seen with a claim at a time.
+// with returns a copy of seen, plus the claim c as a check-in at the time at.
 func with(seen []Sighting, c Claim, at Millis) []Sighting {
 	return append(slices.Clip(seen), c.sighting(at))
 }

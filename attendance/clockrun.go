@@ -13,8 +13,9 @@ const MaxClockRuns = 8
 // MaxDrift is the largest difference between two clocks that is attributed to drift.
 const MaxDrift = 10 * MinuteMillis
 
-// ClockRun is an interval during which the cluster's clock ran without a restart or a step of more than MaxDrift. All
-// timestamps in a run have the same error, so a time correction ([Shift]) covers at most one run.
+// ClockRun is an interval during which the cluster's clock ran without a restart or a step, which is a jump of more
+// than MaxDrift. For example, if the clock shows 13:45 and is set to 06:45, a new run begins with After 13:45 and Began
+// 06:45. All timestamps in a run have the same error, so a time correction ([Shift]) covers at most one run.
 type ClockRun struct {
 	First   uint64 // seq of the run's first event
 	Began   Millis

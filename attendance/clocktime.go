@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// People type a time as a clock shows it, from 00:00 to 23:59. A Minute counts on through the following night, where
-// 06:00 is 30:00. The functions of this file decide which of the two days a typed time means.
+// People type a time as a clock shows it, from 00:00 to 23:59. A Minute continues past midnight: 06:00 on the next
+// morning is 30:00. The functions of this file parse a typed time, and decide which of the two days it means.
 
 // typedTime matches the hour and the minute of a typed time. A phone's number pad may have a comma and no colon.
 var typedTime = regexp.MustCompile(`^(\d\d?)[:.,]?(\d\d)$`)
@@ -22,8 +22,8 @@ func ParseTypedMinute(s string) (Minute, bool) {
 	return ParseMinute(fmt.Sprintf("%02s:%s", match[1], match[2]))
 }
 
-// MayBeAfternoon reports whether s is a typed time with a one-digit hour from 1 to 5. Most people mean 13:30 by 1.30,
-// but a night shift does not. The night is typed as 01.30.
+// MayBeAfternoon reports whether s is a typed time with a one-digit hour from 1 to 5. Such a time is ambiguous: most
+// people mean 13:30 by 1.30, but a night worker means 01:30. A time at night must be typed as 01.30.
 func MayBeAfternoon(s string) bool {
 	match := typedTime.FindStringSubmatch(strings.TrimSpace(s))
 	return match != nil && len(match[1]) == 1 && "1" <= match[1] && match[1] <= "5"

@@ -39,7 +39,8 @@ const (
 
 	// maxLineBytes bounds an encoded line: a user id, 31 days with their count, and three totals of minutes.
 	maxLineBytes = 5 + 32 + 3*3
-	// maxClosingCommand holds the largest closing. A closing is a single command, so it is stored whole or not at all.
+	// maxClosingCommand is the size limit that fits the largest closing. A closing is a single command, so it is stored
+	// whole or not at all.
 	maxClosingCommand = MaxCommandBytes + MaxLines*maxLineBytes
 )
 
@@ -55,8 +56,9 @@ func MaxLinesAt(level uint32) int {
 // the last release that changed a result for previously stored data.
 const Edition uint32 = 17
 
-// Closing is an immutable revision of a group's finalized monthly report. It contains no names of people, so erasing a
-// user leaves it unchanged.
+// Closing is an immutable revision of a group's finalized monthly report. The school closes a month in order to print
+// and sign that report, and closing the month again adds a revision. A closing contains no names of people, so erasing
+// a user leaves it unchanged.
 //
 // The last revision determines whether an absence in its month is Absent or Unknown, so that a later rule change cannot
 // alter a signed report.
@@ -206,7 +208,7 @@ func (x Closing) canonLayout4(c codec) Content {
 	return x
 }
 
-// canonMinutes has no bytes for a closing without minutes.
+// canonMinutes writes or reads the minutes of each line. It does nothing for a closing without minutes.
 func (x *Closing) canonMinutes(c codec) {
 	if !x.HasMinutes {
 		return
@@ -217,7 +219,7 @@ func (x *Closing) canonMinutes(c codec) {
 	}
 }
 
-// canon has one byte for a day, with the second session in the upper half.
+// canon packs each day into one byte, with the code of the second session in the upper four bits.
 func (l *Line) canon(c codec) {
 	packed := make([]byte, 0, len(l.Days))
 	for _, day := range l.Days {

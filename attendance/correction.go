@@ -89,11 +89,13 @@ func ParsePart(name string) (Parts, bool) {
 	return 0, false
 }
 
-// Correction manually overrides a person's times or attendance code in one session.
+// Correction manually overrides a person's times or attendance code in one session. There are two forms.
 //
 // A partial correction changes only the parts that it sets; see [JudgeInput.Corrections]. For example, correcting the
-// departure to 11:00 keeps an earlier correction of the arrival. A whole correction replaces all earlier whole
-// corrections, and NoTime in it discards all check-ins of that kind.
+// departure to 11:00 keeps an earlier correction of the arrival.
+//
+// A whole correction is the form that clusters below SequenceLevel store. It replaces all earlier whole corrections,
+// and NoTime in it discards all check-ins of that kind.
 type Correction struct {
 	UserID       uint64
 	Day          Day
@@ -171,7 +173,8 @@ func (x Correction) canonAppended(c codec) Content {
 	return x
 }
 
-// chosen keeps the discards that the sender has named. Those of a NoTime are the node's.
+// chosen returns the correction as the client sent it, for the body hash. It drops what the receiving node added:
+// After, and the discards into which the node expanded a NoTime.
 func (x Correction) chosen() Content {
 	none := Override{true, NoTime}
 	x.After = 0

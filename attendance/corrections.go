@@ -12,14 +12,15 @@ type Corrections struct {
 
 	exists    bool
 	in, out   correctedTime
-	codeAfter uint64 // see correctedTime.after
+	codeAfter uint64 // like correctedTime.after, for the correction that set Code
 }
 
-// correctedTime is a corrected arrival or departure. It has NoTime only if it is final.
+// correctedTime is a corrected arrival or departure. Its time can be NoTime only if final is set, because a partial
+// correction lists the discarded check-ins instead.
 type correctedTime struct {
 	Override
-	after uint64 // the newest event that its author could know
-	final bool   // of a whole correction: no check-in changes it
+	after uint64 // seq of the newest event when the correction was entered
+	final bool   // it comes from a whole [Correction], so no later check-in changes it
 }
 
 func (o Override) isTime() bool { return o.Set && o.At != NoTime }
@@ -50,7 +51,7 @@ func (f *JudgeInput) Corrections(day Day, session uint8) (s Corrections) {
 	return s
 }
 
-// apply changes the parts that a correction names.
+// apply applies c as a partial correction. A new arrival time also clears an earlier corrected code.
 func (s *Corrections) apply(c Correction) {
 	s.exists = true
 	if c.Clears&CodePart != 0 || (c.In.isTime() && c.In != s.In()) {

@@ -2,10 +2,12 @@ package attendance
 
 import "slices"
 
-// Coverage is the part of a period that a report covers. The zero value is the coverage of no person.
+// Coverage is the part of a period for which a report has attendance data. A report states it, so that a reader does
+// not take a few weeks for a whole semester. The zero value stands for a report without people.
 //
-// Attendance counts once three things have begun: the school's counting, the person's membership, and the school hours.
-// If they begin on 4, 25 and 26 January, a report of the semester covers the days from 26 January on.
+// A person's attendance counts from the latest of three days: Params.CountsFrom, the start of the membership, and the
+// first day with a schedule. If those are 4, 25 and 26 January, a report of the semester covers the days from 26
+// January on.
 type Coverage struct {
 	Period DayRange
 	Since  Day // Period.Since unless school days are left out; Period.Until if no day counts
@@ -25,10 +27,12 @@ func (c Coverage) With(other Coverage) Coverage {
 	return c
 }
 
-// Coverage returns the part of p for which the person has attendance in a group, or in any group if that is 0. It is
-// zero if the person is no member during p. A pupil's days in clubs alone are covered only for those clubs.
+// Coverage returns the part of p for which the person has attendance in a group, or in any group if group is 0. It is
+// zero if the person is not a member during p. Days on which a pupil is only in clubs are covered only in the reports
+// of those clubs.
 //
-// Leading days off leave the coverage whole: a class that begins on 12 July, after the holidays, covers all of July.
+// Days off at the start do not make the coverage partial: a class that begins on 12 July, after the holidays, covers
+// all of July.
 func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
 	due, isMember := f.dueDays(p, group)
 	if !isMember {
@@ -68,8 +72,9 @@ func (f *JudgeInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) Day
 	return slices.DeleteFunc(gaps, func(gap DayRange) bool { return f.PlannedDays(gap, gap.Until) == 0 })
 }
 
-// dueDays returns the days of p on which the person belongs to a group, or must attend any group if that is 0. It also
-// reports whether the person is a member during p, even if only of clubs.
+// dueDays returns the days of p on which the person is a member of group. If group is 0, it returns the days in any
+// group, except those on which a pupil is only in clubs. isMember reports whether the person is a member during p, even
+// if only of clubs.
 func (f *JudgeInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bool) {
 	if group != 0 {
 		days = f.Groups[group].Within(p)
@@ -83,8 +88,9 @@ func (f *JudgeInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bo
 	return days, isMember
 }
 
-// firstCounted returns the first of some days that counts and has a schedule or special hours, or else none.
-func (f *JudgeInput) firstCounted(days DaySet, none Day) Day {
+// firstCounted returns the first of days on which attendance counts and the person has a schedule or special hours. It
+// returns fallback if there is no such day.
+func (f *JudgeInput) firstCounted(days DaySet, fallback Day) Day {
 	for _, p := range days {
 		for day := p.Since; day < p.Until; day++ {
 			if f.Counts(day) && (f.Version(day) != nil || len(f.Timetable(day)) > 0) {
@@ -92,5 +98,5 @@ func (f *JudgeInput) firstCounted(days DaySet, none Day) Day {
 			}
 		}
 	}
-	return none
+	return fallback
 }

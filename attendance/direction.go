@@ -2,7 +2,10 @@ package attendance
 
 import "slices"
 
-// dawn is the time from which a card belongs to the new day, however early that is for its first session.
+// A card reader at a gate has no buttons for "in" and "out". This file infers the direction of a scan from the
+// schedule.
+
+// dawn is the time of day from which a scan can be an early arrival for the new day, instead of a late departure.
 const dawn Minute = 3 * 60
 
 // Direction returns whether the person's card scan at t is an arrival or a departure. It is a departure from shortly
@@ -26,15 +29,16 @@ func (f *JudgeInput) Direction(t Millis) Kind {
 	return In
 }
 
-// gateSession has the times of a session at which the direction may turn.
+// gateSession contains the instants of one session at which the direction of scans may change. See [Hours] for opens
+// and closes, and [Hours.LeavesFrom] for leaves.
 type gateSession struct {
 	dawn, opens, starts, leaves, ends, closes Millis
 
 	dayOff bool // the session does not take place
 }
 
-// gateSessions returns the sessions of a day. People also come and go on a day off, so it has the hours of the same
-// or the next school day of the week.
+// gateSessions returns the sessions of a day. People also come and go on a day off. Such a day gets the usual hours of
+// its weekday or, if that weekday is always free, those of the next school day in the weekly schedule.
 func (f *JudgeInput) gateSessions(day Day) (all []gateSession) {
 	hours := f.Timetable(day)
 	dayOff := len(hours) == 0
@@ -53,18 +57,19 @@ func (f *JudgeInput) gateSessions(day Day) (all []gateSession) {
 	return all
 }
 
-// turn returns when the departures from s give way to the arrivals for the next session.
+// turn returns the instant at which scans stop being departures from s, and become arrivals for next. For example, with
+// the usual margins, a morning until 12:00 and an afternoon from 13:00, that is 12:30.
 func (s gateSession) turn(next gateSession) Millis {
 	halfway := (s.ends + next.starts) / 2
-	near := min(next.opens, max(halfway, next.dawn))
+	earliest := min(next.opens, max(halfway, next.dawn))
 	switch {
 	case s.dayOff && !next.dayOff:
-		return near
+		return earliest
 	case next.dayOff && !s.dayOff:
-		return max(near, s.closes)
+		return max(earliest, s.closes)
 	}
-	// Until it closes, s keeps the first half of the break, and all of it before the next session opens.
-	return max(near, min(s.closes, max(halfway, next.opens)))
+	// Until s closes, scans are departures in the first half of the gap, and at any time before next opens.
+	return max(earliest, min(s.closes, max(halfway, next.opens)))
 }
 
 // Departures returns the intervals within p in which most card scans are departures, for a kiosk that must choose a
@@ -99,7 +104,7 @@ func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Milli
 	return spans
 }
 
-// without returns what is left of spans outside the time from one instant until another.
+// without returns the parts of spans that lie outside [from, until).
 func without(spans [][2]Millis, from, until Millis) (left [][2]Millis) {
 	for _, s := range spans {
 		if s[0] < from {

@@ -47,8 +47,9 @@ type Cover struct {
 	NoteID  uint64 // the leave note with which the duty ends; 0 for none
 	NamedBy uint64 // the user who appointed the substitute
 
-	// RunsClass makes the substitute the acting homeroom teacher, as during a long leave. She reads the class's reports
-	// and guardians, is named to those guardians, and signs the class's sheets.
+	// RunsClass makes the substitute the acting homeroom teacher, as during a long leave. The substitute then reads the
+	// class's reports and its list of guardians, is shown to those guardians as the teacher, and signs the class's
+	// sheets.
 	RunsClass bool
 }
 
@@ -98,7 +99,8 @@ func (d Duty) check() error {
 	)
 }
 
-// checkCover requires a group and an end of a stand-in, and refuses a cover in any other duty.
+// checkCover validates d.Cover. A StandInDuty needs a group, and lasts at most MaxDates days. Any other duty must have
+// a zero Cover.
 func (d Duty) checkCover() error {
 	switch {
 	case d.Post != StandInDuty && d.Cover != Cover{}:

@@ -62,8 +62,8 @@ func (f *JudgeInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
 }
 
 // PlannedDays returns how many days of p were school days for the person's groups, even before the person joined them
-// or attendance counted. A day without a schedule follows the schedule of the day usual. If that day has no schedule
-// either, every such day may have been a school day.
+// or attendance counted. For a day without a schedule, it uses the schedule that applies on the day given as usual. If
+// there is no schedule then either, the day counts as a school day, unless a special day makes it free.
 func (f *JudgeInput) PlannedDays(p DayRange, usual Day) (n int) {
 	always := *f
 	always.Groups = make(map[uint64]DaySet)

@@ -57,8 +57,9 @@ func (e Event) Effect(zone Zone) Effect {
 		d, _ := e.Detail.(UserChange)
 		return Effect{Users: []uint64{d.User.ID}, Days: Always(), Letters: true}
 
-	// The lists of a group also affect others: a pupil who is only in a club need not attend once the school has a
-	// class. An update of a group affects all days, because below ListsLevel a new kind also holds for the past.
+	// A change of memberships also affects non-members: a pupil who is only in a club need not attend once the school
+	// has a class. GroupUpdated has no case, and so affects all days: below ListsLevel, a group's new kind also applies
+	// to the past.
 	case GroupCreated:
 		everything.Days = around(today.Onwards())
 	case MembershipSet:
@@ -71,7 +72,7 @@ func (e Event) Effect(zone Zone) Effect {
 	return everything
 }
 
-// around returns some days with the adjacent ones.
+// around returns the range with one more day at each end.
 func around(days DayRange) DayRange { return days.Widen(1).Within(Always()) }
 
 // Span returns a span that includes At, the time of the record Winner, and FirstSeenAt.
@@ -94,11 +95,11 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: typ != TapRejected}
 }
 
-// effect returns the effect of a fact. The event of an update lacks what the fact was before: it may have had any days
-// and, unless it is personal, any subject.
+// effect returns the effect of an event about a fact. The event of an update does not contain the old version of the
+// fact. That version may have had any days and, unless the kind is personal, any subject.
 func (f Fact) effect(isUpdate bool) Effect {
 	switch c := f.Content.(type) {
-	case RollCall, Closing: // A later one replaces it, for the same group and days.
+	case RollCall, Closing: // These are never updated, only superseded for the same group and days.
 		return Effect{Groups: c.NamedGroups(), Days: c.Days(), Letters: true}
 	case Lesson:
 		x := Effect{Users: c.Pupils(), Groups: []uint64{c.GroupID}, Days: around(c.Days())}

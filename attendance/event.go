@@ -101,11 +101,12 @@ var eventNames = map[EventType]string{
 
 // Detail is the content of an event besides its header. The set of implementations is closed.
 type Detail interface {
-	// canon writes the fields, or reads them and returns the detail that has them.
+	// canon writes the fields, or reads them. It returns the detail with the values that were read.
 	canon(c codec) Detail
 }
 
-// Tap is the detail of every event about a check-in, whether or not the check-in was accepted.
+// Tap is the detail of every event about a check-in, whether or not the check-in was accepted. The name comes from
+// tapping a card, but it covers check-ins of every kind.
 type Tap struct {
 	UserID       uint64     // 0 if the badge has no holder
 	Badge        Identifier // zero for none; only its kind if it was erased or ReviewOf is set
@@ -167,7 +168,7 @@ type SessionsChange struct {
 	Epoch  uint64
 }
 
-// SessionEnd is the end of one session.
+// SessionEnd is the end of one login session.
 type SessionEnd struct {
 	UserID uint64
 	ID     SessionID
@@ -236,8 +237,8 @@ func (e Event) ReceivedBy() string {
 // Elapsed returns At as if the clock had never been set back.
 func (e Event) Elapsed() Millis { return e.At + e.SetBack }
 
-// DecidesKey reports whether the event is the decision under its idempotency key. The refusal of another
-// command under the same key is not.
+// DecidesKey reports whether the event is the decision that a retry with the same idempotency key must get. It is false
+// for an event without a key, and for the refusal of a different command that reused the key.
 func (e Event) DecidesKey() bool {
 	var reason Reason
 	switch d := e.Detail.(type) {
@@ -350,7 +351,7 @@ func (e *Event) sender(c codec) {
 	e.Principal = Principal{Kind: p.Kind &^ viaFlag, ID: p.ID}
 }
 
-// emptyDetails has the detail that canon reads into, for each event type.
+// emptyDetails maps each event type to the zero value of its detail, into which canon decodes.
 var emptyDetails = map[EventType]Detail{
 	TapAccepted: Tap{}, TapDuplicate: Tap{}, TapReview: Tap{}, TapRejected: Tap{}, ReviewAccepted: Tap{},
 	ReviewDuplicate: Tap{}, ReviewRejected: Tap{}, ClaimAccepted: Tap{}, ClaimRejected: Tap{},

@@ -18,17 +18,17 @@ type Fact struct {
 
 // Content is the part of a fact that depends on its kind. Each kind has a file with its type and its [descriptor].
 type Content interface {
-	// Kind returns the type.
+	// Kind returns the kind of the fact.
 	Kind() FactKind
 	// Subject returns the user that the fact is about, or 0 for a fact about groups or the site.
 	Subject() uint64
-	// Days returns the days on which it may apply.
+	// Days returns the days on which the fact may apply.
 	Days() DayRange
-	// NamedGroups returns the groups that must exist when it is stored.
+	// NamedGroups returns the groups that must exist when the fact is stored.
 	NamedGroups() []uint64
-	// check returns an error if a command cannot have it, whatever the state is.
+	// check returns an error if the content is invalid in a command, whatever the state is.
 	check() error
-	// canon writes the fields, or reads them and returns the content that has them.
+	// canon writes the fields, or reads them. It returns the content with the values that were read.
 	canon(c codec) Content
 }
 
@@ -39,59 +39,65 @@ type GroupContent interface {
 	Group() uint64
 }
 
-// ruling is content that can be a decision about its subject. See [IsRuling] and [SetsLetters].
+// ruling is content that can be a decision about its subject, such as approved leave. See [IsRuling] and [SetsLetters].
 type ruling interface {
 	isRuling() bool
 	setsLetters() bool
 }
 
-// erasable is content whose canon has personal fields.
+// erasable is content with personal data, which its canon method passes to codec.personalFields.
 type erasable interface {
-	// erase returns the content without them.
+	// erase returns the content without its personal data.
 	erase() Content
 }
 
-// extended is content with values that are newer than its kind.
+// extended is content that may need a higher command level than its kind does, because fields or values were added
+// later.
 type extended interface {
-	// level returns the lowest command level that has its values.
+	// level returns the lowest command level that supports the content's values.
 	level() uint32
 }
 
-// appended is content with fields that follow those of canon in layout 2 of a fact, from HoursLevel on.
+// appended is content with fields in layout 2 of a fact, which exists from HoursLevel on.
+//
+// A stored fact begins with a layout version. Layout 1 contains the fields of Content.canon, and each later layout
+// appends more fields, so that old facts keep their bytes. A fact is written in the lowest layout that holds all of its
+// non-zero fields. A kind implements only the interfaces of the layouts that add fields to it.
 type appended interface {
-	// hasAppended reports whether one of them is set.
+	// hasAppended reports whether any field of layout 2 is set.
 	hasAppended() bool
-	// canonAppended is canon for them.
+	// canonAppended is like canon, for the fields of layout 2.
 	canonAppended(c codec) Content
 }
 
-// layout3 is content with fields that follow those of layout 2, from level 15 on. Its level says so.
+// layout3 is content with fields that follow those of layout 2, from level 15 on. Its level method must return at least
+// 15 if any of them is set.
 type layout3 interface {
-	// hasLayout3 reports whether one of them is set.
+	// hasLayout3 reports whether any field of layout 3 is set.
 	hasLayout3() bool
-	// canonLayout3 is canon for them.
+	// canonLayout3 is like canon, for the fields of layout 3.
 	canonLayout3(c codec) Content
 }
 
 // layout4 is content with fields that follow those of layout 3, from SavedAtLevel on.
 type layout4 interface {
-	// hasLayout4 reports whether one of them is set.
+	// hasLayout4 reports whether any field of layout 4 is set.
 	hasLayout4() bool
-	// canonLayout4 is canon for them.
+	// canonLayout4 is like canon, for the fields of layout 4.
 	canonLayout4(c codec) Content
 }
 
 // layout5 is content with fields that follow those of layout 4, from MentionLevel on.
 type layout5 interface {
-	// hasLayout5 reports whether one of them is set.
+	// hasLayout5 reports whether any field of layout 5 is set.
 	hasLayout5() bool
-	// canonLayout5 is canon for them.
+	// canonLayout5 is like canon, for the fields of layout 5.
 	canonLayout5(c codec) Content
 }
 
-// completed is content to which the receiving node adds something.
+// completed is content in which the receiving node fills in fields, such as a default or a random secret.
 type completed interface {
-	// chosen returns the content without it, so that a retry has the same hash.
+	// chosen returns only what the client chose, so that a retry has the same body hash.
 	chosen() Content
 }
 
@@ -158,7 +164,7 @@ var descriptors = [...]descriptor{
 	EarlierTotalsFact: earlierTotalsDescriptor,
 }
 
-// descriptor has what all facts of a kind share. That of an unknown kind is zero.
+// descriptor contains the properties that all facts of a kind share. It is zero for an unknown kind.
 type descriptor struct {
 	name  string  // in the API
 	empty Content // the zero value of its type
@@ -322,7 +328,7 @@ func (b PutFact) check() error {
 	return b.Content.check()
 }
 
-// level returns the lowest command level that has the fact.
+// level returns the lowest command level that supports the fact.
 func (b PutFact) level() uint32 {
 	if b.Content == nil { // check refuses it
 		return SchoolDayLevel
@@ -337,7 +343,7 @@ func (b PutFact) level() uint32 {
 	return level
 }
 
-// level returns the lowest command level that has the kind.
+// level returns the lowest command level that supports the kind.
 func (b DeleteFact) level() uint32 { return max(SchoolDayLevel, b.Kind.describe().level) }
 
 func (b DeleteFact) check() error {
@@ -347,7 +353,7 @@ func (b DeleteFact) check() error {
 	return need("fact id", b.ID)
 }
 
-// The key does not protect Seq, because a retry finds a newer one.
+// canon omits Seq from the body hash, because a retry may read a newer Seq from the state.
 func (b PutFact) canon(c codec) {
 	if a, ok := b.Content.(completed); ok {
 		b.Content = a.chosen()

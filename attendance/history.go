@@ -2,7 +2,7 @@ package attendance
 
 import "strings"
 
-// shortClusterDigits is how much of the cluster's id the id of a history has in release 0.1.0.
+// shortClusterDigits is the number of hexadecimal digits of the cluster id in a history id of release 0.1.0.
 const shortClusterDigits = 4
 
 // NamesHistory reports whether name identifies history (see [ClusterID.History]), either in full or in the short form

@@ -5,7 +5,11 @@ import (
 	"slices"
 )
 
-// sameShift is how far from the site's start that of another schedule may be, for special hours for all to replace it.
+// This file finds a person's sessions on a day. An [Assignment] selects a [Schedule], whose current [Version] lists the
+// sessions of each weekday. A [SpecialDay], such as a holiday, may replace those sessions.
+
+// sameShift is the largest difference between a person's usual start and the site's usual start at which school-wide
+// special hours still apply to the person; see [JudgeInput.KeepsOwnHours].
 const sameShift Minute = 3 * 60
 
 // Version returns the version of the schedule that applies to the person on a day, or nil.
@@ -17,8 +21,8 @@ func (f *JudgeInput) Assigned(day Day) uint64 { return f.Assignment(day).Schedul
 // Assignment returns the assignment that applies to the person on a day; zero for none.
 func (f *JudgeInput) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
 
-// assignmentUpTo returns the assignment that applies on a day, ignoring those to a target above limit. Of equal ones,
-// the last entered wins.
+// assignmentUpTo returns the assignment that applies on a day, ignoring those whose target is above limit. The highest
+// rank wins, then the latest Since, and then the assignment that was entered last.
 func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
@@ -33,7 +37,8 @@ func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	return best
 }
 
-// follows reports whether a fact about some groups applies to the person on a day.
+// follows reports whether an assignment or a special day for the given groups applies to the person on a day. The
+// person must be in one of the groups. With KeepClass, a department does not count for a person who is in a class.
 func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	for _, g := range groups {
 		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(day, g) || !f.hasClass(day)) {
@@ -43,6 +48,7 @@ func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	return false
 }
 
+// isDepartment reports whether the group was a department on that day. Its kind may have changed since.
 func (f *JudgeInput) isDepartment(day Day, group uint64) bool {
 	return slices.Contains(f.Departments, group) != f.OtherKind[group].Overlaps(day.Only())
 }
@@ -138,7 +144,8 @@ func (f *JudgeInput) SpecialDayOn(day Day) (_ Fact, ok bool) {
 	return Fact{}, false
 }
 
-// plan returns the sessions of a day, and the special day that sets them. source is nil if the version v sets them.
+// plan returns the sessions of a day, and the special day that sets them. source is nil if they come from v, the weekly
+// schedule.
 func (f *JudgeInput) plan(v *Version, day Day) (sessions []Hours, source *Fact) {
 	if v != nil {
 		sessions = v.Week[day.Weekday()]
@@ -186,7 +193,8 @@ func (f *JudgeInput) KeepsOwnHours(s SpecialDay, day Day) bool {
 	return !ok || max(start-siteStart, siteStart-start) > sameShift
 }
 
-// usualStart returns the first start on the weekday of a day or, if that is free, on the first school day of the week.
+// usualStart returns when the first session starts on the weekday of day. If that weekday is free, it uses the first
+// weekday with sessions, counting from Monday.
 func (s Schedule) usualStart(day Day) (start Minute, ok bool) {
 	v := s.On(day)
 	if v == nil {

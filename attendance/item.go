@@ -28,8 +28,8 @@ const (
 	ItemDeletedAction = "item.deleted"
 )
 
-// Item is a named value that all nodes share, such as the school's logo. No decision depends on it, except on
-// NoStaffItem, and no event contains its value.
+// Item is a named value that all nodes share, such as the school's logo. No event contains an item's value, and the
+// only item that affects decisions is NoStaffItem.
 type Item struct {
 	Name    string
 	Value   []byte

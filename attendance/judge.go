@@ -8,7 +8,7 @@ import (
 type JudgeInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group
-	Entered []Fact            // about the person, the site and any group; ascending by Seq
+	Entered []Fact            // facts about the person, the site and any group; ascending by Seq
 	Records []Sighting
 	Claims  []Claim // ascending by time
 
@@ -21,8 +21,8 @@ type JudgeInput struct {
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
 	CountsFrom  Day               // see Params
 
-	known   *timetable // is set only within JudgeDays
-	settles bool       // is set only within Settle
+	known   *timetable // cache of Sessions; set only within JudgeDays
+	settles bool       // selects the leave rules of level 14; set only within Settle
 }
 
 // Sighting is an arrival or a departure, reduced to the fields that the attendance rules need.
@@ -45,7 +45,7 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}
 	}
-	var near [maxNear]session // on the stack: a recap evaluates 100 000 days
+	var near [maxNear]session // This stays on the stack, because one report may evaluate 100 000 days.
 	j := newJudge(&f, day, asOf, near[:0])
 	var records [usualSteps]Sighting
 	seen, doubted := j.admitClaims(records[:0])
@@ -127,27 +127,29 @@ func (f *JudgeInput) Reach(p DayRange) DayRange {
 
 func withNextDay(p DayRange) DayRange { return DayRange{p.Since, p.Until + 1} }
 
-// nightReach is in days: the adjacent one, and the one into which its sessions reach.
+// nightReach is the number of days on each side whose check-ins can affect a day if a session is open at midnight: the
+// adjacent day, and the day into which that day's sessions extend.
 const nightReach = 2
 
 func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes }
 
-// judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day.
+// judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day,
+// so they are negative on the day before. In its methods, "session i" means near[i].
 type judge struct {
 	*JudgeInput
 	day   Day
 	asOf  Millis
-	reach DayRange // see Facts.Reach
+	reach DayRange // days whose check-ins matter; see JudgeInput.Reach
 	today []Hours
-	near  []session // of the day before, the day and the day after, in order
+	near  []session // the sessions of day-1, day and day+1, in order
 	first int       // index in near of the first session of the day
 }
 
-// session is a session on the day that begins at midnight.
+// session is one of the sessions around a judge's day, with its corrections.
 type session struct {
 	Hours
-	midnight Minute
-	number   uint8 // on its day, counted from 1
+	midnight Minute // start of the session's own day: −DayMinutes, 0 or DayMinutes
+	number   uint8  // on its day, counted from 1
 	fix      Corrections
 }
 
@@ -193,7 +195,7 @@ func (j *judge) dated(i int) DatedSession {
 	return DatedSession{j.day + Day(s.midnight/DayMinutes), s.number, s.Hours}
 }
 
-// minute returns the minute on the wall clock at t.
+// minute returns the wall-clock time of t, in minutes since the midnight that begins j.day.
 func (j *judge) minute(t Millis) Minute {
 	const far = 10 // days; keeps the result from overflowing
 	day, minute := j.Zone.Day(t)

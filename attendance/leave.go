@@ -5,13 +5,17 @@ import (
 	"slices"
 )
 
-// interval is the minutes from one up to before another.
+// This file computes how leave notes ([Note]) affect a session. A note without hours covers the whole session, and a
+// note with hours covers a part, such as a visit to the doctor until 09:00. Where notes overlap, the note with the
+// higher rank, normally the one changed last, takes precedence; see byPrecedence.
+
+// interval is the half-open range of minutes [from, until).
 type interval struct{ from, until Minute }
 
-// openEnd is further from a day than any of its times.
+// openEnd stands for infinity in an interval without a start or an end.
 const openEnd = 100 * DayMinutes
 
-// hours returns the minutes of a note on one day.
+// hours returns the minutes that the note covers on one day. A missing bound becomes ±openEnd.
 func (n *Note) hours() interval {
 	hours := interval{-openEnd, openEnd}
 	if n.From.Set {
@@ -23,8 +27,8 @@ func (n *Note) hours() interval {
 	return hours
 }
 
-// isOnNextMorning reports whether the sessions of a day have the hours of a note only after midnight, as a night from
-// 22:00 to 06:00 has 02:00–04:00. The sessions include one that the note covers.
+// isOnNextMorning reports whether the note's hours mean the morning after the sessions' day. For example, in a session
+// from 22:00 to 06:00, a note for 02:00–04:00 means 26:00–28:00. sessions must include a session that the note covers.
 func (n *Note) isOnNextMorning(sessions []Hours) bool {
 	if n.Session != 0 {
 		sessions = sessions[n.Session-1 : n.Session]
@@ -71,18 +75,18 @@ func (f *JudgeInput) Spans(n Note, day Day, session uint8, at Millis) bool {
 // Leave is a person's approved leave in one session. Minutes of leave do not count towards lateness, absence or an
 // early departure.
 //
-// Leave fills a session if it excuses a person who never arrives, which a note without hours always does. Such leave
-// also excuses the whole session for a person who does arrive. For example, with leave until 13:15 in a session that
-// ends at 14:15, an arrival at 14:00 is not late.
+// Leave "fills" a session if a person who never arrives is excused instead of absent; see fillsSession. A note without
+// hours always fills it. Such leave also excuses the whole session for a person who does arrive. For example, with
+// leave until 13:15 in a session that ends at 14:15, an arrival at 14:00 is not late.
 type Leave struct {
 	Excuse Note // supplies the code of a person who stays away; zero unless the leave fills the session
 
 	session    Hours
-	parts      []interval // of the notes with hours: within the session, ascending and apart
-	begins     Minute     // of the earliest of those notes, also before the session
-	wholeRank  uint64     // of the earliest note without hours
-	hasWhole   bool       // there is such a note
-	excusesAll bool       // no minute of the session is owed
+	parts      []interval // what notes with hours cover within the session; ascending and disjoint
+	begins     Minute     // earliest start of those notes, even if it precedes the session
+	wholeRank  uint64     // lowest rank among the notes without hours
+	hasWhole   bool       // a note without hours applies
+	excusesAll bool       // the person need not attend any part of the session
 	home       sentHome
 }
 
@@ -100,7 +104,8 @@ type excusal struct {
 	hours interval
 }
 
-// excusals returns the notes with leave in a session. Where two have the same minute, it belongs to the first.
+// excusals returns the approved leave notes that apply to a session, sorted by precedence. If several notes cover a
+// minute, the first of them determines its code.
 func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 	for i := len(f.Entered) - 1; i >= 0; i-- {
 		n, ok := f.Entered[i].Content.(Note)
@@ -125,8 +130,11 @@ func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 	return all
 }
 
-// byPrecedence orders notes without hours before those with hours, each the latest first. The notes that yield follow,
-// the earliest first.
+// byPrecedence orders notes from the strongest to the weakest:
+//
+//   - notes without hours, the highest rank first
+//   - notes with hours, the highest rank first
+//   - notes with Yields, the lowest rank first
 func byPrecedence(a, b excusal) int {
 	switch {
 	case a.Yields && b.Yields:
@@ -200,7 +208,7 @@ func longest(all []excusal, session Hours) Note {
 	return all[slices.Index(minutes, slices.Max(minutes))].Note
 }
 
-// merged returns the union of intervals, in their memory.
+// merged returns the union of the intervals, ascending and disjoint. It overwrites all.
 func merged(all []interval) []interval {
 	slices.SortFunc(all, func(a, b interval) int { return cmp.Compare(a.from, b.from) })
 	union := all[:0]
@@ -222,13 +230,15 @@ func (l *Leave) Between(from, until Minute) (sum Minute) {
 	return sum
 }
 
-// covers reports whether a minute is one of leave. One outside the session counts as the nearest one of it.
+// covers reports whether the person has leave in the minute at. A minute outside the session is treated as the
+// session's first or last minute.
 func (l *Leave) covers(at Minute) bool {
 	at = min(max(at, l.session.Start), l.session.End-1)
 	return l.excusesAll || l.Between(at, at+1) > 0
 }
 
-// postponed returns a time of the session, later by the leave up to it.
+// postponed moves a deadline later by the leave that begins up to that deadline. With leave from 07:00 to 09:00, a
+// deadline at 08:00 moves to 10:00.
 func (l *Leave) postponed(at Minute) Minute {
 	for _, part := range l.parts {
 		if part.from <= at {
@@ -244,23 +254,23 @@ func (l *Leave) LateFrom() Minute { return l.postponed(l.session.LateFrom()-1) +
 // AbsentFrom returns when a person who has not come becomes absent, unless the leave fills the session.
 func (l *Leave) AbsentFrom() Minute { return min(l.postponed(l.session.AbsentFrom), l.session.End) }
 
-// fillsSession reports whether the leave excuses a person who never comes: a note has no hours, or the hours have
-// most of the session, and the rest is too short to become absent in.
+// fillsSession reports whether the leave excuses a person who never arrives. A note without hours does. Notes with
+// hours do if they cover more than half of the session, and postpone AbsentFrom to its end or beyond.
 func (l *Leave) fillsSession() bool {
 	h := &l.session
 	return l.hasWhole || (2*l.Between(h.Start, h.End) > h.End-h.Start && l.postponed(h.AbsentFrom) >= h.End)
 }
 
-// isWhole reports whether the leave has every minute of the session.
+// isWhole reports whether the leave covers every minute of the session.
 func (l *Leave) isWhole() bool {
 	h := &l.session
 	return l.hasWhole || l.Between(h.Start, h.End) == h.End-h.Start
 }
 
-// reachesEnd reports whether the leave excuses the end of the session, so that no check-out is owed.
+// reachesEnd reports whether the leave excuses the end of the session, so that the person need not check out.
 func (l *Leave) reachesEnd() bool { return l.excusesAll || l.hoursReachEnd() }
 
-// hoursReachEnd reports whether the leave by the hour lasts until a departure is on time.
+// hoursReachEnd reports whether notes with hours last until the end of the session, or to within its EarlyTolerance.
 func (l *Leave) hoursReachEnd() bool {
 	n := len(l.parts)
 	return n > 0 && l.session.End-l.parts[n-1].until <= l.session.EarlyTolerance
@@ -316,11 +326,15 @@ func (f *JudgeInput) SentHomeIll(day Day, marks []Mark) Illness {
 	return Illness{}
 }
 
-// wayOut is how long after a recorded departure a check-in may be the card of a person who is leaving. A gate takes
-// every card for an arrival until school ends.
+// wayOut is how long after the start of a departure note a card scan may come from the person walking out. A gate
+// records that scan as an arrival, because it treats all scans as arrivals until shortly before school ends.
 const wayOut Minute = 10
 
-// presenceByLeave returns the presence of a person who came, after the leave of session i that has begun.
+// presenceByLeave adjusts p for the notes of session i that have a start time. last is the person's latest step.
+//
+// A pupil who was sent home at 10:00 is away from then on, unless a later arrival shows a return. If the note does not
+// record a departure, or the evidence conflicts, the result is MayHaveLeft. The start and the end of a note also lower
+// p.NextChange.
 func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 	s := &j.near[i]
 	day, number := j.dated(i).Day, s.number
@@ -347,18 +361,18 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 			p.changeAt(j.Zone.At(day, hours.until))
 		}
 
-		left, rank := n.Reason.IsDeparture(), n.rank(fact.Seq)
-		isBack := last.Kind == In && (seen > hours.from || seen == hours.from && (!left || last.Seq > rank))
-		mayBeLeaving := running && left && seen <= hours.from+wayOut
-		if (isBack && !mayBeLeaving) || (!running && !left) {
+		isDeparture, rank := n.Reason.IsDeparture(), n.rank(fact.Seq)
+		isBack := last.Kind == In && (seen > hours.from || seen == hours.from && (!isDeparture || last.Seq > rank))
+		mayBeLeaving := running && isDeparture && seen <= hours.from+wayOut
+		if (isBack && !mayBeLeaving) || (!running && !isDeparture) {
 			continue
 		}
-		wasFound := s.fix.Code != 0 && s.fix.Code <= Late && s.fix.codeAfter >= rank // at a roll call, perhaps
-		p.AtSchool, p.MayHaveLeft = false, isBack || wasFound || !running || !left
+		wasFound := s.fix.Code != 0 && s.fix.Code <= Late && s.fix.codeAfter >= rank // as by a roll call
+		p.AtSchool, p.MayHaveLeft = false, isBack || wasFound || !running || !isDeparture
 		p.OnLeave, p.Since = p.OnLeave || running, max(p.Since, j.Zone.At(day, hours.from))
 	}
 	return p
 }
 
-// changeAt lowers NextChange to a time.
+// changeAt sets NextChange to t, unless an earlier change is already set.
 func (p *Presence) changeAt(t Millis) { p.NextChange = min(cmp.Or(p.NextChange, t), t) }

@@ -74,8 +74,9 @@ type Lesson struct {
 	// Observations is set only in a command, by the receiving node.
 	Observations ObservationChanges
 
-	// Unmentioned lists the pupils whom a change through the API did not name, ascending. They keep their places in the
-	// lists, so a time correction does not move them with that change. The receiving node sets it.
+	// Unmentioned lists the pupils whom an update through the API did not name, ascending. They stay in Present, Late
+	// or Missing from an earlier save. If a time correction ([Shift]) moves this update to another day, it leaves those
+	// pupils behind. The receiving node sets the field.
 	Unmentioned []uint64
 }
 
@@ -87,7 +88,7 @@ type LeaveReport struct {
 	// The receiving node sets these.
 	Session  uint8 // the pupil's session; see [JudgeInput.SessionOf]
 	InNight  bool  // that session began on the day before the lesson
-	AtSchool bool  // the pupil has come on the day of that session
+	AtSchool bool  // the pupil came to school on the day of that session
 }
 
 // day returns the day of the report's session. For a lesson on Tuesday at 01:00 during Monday's night, it is Monday.
@@ -267,7 +268,7 @@ func checkCharacters(field, s string, limit int) error {
 	return CheckText(field, s, limit*utf8.UTFMax)
 }
 
-// DecodeSlot, IsLessonOf and WasAttended depend on the order of these fields.
+// canon writes or reads the fields. DecodeSlot, IsLessonOf and WasAttended depend on their order.
 func (l Lesson) canon(c codec) Content {
 	c.fields(&l.GroupID, &l.TeacherID, (*int32)(&l.Day), (*int32)(&l.From), (*int32)(&l.Until))
 	c.fields(&l.HasPeriods, &l.First, &l.Last, &l.Title, &l.Topic, (*uint8)(&l.State), &l.ForID, &l.At)

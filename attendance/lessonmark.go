@@ -17,7 +17,7 @@ type LessonMark struct {
 // HasSkipped reports whether the pupil has certainly skipped the lesson.
 func (m LessonMark) HasSkipped() bool { return m.Code == Skipped && !m.Unsure }
 
-// walk is the time that a pupil may need from the gate to the room.
+// walk is the time that a pupil may need to walk from the gate to the classroom.
 const walk Millis = 10 * 60_000
 
 // JudgeLesson computes a pupil's attendance in a lesson. f must cover the day of the lesson, and others contains that
@@ -64,7 +64,7 @@ type missedLesson struct {
 	user   uint64
 	others []Lesson
 	hours  interval // counted from the midnight that begins the day of the session
-	looked Millis
+	looked Millis   // when the teacher took attendance; see lookedAt
 }
 
 // lookedAt returns when the teacher last marked the person absent in a lesson. For an entry from paper, that is the
@@ -79,7 +79,8 @@ func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 	return min(at, end)
 }
 
-// lessonMark applies the rules from the third on, if exactly these sightings count.
+// lessonMark applies the last three rules of [JudgeLesson] for session i, counting only the check-ins in seen. isDuring
+// is whether the lesson overlaps that session.
 func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool) LessonMark {
 	s, fix := j.dated(i), &j.near[i].fix
 	if Sick <= fix.Code && fix.Code <= OnDuty {
@@ -96,7 +97,7 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 		inRoom += walk
 	}
 	wasThere := first != 0 && j.minute(first) <= x.hours.from+s.Tolerance && inRoom <= x.looked
-	if first == 0 && fix.Code == Present { // An H without a time holds from the start.
+	if first == 0 && fix.Code == Present { // A correction to Present counts from the session's start.
 		wasThere = true
 	}
 
@@ -110,8 +111,9 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 	return LessonMark{Code: Absent}
 }
 
-// countTicks returns the number of roll calls and lessons that marked a pupil present or late. It reads the lessons'
-// lists, because a mark that repeats what is already known has no observation.
+// countTicks returns the number of roll calls and lessons that marked the pupil present or late. A corrected code
+// counts as the roll call. countTicks reads the lessons' lists, because a mark that repeats what is already known is
+// not stored as an observation.
 func (j *judge) countTicks(i int, x missedLesson) (n int) {
 	isInRoll := func(o Observed) bool { return o.IsTick() && o.LessonID == 0 }
 	if j.near[i].fix.Code != 0 || slices.ContainsFunc(j.observed(i), isInRoll) {
@@ -155,7 +157,7 @@ func coversHalf(notes []excusal, hours interval) bool {
 	return hours.isHalfCovered(leave.Between(hours.from, hours.until))
 }
 
-// covering returns the first note that has some of these minutes, or nil.
+// covering returns the first note that overlaps hours, or nil.
 func covering(notes []excusal, hours interval) *excusal {
 	for i := range notes {
 		if notes[i].hours.overlaps(hours) {
@@ -214,8 +216,8 @@ func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 	return session, most > 0
 }
 
-// notesOf returns the leave of a session that has a state, by precedence. Unlike excusals, it keeps the hours outside
-// the session, and those of a day without school.
+// notesOf returns the leave notes in the given state that apply to a session, sorted by precedence. Unlike excusals, it
+// includes notes whose hours lie outside the session, and notes for a day without school.
 func (f *JudgeInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)

@@ -25,7 +25,7 @@ const (
 // MaxWrongTries, so it takes four clients to lock out the others. The link remains usable on the school's network.
 const MaxOutsideMisses = 4 * MaxWrongTries
 
-// visitorLen is the length of a visitor's tag. Its 15 bits keep a few visitors apart, and are too few for an address.
+// visitorLen is the length of a [Link.Tag]. Its 15 bits tell a few clients apart, but cannot identify an IP address.
 const visitorLen = 3
 
 // The secret of a link is written in Crockford's alphabet, which has no two characters that look alike.
@@ -57,8 +57,9 @@ var linkChangeNames = map[LinkChange]string{
 
 func (c LinkChange) isTry() bool { return c == LinkOpened || c == LinkMissed }
 
-// Link is the secret URL at which guardians view a pupil's attendance. A pupil has at most one link. A command sets
-// only the first four fields, and [Link.With] applies it.
+// Link is the secret URL at which guardians view a pupil's attendance. A pupil has at most one link. To open it on a
+// new device, a guardian must also enter digits of their phone number, and the link counts those attempts. A command
+// sets only the first four fields, and [Link.With] applies it.
 type Link struct {
 	UserID  uint64     // the pupil
 	Change  LinkChange // the most recent change
@@ -221,7 +222,7 @@ func (l Link) erase() Content {
 	return l
 }
 
-// chosen drops the secret, because each repetition of a request draws another one.
+// chosen omits the secret from the body hash, because each retry of a request generates a new secret.
 func (l Link) chosen() Content { return l.erase() }
 
 func (l Link) check() error {

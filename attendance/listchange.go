@@ -5,6 +5,10 @@ import (
 	"slices"
 )
 
+// Memberships are stored by whole days, but a person may change groups in the middle of a day. This file decides which
+// groups that day counts for, so that a move at noon neither erases the morning's attendance nor creates an absence.
+// "List" refers to a group's list of members.
+
 // ListChange records that the groups or the account of a person changed during a day.
 type ListChange struct {
 	Day    Day
@@ -32,7 +36,7 @@ type LastDay struct {
 	Sessions int
 }
 
-// beforeLeaving returns the sessions of a day without those that the person had left before.
+// beforeLeaving returns sessions without those that follow the person's exit from all groups; see [LastDay].
 func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 	for _, last := range f.LastDays {
 		if last.Day == day {
@@ -55,7 +59,7 @@ func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 func (f *JudgeInput) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
-	byChange := false // an earlier change has made the person absent
+	byChange := false // The person is absent only because of an earlier change, which may have been a mistake.
 	for i, c := range changes {
 		after := f.GroupsOn(day)
 		if i+1 < len(changes) {
@@ -81,8 +85,8 @@ func (f *JudgeInput) Settle(changes []ListChange) Settled {
 	return settled
 }
 
-// unreplaced returns the old groups that have no successor among those after a change. Any class succeeds a class, and
-// a department that was not among the first groups of the day succeeds a department.
+// unreplaced returns the groups in old that no group in after replaces. Any class replaces a class. A department
+// replaces a department only if it is not in first, the person's groups before the day's first change.
 func (f *JudgeInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(old), func(left uint64) bool {
 		isClass := !f.isDepartment(day, left)
@@ -95,7 +99,8 @@ func (f *JudgeInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
 	})
 }
 
-// keepsDay reports whether the day of a change stays with the old groups.
+// keepsDay reports whether the day of the change c still counts for the old groups. old and changed are the person's
+// data with the groups before and after c.
 func keepsDay(old, changed JudgeInput, c ListChange) bool {
 	had := old.marksAt(c)
 	var hours []Hours
@@ -107,7 +112,7 @@ func keepsDay(old, changed JudgeInput, c ListChange) bool {
 		return true
 	case hasOnly(had, NoSchool): // the person was not expected
 		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
-		if len(had) == 0 { // no other group has the day, so a later note may give it an attendance code
+		if len(had) == 0 { // The person had no group, so notes entered after the change count, too.
 			return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
 		}
 		return over && !c.Named && hasOnly(changed.marksAt(c), Absent)
@@ -147,7 +152,8 @@ func WithGroups(days map[uint64]DaySet, day Day, groups []uint64) map[uint64]Day
 	return changed
 }
 
-// marksAt returns the marks of the day of a change from the check-ins up to its time, and the facts that stood then.
+// marksAt returns the results for the day of a change as they were at that moment. It uses the check-ins up to
+// change.At, and the notes, corrections and observations in change.Stood.
 func (f *JudgeInput) marksAt(change ListChange) []Mark {
 	then := f.until(change.At)
 	then.Observations = ObservationsIn(change.Stood)
@@ -155,7 +161,7 @@ func (f *JudgeInput) marksAt(change ListChange) []Mark {
 	return Judge(then, change.Day, change.At).Marks
 }
 
-// hasBegun reports whether a day has an attendance code or an arrival.
+// hasBegun reports whether any session has an arrival, or a code other than NotYet and NoSchool.
 func hasBegun(marks []Mark) bool {
 	return !hasOnly(marks, NotYet, NoSchool) || hasArrival(marks)
 }

@@ -2,15 +2,16 @@ package attendance
 
 import "slices"
 
-// Look is the time at which a roll call or a lesson takes one person's attendance. It determines which rows of the
-// teacher's form are preselected, which rows "all present" selects, and what each row stores.
+// Look is the moment at which a teacher "looks" for one person, by taking attendance in a roll call or a lesson. The
+// teacher's form has one row per person. What is known at that moment determines which rows are preselected, which rows
+// the button "all present" selects, and what each row stores.
 type Look struct {
 	Session    DatedSession
 	At         Millis // see [Observation.At]
 	Afterwards bool
 
-	// leaveAt is the time at which leave counts. For an entry from paper it is the middle of the hours, because leave
-	// that begins at their end explains nothing.
+	// leaveAt is the time at which the person's leave is checked. For a form that is entered afterwards, At is the end
+	// of the lesson or session, and leaveAt is its middle: leave that begins at the end does not explain an absence.
 	leaveAt Millis
 }
 
@@ -105,14 +106,14 @@ func (f *JudgeInput) IsOverdue(l Look) bool {
 	return l.At >= f.Zone.At(l.Session.Day, leave.AbsentFrom())
 }
 
-// until returns the facts without the check-ins and the observations after a time.
+// until returns a copy of f without the check-ins and observations after t.
 func (f *JudgeInput) until(t Millis) JudgeInput {
 	then := f.CheckInsUntil(t)
 	then.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o Observed) bool { return o.At > t })
 	return then
 }
 
-// CheckInsUntil returns the facts without the records and the claims after a time.
+// CheckInsUntil returns a copy of f without the records and claims after t.
 func (f *JudgeInput) CheckInsUntil(t Millis) JudgeInput {
 	then := *f
 	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > t })
@@ -151,7 +152,8 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	o = f.LookAtRoll(s, x.At).Observation(x.UserID, 0, saw)
 	o.SavedFor = x.Of.GroupID
 
-	// The staff roll call does not start her hours, so her own roll call at school still adds her arrival.
+	// A present mark from the staff's roll call does not start the teacher's hours worked. The teacher's own
+	// observation does (see ArrivalByRoll), so it still adds information after such a mark.
 	isKnown := func(old Observed) bool { return (old.IsTick() || old.Saw == saw) && (old.IsOwn() || saw != Present) }
 	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
 	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)

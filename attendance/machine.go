@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// An attendance machine is a fingerprint or face terminal that keeps its own log. It identifies a person by a number,
+// the PIN, and uploads its log as lines of PIN and time. Lines that need a person's approval wait in the machine's
+// bundle. An administrator can also ask a machine to resend its whole log, which identifiers call its memory.
+
 // FileUploadedAction is the action of the audit event that precedes the lines of a file. Its subject is the name of the
 // machine.
 const FileUploadedAction = "machine.file_uploaded"
@@ -41,7 +45,8 @@ type MachineLine struct {
 	Kind Kind   // the button that was pressed; 0 for none
 }
 
-// buttons are the statuses of a line: arrival and departure, start and end of a break, and of overtime.
+// buttons maps the status field of a line to a direction. The statuses 0 to 5 are arrival, departure, start of a break,
+// end of a break, start of overtime and end of overtime.
 var buttons = map[string]Kind{"0": In, "1": Out, "2": Out, "3": In, "4": In, "5": Out}
 
 // ButtonOf returns the check-in type for the status field of a line, or 0 for an unknown status.
@@ -118,7 +123,8 @@ func (l MachineLine) Check() error {
 
 func (l *MachineLine) canon(c codec) { c.fields(&l.PIN, &l.Wall, (*uint8)(&l.Kind)) }
 
-// MemoryStage is the progress of a request that a machine resend its full log.
+// MemoryStage is the progress of a request that a machine resend its full log. There are two ways to ask: a command to
+// the machine, and a stamp (upload cursor) of 0 in the response to the handshake with which the machine connects.
 type MemoryStage uint8
 
 // The stages, in their order. The numbers are stored.
@@ -131,7 +137,8 @@ const (
 	MemoryTaken     MemoryStage = 5 // after a handshake, the machine answered the command or resent old lines
 )
 
-// NeverAsked is the Memory.Request of a machine that was just added. No request has this number.
+// NeverAsked is the Memory.Request of a newly added machine, which has not been asked to resend its log. No real
+// request has this number.
 const NeverAsked = math.MaxUint32
 
 // Memory is the state of the last request that a machine resend its full log.

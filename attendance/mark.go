@@ -5,11 +5,14 @@ import (
 	"slices"
 )
 
-// stay is what a sequence says about one session. Sightings are zero for none.
+// This file computes the [Mark] of a session from the person's steps (see sequence.go), corrections, leave and
+// teachers' marks. The switch in judge.mark is the order of precedence among them.
+
+// stay summarizes a person's steps in one session. A Sighting is zero if there is no such step.
 type stay struct {
 	in, out  Sighting // the first arrival, and the departure unless the person has returned
-	gone     Sighting // the departure, without regard to a return after the end
-	firstSeq uint64   // the lowest of its arrivals
+	gone     Sighting // like out, but a return after the session's end does not clear it
+	firstSeq uint64   // lowest seq among the arrivals
 }
 
 func (s stay) mark(code Code) Mark {
@@ -21,7 +24,7 @@ func (s stay) mark(code Code) Mark {
 	return m
 }
 
-// marks returns the marks of the day if exactly these sightings count.
+// marks returns the mark of each session of the day, counting only the check-ins in seen.
 func (j *judge) marks(seen []Sighting) []Mark {
 	var buffer [usualSteps]step
 	steps := j.sequence(seen, buffer[:0])
@@ -53,7 +56,7 @@ func visit(steps []step) (s stay) {
 	return s
 }
 
-// stay returns the stay for a session.
+// stay returns the stay for session i, with the corrected times applied.
 func (j *judge) stay(i int, steps []step) (s stay) {
 	returned := false
 	for _, x := range steps {
@@ -90,7 +93,7 @@ func (j *judge) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
 	return j.correctedStep(i, kind, t).Sighting
 }
 
-// mark returns the mark of a session of the day.
+// mark returns the mark of session i, which must belong to j.day.
 func (j *judge) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
@@ -114,7 +117,7 @@ func (j *judge) mark(i int, steps []step) Mark {
 		isLate = late > h.Tolerance
 	}
 
-	// Official travel is a day of work, and stays one for a teacher who is back at 13:00.
+	// Official travel is a day of work. The code stays OnDuty even if the teacher returns and checks in at 13:00.
 	travels := leave.excusesAll && leave.Excuse.Reason == OfficialTravel
 	switch {
 	case j.isSentHome(&leave, fix, m.ArrivedAt):
@@ -141,7 +144,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Flags |= Corrected
 	}
 
-	// A note that follows the arrival, or a person who goes home early, explains the rest of the session.
+	// CameAlthoughExcused flags a person who arrived despite a note for the whole session. There is no conflict if the
+	// note was entered after the arrival, or if the person left early: the note then explains the rest of the session.
 	early := j.minutesEarly(&leave, s)
 	cameAnyway := fix.Code == 0 && m.ArrivedAt != 0 && m.Flags&WasSentHome == 0
 	if cameAnyway && leave.hasWhole && leave.wholeRank <= s.firstSeq && early == 0 {
@@ -165,8 +169,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 	return m
 }
 
-// minutesEarly returns how long before the end a person was gone who had come, without leave by the hour. It returns 0
-// within the tolerance.
+// minutesEarly returns how many minutes before the session's end the person left, not counting minutes of leave. It
+// returns 0 within the EarlyTolerance, and for a departure before the start without an arrival.
 func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 	if s.gone.At == 0 {
 		return 0
@@ -179,5 +183,5 @@ func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 	return early
 }
 
-// leave returns the leave in a session of the day, by its index.
+// leave returns the leave in the session j.today[i]. Unlike in most methods, i is not an index into j.near.
 func (j *judge) leave(i int) Leave { return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]}) }

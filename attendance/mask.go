@@ -3,7 +3,8 @@ package attendance
 import "strings"
 
 const (
-	// mask replaces a PIN, and the number of a card up to its last cardEnd digits. It has one length for all values.
+	// mask replaces a whole PIN, or all but the last cardEnd digits of a card number. Its length is fixed, so it does
+	// not reveal the length of the value.
 	mask    = "******"
 	cardEnd = 4
 )

@@ -81,7 +81,7 @@ func (s DaySet) Without(p DayRange) (rest DaySet) {
 	return merge(rest)
 }
 
-// merge returns the set of the days of any periods, which it sorts.
+// merge returns the union of periods, which may overlap or be empty. It sorts periods in place.
 func merge(periods []DayRange) (set DaySet) {
 	slices.SortFunc(periods, func(a, b DayRange) int { return cmp.Compare(a.Since, b.Since) })
 	for _, p := range periods {
@@ -114,16 +114,17 @@ func (b Join) Change() MembershipChange {
 	return MembershipChange{GroupID: b.GroupID, Users: b.Users, AsTeachers: b.AsTeachers, DayRange: b.DayRange}
 }
 
-// Promote moves the members of a class to another one from a day on. Those who enter From on that day stay, so the
-// classes of a school can be promoted in any order.
+// Promote is the command that moves the members of the class From to the class To, starting on the day On. Pupils who
+// join From on that day stay there, so the classes of a school can be promoted in any order.
 type Promote struct {
 	From   uint64
 	To     uint64 // 0 for a class that leaves the school
 	On     Day
 	Except []uint64 // users who stay
 
-	// Once also excludes the users that a promotion on another day within NearDays has moved. The receiving node
-	// excludes them, too, but cannot see a concurrent promotion. Once is false below OnceLevel.
+	// Once prevents a double promotion: it also excludes the users that a promotion on another day within NearDays has
+	// moved. The receiving node already adds such users to Except, but cannot see a concurrent promotion. Once is false
+	// below OnceLevel.
 	Once bool
 }
 
@@ -134,7 +135,7 @@ const NearDays = 60
 // from [LeaverLevel] on, users who left the school before that day do not return.
 type UndoPromotion struct{ From uint64 }
 
-// BeginDay puts the memberships of the present local day into effect.
+// BeginDay is the command that applies the membership changes that were scheduled for the current local day.
 type BeginDay struct{}
 
 // Promotion is the result of a Promote.

@@ -91,7 +91,7 @@ func ParseBound(s string) (Bound, bool) {
 	return Bound{true, at}, ok
 }
 
-// later returns the bound some days later. An open side stays open.
+// later returns the bound moved by a number of days, which may be negative. A bound that is not set is unchanged.
 func (b Bound) later(days Day) Bound {
 	if b.Set {
 		b.At += Minute(days) * DayMinutes
@@ -169,7 +169,8 @@ func (n *Note) PlaceUntil() {
 	}
 }
 
-// rank returns the place of a note among those of its days, given the seq of its last change.
+// rank returns the note's precedence among overlapping notes: n.Rank if it is set, and otherwise seq, the seq of the
+// note's last change.
 func (n *Note) rank(seq uint64) uint64 { return cmp.Or(n.Rank, seq) }
 
 // Entered returns the note without the fields that the state machine sets.
@@ -185,7 +186,8 @@ func (n Note) MovesOnlyEnd(changed Note) bool {
 	return moves && n.withLastOf(changed).Entered() == changed.Entered()
 }
 
-// withLastOf returns the note with the last day of another. A note of one day is never continuous, so that follows.
+// withLastOf returns n with the last day of other. A note of one day is never continuous, so if either note has only
+// one day, Continuous is copied, too.
 func (n Note) withLastOf(other Note) Note {
 	if n.First == n.Last || other.First == other.Last {
 		n.Continuous = other.Continuous

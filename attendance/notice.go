@@ -77,7 +77,9 @@ func (k NoticeKey) Type() string {
 }
 
 // Notice is the stored state of a message to one guardian's phone. It reports a pupil's attendance code in one session,
-// or is a bulletin; see [Topic]. Only nodes create notices.
+// or is a bulletin; see [Topic]. Only nodes create notices. The leader sends them through the gateway, an external
+// messaging service. A hold keeps a doubtful notice waiting, and a retraction is a second message that corrects a
+// notice that was sent.
 //
 // A notice without a phone number is never sent. It records that staff have followed up an absence.
 type Notice struct {

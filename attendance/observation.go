@@ -25,8 +25,8 @@ type Observation struct {
 	At         Millis // when the form was saved, clamped to the lesson and the session
 	Afterwards bool   // entered after the lesson or session ended, for example from paper
 
-	// These and LessonID identify the source. Both are 0 if the observation is about the teacher who saved the form;
-	// see [Observation.IsOwn].
+	// GroupID and LessonID identify the roll call or lesson. Both are 0 if the observation is about the teacher who
+	// saved the form; see [Observation.IsOwn].
 	GroupID  uint64
 	LessonID uint64 // 0 for a roll call, and in a command
 
@@ -35,7 +35,8 @@ type Observation struct {
 	Origin
 }
 
-// Origin describes the answer from which an observation comes. It is zero below SavedAtLevel.
+// Origin contains details of the teacher's answer, the row of the form from which an observation comes. It is zero
+// below SavedAtLevel.
 type Origin struct {
 	Yields Yielding // set only for a roll call
 
@@ -44,8 +45,9 @@ type Origin struct {
 	From, Until Minute
 }
 
-// Yielding specifies which earlier answers take precedence over an answer in a roll call. It is stored because an
-// earlier answer may reach the server later. The values are append-only.
+// Yielding specifies which earlier answers about a person take precedence over an answer in a roll call. For example,
+// "all are present" at 07:20 must not undo another teacher's "sick" at 07:10. It is stored because the earlier answer
+// may wait on an offline phone, and reach the server later. The values are append-only.
 type Yielding uint8
 
 // Yielding values.
@@ -119,13 +121,14 @@ func (o *Observation) fields(c codec) {
 	}
 }
 
-// Observed is an observation with the id and the seq of its fact. Both are 0 for one that is not stored.
+// Observed is an observation with the id and the seq of its fact. Both are 0 if the observation is not stored.
 type Observed struct {
 	ID, Seq uint64
 	Observation
 
-	// DoubtedAt is the time of a later restore that has lost a part of the session, or 0. It is set only in a
-	// [JudgeInput], and only for an observation that can state an absence.
+	// DoubtedAt is the time at which a backup was restored, if that happened after the observation and lost a part of
+	// the session; otherwise it is 0. See [Absence.DoubtedAt]. It is set only in a [JudgeInput], and only for an
+	// observation that can state an absence.
 	DoubtedAt Millis
 }
 
@@ -179,7 +182,8 @@ func (all Observations) In(day Day, session uint8) Observations {
 	return all[first:end:end]
 }
 
-// before returns the number of observations before a day. Package slices would copy an observation for each comparison.
+// before returns the number of observations before a day. It uses sort.Search, because slices.BinarySearchFunc would
+// copy an observation for each comparison.
 func (all Observations) before(day Day) int {
 	return sort.Search(len(all), func(i int) bool { return all[i].Day >= day })
 }

@@ -58,7 +58,8 @@ func (b PutUser) Apply(u User) User {
 	}
 
 	for _, id := range b.Identifiers {
-		// A printed card stays until it is removed. Else two administrators who print at once would void a sheet.
+		// A printed card's code must be removed before a new code is set. Otherwise, if two administrators printed
+		// cards at the same time, the second would invalidate the first one's cards.
 		if id.Kind == PrintedCard && id.Value != "" && u.PrintedCard != "" {
 			continue
 		}
@@ -91,9 +92,9 @@ type SetPassword struct {
 	PasswordHash string
 }
 
-// PutGroup creates (GroupID 0) or changes a group. A change keeps Name and Kind if they are zero.
-// It lists the members and teachers to add and remove instead of all, so that a group may be larger
-// than a command. They join and leave today.
+// PutGroup creates (GroupID 0) or changes a group. A change keeps Name and Kind if they are zero. The command lists
+// only the members and teachers to add and remove, because a full list might not fit in a command. The changes take
+// effect today.
 type PutGroup struct {
 	GroupID        uint64
 	Name           string

@@ -2,13 +2,13 @@ package attendance
 
 import "slices"
 
-// timetable has the result of Facts.Sessions for consecutive days.
+// timetable caches the results of [JudgeInput.Sessions] for consecutive days.
 type timetable struct {
 	since Day
 	days  [][]Hours
 }
 
-// on returns the sessions of a day, and reports whether the timetable has that day. A nil timetable has none.
+// on returns the sessions of a day, and reports whether the day is cached. t may be nil.
 func (t *timetable) on(day Day) ([]Hours, bool) {
 	if t == nil || day < t.since || int(day-t.since) >= len(t.days) {
 		return nil, false
@@ -80,7 +80,8 @@ func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) 
 	return l, j.turnouts(steps)
 }
 
-// selectFrom replaces the facts, records, observations and timetable with the parts of all that some days depend on.
+// selectFrom fills f with only those facts, records and observations of all that can affect days, and caches the
+// sessions of those days.
 func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
 	adjacent := days.Widen(1)
 	f.Entered = f.Entered[:0]
@@ -119,7 +120,8 @@ func (f *JudgeInput) fillTimetable(days DayRange) {
 	}
 }
 
-// keepsVersion reports whether everything that [JudgeInput.Version] reads stays the same throughout some days.
+// keepsVersion reports whether one version of a schedule is certain to apply on all of days: no membership, group kind,
+// assignment or version begins or ends within them.
 func (f *JudgeInput) keepsVersion(days DayRange) bool {
 	isInside := func(day Day) bool { return days.Since < day && day < days.Until }
 	beginsOrEnds := func(p DayRange) bool { return isInside(p.Since) || isInside(p.Until) }

@@ -11,6 +11,10 @@ import (
 	"sync"
 )
 
+// Events are chained by hashes (see [Chain]), yet their personal data must be erasable. An event is therefore stored in
+// two parts, public and personal, and the chain covers only a salted hash of the personal part. Erasing replaces the
+// personal part with that hash, so the chain stays valid.
+
 // Salt is random data that is hashed with personal data, so that the data cannot be guessed from the hash. It is zero
 // in entries of command level 1, whose events have no separate part for personal data.
 type Salt [16]byte
@@ -42,8 +46,8 @@ func (s Salt) Of(seq uint64) Salt {
 // Layouts of stored events.
 const (
 	singleLayout = 1 // all fields in order
-	splitLayout  = 2 // an event in singleLayout without personal fields, the salt, the personal fields
-	erasedLayout = 3 // the same event, and the hash of the rest
+	splitLayout  = 2 // the public part (singleLayout without personal fields), the salt, the personal fields
+	erasedLayout = 3 // the public part, and the hash of the salt and the personal fields
 )
 
 // Encode returns the stored form of the event.
@@ -195,7 +199,8 @@ func (u User) Erase(now Millis) User {
 // Erase returns the location without coordinates.
 func (l Location) Erase() Location { return Location{Error: l.Error} }
 
-// personalFields writes or reads fields with personal data. Only events have a part for them.
+// personalFields is like fields, for personal data. In an event with a salt, the fields go to the personal part, and
+// are skipped if that part was erased. In any other value, they are encoded in place.
 func (c codec) personalFields(pointers ...any) {
 	switch {
 	case c.personal == nil:

@@ -1,5 +1,8 @@
 package attendance
 
+// A pupil could check in for a friend by signing in to the friend's account. To detect that, each browser signs its
+// check-ins with a key of its own. This file tracks which phone each user normally uses, and flags the others.
+
 // PhoneID is the hash of the public key that a browser signs its check-ins with; 0 for none.
 type PhoneID uint64
 

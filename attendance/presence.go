@@ -9,7 +9,7 @@ type Presence struct {
 	Since       Millis // time of the last arrival, departure or present mark; 0 for none
 	NextChange  Millis // when leave next begins or ends; 0 for never
 
-	Tick Observation // the teacher's present mark, if it is the latest of these; otherwise zero
+	Tick Observation // the teacher's present mark, if no arrival or departure follows it; otherwise zero
 }
 
 // Presence returns the person's whereabouts at now. day is today, or the day of the running session.
@@ -70,8 +70,8 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	return p
 }
 
-// presenceByLetter returns the presence after a corrected attendance code for session i, which is newer than the last
-// step.
+// presenceByLetter adjusts p for the corrected attendance code of session i. That correction is newer than last, the
+// person's latest step. came contains the sessions with an arrival.
 //
 //   - Present or late: the person is at school, even without a check-in, until a departure such as one at 11:00.
 //   - Absent: the person is away, even after an arrival for that session at 06:50.

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// The code of a printed card has only digits, which a scanner types alike with any keyboard layout. It is longer than
-// the number of any other card, and just fits the smallest QR code that survives the loss of a quarter.
+// A printed card is a paper card with a random QR code, which the school prints itself. The code contains only digits,
+// because a scanner acts as a keyboard and types digits the same way in every layout. The code is longer than any other
+// card number. It just fits the smallest QR code with error correction level Q, which survives 25% damage.
 const (
 	printedPrefix = "9"
 	printedDigits = 26 // after the prefix: 86 random bits
@@ -16,7 +17,7 @@ const (
 
 // NewPrintedCard returns a printed card with a new code. random must be cryptographically secure.
 func NewPrintedCard(random io.Reader) (Identifier, error) {
-	var b [32]byte // so many that the remainder has no bias
+	var b [32]byte // 256 bits make the bias of the modulo negligible.
 	if _, err := io.ReadFull(random, b[:]); err != nil {
 		return Identifier{}, fmt.Errorf("cannot generate the code of a card: %w", err)
 	}

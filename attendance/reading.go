@@ -2,16 +2,20 @@ package attendance
 
 import "slices"
 
-// reading has the check-ins around a day, as the hours worked count them.
+// This file prepares a day's check-ins for [Worked]. A timesheet must show each check-in on exactly one day, even if it
+// adds no time. For example, a check-out on Tuesday at 06:00 that ends Monday's night session belongs to Monday.
+// reread.go corrects the directions of the check-ins.
+
+// reading contains the check-ins around a day, as interpreted for the hours worked.
 type reading struct {
 	judge
-	stored []Sighting // with their stored directions
-	steps  []step
-	taken  []Sighting // by the day before, whose sheet shows them
-	left   []Sighting // of the day, and part of no session: claims that wait, and a departure at 04:00, for example
+	stored []Sighting // the check-ins that count, with their stored directions
+	steps  []step     // the same in order, with inferred directions and corrections
+	taken  []Sighting // check-ins that count for the previous day
+	left   []Sighting // left over: claims that await a review, and the day's check-ins outside its sessions
 }
 
-// readDay returns the reading of a day. That of a day without school has one session.
+// readDay returns the reading of a day. For a day without school, it makes up one session; see asSession.
 func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 	before := readSteps(f, day-1, asOf)
 	r := readSteps(f, day, asOf)
@@ -34,7 +38,7 @@ func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 	return r
 }
 
-// readSteps returns the steps around a day, with the departures that are inferred.
+// readSteps returns a reading with the steps around a day, in which arrivals that end a stay have become departures.
 func readSteps(f *JudgeInput, day Day, asOf Millis) reading {
 	r := reading{judge: newJudge(f, day, asOf, nil)}
 	r.reach.Since = min(r.reach.Since, day-1)
@@ -78,7 +82,8 @@ func (r *reading) isTaken(x Sighting) bool {
 	return slices.ContainsFunc(r.taken, func(y Sighting) bool { return x.Seq == y.Seq && x.At == y.At })
 }
 
-// addDoubts lists the check-ins that are inferred or uncounted, each for one session of the day.
+// addDoubts fills in Inferred and Uncounted in all, which has one Work per session of the day. stays also includes the
+// stays of the previous day.
 func (r *reading) addDoubts(all []Work, stays []Span) {
 	for _, x := range r.left {
 		i := max(0, min(r.lastStarted(r.minute(x.At))-r.first, len(all)-1))

@@ -2,6 +2,10 @@ package attendance
 
 import "slices"
 
+// A user can check in by phone without being at school. Such a remote check-in still counts, but staff are shown that
+// it is unconfirmed. For example, a pupil who checks in over the internet at 06:50 is present, and stays unconfirmed
+// until the pupil scans a card or a teacher marks the pupil present.
+
 // IsRemote reports whether the check-in came from the internet with neither a gate code nor a location inside the
 // school.
 func (e Evidence) IsRemote() bool { return e.FromOutside && !e.GateCode && e.Place != Inside }
@@ -65,7 +69,8 @@ func (m Mark) IsUnconfirmed() bool {
 	return m.Remote.IsUnconfirmed && m.Code.IsAttending()
 }
 
-// isConfirmed reports whether more than remote check-ins speak about session i, whose arrival has a remoteness.
+// isConfirmed reports whether other evidence supports the arrival for session i, which has the remoteness r. Such
+// evidence is a corrected code, a check-in that refutes r, or a teacher's present or late mark.
 func (j *judge) isConfirmed(i int, r Remoteness, steps []step) bool {
 	isAtSchool := func(x step) bool { return x.of.has(i) && x.Refutes(r) }
 	return j.near[i].fix.Code != 0 || slices.ContainsFunc(steps, isAtSchool) ||

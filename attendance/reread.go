@@ -2,8 +2,8 @@ package attendance
 
 import "slices"
 
-// The direction of a check-in is often a guess: a gate takes it from the schedule, and people miss the button.
-// Attendance codes use the stored direction. Hours worked also use the check-ins around it, as this file describes.
+// The direction of a check-in is often a guess: a gate takes it from the schedule, and people press the wrong button.
+// Attendance codes use the stored direction. For hours worked, this file infers it from the nearby check-ins.
 // Nothing that is stored changes, so a later check-in or a correction replaces the guess.
 //
 // The examples have a session from 07:00 to 14:15, unless they name other hours.
@@ -11,10 +11,11 @@ import "slices"
 // MinStay is how far apart two check-ins of one direction must be to count as the two ends of a stay.
 const MinStay Minute = 60
 
-// rereadDepartures turns each arrival that ends a stay into a departure. That is the last step of a session which has
-// ended, at least MinStay after both the arrival and the start.
+// rereadDepartures turns an arrival into a departure if it evidently ends a stay. It must be the last step of a session
+// that has ended, and lie at least MinStay after both the real arrival and the session's start.
 //
-// After an arrival at 06:55, one at 13:40 is the departure, from 14:15 on. One at 07:30 is only a second try.
+// For example, after an arrival at 06:55, a second "arrival" at 13:40 counts as the departure once the session has
+// ended at 14:15. A second arrival at 07:30 is only a repeated scan.
 func (j *judge) rereadDepartures(steps []step) {
 	var came step // the arrival for the open stay; zero for none
 	var changed bool
@@ -56,15 +57,17 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 	}
 
 	s := &j.near[i]
-	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay { // She checks in after her first lesson.
+	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay { // This is the real, belated check-in.
 		return false
 	}
 	return !s.fix.out.Set && j.minute(j.asOf) >= s.ends() && x.minute >= max(came.minute, s.starts())+MinStay
 }
 
-// sessionEndedBy returns the last session of a stay for session i if x ends it, or −1 if x cannot. before is the step
-// before x. Take sessions from 08:00 to 12:00 and from 13:00 to 17:00, and an arrival at 07:55. A step at 12:05 would
-// end the morning, which is still open, and whose end is nearer than the next start. A step at 16:00 would end both.
+// sessionEndedBy assumes that x is the departure of a stay for session i, and returns the last session of that stay. It
+// returns −1 if x cannot end the stay. before is the step before x.
+//
+// Take sessions from 08:00 to 12:00 and from 13:00 to 17:00, and an arrival at 07:55. A step at 12:05 would end the
+// morning, which is still open, and whose end is nearer than the next start. A step at 16:00 would end both sessions.
 func (j *judge) sessionEndedBy(i int, before, x step) int {
 	s := &j.near[i]
 	switch {
@@ -80,8 +83,9 @@ func (j *judge) sessionEndedBy(i int, before, x step) int {
 	return -1
 }
 
-// rereadArrivals turns the first step of a session into its arrival, if the session has only departures, and they span
-// MinStay. A gate takes cards at 14:00 and at 17:00 for two departures, and they are a stay of three hours.
+// rereadArrivals turns the first step of a session into an arrival, if the session has only departures, and they span
+// at least MinStay. For example, a gate records scans at 14:00 and 17:00 as two departures, but they are a stay of
+// three hours.
 func (r *reading) rereadArrivals() {
 	for i := range r.near {
 		first := slices.IndexFunc(r.steps, func(x step) bool { return x.of.has(i) && !r.isTaken(x.Sighting) })

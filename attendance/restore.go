@@ -7,13 +7,17 @@ import (
 	"time"
 )
 
+// Restoring a backup loses the decisions made since that backup. For example, if a backup from 02:00 is restored at
+// 10:00, the morning's check-ins are gone, and the pupils must not be reported absent for that. This file records the
+// time of a restore in an audit event, and computes with the lost intervals.
+
 // The actions of the audit events with which a new history begins.
 const (
 	RestoredAction  = "cluster.restored"
 	RecoveredAction = "cluster.recovered"
 )
 
-// These words surround the time in the note of such an event. They are a stored format: backups of every release have
+// These strings surround the time in the note of such an event. They must not change, because stored events contain
 // them.
 const (
 	beforeRestoreTime = "; at "
@@ -76,8 +80,8 @@ func (all LostIntervals) Age(t, now Millis) Millis {
 	return age
 }
 
-// Extend returns an age limit that is lengthened by the lost time within its reach. A time is at most that long before
-// now exactly if its [LostIntervals.Age] is at most the limit.
+// Extend converts a limit on [LostIntervals.Age] to a limit on real time, by adding the lost time that it spans. That
+// is, now-t <= Extend(limit, now) exactly if Age(t, now) <= limit.
 func (all LostIntervals) Extend(limit, now Millis) Millis {
 	for _, lost := range all.before(now) {
 		if lost.Until >= now-limit {

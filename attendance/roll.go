@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// maxRollCommand holds the lists of a PutRoll with MaxMissing of the longest ids each, and their observations.
+// maxRollCommand is the size limit of a PutRoll. It fits MaxMissing of the longest ids in each list, and their
+// observations.
 const maxRollCommand = 96 << 10
 
 // PutRoll is the command that atomically stores a roll call with its observations, corrections and notes. Each fact
@@ -87,6 +88,7 @@ func (b PutRoll) level() uint32 {
 
 func (b PutRoll) needsSavedAtLevel() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
 
+// lettered returns the users in b.Letters.
 func (b PutRoll) lettered() (users []uint64) {
 	for _, l := range b.Letters {
 		users = append(users, l.UserID)
@@ -115,7 +117,8 @@ func (l RollLetter) isInvalid() bool {
 	return l.Corrected > Absent || !slices.Contains([]Code{0, Sick, Excused}, l.Note)
 }
 
-// The key protects only the request, because a retry finds another state.
+// canon writes only the hash of the teacher's request. The other fields are derived from the state, so they may differ
+// in a retry.
 func (b PutRoll) canon(c codec) { c.fields(b.Request[:]) }
 
 // fields writes or reads all fields.

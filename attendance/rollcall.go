@@ -36,9 +36,10 @@ type RollCall struct {
 	// member who is already known to be at school, so a time correction needs this list to move the roll call to
 	// another day.
 	//
-	// A member is also in Missing if the form showed as present someone whom an earlier save marked absent, and the
-	// teacher left the row unchanged. After the session, for example, it shows a member with the flag NotInClass so.
-	// Such a member counts as missing, unless a time correction separates the two saves.
+	// A member can be in both Present and Missing. That happens if an earlier save marked the member absent, a later
+	// form showed the member as present, and the teacher left that row unchanged. For example, after the session, the
+	// form shows a member with the flag NotInClass as present. Such a member counts as missing, unless a time
+	// correction moves the two saves to different days.
 	Present []uint64
 
 	// SavedAt is when the teacher saved the form on the phone, if IsObserved. It is 0 if unknown.

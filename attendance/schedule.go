@@ -33,10 +33,12 @@ const (
 	MaxVersions      = 200 // per schedule
 	MaxSpecialGroups = 200
 
-	maxMargin = DayMinutes / 2 // of Opens and Closes
+	maxMargin = DayMinutes / 2 // largest magnitude of Hours.Opens and Hours.Closes
 )
 
-// Hours are the times of one session of a school day.
+// Hours are the times of one session of a school day. From AbsentFrom on, a person who has not arrived is absent. For
+// example, a session from 07:00 to 14:15 with the defaults of [NewHours] opens at 05:30 and closes at 18:15. An arrival
+// is late from 07:11, and AbsentFrom is 08:00.
 type Hours struct {
 	Start, AbsentFrom, End Minute
 

@@ -26,7 +26,7 @@ func (k PrintedSecret) String() string { return nameOf(printedSecretNames, k) }
 
 var printedSecretNames = map[PrintedSecret]string{GuardianLinks: "links", PrintedCards: "cards"}
 
-// ShownAction returns the action of the audit event about a caller who was shown such secrets.
+// ShownAction returns the action of the audit event that records that such secrets were shown to a user.
 func (k PrintedSecret) ShownAction() string { return k.String() + ".shown" }
 
 // ReplacedAction returns the action of the audit event that ends a ReplaceSecrets.
@@ -81,7 +81,7 @@ func (b ReplaceSecrets) LinkFor(pupil uint64) Link {
 // CardFor returns the new code of a user's printed card.
 func (b ReplaceSecrets) CardFor(user uint64) string { return printedCardOf(b.derive(user)).Value }
 
-// derive returns the random bytes of one user. They reveal neither the seed nor those of another user.
+// derive returns the random bytes for one user's secret. They reveal neither the seed nor another user's bytes.
 func (b ReplaceSecrets) derive(user uint64) [32]byte {
 	mac := hmac.New(sha256.New, b.Seed[:])
 	mac.Write(binary.BigEndian.AppendUint64([]byte{byte(b.Kind)}, user))
@@ -100,7 +100,7 @@ func (b ReplaceSecrets) check() error {
 	)
 }
 
-// The key protects neither Users nor Seed, because a retry may find other users, and draws another seed.
+// canon omits Users and Seed from the body hash, because a retry may find other users, and generates a new seed.
 func (b ReplaceSecrets) canon(c codec) { c.fields(&b.GroupID, (*uint8)(&b.Kind)) }
 
 func (b ReplaceSecrets) wire() message {

@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// This file reads the observations of a session. Its examples have school from 07:00 to 14:15, with a tolerance of 10
-// minutes.
+// This file evaluates the observations of a session: the marks that teachers made in roll calls and lessons. A tick is
+// a present or late mark, and a miss is an absent mark. The examples have school from 07:00 to 14:15, with a tolerance
+// of 10 minutes.
 
 // observed returns the observations of session i.
 func (j *judge) observed(i int) Observations {
@@ -44,9 +45,11 @@ func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
 }
 
-// isMiss reports whether an observation marks the person absent outside leave. An entry from paper has the time of its
-// end, so leave until then covers it. Leave that excuses a lesson covers that lesson's observation, too: leave until
-// 10:00 excuses a lesson from 08:45 to 10:15, whenever the teacher has looked.
+// isMiss reports whether an observation marks the person absent at a time without leave.
+//
+// An observation that was entered afterwards is dated at the end of its lesson or session, so leave that lasts until
+// that end covers it. Leave for at least half of a lesson also covers that lesson's observation: leave until 10:00
+// excuses a lesson from 08:45 to 10:15, even if the teacher took attendance at 10:10.
 func (j *judge) isMiss(o Observed, leave *Leave) bool {
 	if o.Saw != Absent {
 		return false
@@ -67,7 +70,7 @@ func (f *JudgeInput) IsMiss(s DatedSession, o Observation) bool {
 	return j.isMiss(Observed{Observation: o}, new(f.Leave(s)))
 }
 
-// minutesLate returns the minutes from the start of a session until a time, without those of leave.
+// minutesLate returns the minutes from the start of the session until t, not counting minutes of leave.
 func (j *judge) minutesLate(leave *Leave, t Millis) Minute {
 	if leave.excusesAll {
 		return 0
@@ -126,7 +129,8 @@ func (j *judge) lastTick() (step, Observed) {
 	return step{}, Observed{}
 }
 
-// lostAfter is the minimum time between two absent marks that one errand cannot explain.
+// lostAfter is the minimum time between two absent marks for [JudgeInput.LostSince]. Marks that are closer together may
+// be due to a single errand.
 const lostAfter Millis = 30 * 60_000
 
 // LostSince detects a person who has disappeared after arriving. It returns when the person was first marked absent
@@ -155,8 +159,8 @@ func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
 	return 0
 }
 
-// hasSaved reports whether a teacher has saved a roll call or a lesson in session i, or earlier on its day without a
-// check-out since.
+// hasSaved reports whether the person, a teacher, saved a roll call or a lesson in session i. A save in an earlier
+// session of the day also counts, unless a check-out follows it.
 func (j *judge) hasSaved(i int, steps []step) bool {
 	for k := j.first; k <= i; k++ {
 		for _, o := range j.observed(k) {

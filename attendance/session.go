@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Limits of the stored sessions of one user.
+// Limits of the stored login sessions of one user. In this file, "session" never means a block of school hours.
 const (
 	// MaxListedSessions limits the sessions that are listed for a user. Older sessions stay valid.
 	MaxListedSessions = 50
@@ -34,7 +34,8 @@ type SignIn struct {
 	Device  string // browser and operating system; "" if they are unknown
 }
 
-// Outdated reports whether a later epoch, of the user or of all sessions, has ended the session.
+// Outdated reports whether a later epoch, of the user or of all sessions, has ended the session. An epoch is a counter
+// that [BumpSessionEpoch] raises in order to end all sessions that were issued before.
 func (s SignIn) Outdated(u User, global uint64) bool {
 	return s.Epoch < u.SessionEpoch || s.Global < global
 }

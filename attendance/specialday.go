@@ -24,8 +24,8 @@ type SpecialDay struct {
 // Ends contains the end time of special hours for each weekday, Monday first. 0 keeps the end of SpecialDay.Sessions.
 type Ends [7]Minute
 
-// Exception exempts the author of a special day from it before Until, so that the author's own attendance codes for
-// those days do not change. The zero value exempts no one.
+// Exception keeps a user from changing their own attendance by entering a special day, such as a holiday on a day when
+// they were absent. For that user, the special day applies only from Until on. The zero value exempts no one.
 type Exception struct {
 	UserID uint64
 	Until  Day

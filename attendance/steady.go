@@ -5,7 +5,7 @@ import "slices"
 // Has reports whether a time is within the span.
 func (s Span) Has(t Millis) bool { return s.From <= t && t < s.Until }
 
-// around returns the part of the span on the same side of a boundary as t.
+// around cuts the span at boundary, and returns the part that contains t.
 func (s Span) around(t, boundary Millis) Span {
 	if boundary <= t {
 		s.From = max(s.From, boundary)
@@ -25,7 +25,8 @@ func (f *JudgeInput) Steady(day Day, t Millis) Span {
 		n, isNote := fact.Content.(Note)
 		return fact.Kind() == CorrectionFact || isNote && (n.From.Set || n.Until.Set)
 	})
-	// A wall clock that is set back passes a boundary twice.
+	// Corrections and notes with hours add boundaries of their own, and a change of the zone's offset can repeat a
+	// boundary. In those cases, the interval is just the current minute.
 	if hasOwnTimes || f.Zone.Offset(t-DayMillis) != f.Zone.Offset(t+DayMillis) {
 		const minute = 60_000
 		since := t - (t+f.Zone.Offset(t))%minute

@@ -6,9 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// PutToken creates (TokenID 0) or changes a device token. A token that needs pairing is created with
-// the hash of its code. That hash can be replaced once, within PairingTime, by a command that
-// changes nothing else. An API token belongs to the sender, and never changes.
+// PutToken creates (TokenID 0) or changes a device token or an API token. An API token belongs to the sender, and never
+// changes.
+//
+// A token that needs pairing (see [TokenScope.NeedsPairing]) is created with the hash of its short pairing code. When
+// the device enters that code within PairingTime, a second PutToken replaces the hash with that of the device's secret.
+// That works only once, and changes nothing else.
 type PutToken struct {
 	TokenID uint64
 	Name    string

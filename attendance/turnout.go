@@ -64,12 +64,14 @@ func (s Corrections) statesAbsence() bool {
 	return s.Code == Absent || s.in.Set || slices.ContainsFunc(s.Discards, func(d Discard) bool { return d.Kind == In })
 }
 
-// hasTrace reports whether a person without an arrival for session i has passed the gate all the same.
+// hasTrace reports whether a person without an arrival for session i has left another trace at the gate, and so may
+// have been at school. Take sessions from 07:00 to 12:00 and from 13:00 to 16:00:
 //
-// With sessions from 07:00 to 12:00 and from 13:00 to 16:00, a check-out at 06:52 or 12:05 is a trace for the morning.
-// An arrival at 06:55 is one for the afternoon, until a check-out at 12:05 ends that stay. Another check-out at 12:50
-// is the wrong button on the way back, and a trace again. An arrival at 12:50 is none for the morning, and nor is what
-// follows it.
+//   - A check-out at 06:52 or 12:05 is a trace for the morning.
+//   - An arrival at 06:55 is a trace for the afternoon, unless a check-out at 12:05 ends that stay.
+//   - A second check-out at 12:50 is a trace for the afternoon: the person may have returned and pressed the wrong
+//     button.
+//   - An arrival at 12:50, and any step after it, is not a trace for the morning.
 func (j *judge) hasTrace(i int, steps []step) bool {
 	s := &j.near[i]
 	var before, last step
@@ -127,7 +129,8 @@ func (f *JudgeInput) OwnTurnouts(day Day) OwnTurnouts {
 	return j.turnouts(j.sequence(seen, buffer[:0]))
 }
 
-// turnouts returns OwnTurnouts from steps without claims and corrections.
+// turnouts is like [JudgeInput.OwnTurnouts], for a caller that already has the steps. They must include neither claims
+// nor corrections.
 func (j *judge) turnouts(steps []step) (own OwnTurnouts) {
 	for i, h := range j.today {
 		own[i] = Turnout{Session: uint8(i + 1), AbsentFrom: h.AbsentFrom, Members: 1}

@@ -279,8 +279,8 @@ type Accepted struct {
 	Seq uint64 // seq of the accepting event, which is the record's id
 }
 
-// Record is an attendance record: the event that accepted a check-in, with the first_seen_at that
-// later events have lowered.
+// Record is an attendance record: an accepted check-in. Its fields come from the accepting event, except that a
+// duplicate with an earlier time lowers FirstSeenAt.
 type Record struct {
 	ID           uint64 // the seq of the event that accepted it
 	UserID       uint64

@@ -32,7 +32,8 @@ type ExportMark struct {
 	Retired bool // the target is removed and no longer delays the deletion of events
 }
 
-// Prune raises the floor and deletes the events up to ThroughSeq.
+// Prune is the command that deletes old data. It raises the floor, the time below which accepted check-ins may be
+// deleted, and deletes the events up to ThroughSeq.
 type Prune struct {
 	Floor      Millis
 	ThroughSeq uint64 // 0 keeps all events

@@ -16,8 +16,8 @@ type Work struct {
 	// afterwards, unless leave covers the end of the session.
 	Running, NoCheckOut bool
 
-	// Mark is the mark that the session would have if the inferred directions were stored. Its code means nothing
-	// on a day off.
+	// Mark is the result that [Judge] would return if the inferred directions were stored. Its code means nothing on a
+	// day off.
 	Mark Mark
 
 	// Inferred and Uncounted list the check-ins that staff should verify. An inferred check-in counts in the opposite
@@ -123,10 +123,10 @@ func (f *JudgeInput) NotesOn(day Day, session uint8) (all []Note) {
 // stopwatch adds up the stays of one Work.
 type stopwatch struct {
 	Work
-	came   Millis // the arrival for the last stay
-	since  Millis // start of the last stay; 0 if a departure ends none
-	inside bool
-	ended  int // number of stays before the last one
+	came   Millis // time of the arrival that began the last stay
+	since  Millis // when the last stay begins to count; 0 if a departure would have no stay to end
+	inside bool   // the last stay has no departure yet
+	ended  int    // number of stays before the last one
 }
 
 // arrive starts a stay, which counts from since on. A repeated check-in changes nothing.
@@ -148,7 +148,8 @@ func (s *stopwatch) leave(at, until Millis) {
 	}
 }
 
-// interrupt handles a step of another session. A later check-out then extends no stay.
+// interrupt handles a step that belongs to another session. After it, a repeated check-out cannot extend a stay that
+// has already ended.
 func (s *stopwatch) interrupt() {
 	if !s.inside {
 		s.since = 0
@@ -161,8 +162,8 @@ func (s *stopwatch) result(isOver bool) Work {
 	return s.Work
 }
 
-// workFor returns the work for a session. The time up to counted belongs to earlier sessions. A stay across two
-// sessions is divided at the start of the second.
+// workFor returns the work for session i. Time before counted is excluded, because earlier sessions have counted it. A
+// stay that spans two sessions is divided at the start of the second. A corrected time after j.asOf is ignored.
 func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 	session := &j.near[i]
 	fix := &session.fix
@@ -199,7 +200,8 @@ func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 	return w
 }
 
-// endByLeave ends a stay without a check-out if leave for the rest of a session of the day has begun during it.
+// endByLeave ends a stay without a check-out at the moment when leave for the rest of the session j.today[i] began. For
+// example, a teacher who is sent home at 10:00 has worked until 10:00.
 func (j *judge) endByLeave(watch *stopwatch, i int) {
 	leave := j.leave(i)
 	if from, ok := leave.departure(); ok && j.minute(watch.came) <= from && from <= j.minute(j.asOf) {
@@ -208,7 +210,7 @@ func (j *judge) endByLeave(watch *stopwatch, i int) {
 	}
 }
 
-// endFor returns up to when a departure counts for a session.
+// endFor returns the time until which a stay that ends with out counts for session i.
 func (j *judge) endFor(i int, out step) Millis {
 	if out.of.has(i + 1) {
 		return min(out.At, j.Zone.At(j.day, j.near[i+1].starts()))

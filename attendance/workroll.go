@@ -39,8 +39,9 @@ func (f *JudgeInput) OwnObservation(day Day) (_ Observation, ok bool) {
 	return Observation{}, false
 }
 
-// withRollArrivals returns the facts with a check-in for each result of ArrivalByRoll on a day. Each session is
-// evaluated with the arrivals before it, so a roll call at 13:05 does not interrupt a stay from 07:31 to 17:00.
+// withRollArrivals returns a copy of f with an added check-in for each result of ArrivalByRoll on a day. Each session
+// is evaluated with the arrivals added before it, so a roll call at 13:05 does not interrupt a stay from 07:31 to
+// 17:00.
 func withRollArrivals(f JudgeInput, day Day, asOf Millis) JudgeInput {
 	if _, ok := f.OwnObservation(day); !ok || !f.IsMember(day) {
 		return f
@@ -57,7 +58,7 @@ func withRollArrivals(f JudgeInput, day Day, asOf Millis) JudgeInput {
 
 func (o Observed) asArrival() Sighting { return Sighting{Seq: o.Seq, At: o.At, Kind: In} }
 
-// isRollArrival reports whether withRollArrivals has added a check-in. Its direction is certain.
+// isRollArrival reports whether x is a check-in that withRollArrivals added. Such a check-in is certainly an arrival.
 func (f *JudgeInput) isRollArrival(x Sighting) bool {
 	return slices.ContainsFunc(f.Observations, func(o Observed) bool { return o.IsOwn() && o.asArrival() == x })
 }

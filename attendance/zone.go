@@ -20,8 +20,8 @@ type ZoneChange struct {
 	OffsetS int32 // seconds east of UTC
 }
 
-// The span of a site's zone: back far enough for check-ins from an outbox, and ahead for longer
-// than any version of the time zone database is right.
+// The span of years that a site's Zone covers. It reaches back far enough for queued check-ins, and further ahead than
+// any version of the time zone database stays correct.
 const (
 	zoneYearsBack  = 2
 	zoneYearsAhead = 30
@@ -50,7 +50,7 @@ func NewZone(loc *time.Location, from, to time.Time) (Zone, error) {
 			break
 		}
 		if !end.After(at) {
-			// Beyond its table, the standard library returns on some days a bound that is not later.
+			// For some dates after the last transition in the database, ZoneBounds returns an end that is not after at.
 			end = at.Add(24 * time.Hour)
 		}
 		at = end

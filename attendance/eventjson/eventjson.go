@@ -96,7 +96,7 @@ func (w *writer) detail(e attendance.Event) {
 	case attendance.Tap:
 		w.checkIn(d)
 	case attendance.UserChange:
-		w.user(d.User.Masked()) // A card or a PIN opens the gate.
+		w.user(d.User.Masked()) // A reader could check in with the full card number or PIN.
 	case attendance.SessionsChange:
 		if d.UserID == 0 {
 			w.null("user_id") // all users
@@ -184,7 +184,7 @@ func (w *writer) checkIn(t attendance.Tap) {
 	if t.OnlineAt != 0 {
 		w.time("online_at", t.OnlineAt)
 	}
-	// The number of a card opens the gate, and stays out of streams and exports.
+	// The card number and the PIN are omitted, because a reader of a stream or an export could check in with them.
 	w.flag("by_card", t.ByBadge() && t.Badge.Kind != attendance.MachinePIN)
 	w.flag("by_machine", t.Badge.Kind == attendance.MachinePIN)
 	w.flag("recorded", t.Recorded)

@@ -147,7 +147,7 @@ func (w *writer) specialDay(s attendance.SpecialDay) {
 	}
 }
 
-// end writes the end of a weekday, or null for none of its own.
+// end writes one element of SpecialDay.Ends: the time, or null if the weekday has no end time of its own.
 func (w *writer) end(m attendance.Minute) {
 	if m == 0 {
 		w.raw("null")

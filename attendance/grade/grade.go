@@ -13,11 +13,11 @@ import (
 
 var (
 	roman = []string{"i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii", "xiii"}
-	// tokens matches the numbers and the words of a key.
+	// tokens matches the numbers and the words in a result of names.Key.
 	tokens = regexp.MustCompile(`\d+|[^\d ]+`)
-	// titles are words that may stand before the year.
+	// titles are words that may precede the grade, as in Kelas 7B.
 	titles = []string{"kelas", "kls", "tingkat", "class", "grade", "year"}
-	// joined matches a Roman year with the rest of its word. The first pattern that fits wins.
+	// joined matches a Roman grade that is joined to the next word without a space. The first matching pattern wins.
 	joined = []*regexp.Regexp{
 		regexp.MustCompile(`^(xi{0,3})(ipa|ips|iis|ibb|ipk)$`), // XIPA is X IPA
 		regexp.MustCompile(`^(xi{0,3})([a-z]{1,4})$`),          // XITKJ, but not Xaverius
@@ -29,7 +29,8 @@ var (
 // width is the number of digits of each number in a key.
 const width = 8
 
-// words returns the numbers and the words of a name. Only the first can be a Roman number: the I of VII-I is a letter.
+// words splits a class name into numbers and words, drops a title, and converts a Roman grade to digits: "Kelas VIIA"
+// yields 7 and a. Only the first word can be a Roman number: the I of VII-I is a letter.
 func words(name string) []string {
 	all := tokens.FindAllString(names.Key(name), -1)
 	if len(all) > 1 && slices.Contains(titles, all[0]) {
@@ -50,7 +51,7 @@ func words(name string) []string {
 	return all
 }
 
-// key returns the words of a name, with all numbers as digits of one width.
+// key returns the words of a name with all numbers padded to the same width, so that keys sort in natural order.
 func key(name string) string {
 	all := words(name)
 	for i, word := range all {

@@ -73,15 +73,15 @@ var (
 	zeroDecimals = regexp.MustCompile(`[.,]00?$`)
 	// scientific matches 8.12E+11.
 	scientific = regexp.MustCompile(`^([1-9])(?:[.,](\d+))?e\+?(\d{1,2})$`)
-	// noneWords matches what lists have in place of a number, without punctuation.
+	// noneWords matches the words that people write for "no number", such as "tidak ada", after punctuation is removed.
 	noneWords = regexp.MustCompile(`^(x*|na|null|none|nihil|kosong|(tidak|tdk|belum|blm)(ada|punya)?(hp)?)$`)
 	// layout matches digits with the punctuation that people put between them.
 	layout = regexp.MustCompile(`^\(?\+?[\d ().-]+$`)
-	// trunkZero matches a foreign number that has kept the 0 of its national form. Only Italy dials that.
+	// trunkZero matches a foreign number with a 0 after the country code. That is a mistake, except in Italy (+39).
 	trunkZero = regexp.MustCompile(`^\+\d{1,3}[ ().-]+0`)
 	// national matches an Indonesian number without its 0: a mobile one, or a landline with its area code.
 	national = regexp.MustCompile(`^(8\d{8,11}|(2[124]|[36]1)\d{7,8}|(2[35-9]|[36][2-9]|[4579]\d)\d{6,8})$`)
-	// japaneseMobile matches the digits of an international number.
+	// japaneseMobile matches a Japanese mobile number with its country code, 81.
 	japaneseMobile = regexp.MustCompile(`^81[6-9]0\d{8}$`)
 )
 
@@ -96,8 +96,8 @@ func split(text string) []string {
 		return parts
 	}
 
-	// Spaces also stand inside of a number, so they separate two only if both are whole. A foreign number has no
-	// known length.
+	// A single number may contain spaces, so a space separates two numbers only if both sides are complete Indonesian
+	// numbers. A foreign number has no known length, so its end cannot be found.
 	if _, code := parseOne(text); code == "" {
 		return parts
 	}
@@ -143,7 +143,7 @@ func parseOne(text string) (attendance.PhoneNumber, invalid.Code) {
 	}
 	if amount.MatchString(text) {
 		text = digitsOf(zeroDecimals.ReplaceAllString(text, ""))
-		// A spreadsheet shows six digits of a long number, and writes zeros for the others after a way through CSV.
+		// A spreadsheet shows only six digits of a long number. After saving as CSV, the other digits are zeros.
 		if strings.HasSuffix(text, "00000") && strings.Trim(text[6:], "0") == "" {
 			return "", invalid.LostDigits
 		}
@@ -171,7 +171,8 @@ func hasDecimals(text string) bool {
 	return found && len(whole) > 8 && len(decimals) <= 2
 }
 
-// cutIndonesia returns the digits behind the prefix, and reports whether they are meant as an Indonesian number.
+// cutIndonesia returns the digits after the prefix 62, 0062 or 0, and reports whether they are meant as an Indonesian
+// number.
 func cutIndonesia(digits string, hasPlus bool) (rest string, found bool) {
 	if !hasPlus && strings.HasPrefix(digits, "00"+attendance.Indonesia) {
 		digits = digits[2:]
