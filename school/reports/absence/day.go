@@ -17,16 +17,16 @@ type Day struct {
 	Day     attendance.Day
 	School  string
 	IsWhole bool    // the caller sees all pupils on that day
-	Classes []Class // all that the caller sees, also those without an absentee
+	Classes []Class // every class that the caller may see, even if it has no absentee
 	Totals  attendance.Totals
 }
 
 // Class is the part of a [Day] about one class.
 type Class struct {
 	Name      string
-	Absentees []recap.Row // by name; each has one day
-	Unknown   int         // pupils whose attendance was not taken
-	Awaited   int         // pupils who may still come
+	Absentees []recap.Row // sorted by name; Row.Days contains only this day
+	Unknown   int         // number of pupils whose attendance was not taken
+	Awaited   int         // number of pupils who may still arrive
 }
 
 // ReadDay returns the absentees of a day. A pupil who has missed only one of two sessions is listed, too.
@@ -37,7 +37,7 @@ func ReadDay(ctx context.Context, s *access.Scope, day attendance.Day) (Day, err
 	}
 
 	d := Day{Day: day, School: s.Params().School, IsWhole: s.ToSeeRecaps(day.Only()).AllPupils()}
-	isCounted := make(map[uint64]bool) // A pupil may be in two classes.
+	isCounted := make(map[uint64]bool) // A pupil who is in two classes counts only in the first.
 	for _, sheet := range recap.SchoolOf(sheets).Classes {
 		class := Class{Name: sheet.Name}
 		for _, row := range sheet.Rows {
@@ -65,7 +65,8 @@ func (c *Class) add(row recap.Row) {
 	}
 }
 
-// Table returns the absentees of some of d.Classes. Its notes are about all classes.
+// Table returns a table of the absentees in classes, which may be a part of d.Classes. The lines below the table always
+// describe all of d.Classes.
 func (d Day) Table(classes []Class, l sheet.Language) sheet.Table {
 	var rows []recap.Row
 	var classNames []string
@@ -94,7 +95,8 @@ func (d Day) Table(classes []Class, l sheet.Language) sheet.Table {
 	return t
 }
 
-// notes returns the totals, and names the classes about which the list may be incomplete.
+// notes returns the lines below the table. They state the totals, and name the classes whose list may be incomplete
+// because attendance was not taken or pupils may still arrive.
 func (d Day) notes(l sheet.Language) []string {
 	days := func(code attendance.Code) string { return l.Decimal(d.Totals[code].Days()) }
 	unknown := d.classesWith(func(c Class) int { return c.Unknown })

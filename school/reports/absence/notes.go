@@ -12,10 +12,11 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Notes lists the sick and leave notes of a group, with their texts.
+// Notes lists the sick and leave notes of a group, with their texts. A note reports or requests an absence, for example
+// "sick from 18 to 20 January: fever".
 type Notes struct {
-	Sheet recap.Sheet
-	Rows  []NoteRow // by the person's name, and then by the first day
+	Sheet recap.Sheet // the group's attendance report for the period
+	Rows  []NoteRow   // by the person's name, and then by the first day
 }
 
 // NoteRow is a note with the person whom it is about.
@@ -24,8 +25,9 @@ type NoteRow struct {
 	Person attendance.User
 }
 
-// ReadNotes returns the notes of a group's members that have a day of the period in that group. It omits withdrawn
-// notes, and those that the caller may not read. group must not be 0.
+// ReadNotes returns the notes of a group's members. A note is included if it covers at least one of the days, and its
+// person was in the group on that day. ReadNotes omits withdrawn notes, and notes that the caller may not read. group
+// must not be 0.
 func ReadNotes(ctx context.Context, s *access.Scope, group uint64, days attendance.DayRange) (Notes, error) {
 	sheets, err := recap.Read(ctx, s, recap.Selection{GroupID: group, Days: days, View: recap.Totals})
 	if err != nil {
@@ -43,6 +45,7 @@ func ReadNotes(ctx context.Context, s *access.Scope, group uint64, days attendan
 	return all, nil
 }
 
+// notesOf returns the notes of one person for [ReadNotes], ordered by their first day. row.Days begins at days.Since.
 func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []NoteRow, _ error) {
 	stored, err := s.FactsAbout(row.ID, days)
 	if err != nil {
@@ -97,7 +100,8 @@ func boundText(day attendance.Day, b attendance.Bound) string {
 	return day.String() + " " + b.At.OnClock().String()
 }
 
-// kindText returns the code of a note, and says if the note covers only a part of each day.
+// kindText returns the name of a note's attendance code, such as "Sick". It adds a remark if the note covers only one
+// session, or the same hours on each of several days.
 func kindText(n attendance.Note, l sheet.Language) string {
 	kind := l.Text("code." + n.Code.String())
 	if n.Session != 0 {

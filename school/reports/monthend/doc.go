@@ -1,5 +1,6 @@
 // Package monthend implements the month-end workflow: resolving outstanding tasks, closing the month, and printing
-// its reports for signature.
+// its reports for signature. Closing stores the results of each group (a class or a department) as a revision: an
+// immutable, numbered copy. See package recap.
 //
 // [ReadProgress] cheaply checks whether a month needs closing. [Read] returns the [Month] with its outstanding tasks
 // ([Open]). [Close] closes the month for all groups, and [Contents.ReadPapers] returns the documents to print.

@@ -11,14 +11,14 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// Month contains the sheets of a month.
+// Month contains the sheets of a month. A sheet is the attendance report of one group.
 type Month struct {
 	Days   attendance.DayRange
-	Sheets []recap.Sheet // of all groups that had school or are closed, in the order of a school
-	Staff  []recap.Sheet // those among them that have a timesheet
+	Sheets []recap.Sheet // of all groups that had school or are closed, sorted by grade and name
+	Staff  []recap.Sheet // the subset of Sheets that belongs to departments with staff
 }
 
-// Read returns a month. The caller must be one who may close it.
+// Read returns the sheets of the month that days spans. The caller must have permission to close the month.
 func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (Month, error) {
 	sheets, err := recap.ReadEach(s, recap.Selection{Days: days, View: recap.Days}, ctx.Err)
 	if err != nil {
@@ -41,17 +41,18 @@ func monthOf(s *access.Scope, days attendance.DayRange, sheets []recap.Sheet) (M
 	return m, nil
 }
 
-// ErrMoreOpen is the refusal of Close.
+// ErrMoreOpen is returned by [Close] if the month has outstanding tasks that the caller has not seen.
 var ErrMoreOpen = errors.New("more is open than the caller has accepted")
 
 // Shown describes the page on which the caller saw the month's outstanding tasks.
 type Shown struct {
-	Open int    // see [Open.Len]
-	Seq  uint64 // the last event that it included
+	Open int    // the number of outstanding tasks on the page; see [Open.Len]
+	Seq  uint64 // sequence number of the last event that the page reflects
 }
 
-// Close closes a month for all groups; see [recap.Close]. If more is open than was shown, or a request is newer, it
-// returns ErrMoreOpen and stores nothing.
+// Close closes a month for all groups; see [recap.Close]. The caller may close it despite outstanding tasks, but must
+// have seen them. Close returns ErrMoreOpen, and stores nothing, if there are more tasks than shown.Open, or if an
+// undecided leave request is newer than shown.Seq.
 func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, shown Shown, reason string) error {
 	var open Open
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {

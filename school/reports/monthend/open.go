@@ -12,9 +12,9 @@ import (
 // Open contains the outstanding tasks that should be resolved before a month is closed.
 type Open struct {
 	Rolls    []Roll
-	Requests []attendance.Fact // for leave, which wait for a decision
+	Requests []attendance.Fact // leave requests that wait for a decision
 	Gaps     []Gap
-	Reviews  int // check-ins that wait for a decision
+	Reviews  int // number of check-ins that wait for a decision
 }
 
 // Roll lists the missing roll calls of a class or a department: the sessions in which attendance was not taken.
@@ -24,14 +24,15 @@ type Roll struct {
 	Sessions recap.NotTaken
 }
 
-// Gap lists the sessions in which a staff member has an A that no correction confirms. The caller's own gap also
-// includes her unknown attendance codes, because a roll call that she takes has no row for her.
+// Gap lists the sessions in which a staff member is absent (code A), and no correction confirms the absence. If the
+// staff member is the caller, it also lists the sessions in which her attendance was not taken. A roll call cannot
+// resolve those sessions, because it does not list the person who takes it.
 type Gap struct {
 	attendance.User
 	Sessions recap.NotTaken
 }
 
-// Len returns the number of open things. Each session is one.
+// Len returns the number of outstanding tasks. Each session in a Roll or a Gap counts as one task.
 func (o Open) Len() int {
 	n := len(o.Requests) + o.Reviews
 	for _, roll := range o.Rolls {
@@ -43,7 +44,8 @@ func (o Open) Len() int {
 	return n
 }
 
-// ReadOpen returns what is open in the classes and among the staff. s is the scope that has read the month.
+// ReadOpen returns the outstanding tasks of the classes and departments that are not closed yet. s must be the scope
+// with which m was read.
 func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 	people := make(map[uint64]bool)
 	for _, group := range slices.Concat(recap.SchoolOf(m.Sheets).Classes, m.Staff) {
@@ -77,7 +79,7 @@ func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 	return o, err
 }
 
-// readGap returns the gap of a row. That of a pupil is empty.
+// readGap returns the Gap of the person in a row. For a pupil, it has no sessions.
 func (m Month) readGap(s *access.Scope, row recap.Row) (Gap, error) {
 	gap := Gap{User: row.User}
 	if row.Role == attendance.Student || row.Totals[attendance.Absent]+row.Totals[attendance.Unknown] == 0 {
@@ -104,7 +106,7 @@ func (m Month) readGap(s *access.Scope, row recap.Row) (Gap, error) {
 	return gap, nil
 }
 
-// readRequests returns the open requests of some people that have a day of the month.
+// readRequests returns the undecided leave requests of the given people that overlap the month.
 func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []attendance.Fact, err error) {
 	for row := range s.FactRows(attendance.NoteFact, 0) {
 		if row.Until <= m.Days.Since || !people[row.Subject] {

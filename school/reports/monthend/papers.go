@@ -41,17 +41,18 @@ func classesAmong(all recap.Contents) recap.Contents {
 	return slices.DeleteFunc(slices.Clone(all), isOther)
 }
 
-// IsTooLarge reports whether the papers are too many for one file.
+// IsTooLarge reports whether the documents of all groups are too large for one file, and must be read in parts.
 func (c Contents) IsTooLarge() bool { return c.Groups.People()*c.Days.Len() > recap.MaxLetters }
 
 // Papers are the documents that a school signs for a month, or some of them.
 type Papers struct {
-	Summary    recap.School // of all classes; only the first part contains it
+	Summary    recap.School // totals of all classes; set only for the part with the first group
 	Classes    []recap.Sheet
 	Timesheets []timesheet.Report // one for each department, with a row for each person
 }
 
-// ReadPapers returns the papers of a part of c.Groups. s is the scope that has read c.
+// ReadPapers returns the documents of the groups in part, which is a subset of c.Groups. If part includes the first
+// group, the result also contains the summary of all classes. s must be the scope with which c was read.
 func (c Contents) ReadPapers(ctx context.Context, s *access.Scope, part recap.Contents) (p Papers, err error) {
 	needed, isFirst := part, len(c.Groups) > 0 && part.Has(c.Groups[0].ID)
 	if isFirst {
@@ -89,7 +90,8 @@ func (c Contents) ReadPapers(ctx context.Context, s *access.Scope, part recap.Co
 // IsEmpty reports whether there is nothing to print.
 func (p Papers) IsEmpty() bool { return len(p.Summary.Classes)+len(p.Classes)+len(p.Timesheets) == 0 }
 
-// Workbook returns the papers as an Excel file, with a worksheet for each.
+// Workbook returns an Excel file with one worksheet for each document. If missing is not 0, each worksheet warns that
+// check-ins may be missing.
 func (p Papers) Workbook(missing incomplete.Reasons, l sheet.Language) ([]byte, error) {
 	var tables []sheet.Table
 	if len(p.Summary.Classes) > 0 {

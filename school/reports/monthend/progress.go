@@ -10,12 +10,12 @@ import (
 
 // Progress counts the closed groups of a past month, and those that still need closing.
 type Progress struct {
-	Closed  int
-	Waiting int // have days that count, and no revision
+	Closed  int // groups with a revision of the month
+	Waiting int // groups that had school in the month, and have no revision
 }
 
-// ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so a first
-// page may call it. It checks no permissions.
+// ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so it is
+// cheap enough for a reminder on a page that is opened often. It checks no permissions.
 func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err error) {
 	if tx.Params().CountsFrom >= month.Until {
 		return p, nil
@@ -45,7 +45,8 @@ func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err 
 	return p, nil
 }
 
-// hadSchool reports whether a group had school in a month.
+// hadSchool reports whether a member of a group had school in a month. To stay cheap, it stops after the first person
+// who was a member for the whole month.
 func hadSchool(tx *store.ReadTx, group uint64, month attendance.DayRange) (bool, error) {
 	members, err := classlist.Members(tx, group, month)
 	if err != nil {

@@ -13,13 +13,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file finds the closed months whose signed reports are out of date. For example, October is closed on 2 November,
+// and on 5 November an administrator adds a holiday on 20 October. October's sheets then differ from their last
+// revisions, and should be closed again.
+
 // Changes lists the closed months that differ from their last revisions, as far as they have been checked.
 type Changes struct {
 	Months    []ChangedMonth // ascending
 	Unchecked int            // the number of sheets that a later call will check
 }
 
-// ChangedMonth is a closed month with the names of the groups whose sheets have changed, in the order of a school.
+// ChangedMonth is a closed month with the names of the groups whose sheets have changed, sorted by grade and name.
 type ChangedMonth struct {
 	Days   attendance.DayRange
 	Groups []string
@@ -29,7 +33,7 @@ type ChangedMonth struct {
 // applies until the sheet is checked again. Computing all sheets of a large school takes seconds for each year, so one
 // call computes only some of them, the latest month first.
 //
-// The zero value is ready to use, and its method may be called concurrently.
+// The zero value is ready to use, and Read may be called concurrently.
 type ChangeIndex struct {
 	mu       sync.Mutex
 	follower store.EventFollower
@@ -50,13 +54,15 @@ type checkedSheet struct {
 	isCurrent  bool // no event has affected the sheet since the check
 }
 
-// maxChangeLag is the number of new events above which the index starts again. A large school has that many in a month.
+// maxChangeLag is the number of new events above which the index discards its results instead of reading the events. A
+// large school has that many events in a month.
 const maxChangeLag = 100_000
 
 var errSeesNotAll = problem.Forbidden(problem.RuleWholeReport,
 	"Only those who see all recaps may list the changed months.")
 
-// Read returns the changed months. It stops checking sheets once it has computed maxRows rows.
+// Read returns the changed months. It stops checking sheets once it has computed maxRows rows, and counts the remaining
+// sheets in [Changes.Unchecked].
 func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (Changes, error) {
 	if !s.ToSeeRecaps(attendance.Always()).Everyone() {
 		return Changes{}, errSeesNotAll
@@ -66,7 +72,7 @@ func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (C
 	if err := x.follow(s.ReadTx); err != nil {
 		return Changes{}, err
 	}
-	if s.Meta().Seq < x.follower.Seq() { // Results from this older state would stay in the index.
+	if s.Meta().Seq < x.follower.Seq() { // s is older than the index, so it must not add results.
 		maxRows = 0
 	}
 
@@ -120,8 +126,9 @@ func closedSheets(tx *store.ReadTx) (all []closedSheet) {
 	return slices.Compact(all)
 }
 
+// follow applies the events since the previous call to the index.
 func (x *ChangeIndex) follow(tx *store.ReadTx) error {
-	if first := tx.Meta().FirstSeq; first != x.firstSeq { // The retention deletes days without an event about them.
+	if first := tx.Meta().FirstSeq; first != x.firstSeq { // Deleting expired data changes sheets without an event.
 		x.firstSeq = first
 		x.follower.Reset()
 	}
@@ -133,11 +140,12 @@ func (x *ChangeIndex) forgetAll(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
-// expire marks the results that an event may have changed. The event of one person leaves other groups alone, because
-// in a closed month the revision decides between A and unknown.
+// expire marks the results that an event may have changed, so that Read checks them again. An event about one person
+// affects only that person's groups. In an open month, it could also turn other people's codes from unknown to absent,
+// but in a closed month the revision fixes that choice.
 func (x *ChangeIndex) expire(tx *store.ReadTx, e attendance.Event) error {
 	fact, _ := e.Detail.(attendance.Fact)
-	if c, ok := fact.Content.(attendance.Closing); ok { // The result is about the previous revision.
+	if c, ok := fact.Content.(attendance.Closing); ok { // The cached result refers to the previous revision.
 		delete(x.checked, closedSheet{c.GroupID, c.Month.Month()})
 	}
 

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file closes months. Closing stores a group's sheet as revision 1. If the results change later, for example
+// because a sick note arrives, an administrator closes the month again with a reason, which stores revision 2.
+
 var (
 	errUnfinished = problem.New(problem.CodeNotNow, "A month can be closed after its last school day.")
 	errEmpty      = problem.New(problem.CodeNotNow, "The month has no school days to close.")
@@ -25,7 +28,7 @@ var (
 	errRevision = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
 )
 
-// ErrNotTaken is the refusal of CloseIfTaken.
+// ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session.
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
 // MaxRows returns the number of rows that a revision can store. It is lower until all nodes are upgraded.
@@ -46,7 +49,7 @@ func (s Sheet) errTooLong() error {
 	return problem.New(problem.CodeNotNow, detail+".")
 }
 
-// IsUnfinished reports whether a school day is today or later.
+// IsUnfinished reports whether the sheet includes a school day that is today or later.
 func (s Sheet) IsUnfinished() bool {
 	past := min(attendance.DayRange{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
 	return slices.ContainsFunc(s.Rows, func(r Row) bool {
@@ -59,12 +62,13 @@ func (s Sheet) IsBlank() bool {
 	return len(s.Revisions) == 0 && s.Totals.SchoolDays() == 0 && len(s.NotTaken) == 0 && !s.IsUnfinished()
 }
 
-// NeedsClosing reports whether the results are new, and can be stored once the month is finished.
+// NeedsClosing reports whether the sheet has results that no revision stores yet, and is short enough to be stored. It
+// does not check whether the month is finished.
 func (s Sheet) NeedsClosing() bool { return s.Revision == 0 && !s.IsTooLong() && !s.IsBlank() }
 
-// Close stores a revision for each selected group whose results are new, and returns the last revisions of all. Every
-// revision after the first needs a reason and an administrator: the principal leaves closed groups as they are. After
-// an error, the same call continues.
+// Close stores a revision for each selected group whose results are new. It returns the last revision of every selected
+// group. Each revision after the first requires a reason and an administrator. If the principal closes all groups, the
+// groups that are already closed stay as they are. After an error, repeating the call closes the remaining groups.
 func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
 	return closeMonth(ctx, c, sel, reason, false)
 }
@@ -107,7 +111,8 @@ func closeMonth(
 	return closeSheets(ctx, c, sheets, reason)
 }
 
-// closeSheets stores the revisions that some sheets need, in batches, and returns the last revisions of all.
+// closeSheets stores a revision for each sheet that needs one, in batches. It returns the last revision of every sheet
+// that has one.
 func closeSheets(ctx context.Context, c *access.Caller, sheets []Sheet, reason string) ([]attendance.Closing, error) {
 	last := make([]attendance.Closing, len(sheets))
 	var due []int
@@ -137,7 +142,8 @@ func closeSheets(ctx context.Context, c *access.Caller, sheets []Sheet, reason s
 	return last, nil
 }
 
-// readDecided returns the sheets of a month after all earlier decisions, however many.
+// readDecided returns the sheets that r selects, without a limit on their size. It uses a strong read, so the sheets
+// reflect every command that was decided before the call. The caller must have permission to close a month.
 func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Sheet, err error) {
 	r.before = ctx.Err
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -168,7 +174,7 @@ func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (
 	return x, refusal
 }
 
-// storeRevision stores a sheet as the next revision. It is refused if another request is faster.
+// storeRevision stores a sheet as the next revision. It fails if a concurrent request has stored that revision first.
 func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
 	x := s.next()
 	if s.HasChanged() {
@@ -182,7 +188,7 @@ func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string
 	return x, nil
 }
 
-// ClosedMonths returns the closed months in which a person has one of some days.
+// ClosedMonths returns the closed months that overlap days, for each group in which the user was a member then.
 func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (months []Selection, err error) {
 	groups, err := tx.DaysIn(user, days)
 	if err != nil {
@@ -198,8 +204,12 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (mont
 	return months, nil
 }
 
-// Revise stores a revision of closed months after facts about some users, which have their own reason. A sheet with
-// other changes stays a draft. A month that was signed without minutes gets none: they may differ from its paper.
+// Revise closes months again after a note or correction has changed the results of users. The new revisions need no
+// reason, because the note or correction has its own. Revise skips a sheet on which the results of other people have
+// changed too, and an unfinished month.
+//
+// If the last revision has no minutes worked, the new revision has none either: minutes that are computed today may
+// differ from those on the signed paper.
 func Revise(ctx context.Context, c *access.Caller, users []uint64, months []Selection) error {
 	for _, sel := range months {
 		sheets, err := readDecided(ctx, c, reader{Selection: sel})

@@ -19,7 +19,7 @@ type Entry struct {
 	IsOfStaff bool // the group has members, and no pupil among them
 }
 
-// ReadContents returns the selected groups that the caller may see, in the order of a school.
+// ReadContents returns the selected groups that the caller may see, sorted by grade and name.
 func ReadContents(s *access.Scope, sel Selection) (Contents, error) {
 	r := reader{Scope: s.ToSeeRecaps(sel.Days), Selection: sel}
 	groups, err := r.groups()

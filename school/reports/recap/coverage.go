@@ -11,7 +11,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// CoverageNote returns the sentence that a report leaves out the start of its period, or "" if it covers all of it.
+// This file explains to the reader of a report which days its totals omit. For example, the semester begins on 1
+// January, but the school starts to use hadir on 26 January. The report then covers only the days from 26 January on;
+// see [attendance.Coverage].
+
+// CoverageNote returns a sentence that says that a report omits the start of its period. It returns "" if the report
+// covers the whole period.
 func CoverageNote(c attendance.Coverage, l sheet.Language) string {
 	switch {
 	case c.IsEmpty():
@@ -30,7 +35,8 @@ func CoverageOf(sheets ...Sheet) (c attendance.Coverage) {
 	return c
 }
 
-// ReadCoverage returns the coverage of a report about some groups that computes no attendance codes.
+// ReadCoverage returns the combined coverage of some groups. It is for reports that have no sheets, because it computes
+// no attendance codes.
 func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) (c attendance.Coverage, _ error) {
 	site, err := tx.SiteFacts(days.Widen(1))
 	if err != nil {
@@ -56,7 +62,8 @@ func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) 
 	return c, nil
 }
 
-// coveredGroup returns the group whose days the sheet of a group covers. For a report card it is 0, which means all.
+// coveredGroup returns the group whose memberships determine the coverage of a row. For a report card, which includes a
+// pupil's earlier classes, it returns 0, which means any group.
 func (r reader) coveredGroup(group uint64) uint64 {
 	if r.View == ReportCard {
 		return 0
@@ -64,7 +71,8 @@ func (r reader) coveredGroup(group uint64) uint64 {
 	return group
 }
 
-// gapsOf returns the uncounted days in the middle of a row. The row of a former member ends with the membership.
+// gapsOf returns the gaps of a row: days that do not count, between days that do. For example, a pupil leaves one class
+// on 1 March and joins the next on 15 March. Days after the person's last day in the group are not a gap.
 func (r reader) gapsOf(row Row, facts *attendance.JudgeInput, group uint64) attendance.DaySet {
 	stays := facts.Groups[group].Within(r.Days)
 	if r.View == Days || len(stays) == 0 {
@@ -74,7 +82,7 @@ func (r reader) gapsOf(row Row, facts *attendance.JudgeInput, group uint64) atte
 	return facts.Gaps(days, r.coveredGroup(group), row.Earlier)
 }
 
-// UnbrokenSince returns the first day from which the row lacks no school day.
+// UnbrokenSince returns the day after the row's last gap, or the first covered day if the row has no gap.
 func (row Row) UnbrokenSince() attendance.Day {
 	if n := len(row.Gaps); n > 0 {
 		return row.Gaps[n-1].Until
@@ -82,9 +90,9 @@ func (row Row) UnbrokenSince() attendance.Day {
 	return row.Coverage.Since
 }
 
-// LaterNote returns the sentences that name the people for whom fewer days count than for their sheet: those who begin
-// later, such as a pupil who has transferred in, and those with a gap. It is "" without such a person, and for a month,
-// whose cells show those days.
+// LaterNote returns sentences that name the people whose totals cover fewer days than the sheet does. These are people
+// who start later, such as a pupil from another school, and people with a gap. It returns "" if there are no such
+// people, and in the view Days, whose cells show the missing days.
 func (s Sheet) LaterNote(l sheet.Language) string {
 	if s.View == Days {
 		return ""
@@ -92,7 +100,8 @@ func (s Sheet) LaterNote(l sheet.Language) string {
 	return strings.TrimSpace(s.newcomersNote(l) + " " + s.gapsNote(l))
 }
 
-// newcomersNote omits a pupil who has moved to another class, because the sheet of that class names her.
+// newcomersNote names the people whose coverage starts later than the sheet's. It omits a pupil who has since moved to
+// another class, because the sheet of that class names her.
 func (s Sheet) newcomersNote(l sheet.Language) string {
 	names := make(map[attendance.Day][]string)
 	for _, row := range s.Rows {

@@ -1,5 +1,7 @@
 // Package recap builds the monthly and semester attendance reports of groups, and closes months. Closing a month
-// stores its results as a revision.
+// stores its results as a revision: an immutable copy, numbered from 1, whose fingerprint is printed on the signed
+// paper. A report (rekap) has an attendance code for each person and session, such as H (present), T (late), S (sick),
+// I (excused) or A (absent).
 //
 // [Read] returns a [Sheet] per group. [Sheet.Table] produces the single table behind the screen, print, XLSX and CSV
 // views. [RunReport] writes a large file in a job, [ReadList] lists the groups of a large school, and [SchoolOf]
@@ -13,7 +15,7 @@
 //   - A person's day appears on a group's sheet if the person was a member on that day. A report card also includes
 //     earlier days.
 //   - A report that leaves out school days at the start of its period says so; see [attendance.Coverage]. The table of
-//     a revision lacks that sentence, so that it stays as it was signed.
+//     a revision states the coverage that the revision stores, so that it stays as it was signed.
 //   - A sheet of totals names each person whose days have a gap; see [Sheet.LaterNote].
 //   - Only a report card includes [attendance.EarlierTotals]. They replace the attendance codes of the days that they
 //     cover, so each day counts once.

@@ -10,8 +10,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// readEarlierTotals completes a pupil's row of a report card. Totals cannot be split, so the period must contain all
-// their days. The report card of a closed month stays as it was.
+// This file adds earlier totals to report cards. Earlier totals are a pupil's missed days from before hadir counted the
+// pupil's attendance, copied from a paper register: for example, 2 days sick and 1 day absent from 1 July to 30
+// September. They replace the attendance codes of those dates.
+
+// readEarlierTotals adds a pupil's earlier totals to a row of a report card. Totals cannot be split by day, so it omits
+// totals that extend beyond the selected days. It also omits them if isClosed is set, so that the report card of a
+// closed month does not change.
 func (r reader) readEarlierTotals(row *Row, person *store.Judged, isClosed bool) error {
 	if r.View != ReportCard || row.Role != attendance.Student || row.Erased {
 		return nil
@@ -52,7 +57,8 @@ func (s Sheet) HasEarlierTotals() bool {
 	return slices.ContainsFunc(s.Rows, func(row Row) bool { return len(row.Earlier) > 0 })
 }
 
-// Recorded returns the sheet with the totals of its attendance codes alone, as the API and CSV files define them.
+// Recorded returns the sheet without earlier totals. Its totals count only attendance codes, as the API and CSV files
+// require.
 func (s Sheet) Recorded() Sheet {
 	if !s.HasEarlierTotals() {
 		return s

@@ -5,6 +5,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file limits a sheet to what the caller may see. For example, a teacher who took over a class on 15 March may see
+// its March sheet only from that day on. Such a sheet is an extract: it has no revisions and no signatures.
+
 var errPartOnly = problem.Forbidden(problem.RuleWholeReport,
 	"A revision is for those who may see all days of its sheet.")
 
@@ -24,7 +27,8 @@ func (r reader) taughtGroups() (groups []attendance.Group, err error) {
 	return groups, nil
 }
 
-// hideNumbers removes the NIS and the NISN of those whom the caller sees only as the front desk. Both sign in.
+// hideNumbers clears the pupil numbers (NIS and NISN) in the rows that the caller may see only because of a duty at the
+// front desk. The numbers are sensitive, because pupils sign in with them.
 func (r reader) hideNumbers(rows []Row) error {
 	own := r.ToSeeNumbers(r.Days)
 	for i, row := range rows {
@@ -39,8 +43,8 @@ func (r reader) hideNumbers(rows []Row) error {
 	return nil
 }
 
-// limit removes the days that the caller may not see from a sheet. If one is a school day, what is left is an extract.
-// A report card keeps the days before the caller's own.
+// limit removes the days and the people that the caller may not see from a sheet. If it removes a school day, the sheet
+// becomes an extract. On a report card, a day stays if the caller may see that day or a later day of the period.
 func (r reader) limit(s *Sheet) error {
 	var rows []Row
 	for _, row := range s.Rows {
@@ -76,7 +80,7 @@ func (r reader) limit(s *Sheet) error {
 		return errPartOnly
 	}
 	s.IsExtract, s.Revision = true, 0
-	s.HasMinutes = false // They are sums of all days.
+	s.HasMinutes = false // The minutes are sums that include the removed days.
 	s.Revisions, s.Principal = nil, nil
 	s.Teachers, s.Acting = nil, nil
 	return nil

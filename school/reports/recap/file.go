@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Tables returns the tables of the file with some sheets. A workbook has a worksheet for each one.
+// Tables returns one table for each sheet, in the form that the report's file needs. If missing is not 0, the tables
+// warn that check-ins may be missing.
 func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Language) []sheet.Table {
 	if len(sheets) == 0 { // a file has at least its header
 		r.Revision = 0
@@ -36,8 +37,9 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 	return tables
 }
 
-// csvColumns returns the columns of the table, and further ones for what a page has around it. Programs read the file,
-// so a column keeps its name and its place, and a new one comes last. hasUnknown is about all sheets of the file.
+// csvColumns returns the columns of t, followed by columns for the information that a page shows above and below the
+// table, such as the group and the revision. API clients read the file, so a column keeps its name and its place, and a
+// new column comes last. hasUnknown reports whether any sheet of the file has a session whose attendance was not taken.
 func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sheet.Column {
 	all := slices.DeleteFunc(t.Columns, func(c sheet.Column) bool { return c.Class == unknownClass })
 	add := func(key string, cell func(row int) sheet.Cell) {

@@ -8,15 +8,17 @@ import (
 	"github.com/hadir-school/hadir/school/classlist"
 )
 
-// List contains the sheets of all groups, however large the school is.
+// List contains a sheet for every group. In a large school, some sheets are outlines: they have a name, but no rows.
 type List struct {
 	Sheets []Sheet
-	// IsTooLarge reports whether Read would refuse the selection, or may. Some sheets may then be outlines.
+	// IsTooLarge reports whether the selection exceeds MaxLetters, so that some sheets may be outlines. It is always
+	// set if the list was read with a start group.
 	IsTooLarge bool
 }
 
-// ReadList returns the sheets for a list of groups. It computes them from the group start on, or from the first group
-// if start is 0, until it has computed MaxLetters attendance codes. The other sheets are outlines.
+// ReadList returns the sheets for a page that lists the groups. It computes sheets from the group with the id start on,
+// or from the first group if start is 0, until it has computed MaxLetters attendance codes. The other sheets are
+// outlines.
 func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
 	letters, started := 0, start == 0
 	r := reader{Selection: sel}

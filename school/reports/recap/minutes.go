@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// This file adds the working time of staff to a sheet: the minutes worked, late and left early. A department's revision
+// stores these minutes, so that a later change to a signed timesheet is detected.
+
 // needsMinutes reports whether the minutes of a sheet must be computed: to compare them with its last revision, or to
 // store them for a department with staff. A club of pupils has no timesheet.
 func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
@@ -58,7 +61,8 @@ func (r reader) addMinutes(s *Sheet) error {
 	return nil
 }
 
-// editionAt returns the newest edition that all nodes of a cluster at a command level know.
+// editionAt returns the newest edition of the rules that all nodes support. level is the cluster's command level, which
+// rises after an upgrade of all nodes. See [attendance.Edition].
 func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
 
 // HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
@@ -85,7 +89,8 @@ func (r *Revisions) HoursEdition(f *attendance.JudgeInput, day attendance.Day) (
 // rowsPerNote keeps a note below the 32,767 characters that a cell of a workbook can contain.
 const rowsPerNote = 100
 
-// minutesNotes lists the minutes of each row. A printed month has no room for more columns.
+// minutesNotes returns lines for below the table that list the minutes of each row. A printed month has no room for
+// more columns.
 func (s Sheet) minutesNotes(l sheet.Language) (notes []string) {
 	all := make([]string, len(s.Rows))
 	for i, row := range s.Rows {

@@ -11,11 +11,11 @@ import (
 
 var newRules = items.Plain[bool](attendance.NewRulesItem)
 
-// HasNewRules reports whether an upgrade has changed the rules for the school's attendance codes, and that is not
-// confirmed yet.
+// HasNewRules reports whether administrators should see a notice that an upgrade has changed the rules for the school's
+// attendance codes. The notice stays until [ConfirmNewRules] is called.
 func HasNewRules(tx *store.ReadTx) bool { return tx.ItemVersion(newRules.Name()) != 0 }
 
-// ConfirmNewRules ends the notice for all administrators. The caller must be one.
+// ConfirmNewRules dismisses the notice for all administrators. The caller must be an administrator.
 func ConfirmNewRules(ctx context.Context, c *access.Caller) error {
 	_, err := items.For(c).Write(ctx, newRules.Delete())
 	return err

@@ -20,11 +20,11 @@ func (s Session) compare(other Session) int {
 	return cmp.Or(cmp.Compare(s.Day, other.Day), cmp.Compare(s.Number, other.Number))
 }
 
-// NotTaken lists the sessions in which a person's attendance code is unknown, ascending. It is built from a report's
-// codes, so it names only days that the report's reader may see.
+// NotTaken lists the sessions in which attendance was not taken, so that a person's attendance code is unknown. It is
+// sorted by time. It is built from a report's codes, so it names only days that the report's reader may see.
 type NotTaken []Session
 
-// Add adds the unknown attendance codes of consecutive days.
+// Add adds the sessions whose attendance code is unknown. days contains the codes of consecutive days from since on.
 func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
 	for i, letters := range days {
 		for index, code := range letters {

@@ -19,10 +19,10 @@ const JobKind = "recap"
 // Report describes a file of sheets. Jobs store it as JSON.
 type Report struct {
 	Selection
-	Format      string // csv, xlsx, or "" for the sheets themselves
+	Format      string // "csv", "xlsx", or "" if the caller wants the sheets instead of a file
 	Lang        string
-	Spreadsheet bool // a CSV file is for a spreadsheet, not for an API client
-	MinIndex    uint64
+	Spreadsheet bool   // a CSV file is for a spreadsheet, not for an API client
+	MinIndex    uint64 // Raft index that the node must have applied before the job reads
 }
 
 // Form returns the form of the file.
@@ -33,8 +33,8 @@ func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jo
 	return admin.StartJob(ctx, all, c, JobKind, r, nil)
 }
 
-// RunReport writes the file of a job from a single state. language returns the words for Report.Lang. progress
-// receives the number of people so far.
+// RunReport runs a job: it reads all sheets in one transaction, and returns the file. language returns the translations
+// for Report.Lang. progress receives the number of people evaluated so far, and 0 for the unknown total.
 func RunReport(
 	ctx context.Context, owner *access.Caller, t jobs.Task, language func(tag string) sheet.Language,
 	progress func(done, of int),

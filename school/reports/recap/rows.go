@@ -20,7 +20,8 @@ func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 	return rows, nil
 }
 
-// judgedRows computes the rows of the people who belong to a group, by id.
+// judgedRows computes the current rows of a group from the check-ins and other stored facts. They are sorted by user
+// id.
 func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 	closed, err := r.lastRevision(group)
 	if err != nil {
@@ -83,7 +84,8 @@ func (r reader) candidates(group uint64, closed attendance.Closing) ([]uint64, e
 	return attendance.Union(ids, nil), nil
 }
 
-// lists reports whether a person has a row. In a closed month, only a school day can add or remove a row.
+// lists reports whether a person has a row on the group's sheet. closed is the last revision, or zero in an open month.
+// In a closed month, a change of membership adds or removes a row only if it affects a school day.
 func (r reader) lists(person *store.Judged, group uint64, closed attendance.Closing) bool {
 	stay, calendar := person.Facts.Groups[group], classlist.CalendarOf(&person.Facts)
 	line, isSigned := closed.Line(person.User.ID)
@@ -124,8 +126,9 @@ func (r reader) rowOf(person *store.Judged, group uint64) Row {
 	return row
 }
 
-// keepDaysOff restores the days off of a closed month. June therefore stays closed if it is closed on its last school
-// day, and a pupil leaves during the holidays that follow.
+// keepDaysOff copies the cells of days without school from the revision into the row. For example, June is closed on
+// its last school day, and a pupil leaves during the holidays that follow. The pupil's remaining cells would become
+// empty, and the month would appear changed.
 func (row Row) keepDaysOff(closed attendance.Closing) {
 	line, _ := closed.Line(row.ID)
 	for i, signed := range line.Days {

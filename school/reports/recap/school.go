@@ -14,10 +14,10 @@ type School struct {
 	Classes  []Sheet
 	Totals   attendance.Totals
 	NotTaken NotTaken
-	Pupils   int // one who has changed class counts once
-	Days     int // on which a class had school
+	Pupils   int // a pupil who has changed class counts once
+	Days     int // number of days so far on which at least one class had school
 
-	IsExtract bool // it has only the classes that the caller may see
+	IsExtract bool // the caller may not see all pupils, so Classes may be incomplete
 }
 
 // ReadSchool returns the totals of all classes on some days, however large the school is. A teacher gets an extract

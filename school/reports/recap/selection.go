@@ -17,11 +17,11 @@ type View string
 // The views.
 const (
 	Days       View = "days"        // each day of a month, and the totals
-	Totals     View = "totals"      // of any period
-	ReportCard View = "report_card" // absences, also those in earlier groups
+	Totals     View = "totals"      // only the totals, for any period
+	ReportCard View = "report_card" // days missed, including those in a pupil's earlier classes
 )
 
-// Selection selects sheets.
+// Selection specifies which sheets to read, and their layout.
 type Selection struct {
 	GroupID  uint64 // 0 for all groups that the caller may see
 	Days     attendance.DayRange
@@ -29,12 +29,13 @@ type Selection struct {
 	Revision uint32 // 0 for the current attendance codes
 }
 
-// Params returns the parameters that ReadSelection reads, and some more.
+// Params returns the names of the query parameters that ReadSelection reads, appended to more.
 func Params(more ...string) []string {
 	return append(more, "group_id", "month", "from", "to", "view", "revision")
 }
 
-// ReadSelection reads the parameters. Without dates the days are the present month or, for other views, semester.
+// ReadSelection parses the query parameters, and records any errors in q. Without dates, it selects the current month
+// for the view Days, and the current semester for the other views.
 func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{
 		GroupID: q.ID("group_id"), View: View(q.Text("view")), Revision: uint32(q.Number("revision", 1, math.MaxUint32, 0)),
@@ -67,7 +68,9 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	return sel
 }
 
-// ReadDates reads from and to. A missing one is the bound of the other's semester.
+// ReadDates parses the query parameters from and to. A missing from is the first day of the semester that contains to,
+// and a missing to is the last day of the semester that contains from. If both are missing, it returns today's
+// semester.
 func ReadDates(q *input.Query, today attendance.Day) attendance.DayRange {
 	from, _ := attendance.ParseDay(q.Text("from")) // Dates reports the errors
 	to, _ := attendance.ParseDay(q.Text("to"))
@@ -82,7 +85,7 @@ func ReadDates(q *input.Query, today attendance.Day) attendance.DayRange {
 	return days
 }
 
-// Semester returns the half of the year that has a day.
+// Semester returns the semester that contains a day: January to June, or July to December.
 func Semester(day attendance.Day) attendance.DayRange {
 	t := day.Month().Since.Time()
 	first := t.AddDate(0, -(int(t.Month())-1)%6, 0)

@@ -15,9 +15,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Sheet is the recap of one group.
+// Sheet is the attendance report of one group: a class or a department. It has a row for each person, with the
+// attendance codes of each day. A revision is a stored copy of a month's sheet; see [Close]. A sheet that equals no
+// revision is a draft.
 type Sheet struct {
-	Selection // with the group, and the revision that has exactly these attendance codes, or 0
+	Selection // GroupID is this sheet's group; Revision is the revision that equals the sheet, or 0 for a draft
 	Name      string
 	Rows      []Row // by name
 	Totals    attendance.Totals
@@ -25,27 +27,27 @@ type Sheet struct {
 	Coverage  attendance.Coverage // of its rows together
 
 	School    string
-	HasRoll   bool // the group is a class, and is not deleted
-	IsOutline bool // it has only the selection and the name; see ReadList
-	IsPartial bool // it lacks days that the calling teacher may not see
-	IsExtract bool // it is partial or has a pupil's own row, and lacks the following
+	HasRoll   bool // roll calls are possible: the group is a class, and is not deleted
+	IsOutline bool // only Selection and Name are set; see ReadList
+	IsPartial bool // the sheet omits school days that the calling teacher may not see
+	IsExtract bool // the sheet is partial, or the caller is a pupil; it has no revisions and no signers
 
 	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
-	Teachers, Principal []attendance.User    // on the last day
+	Teachers, Principal []attendance.User    // the signers, as of the last day
 	Acting              []attendance.User    // the stand-ins who run the class on that day, and sign for Teachers
 
-	HasMinutes bool // its rows have them, because its revision does
+	HasMinutes bool // Row.Minutes is set, because the last or the next revision stores minutes
 
 	isClass  bool
 	isStored bool // its rows are read from a revision
 	today    attendance.Day
-	level    uint32 // of the cluster
+	level    uint32 // the cluster's command level, which limits what a revision can store
 }
 
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
 type Row struct {
 	attendance.User
-	First    attendance.Day // of those that the caller may see
+	First    attendance.Day // the first selected day on which the caller may see the person
 	Days     []attendance.Letters
 	Totals   attendance.Totals
 	NotTaken NotTaken
@@ -53,7 +55,7 @@ type Row struct {
 	Gaps     attendance.DaySet      // uncounted days after Coverage.Since; never set in the view Days
 	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
 
-	LastDay  attendance.Day // in the group, if school days of the period follow it; else 0
+	LastDay  attendance.Day // the person's last day in the group, if school days of the period follow it; else 0
 	HasMoved bool           // the person is in another class after LastDay
 
 	// Only a report card sets the following fields.
@@ -72,8 +74,8 @@ func (s Sheet) Closing() (x attendance.Closing, ok bool) {
 // HasChanged reports whether the month is closed, and the results differ from its last revision.
 func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
 
-// CanStoreUnknown reports whether a revision can have unknown attendance codes. During an upgrade it gets A in their
-// place.
+// CanStoreUnknown reports whether a revision can store the attendance code Unknown. Until all nodes are upgraded, a
+// revision stores Absent instead.
 func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLevel }
 
 // next returns the sheet as the next revision.
@@ -99,7 +101,7 @@ func (s Sheet) next() attendance.Closing {
 	return x
 }
 
-// differsBeyond reports whether the results of anyone but some users differ from the last revision.
+// differsBeyond reports whether the sheet differs from its last revision, ignoring the results of the given users.
 func (s Sheet) differsBeyond(users []uint64) bool {
 	last := s.Revisions[len(s.Revisions)-1]
 	return !slices.EqualFunc(last.Lines, s.next().Lines, func(a, b attendance.Line) bool {
@@ -107,7 +109,8 @@ func (s Sheet) differsBeyond(users []uint64) bool {
 	})
 }
 
-// MaxLetters bounds people times days of a request: a semester of 1 600 pupils. A job may read more.
+// MaxLetters limits the number of people times the number of days in one request. It allows a semester of 1,600 pupils.
+// A job may read more.
 const MaxLetters = 300_000
 
 var (
@@ -115,8 +118,8 @@ var (
 	errNoSheet  = problem.NotFound("The month of this group has no such revision.")
 )
 
-// Read returns the sheets that the caller may see, in the order of a school. Pupils get only their own rows. Unless a
-// group is selected, empty sheets are omitted.
+// Read returns the sheets that the caller may see, sorted by grade and name. Pupils get only their own rows. Unless a
+// group is selected, empty sheets are omitted. Read fails if the selection exceeds MaxLetters.
 func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) {
 	letters := 0
 	return ReadEach(s, sel, func() error {
@@ -128,8 +131,8 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) 
 	})
 }
 
-// ReadEach returns all selected sheets, however large. It calls before for each person that it evaluates; an error ends
-// it.
+// ReadEach is like [Read], but has no limit on the size. It calls before once for each person that it evaluates, and
+// stops if before returns an error.
 func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, error) {
 	return reader{Selection: sel, before: before}.read(s)
 }
@@ -175,10 +178,10 @@ func (r reader) item(g attendance.Group) (s Sheet, listed bool, err error) {
 type reader struct {
 	*access.Scope
 	Selection
-	before    func() error
-	includes  func(group uint64) bool     // narrows the groups; optional
-	skips     func(attendance.Group) bool // selects outlines; optional
-	toClose   bool                        // a person closes the month, so a department gets its minutes
+	before    func() error                // see ReadEach
+	includes  func(group uint64) bool     // reports whether to read a group; nil means all groups
+	skips     func(attendance.Group) bool // reports whether a group gets only an outline; nil means none
+	toClose   bool                        // the sheets are read for Close, so departments need their minutes
 	turnouts  *store.Turnouts
 	principal []attendance.User
 }
@@ -315,8 +318,11 @@ func (s *Sheet) sum() {
 	}
 }
 
-// SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day. The
-// letterhead has no dates, so it yields to the principals of an earlier day if it names one who has got the duty since.
+// SigningPrincipals returns the principals who sign a document about a day. That is the principal whom the school's
+// letterhead names, or else the users who held the principal's duty on that day.
+//
+// The letterhead has no history. If it names a user who took over the duty after that day, the earlier principals sign.
+// For example, a new principal starts in February, and January's report still bears the name of her predecessor.
 func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
 	today := tx.DayAt(tx.Meta().Clock)
 	l, errLetterhead := letterhead.Get(tx)
@@ -350,13 +356,14 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 	if err != nil {
 		return err
 	}
-	if len(all) > 0 && all[0].Revision == 1 { // else the retention is deleting them
+	if len(all) > 0 && all[0].Revision == 1 { // Without revision 1, they have expired and are being deleted.
 		s.Revisions = all
 	}
 	return nil
 }
 
-// LettersOf returns the attendance codes of a day. Leave that is yet to come does not count.
+// LettersOf returns the attendance codes of a day's verdict. On a future day, every session has the code NotYet, even
+// if leave is already approved.
 func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
 	return counted(v.Letters(), future)
 }
@@ -370,7 +377,8 @@ func counted(l attendance.Letters, future bool) attendance.Letters {
 	return l
 }
 
-// earlySignerEdition is the first edition in which a month that is closed early keeps the teachers of that day.
+// earlySignerEdition is the first edition of the rules (see [attendance.Edition]) in which a month that is closed
+// before its end is signed by the teachers of the day on which it was closed.
 const earlySignerEdition = 17
 
 // signingDay returns the day whose teachers sign the sheet of a group.

@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Warning returns the sentence that check-ins may be missing, or "" without a reason.
+// Warning returns a sentence that warns that check-ins may be missing from a report, or "" if missing is 0.
 func Warning(missing incomplete.Reasons, l sheet.Language) string {
 	if missing == 0 {
 		return ""
@@ -42,8 +42,8 @@ func (sel Selection) Heading(l sheet.Language) string {
 	return l.Text("recap.semester.first", year, year+1)
 }
 
-// RulesNote names an edition of the rules, or returns "" for the present one. It explains why a closed sheet may differ
-// from the results that the same data gives today.
+// RulesNote returns a sentence that names the edition of the rules under which a month was closed, or "" for the
+// current edition. It explains why a closed sheet may differ from the results that the same data gives today.
 func RulesNote(edition uint32, l sheet.Language) string {
 	switch edition {
 	case attendance.Edition:
@@ -98,8 +98,9 @@ func (s Sheet) IsOfStaff() bool {
 	return len(s.Rows) > 0 && !slices.ContainsFunc(s.Rows, func(r Row) bool { return r.Role == attendance.Student })
 }
 
-// StaffTable returns the table of a department's sheet: with the NIP in place of the numbers of pupils, and with the
-// head in place of the homeroom teacher. Files keep the columns of Table, because API clients read them.
+// StaffTable returns the table of a department's sheet. It shows the staff number (NIP) instead of the pupil numbers
+// (NIS and NISN), and the head of the department signs instead of the homeroom teacher. Files keep the columns of
+// Table, because API clients read them.
 func (s Sheet) StaffTable(l sheet.Language) sheet.Table {
 	t := s.Table(l)
 	first := slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return strings.HasPrefix(c.Class, "nis") })
@@ -143,8 +144,9 @@ func Signature(role string, users ...attendance.User) sheet.Signature {
 	return sheet.Signature{Role: role, Name: strings.Join(all, " / ")}
 }
 
-// AttendedShare returns the share of the school days that were not missed, in parts of per. It complements the sheet's
-// share of absences, except that rounding never yields all or nothing: 1 absence in 500 days is 99%.
+// AttendedShare returns the share of the school days that were not missed, scaled to per: with 100, it is a percentage.
+// It equals per minus the share of absences, except that it is never rounded to 0 or to per. For example, 1 absence in
+// 500 days gives 99%, not 100%.
 func AttendedShare(t attendance.Totals, per int) int {
 	share := per - t.Rate(per)
 	if t.Absences() == 0 || t.Absences() == t.SchoolDays() {
@@ -161,7 +163,7 @@ func (s Sheet) teacherSignature(l sheet.Language) sheet.Signature {
 	return Signature(l.Text("sheet.teacher"), s.Teachers...)
 }
 
-// unknownClass is that of the column with the days that are not taken.
+// unknownClass is the CSS class of the column that counts the days on which attendance was not taken.
 const unknownClass = "total unknown"
 
 // columns returns the columns of the view.
@@ -238,7 +240,8 @@ func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {
 	return all
 }
 
-// earlierLetters returns the attendance codes of the revision before the sheet by user, or nil if there is none.
+// earlierLetters returns the attendance codes of the previous revision by user id, or nil if there is no such revision.
+// The table marks the cells that differ from it.
 func (s Sheet) earlierLetters() map[uint64][]attendance.Letters {
 	before := s.Revisions
 	if s.Revision != 0 {

@@ -7,7 +7,8 @@
 // # Invariants
 //
 //   - Under [SchoolRule], a sick day (S) counts like a day present (H). Illness never causes a summons.
-//   - A pupil's totals span class changes, and equal the report card's totals for the same days.
+//   - A pupil's totals span class changes, and equal the report card's totals for the same days, except that they
+//     omit totals that were copied from a paper register.
 //   - Each day counts for the pupil's class on that day, so a class's weeks add up to its totals in package recap.
 //   - A pupil is listed once, under the class of their last day in the date range. A teacher needs permission for
 //     that day.

@@ -2,13 +2,14 @@ package risk
 
 import "github.com/hadir-school/hadir/attendance"
 
-// TrendDays is the number of school days that count as recent. A trend needs as many earlier ones.
+// TrendDays is the number of school days that count as recent. A trend also needs at least that many earlier days.
 const TrendDays = 10
 
 // Figures are the attendance statistics of one pupil.
 type Figures struct {
 	Totals attendance.Totals
-	// Streak is the longest row of school days with A, and Running the row that has not ended.
+	// Streak is the longest run of consecutive school days with the code A (absent). Running is the length of the run
+	// that is still going on, or 0.
 	Streak, Running int
 	Trend           Trend
 
@@ -64,8 +65,8 @@ func (r Rule) trendOf(days []attendance.Letters) Trend {
 // Reason identifies a limit that a pupil has reached. It has the same name as the Order that sorts by that statistic.
 type Reason Order
 
-// reasons returns the limits that f has reached. severity is the sum of the statistics that have reached a limit, each
-// in thousandths of its limit.
+// reasons returns the limits that f has reached. severity orders the pupils by risk. Each statistic that has reached
+// its limit adds its value in thousandths of that limit. For example, 6 days absent with a limit of 3 add 2,000.
 func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 	const day = int(attendance.WholeDay)
 	for _, c := range []struct {

@@ -15,7 +15,7 @@ type Phrase struct {
 	Values []any
 }
 
-// Phrases returns the reasons of a pupil in words. Each key follows "riskreason.".
+// Phrases returns the reasons why a pupil is at risk, as texts to translate. The keys lack the prefix "riskreason.".
 func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 	days := func(key string, n attendance.Halves) Phrase {
 		if n == attendance.WholeDay {
@@ -49,7 +49,7 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 	return all
 }
 
-// Filename returns the name of the file of the list.
+// Filename returns the name under which the list is downloaded.
 func (l *List) Filename(form sheet.Form) string {
 	name := fmt.Sprintf("at-risk-%s-%s", l.Days.Since, l.Days.Until-1)
 	if l.GroupID != 0 {

@@ -12,10 +12,10 @@ import (
 
 // Limits are the thresholds for a semester at which a pupil is at risk. Reaching one is enough. Zero turns a limit off.
 type Limits struct {
-	AbsentDays    int `json:"absent_days"`    // days with the code A
+	AbsentDays    int `json:"absent_days"`    // days absent without an excuse (code A)
 	MissedPercent int `json:"missed_percent"` // share of the school days that the Rule counts as missed
 	StreakDays    int `json:"streak_days"`    // school days in a row with A
-	LateDays      int `json:"late_days"`      // days with T
+	LateDays      int `json:"late_days"`      // days late (code T)
 	TrendPoints   int `json:"trend_points"`   // rise of the missed share in recent weeks, in percentage points
 }
 
@@ -49,7 +49,7 @@ func (l *Limits) check() error {
 	return nil
 }
 
-// LimitsItem has the limits that a school has set.
+// LimitsItem stores the limits that a school has set.
 var LimitsItem = items.Plain[Limits]("risk-limits")
 
 // ReadLimits returns the limits of the school, or DefaultLimits if it has set none.
@@ -76,8 +76,8 @@ func SetLimits(ctx context.Context, c *access.Caller, key string, l Limits) erro
 	return err
 }
 
-// Reached returns the limits that the totals of a semester have reached under SchoolRule. Streaks and trends need more
-// than totals.
+// Reached returns the limits that the totals of a semester have reached under SchoolRule. It ignores the limits for
+// streaks and trends, which cannot be computed from totals.
 func (l Limits) Reached(t attendance.Totals) []Reason {
 	all, _ := l.reasons(Figures{Totals: t, rule: SchoolRule})
 	return all

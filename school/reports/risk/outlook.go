@@ -14,11 +14,11 @@ import (
 // Outlook is the summary of all classes that the caller may see.
 type Outlook struct {
 	Weeks      // up to today
-	AtRisk int // pupils, in the present semester
+	AtRisk int // number of pupils at risk in the current semester
 }
 
-// Outlook returns the outlook with the weeks from a day on. They begin earlier if the semester does. It reads each
-// pupil once for both reports.
+// Outlook returns the weekly totals up to today, and the number of pupils at risk. The weeks begin at since or at the
+// start of the semester, whichever is earlier. It reads each pupil only once for both results.
 func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outlook, error) {
 	o, l := new(Outlook), &List{rule: r.Rule}
 	semester := recap.Semester(today)

@@ -23,20 +23,21 @@ type List struct {
 	Limits Limits
 
 	Pupils []*Pupil
-	// AtRisk of Enrolled pupils have reached a limit. Neither counts those who have left.
+	// Enrolled is the number of pupils, and AtRisk is the number of them who have reached a limit. Both exclude pupils
+	// who have left.
 	AtRisk, Enrolled int
 	// OftenSick has the pupils who are ill on many days, and have reached no limit. The most sick days come first.
 	OftenSick []*Pupil
 
 	rule       Rule
-	classRanks map[uint64]int // of the selected classes
+	classRanks map[uint64]int // position of each class in Survey.selected, by id
 }
 
 // Pupil is a pupil with the statistics for a period.
 type Pupil struct {
 	ID              uint64
 	Name, NIS, NISN string
-	Class           attendance.Group // of LastDay
+	Class           attendance.Group // the pupil's class on LastDay
 	LastDay         attendance.Day   // the last evaluated day in a class
 	Left            bool             // the pupil is deactivated, or in no class on the last evaluated day
 	Figures
@@ -48,11 +49,12 @@ type Pupil struct {
 	nameKey             string
 }
 
-// ListParams returns the parameters that [Reader.Pupils] reads, and some more.
+// ListParams returns the names of the query parameters that [Reader.Pupils] reads, together with more.
 func ListParams(more ...string) []string { return Params(append(more, "sort", "all")...) }
 
-// Pupils returns the pupils that a query selects, among those whom the caller may see. It ends the query. After an
-// invalid one, the list has the selection as far as it was understood.
+// Pupils returns the pupils that a query selects, among those whom the caller may see. It calls q.Done, so the caller
+// must read its own parameters first. If the query is invalid, Pupils returns an error, and a list that contains the
+// valid part of the selection.
 func (r Reader) Pupils(ctx context.Context, q *input.Query) (*List, error) {
 	l := &List{Order: readOrder(q), All: q.Flag("all"), rule: r.Rule}
 	if err := l.run(ctx, r, q, l.prepare, l.add); err != nil {
@@ -74,7 +76,8 @@ func (l *List) prepare(s *access.Scope) (err error) {
 	return err
 }
 
-// add lists a member if the class of their last day is selected.
+// add counts a pupil whose last class is among the selected classes. It appends the pupil to l.Pupils if the pupil is
+// at risk or l.All is set.
 func (l *List) add(m *member) {
 	last, classes := m.lastClasses(l.Judged)
 	classes = slices.DeleteFunc(classes, func(id uint64) bool {

@@ -10,10 +10,11 @@ import (
 type Rule uint8
 
 const (
-	// BasicRule counts S, I and A, from two missed days on. It is the default of the API.
+	// BasicRule counts sick (S), excused (I) and absent (A) days as missed. A share needs at least two missed days. It
+	// is the default of the API.
 	BasicRule Rule = iota
-	// SchoolRule is that of all pages. A sick day counts like a day at school, so illness changes no reason. A share
-	// needs 20 known school days, and three missed ones.
+	// SchoolRule is the rule that all pages use. A sick day counts like a day at school, so illness never puts a pupil
+	// at risk. A share needs at least 20 school days with known attendance, and three missed days.
 	SchoolRule
 )
 
@@ -32,7 +33,7 @@ func ReadRule(q *input.Query) Rule {
 	return BasicRule
 }
 
-// counted returns the totals as the rule sees them.
+// counted returns the totals, with the sick days moved to the days present under SchoolRule.
 func (r Rule) counted(t attendance.Totals) attendance.Totals {
 	if r == SchoolRule {
 		t[attendance.Present] += t[attendance.Sick]
@@ -55,7 +56,8 @@ func (r Rule) Share(t attendance.Totals) int {
 	return t.Rate(100)
 }
 
-// minSick is a school week. One cold does not make a child often ill.
+// minSick is the fewest sick days with which a pupil counts as often sick. It is a school week, so that one short cold
+// is not enough.
 const minSick = 5 * attendance.WholeDay
 
 // isOftenSick reports whether the sick days alone reach the limit of the missed share.

@@ -15,15 +15,19 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// lettersPerRead bounds people times days of one read transaction: a semester of about 200 pupils. A larger class is
-// still read at once, because an absence depends on the classmates.
+// This file contains the scan that all reports of this package share. It reads the members of the selected classes in
+// batches, one read transaction for each batch, and passes each person's attendance codes to the report.
+
+// lettersPerRead limits the number of people times the number of days in one read transaction. It allows a semester of
+// about 200 pupils. A class is never split, because a missing check-in counts as an absence only if enough classmates
+// checked in.
 const lettersPerRead = 36_000
 
 // Reader reads the reports for one request.
 type Reader struct {
 	Caller *access.Caller
-	How    cluster.Read
-	Past   *past.Index // of the node
+	How    cluster.Read // consistency of the first read
+	Past   *past.Index  // the node's cache of past attendance codes
 	Rule   Rule
 
 	// MaxNewCodes bounds the attendance codes that one report adds to the cache; 0 means no limit. A report that needs
@@ -45,25 +49,25 @@ type Survey struct {
 	Selection
 	Today  attendance.Day
 	Params attendance.Params
-	// Judged are the selected days up to today.
+	// Judged contains the days that are evaluated: the selected days up to today.
 	Judged attendance.DayRange
 	// Coverage is the part of Judged in which the members' attendance counts.
 	Coverage attendance.Coverage
-	// Classes are all that the caller may select, in the order of a school.
+	// Classes lists all classes that the caller may select, sorted by grade and name.
 	Classes []attendance.Group
-	// Fresh describes the first state that was read. It is stale if any was.
+	// Fresh describes the state that the first transaction read. Fresh.Stale is set if any transaction was stale.
 	Fresh      cluster.Freshness
 	Incomplete incomplete.Reasons
 	// NotTaken contains the sessions that the statistics omit, as far as the caller may see them.
 	NotTaken recap.NotTaken
 
 	now      attendance.Millis
-	newCodes int // that the report has added to the cache
+	newCodes int // number of attendance codes that the report has added to the cache
 	selected []attendance.Group
-	batches  [][]uint64 // of whole classes, each ascending; they have each member of the selected ones once
+	batches  [][]uint64 // user ids, ascending in each batch; each member of a selected class occurs once
 }
 
-// Monday returns the first day of a week, by its index. The first week has the first of the selected days.
+// Monday returns the first day of the week with an index. Week 0 contains the first selected day.
 func (v *Survey) Monday(week int) attendance.Day {
 	return v.Days.Since - attendance.Day(v.Days.Since.Weekday()) + attendance.Day(7*week)
 }
@@ -77,7 +81,8 @@ func (v *Survey) newWeeks() []Week {
 	return make([]Week, v.weekOf(v.Judged.Until-1)+1)
 }
 
-// begin reads the selection and its members. The caller has read its own parameters from q.
+// begin parses the selection from q, and divides the members of the selected classes into batches. It calls q.Done, so
+// the caller must read its own parameters first.
 func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 	view := viewOf(s)
 	v.now, v.Params = s.Now(), s.Params()
@@ -123,7 +128,7 @@ func (v *Survey) addToBatch(ids []uint64) {
 type member struct {
 	past.Person
 	visible     attendance.DaySet // the days that the caller may see
-	departments []uint64          // of the school
+	departments []uint64          // ids of all groups that are departments instead of classes
 }
 
 // letters returns the member's attendance codes on some of the evaluated days.

@@ -20,7 +20,7 @@ type Selection struct {
 	Days    attendance.DayRange
 }
 
-// Params returns the parameters of a Selection, and some more.
+// Params returns the names of the query parameters of a Selection, appended to more.
 func Params(more ...string) []string { return append(more, "group_id", "from", "to") }
 
 // readSelection reads the parameters. Without dates, the days are the present semester.
@@ -28,10 +28,11 @@ func readSelection(q *input.Query, today attendance.Day) Selection {
 	return Selection{GroupID: q.ID("group_id"), Days: recap.ReadDates(q, today)}
 }
 
-// viewOf returns the scope for reading any day. The duty of the front desk adds nothing to it.
+// viewOf returns the scope with the caller's permissions for all days. It excludes the front desk's permission to see
+// everyone, which applies only to single days.
 func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()) }
 
-// visibleClasses returns the classes of a period that the caller may see, in the order of a school.
+// visibleClasses returns the classes of a period that the caller may see, sorted by grade and name.
 func visibleClasses(view *access.Scope, sel Selection) ([]attendance.Group, error) {
 	groups, err := view.GroupsDuring(sel.Days)
 	if err != nil {
@@ -50,7 +51,7 @@ func visibleClasses(view *access.Scope, sel Selection) ([]attendance.Group, erro
 	return groups, nil
 }
 
-// among returns the selected ones of the visible classes, or a problem if the selected class is none of them.
+// among returns the visible classes that sel selects. It returns an error if sel names a class that is not visible.
 func (sel Selection) among(view *access.Scope, visible []attendance.Group) ([]attendance.Group, error) {
 	if sel.GroupID == 0 {
 		return visible, nil
@@ -114,7 +115,7 @@ func (o Order) figure(p *Pupil) int {
 	}
 }
 
-// compare orders pupils with equal values by risk, and then by name.
+// compare orders two pupils by o. It breaks ties by severity, days absent, missed share, and finally name.
 func (o Order) compare(a, b *Pupil) int {
 	byName := cmp.Or(strings.Compare(a.nameKey, b.nameKey), cmp.Compare(a.ID, b.ID))
 	if o == ByName {

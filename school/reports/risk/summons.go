@@ -21,22 +21,25 @@ type Summons struct {
 	Class     string // "" for a pupil who was in no class
 	Guardians []string
 
-	Days   attendance.DayRange // that were selected
-	Judged attendance.DayRange // those up to today, from the first one that counts
+	Days   attendance.DayRange // the selected days
+	Judged attendance.DayRange // the part of Days up to today in which the pupil's attendance counts
 	Totals attendance.Totals
-	// NotTaken has the sessions that are left out, as far as the caller may see them.
+	// NotTaken lists the sessions that Totals omits because attendance was not taken, as far as the caller may see
+	// them.
 	NotTaken recap.NotTaken
 
-	// Dates are the days with Code, which is A or, for a pupil without one, the more frequent of I and T. It is zero
-	// if the pupil has none of them: there is then no cause for a letter.
+	// Code is the cause of the letter, and Dates lists the days with that code. Code is A (absent) if the pupil has
+	// such a day, and otherwise the more frequent of I (excused) and T (late). It is zero if the pupil has none of the
+	// three, so that there is no cause for a letter.
 	Code  attendance.Code
 	Dates []Date
-	// Hidden is how many more days have it that the calling teacher may not see.
+	// Hidden counts the days with Code that Dates omits, because the calling teacher may not see them.
 	Hidden attendance.Halves
 
-	Meeting attendance.Day // is proposed: the next school day
+	Meeting attendance.Day // the proposed day of the meeting: the next school day
 
-	// The signers. One is zero if the school has none, or several of whom none is the caller.
+	// These users sign the letter. A field is zero if nobody has that role, or if several users have it and the caller
+	// is not among them.
 	Teacher, Counsellor, Principal attendance.User
 	// IsActing reports whether Teacher is a stand-in who runs the class.
 	IsActing bool
@@ -48,8 +51,9 @@ type Date struct {
 	Weight attendance.Halves
 }
 
-// ReadSummons returns the summons for a pupil, or a problem unless the caller may see the last of the pupil's days.
-// It reads the parameters from and to. If q has an invalid parameter, the days are the present semester.
+// ReadSummons returns the summons for a pupil. The caller must have permission to see the pupil's last evaluated day in
+// a class. The query parameters from and to select the days. If q has an invalid parameter, ReadSummons uses the
+// current semester.
 func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, err error) {
 	view, today := viewOf(s), s.Today()
 	if out.Days = recap.ReadDates(q, today); q.Done() != nil {
@@ -176,8 +180,8 @@ func (out *Summons) readSigners(view *access.Scope) error {
 	return nil
 }
 
-// signer returns the caller if they are among some users, or else the only one who has not left. The principal of the
-// letterhead has no id.
+// signer chooses who signs among users: the caller, or else the only active user. Otherwise it returns the zero User. A
+// principal who is named only on the letterhead has the id 0, and counts as active.
 func signer(users []attendance.User, caller uint64) attendance.User {
 	users = slices.DeleteFunc(users, func(u attendance.User) bool { return u.ID != 0 && !u.Active })
 	for _, u := range users {
@@ -188,7 +192,8 @@ func signer(users []attendance.User, caller uint64) attendance.User {
 	return attendance.User{}
 }
 
-// nextSchoolDay returns the first day after today on which a user has school; tomorrow if a month has none.
+// nextSchoolDay returns the first day after today on which a user has school. It returns tomorrow if the next 31 days
+// include no such day.
 func nextSchoolDay(tx *store.ReadTx, u attendance.User, today attendance.Day) (attendance.Day, error) {
 	days := attendance.DayRange{Since: today + 1, Until: today + 32}
 	f, err := tx.ScheduleOf(u, days)

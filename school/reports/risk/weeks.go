@@ -14,7 +14,7 @@ type Weeks struct {
 	Survey
 	// Total counts each day of a person once, also if they are in two of the classes.
 	Total []Week
-	// ByClass is in the order of a school.
+	// ByClass is sorted by grade and name.
 	ByClass []ClassWeeks
 
 	byID map[uint64]*ClassWeeks
@@ -28,8 +28,8 @@ type ClassWeeks struct {
 	IsPartial bool
 }
 
-// Weeks returns the attendance by week of the classes that a query selects, among those that the caller may see. It
-// ends the query. After an invalid one, the result has the selection as far as it was understood.
+// Weeks returns the weekly attendance of the classes that a query selects, among those that the caller may see. It
+// treats q like [Reader.Pupils] does.
 func (r Reader) Weeks(ctx context.Context, q *input.Query) (*Weeks, error) {
 	w := new(Weeks)
 	return w, w.run(ctx, r, q, w.prepare, w.add)

@@ -21,21 +21,21 @@ const (
 
 // Cell is a value in a table. The zero value is an empty text.
 type Cell struct {
-	// Text is what a page shows. A file has the value of a number, a date, a time or a duration instead, so their
-	// Text may be changed freely.
+	// Text is what a page shows. For a number, date, time or duration, files contain the cell's value instead of Text,
+	// so a caller may change Text without affecting files.
 	Text string
 
-	Class   string // of its style on a page, such as an attendance code; "" for the class of its column
-	Href    string // where it leads on a page; "" for no link
-	Changed bool   // a page marks it as different from the revision before
-	Hatched bool   // the layout Paper hatches it in a workbook
+	Class   string // CSS class on a page, such as an attendance code; "" for the column's class
+	Href    string // link target on a page; "" for no link
+	Changed bool   // a page marks the cell as different from the report's previous revision
+	Hatched bool   // a workbook with the layout Paper fills the cell with diagonal lines
 
 	kind   kind
 	value  string  // as an API client reads it from a CSV file
 	number float64 // as a workbook stores it: dates, times and durations count days
 }
 
-// Text returns a cell with any text, also one from a user.
+// Text returns a text cell. s may come from a user: no spreadsheet interprets it as a formula.
 func Text(s string) Cell { return Cell{Text: s} }
 
 // Word returns a cell with a text that hadir itself generates, such as a timestamp. A CSV file contains it without

@@ -22,11 +22,11 @@ type Language interface {
 type Table struct {
 	Title, Name, Period, School string // the heading, such as Attendance, X-3 and November 2026
 
-	About    string // a line below the heading of a page, such as the NIP of a person
-	Coverage string // that the totals leave out the start of the period
-	Status   string // revision and fingerprint, or that it is a draft
-	Warning  string // that check-ins may be missing
-	Rules    string // names the rules under which it was closed; "" for the present ones
+	About    string // a line below the heading of a page, such as a person's staff number (NIP)
+	Coverage string // a notice that the totals omit the start of the period
+	Status   string // the revision and fingerprint of a closed month, or a notice that the report is a draft
+	Warning  string // a notice that check-ins may be missing
+	Rules    string // names the edition of the rules under which the month was closed; "" for the current edition
 
 	Columns []Column
 	Len     int // the number of rows
@@ -34,13 +34,13 @@ type Table struct {
 	Notes      []string // lines below the table, such as the legend
 	Signatures []Signature
 
-	Layout Layout // of its workbook
-	ID     uint64 // tells its worksheet from another one with the same Name
+	Layout Layout // applies only to a workbook
+	ID     uint64 // distinguishes the worksheets of two tables with the same Name
 }
 
 // Column is a column with its cells.
 type Column struct {
-	Class string // of its style on a page, such as name or day
+	Class string // CSS class on a page, such as "name" or "day"
 	Title string
 	Cell  func(row int) Cell
 	Foot  Cell // the total
@@ -57,7 +57,7 @@ func RowNumbers(l Language) Column {
 	}
 }
 
-// Same returns the cells of a column that has one text in all rows.
+// Same returns a function for [Column.Cell] that returns the same text in every row.
 func Same(text string) func(row int) Cell {
 	return func(int) Cell { return Text(text) }
 }
@@ -154,7 +154,7 @@ func (t Table) HasChanges() bool {
 	return false
 }
 
-// Link makes links of the cells in the columns of a class. href returns "" for a row without a link.
+// Link turns the cells into links in all columns with the given Class. href returns "" for a row without a link.
 func (t *Table) Link(class string, href func(row int) string) {
 	for i, column := range t.Columns {
 		if column.Class != class {

@@ -3,6 +3,9 @@
 // [Read] returns the [Journal] of a teacher or class, and [Journal.Table] lays it out in either view. [ReadIndex]
 // lists the journals in a date range.
 //
+// A period is a numbered teaching hour of the school day, and a lesson spans one or more periods. A mark is one pupil's
+// attendance code in one lesson.
+//
 // # Invariants
 //
 //   - A journal contains only recorded lessons. There is no timetable, so no lesson counts as missing.

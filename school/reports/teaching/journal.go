@@ -73,8 +73,8 @@ func (sel Selection) Filename(form sheet.Form) string {
 type Journal struct {
 	Selection
 	Entries   []Entry // by day and start
-	Covered   []Entry // held for the selected teacher, likewise; the sheet of a subject has those among its Entries
-	IsPartial bool    // the caller may not read all lessons that the selection could have
+	Covered   []Entry // lessons that substitutes held for the selected teacher; with ByPupil, they are in Entries
+	IsPartial bool    // the caller lacks permission for some lessons that the selection may match
 
 	Coverage attendance.Coverage // of its groups
 
@@ -88,9 +88,9 @@ type Journal struct {
 // Entry is a lesson in a journal.
 type Entry struct {
 	lessons.Marked
-	Held      int            // its periods, without those that an earlier entry has counted
-	Counted   []lessons.Mark // its marks, without those that count in another entry about the same time
-	EnteredOn attendance.Day // if that is later than the lesson; otherwise 0
+	Held      int            // number of periods held, excluding those that an earlier entry has counted
+	Counted   []lessons.Mark // the marks, excluding those that count in a simultaneous entry
+	EnteredOn attendance.Day // the day on which the lesson was recorded, if after the lesson's day; else 0
 	IsInLeave bool           // it was held, although its teacher has approved leave for its time
 }
 
@@ -102,7 +102,8 @@ func (j Journal) Held() (periods int) {
 	return periods
 }
 
-// Read returns a journal, or a problem unless the caller may read some of the lessons that it could have.
+// Read returns the journal of a selection, with only the lessons that the caller may read. If the selection names a
+// teacher or a group for which the caller has no permission, and no lesson is readable, Read returns an error.
 func Read(s *access.Scope, sel Selection) (Journal, error) {
 	j := Journal{
 		Selection: sel, School: s.Params().School,
@@ -158,11 +159,13 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	return j, err
 }
 
-// entriesOf counts the periods and the marks of lessons that are in the order of their days. isOfPupils counts the
-// periods that pupils have had, and not those that teachers have held.
+// entriesOf returns an entry for each lesson, and counts simultaneous periods and marks only once. all must be sorted
+// by day. If isOfPupils is set, it counts the periods that the pupils have had, and otherwise the periods that each
+// teacher has held.
 //
-// A teacher who has 7A in periods 3 and 4, and 7B beside it in periods 4 and 5, has held three periods. Two teachers
-// who share 7A in periods 3 and 4 have held two each, and the class has had two. A task and an activity count none.
+// For example, a teacher has 7A in periods 3 and 4, and also 7B in periods 4 and 5. She has held three periods. Two
+// teachers who share 7A in periods 3 and 4 have held two each, and the class has had two. Only lessons in the state
+// LessonHeld count, so a task that pupils do without a teacher adds no period.
 func entriesOf(all []lessons.Marked, zone attendance.Zone, isOfPupils bool) []Entry {
 	entries, counted := make([]Entry, len(all)), lessons.Counted(all)
 	firstOfDay := 0
@@ -226,7 +229,7 @@ func (j *Journal) readNames(s *access.Scope) error {
 	return nil
 }
 
-// readLeave sets Entry.IsInLeave. It needs the names.
+// readLeave sets Entry.IsInLeave. It needs j.Users, so readNames must run first.
 func (j *Journal) readLeave(s *access.Scope) error {
 	teachers := make(map[uint64]attendance.JudgeInput)
 	for i, e := range j.Entries {
@@ -247,8 +250,8 @@ func (j *Journal) readLeave(s *access.Scope) error {
 	return nil
 }
 
-// readSigners reads the principal of a day, and the selected teacher or else those in charge of the selected group on
-// that day.
+// readSigners reads who signs the journal as of a day: the principal, and the selected teacher. Without a selected
+// teacher, the teachers in charge of the selected group sign.
 func (j *Journal) readSigners(s *access.Scope, day attendance.Day) (err error) {
 	if j.principals, err = recap.SigningPrincipals(s.ReadTx, day); err != nil {
 		return err
@@ -272,7 +275,7 @@ func (j *Journal) readSigners(s *access.Scope, day attendance.Day) (err error) {
 	return nil
 }
 
-// Listed is a teacher or a group in an index.
+// Listed is a teacher or a group in the result of [ReadIndex].
 type Listed struct {
 	ID            uint64
 	Name          string

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// codes are those of the columns with totals. Unknown stands for the unsure marks.
+// codes lists the attendance codes that get a column of totals. The column for Unknown counts the uncertain marks.
 var codes = []attendance.Code{
 	attendance.Present, attendance.Late, attendance.Sick, attendance.Excused, attendance.OnDuty, attendance.Skipped,
 	attendance.Absent, attendance.Unknown,
@@ -38,7 +38,8 @@ type layout struct {
 	isCSV bool
 }
 
-// Table returns the journal in its view. A CSV file has the warning in each row, and whole dates as titles.
+// Table lays out the journal with a row for each lesson or, with ByPupil, for each pupil. A CSV file has no heading, so
+// it repeats any warning in each row, and its column titles contain full dates.
 func (j Journal) Table(form sheet.Form, missing incomplete.Reasons, lang sheet.Language) sheet.Table {
 	l := layout{j, lang, form != sheet.XLSX}
 	t := sheet.Table{
@@ -83,7 +84,8 @@ func (l layout) signatures() []sheet.Signature {
 	return all
 }
 
-// addLessons makes t the view with a row for each lesson. A page leaves out the teacher or the group that is selected.
+// addLessons fills t with a row for each lesson. Except in a CSV file, it omits the column of the teacher or the group
+// if the selection names one.
 func (l layout) addLessons(t *sheet.Table) {
 	text := func(class, title string, width float64, value func(Entry) string) sheet.Column {
 		return sheet.Column{
@@ -210,7 +212,7 @@ func (l layout) totals(rows []counts) (all []sheet.Column) {
 			all = append(all, l.sum("total", l.Letter(code.String()), len(rows), count))
 		}
 	}
-	all[0].Class = "total there" // A semester has more than 10,000 H.
+	all[0].Class = "total there" // The total of Present needs more room: it can exceed 10,000 in a semester.
 	return all
 }
 
@@ -221,7 +223,7 @@ func (l layout) legend(rows []counts) []string {
 	return []string{l.Text("teachingsheet.legend")}
 }
 
-// addPupils makes t the view with a row for each pupil, and a column for each meeting.
+// addPupils fills t with a row for each pupil, and a column for each meeting.
 func (l layout) addPupils(t *sheet.Table) {
 	byPupil := make(map[uint64]counts)
 	for _, e := range l.Entries {
@@ -258,7 +260,8 @@ type meeting struct {
 	marks map[uint64]lessons.Mark // by user
 }
 
-// meetingsOf joins the entries that are about one time, such as those of two groups side by side.
+// meetingsOf merges simultaneous entries with different pupils into one meeting, as when two teachers each teach half
+// of a class.
 func meetingsOf(entries []Entry) (all []meeting) {
 	for _, e := range entries {
 		if len(e.Counted) == 0 {

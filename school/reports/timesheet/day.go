@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// Kind is the category in which a session counts: its attendance code, with two of the codes subdivided by the note's
-// reason.
+// Kind is the category in which a timesheet counts a session. It is the session's attendance code, except that the
+// reason of a leave note separates annual leave from Excused, and official travel from OnDuty.
 type Kind uint8
 
 // The kinds, in the order of a sheet.
@@ -23,7 +23,7 @@ const (
 	OfficialTravel // dinas luar; its code is D
 	OnDuty
 	Absent
-	NotTaken // it is no work day, and no absence
+	NotTaken // attendance was not taken; counts neither as a work day nor as an absence
 )
 
 var kindNames = [...]string{
@@ -42,23 +42,25 @@ func KindOf(code attendance.Code, reason attendance.NoteReason) Kind {
 	return Kind(max(0, slices.Index(kindNames[:], name)))
 }
 
-// Session is one session of a day, or a whole day without one.
+// Session is one scheduled part of a day, such as the morning. A day without scheduled sessions has one Session for the
+// whole day.
 type Session struct {
 	attendance.Mark // its code is 0 on a day in no group
 	Kind            Kind
 	Stays           []attendance.Span
 	Worked, Break   attendance.Minute // Worked is without Break
 
-	// Saved is the code that follows from the person's own roll call or lesson: Present, Unknown, or 0 for nothing.
+	// Saved is what a roll call or lesson that the person has saved says about her own attendance. It is Present if it
+	// proves that she was at work, Unknown if it does not, and 0 if none is relevant.
 	Saved attendance.Code
 
 	Running, NoCheckOut bool
-	// Inferred and Uncounted are the doubtful check-ins; see attendance.Work. The latter leave out the arrival and the
-	// departure, which a sheet shows anyway.
+	// Inferred and Uncounted are the doubtful check-ins; see [attendance.Work]. Uncounted omits the check-ins that the
+	// sheet already shows as the arrival or the departure.
 	Inferred, Uncounted []attendance.Sighting
-	// Remote has the remote check-ins among those that the sheet names.
+	// Remote contains those check-ins on the sheet that may have been made away from school.
 	Remote []attendance.Sighting
-	// Leave contains the approved notes that explain no attendance code, such as those for some hours.
+	// Leave contains the approved notes that the attendance code does not already show, such as leave for two hours.
 	Leave []attendance.Note
 }
 
@@ -70,7 +72,7 @@ type Day struct {
 	Date     attendance.Day
 	Groups   []uint64 // of the person on that date
 	Sessions []Session
-	InDoubt  bool // an older release has signed an A, although no gate had worked
+	InDoubt  bool // the day counts as absent, although so few people checked in that the gate may have failed
 }
 
 // Letters returns the day's attendance codes as the recap shows them.
@@ -144,7 +146,7 @@ func (t *Totals) add(other Totals) {
 	t.Remote += other.Remote
 }
 
-// minutes returns those that a revision stores.
+// minutes returns the sums of minutes that a revision stores.
 func (t Totals) minutes() attendance.WorkMinutes {
 	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
 }
@@ -196,7 +198,7 @@ func (s *Session) addWork(w attendance.Work) {
 	minutes := w.Count(s.Mark)
 	s.Worked, s.LeftEarly = minutes.Worked, minutes.Early
 	s.Stays, s.Break = w.Stays, w.Break
-	if s.Code == 0 || s.Code == attendance.NoSchool { // the mark may have the end of the night before
+	if s.Code == 0 || s.Code == attendance.NoSchool { // The mark may contain the end of the previous night's shift.
 		s.ArrivedAt, s.LeftAt = w.In, w.Out
 		s.Flags |= w.Mark.Flags & attendance.Corrected
 	} else {
@@ -211,7 +213,8 @@ func (s *Session) addWork(w attendance.Work) {
 	s.Inferred, s.Uncounted = w.Inferred, slices.DeleteFunc(w.Uncounted, isShown)
 }
 
-// addRemote keeps those of some remote check-ins whose times the session has.
+// addRemote adds those remote check-ins to s.Remote whose times appear in the session: as its arrival or departure, as
+// the start or end of a stay, or as an uncounted check-in.
 func (s *Session) addRemote(all []attendance.Sighting) {
 	for _, x := range all {
 		isBound := func(stay attendance.Span) bool { return x.At == stay.From || x.At == stay.Until }

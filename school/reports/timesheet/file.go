@@ -9,8 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// FileTable returns the report as one table, with a person in each row and all sums as columns. A workbook also has
-// what a print has around the table. In a CSV file, each row has the warning, and says if its minutes are computed.
+// FileTable returns the report as one table for a download. Each row names its person, and every total has a column. A
+// workbook also contains the heading, notes and signatures. A CSV file cannot, so it has extra columns for the warning
+// about missing check-ins, and for the remark that the minutes are not those of a revision.
 func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang sheet.Language) sheet.Table {
 	t := r.Summary(lang)
 	if r.UserID != 0 {

@@ -22,19 +22,19 @@ type Report struct {
 	Name   string  // of the selected department
 	Sheets []Sheet // by name
 	Totals Totals
-	Status // of the selected department
+	Status // of the selected department's month
 
 	Coverage attendance.Coverage // of its sheets together
 
 	School           string
 	Zone             attendance.Zone
-	Heads, Principal []attendance.User // who sign
+	Heads, Principal []attendance.User // the signers: the heads of the department, and the principal
 }
 
 // Sheet is one person's timesheet.
 type Sheet struct {
 	attendance.User
-	Groups []string // names of those on whose sheets the days are
+	Groups []string // names of the groups to which the person belonged on the days shown
 	Days   []Day
 	Totals Totals
 	Status
@@ -42,16 +42,17 @@ type Sheet struct {
 	Coverage attendance.Coverage
 }
 
-// Status describes how far a sheet can be relied on. Only the sheet of a whole month has a revision.
+// Status describes whether a sheet equals a revision, the stored results of a closed month. Only the sheet of a whole
+// month can have a revision.
 type Status struct {
-	Revision    uint32 // the last one of a closed month; 0 for an open one
+	Revision    uint32 // number of the month's last revision; 0 if the month is open
 	Fingerprint string // of that revision; "" if the results have changed since
 	Edition     uint32 // of that revision; see attendance.Closing
 	IsPartial   bool   // the sheet lacks days that the caller may not see
 
-	stated attendance.Coverage // by that revision
+	stated attendance.Coverage // the coverage that the revision stores
 
-	// Only the sheet of a person has these.
+	// The following fields are set only in the sheet of a person, not in a Report.
 	IsComputed bool                    // the revision has no minutes, so it covers only the attendance codes
 	Signed     *attendance.WorkMinutes // of the person in that revision; nil for none
 }
@@ -84,7 +85,7 @@ var (
 	errNoDepartment = problem.NotFound("The group is a class. Its month is in the recap.")
 )
 
-// Read returns the selected sheets, or a problem unless the caller may see them.
+// Read returns the selected sheets. It returns an error if the caller may not see them.
 func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 	return ReadPart(ctx, s, sel, func(all []attendance.User) []attendance.User { return all })
 }
@@ -225,7 +226,9 @@ func staffAmong(tx *store.ReadTx, users []uint64) (staff []uint64, err error) {
 	return staff, nil
 }
 
-// lists reports whether a sheet belongs in the report. A person in no group needs a check-in, or must be the caller.
+// lists reports whether a sheet belongs in the report. It omits a sheet without any attendance code or check-in, such
+// as that of a former teacher. Two exceptions are the selected person, and the caller's own sheet if the caller may not
+// see everyone and has selected no department.
 func (r reader) lists(s Sheet) bool {
 	came := func(d Day) bool {
 		return slices.ContainsFunc(d.Sessions, func(s Session) bool {
@@ -281,7 +284,8 @@ func (r reader) day(
 	return day, err
 }
 
-// isInDoubt returns Day.InDoubt.
+// isInDoubt reports whether a day counts as absent only because a check-in is missing, although so few people checked
+// in that the gate may have failed. An older release may have stored such an absence in a revision.
 func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
 	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
@@ -300,7 +304,8 @@ func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 	return !worked, err
 }
 
-// describeGroups sets the groups of a sheet, and its status among their closed months.
+// describeGroups sets the group names and the status of a sheet. A person may be in several groups, and each group
+// closes its month separately.
 func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	var all []Status
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
@@ -319,13 +324,13 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	if len(all) == 0 || s.IsPartial || !r.IsMonth() {
 		return nil
 	}
-	// A change outweighs an open month, and that a closed one.
+	// Show a changed month if there is one, or else an open month, or else the first closed month.
 	i := slices.IndexFunc(all, Status.HasChanged)
 	if i < 0 {
 		i = max(0, slices.Index(all, Status{}))
 	}
 	s.Status = all[i]
-	if len(all) > 1 { // One revision may have only a part of the month.
+	if len(all) > 1 { // Each group's revision may cover only a part of the person's month.
 		s.Signed = nil
 	}
 	s.IsComputed = slices.ContainsFunc(all, func(one Status) bool { return one.IsComputed }) && s.Revision != 0
@@ -334,7 +339,7 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 
 // statusAmong compares the results of a sheet with the last revision of a group's month.
 func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status {
-	if signed.First.Revision != 1 { // The month is open, or the retention is deleting its revisions.
+	if signed.First.Revision != 1 { // The month is open, or its expired revisions are being deleted.
 		return Status{}
 	}
 	last := signed.Last
@@ -378,7 +383,8 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 	return nil
 }
 
-// Departments returns those with staff that the caller may see on some days, in the order of a school.
+// Departments returns the departments that have staff on some of the days, and that the caller may see. They are sorted
+// like [grade.Sort].
 func Departments(s *access.Scope, days attendance.DayRange) (all []attendance.Group, err error) {
 	s = s.ToOverseeStaff()
 	groups, errGroups := s.GroupsDuring(days)

@@ -27,12 +27,13 @@ type Selection struct {
 	View            View
 }
 
-// Params returns the parameters that ReadSelection reads, and some more.
+// Params returns the names of the query parameters that ReadSelection reads, appended to more.
 func Params(more ...string) []string {
 	return append(more, "user_id", "group_id", "month", "from", "to", "view")
 }
 
-// ReadSelection reads the parameters. The days are the present month by default, and one person has the view of days.
+// ReadSelection parses the query parameters, and records any errors in q. The default period is the current month. The
+// default view is DaysView for one person, and otherwise TotalsView.
 func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{
 		UserID: q.ID("user_id"), GroupID: q.ID("group_id"), Days: readDays(q, today), View: View(q.Text("view")),
@@ -73,7 +74,7 @@ func readDays(q *input.Query, today attendance.Day) attendance.DayRange {
 // IsMonth reports whether the days are one whole month.
 func (sel Selection) IsMonth() bool { return sel.Days == sel.Days.Since.Month() }
 
-// MonthName returns the month as the API has it, or "" for other days.
+// MonthName returns the month in the API's format, such as "2027-01", or "" if the days are not one whole month.
 func (sel Selection) MonthName() string {
 	if !sel.IsMonth() {
 		return ""

@@ -69,13 +69,14 @@ func (l layout) number(n float64) sheet.Cell { return sheet.Decimal(l.Language, 
 
 func duration(m attendance.Minute) sheet.Cell { return sheet.Duration(int(m)) }
 
-// clock returns a time of day as people of the language write it.
+// clock formats a time of day according to the language.
 func (l layout) clock(m attendance.Minute) string {
 	hour, minute, _ := strings.Cut(m.OnClock().String(), ":")
 	return l.Text("sheet.staff.clock", hour, minute)
 }
 
-// time returns a time on a date. Its text names the difference if it is on an adjacent one.
+// time returns the cell for a time in the row of date. If the time is on another date, the text adds the difference in
+// days, as in "06:00 +1" at the end of a night shift.
 func (l layout) time(date attendance.Day, at attendance.Millis) sheet.Cell {
 	if at == 0 {
 		return sheet.Cell{}
@@ -288,8 +289,9 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	return t
 }
 
-// Reservations returns the notes that qualify the totals of some sheets. They name the days that are not taken, and
-// minutes that are not those of a revision: because that has none, or has others. They explain remote check-ins.
+// Reservations returns the notes that qualify the totals of some sheets. The notes name the days on which attendance
+// was not taken, and explain remote check-ins. For a closed month, they say if the revision stores no minutes, or
+// stores minutes that differ from the sheet's.
 func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 	var unknown recap.NotTaken
 	for _, s := range sheets {
@@ -316,7 +318,7 @@ func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 	return notes
 }
 
-// date returns a short date such as Mon 23. Unless the sheet has one month, that is Mon 23/11.
+// date returns a short date, such as "Mon 23". If the period is not one whole month, it returns "Mon 23/11".
 func (l layout) date(d attendance.Day) string {
 	text := fmt.Sprintf("%.3s %d", l.Text(fmt.Sprint("weekday.", d.Weekday())), d.Time().Day())
 	if l.isMonth {
@@ -337,7 +339,8 @@ func (l layout) daysOf(t Totals) string {
 	return strings.Join(parts, " · ")
 }
 
-// signaturesOf returns the places to sign on the sheet of a person. The principal signs the own one once.
+// signaturesOf returns the places to sign on a person's sheet: for the principal, and for the person. The sheet of the
+// only principal has just one place.
 func (r Report) signaturesOf(s Sheet, l layout) []sheet.Signature {
 	if s.IsPartial {
 		return nil
