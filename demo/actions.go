@@ -11,8 +11,9 @@ import (
 
 const nodesPath = "/demo/nodes/"
 
-// nodeActions handles POST /demo/nodes/{names}/{action}, with names that are separated by commas. The request passes
-// through no node, so the action is done before the response, which is the report. It does not check permissions.
+// nodeActions handles POST /demo/nodes/{names}/{action}, where names is a comma-separated list. The request does not
+// pass through a node, so the action cannot interrupt the response. The handler therefore acts first, and then responds
+// with the current Report. It does not check permissions.
 type nodeActions struct {
 	control *control
 	report  func() Report

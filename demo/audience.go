@@ -38,17 +38,17 @@ var errFull = errors.New("the demo is full")
 // The demo signs each pupil in, and keeps the session to itself. A phone has only a random cookie, which means nothing
 // to a node. Its methods may be called concurrently.
 type audience struct {
-	host   string   // with the port, as phones reach the listener
-	code   string   // new at each start
-	pupils []uint64 // whom the morning and the pages leave to the audience
-	front  api.Client
+	host   string     // host and port at which phones reach the listener
+	code   string     // the secret in the link; new at each start of the demo
+	pupils []uint64   // ids of the pupils for phones; the rest of the demo never checks them in
+	front  api.Client // client of the load balancer, without a session
 	log    *slog.Logger
 
-	opening sync.Mutex // held while the first phone reads the pupils
+	opening sync.Mutex // held while open reads the pupils; guards isOpen
 	isOpen  bool
 
 	mu     sync.Mutex
-	free   []api.User       // in the order in which phones get them
+	free   []api.User       // pupils without a phone, in the order in which phones get them
 	seats  map[string]*seat // by the cookie of the phone
 	counts audienceCounts
 }
@@ -68,17 +68,17 @@ func newAudience(host, front string, school *sample.School, log *slog.Logger) *a
 	}
 }
 
-// audiencePupils returns maxPhones pupils, taken from the classes in turn. It omits the early classes, whose pupils
-// have already arrived.
+// audiencePupils returns the ids of maxPhones pupils, taken from the classes in turn. It omits the sample classes that
+// begin early, whose pupils have already arrived.
 //
-// They are set aside before any phone joins. Otherwise a morning would have checked everybody in within three minutes,
-// and the first press on a phone would be a duplicate.
+// The pupils are set aside before any phone joins. Otherwise the simulated [Morning] would check them in during its
+// first round, and the first press on a phone would be a duplicate.
 func audiencePupils(school *sample.School) (ids []uint64) {
 	classes := slices.DeleteFunc(slices.Clone(school.Groups), func(g sample.Group) bool { return g.Early })
 	for i := range maxPhones {
 		round, class := i/len(classes), i%len(classes)
 		members := classes[class].Members[1:] // The sign-in page offers the first pupil of a class.
-		// Each class starts at another position, because the same position has the same family name.
+		// Each class starts at another position, because sample pupils at the same position share a family name.
 		ids = append(ids, members[(round+4*class)%len(members)])
 	}
 	return ids
@@ -168,8 +168,8 @@ func (a *audience) open(ctx context.Context) error {
 	return err
 }
 
-// readFreePupils returns the active pupils with the given ids, starting with those who have not checked in for the
-// longest time. After a rehearsal and a restart, the first phones therefore get other pupils. Pupils on leave come
+// readFreePupils returns the active pupils with the given ids, ordered by their last check-in, oldest first. After a
+// rehearsal and a restart, the first phones therefore get pupils that the rehearsal did not use. Pupils on leave come
 // last.
 func readFreePupils(ctx context.Context, admin api.Client, ids []uint64) ([]api.User, error) {
 	users, err := admin.Users(ctx)

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
-// audienceOffset is added to the port of the load balancer: beside 8080, the audience has 8200.
+// audienceOffset is added to the load balancer's port to get the audience's default port: 8080 gives 8200.
 const audienceOffset = 120
 
 // listenForAudience opens the audience's listener, and returns the host and port for the link. Without addr, it listens
@@ -57,7 +57,7 @@ func localHost() (string, error) {
 	return hosts[0], nil
 }
 
-// serveAudience serves the audience's listener, if the demo is to have one.
+// serveAudience starts the audience's listener if Config.Audience is set.
 func (s *supervisor) serveAudience(site *site) error {
 	if !s.cfg.Audience {
 		return nil

@@ -11,7 +11,7 @@ import (
 
 const audiencePath = "/demo/audience"
 
-// These commands start each demo with an audience.
+// These commands start a demo with an audience: on the local machine, and in containers.
 const (
 	audienceCommand        = `make demo DEMO=--audience`
 	composeAudienceCommand = `HADIR_DEMO_AUDIENCE=192.0.2.15:8200 docker compose up`
@@ -19,7 +19,8 @@ const (
 
 // AudienceReport is the response to GET /demo/audience.
 type AudienceReport struct {
-	// Link is the URL at which phones join. It is "" if the demo has no audience; Command then starts a demo with one.
+	// Link is the URL at which phones join. If the demo has no audience, Link is "", and Command is the shell command
+	// that starts a demo with an audience.
 	Link    string `json:"link"`
 	Command string `json:"command,omitempty"`
 
@@ -75,8 +76,8 @@ func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	writeJSON(w, report)
 }
 
-// count adds the new events to the counts. Unlike the responses to the phones, the events include the decisions about
-// queued check-ins, and contain no retries.
+// count reads the cluster's new events, and adds the decisions about the audience's pupils to the counts. Counting the
+// responses to the phones would be wrong: it would miss queued check-ins that are decided later, and count retries.
 func (a *audience) count(ctx context.Context, admin api.Client) error {
 	a.mu.Lock()
 	after, phones := a.counts.seq, len(a.seats)

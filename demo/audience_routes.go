@@ -19,7 +19,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// atNode matches the optional prefix that selects a node.
+// atNode matches the optional path prefix that selects a node, such as /n/n2.
 const atNode = `(/n/[a-z0-9-]+)?`
 
 // phoneRoutes matches the method and the path of the only requests that the audience's listener passes on. No pattern
@@ -36,8 +36,8 @@ var phoneRoutes = regexp.MustCompile(`^(` + strings.Join([]string{
 	`GET ` + unansweredPath + atNode + `/check-in`,
 }, "|") + `)$`)
 
-// The listener drops all other parameters and headers, because some of them carry credentials: for example, the
-// parameter ticket and the header Authorization.
+// The listener passes on only these query parameters and headers. It drops all others, because some carry credentials:
+// for example, the parameter ticket and the header Authorization.
 var (
 	phoneParams  = []string{"lang", "viewer", "min_index", "topics", "epoch", "after", "decide"}
 	phoneHeaders = []string{
@@ -51,7 +51,8 @@ const (
 	phoneCookieLife = 24 * time.Hour
 	langCookie      = "hadir_lang"
 
-	// cookieParam marks the request that follows the response with the cookie.
+	// cookieParam is added to the redirect that sets phoneCookie. A request with this parameter, but without the
+	// cookie, shows that the browser refuses cookies.
 	cookieParam = "cookie"
 
 	checkInPath  = "/check-in"
@@ -103,8 +104,8 @@ func phoneOf(r *http.Request) string {
 	return cookie.Value
 }
 
-// admit handles the link in the QR code. A phone gets its pupil only after it has returned a cookie, so the preview of
-// a link in a scanner or a chat uses none.
+// admit handles the link in the QR code. It first sets a cookie and redirects, and assigns a pupil only when the cookie
+// comes back. A QR scanner or a chat app that only previews the link therefore uses up no pupil.
 func (a audienceRoutes) admit(w http.ResponseWriter, r *http.Request) {
 	phone, query := phoneOf(r), r.URL.Query()
 	if phone == "" && query.Has(cookieParam) {
@@ -134,8 +135,9 @@ func (a audienceRoutes) admit(w http.ResponseWriter, r *http.Request) {
 	redirectToCheckIn(w, r)
 }
 
-// home handles the first page, which the check-in page opens when its session has ended. The sign-in page is closed
-// here, so such a phone is asked to scan the code again.
+// home handles the path /, which the check-in page opens when its session has ended. This listener has no sign-in page,
+// so home asks such a phone to scan the QR code again. It redirects any other phone that has joined to the check-in
+// page.
 func (a audienceRoutes) home(w http.ResponseWriter, r *http.Request) {
 	s, ok := a.admitted(w, r)
 	if !ok {
@@ -227,8 +229,9 @@ func dropSessions(resp *http.Response) {
 	})
 }
 
-// leaveRemovedNode redirects a request to any node, if it names a node that the load balancer does not know. A phone
-// that has chosen n4 can therefore still check in after n4 was removed.
+// leaveRemovedNode replaces the load balancer's 404 for an unknown node with a redirect to the same path without the
+// node. For example, /n/n4/check-in leads to /check-in after n4 was removed, so the phone can still check in. A 404
+// from a node has nodeHeader, and stays unchanged.
 func leaveRemovedNode(resp *http.Response) {
 	_, path, namesNode := front.SplitNode(resp.Request.URL)
 	if !namesNode || resp.StatusCode != http.StatusNotFound || resp.Header.Get(nodeHeader) != "" {
@@ -239,7 +242,8 @@ func leaveRemovedNode(resp *http.Response) {
 	resp.Header.Set("Location", anyNode.String())
 }
 
-// refuse responds with a page or a problem. code is that of the problem, and selects the text of the page.
+// refuse responds with an HTML page if the request accepts one, and otherwise with a JSON error. code is the error
+// code, and also selects the text of the page.
 func (a audienceRoutes) refuse(w http.ResponseWriter, r *http.Request, status int, code string) {
 	if wantsPage(r) {
 		a.notify(w, r, status, code)
@@ -250,8 +254,8 @@ func (a audienceRoutes) refuse(w http.ResponseWriter, r *http.Request, status in
 	writeProblem(w, status, code, "Only the check-in page is open here, to phones that have scanned the QR code.")
 }
 
-// askToWait responds to a request that the load balancer or the nodes have not served. A page reloads itself, unless it
-// is the response to a form.
+// askToWait responds to a request that the load balancer or the nodes have not served. A GET request for HTML receives
+// a page that reloads itself. Any other request, including a submitted form, receives a JSON error.
 func (a audienceRoutes) askToWait(w http.ResponseWriter, r *http.Request) {
 	if !wantsPage(r) || r.Method != http.MethodGet {
 		writeProblem(w, http.StatusBadGateway, "no_node", "No node responded. A check-in may have been recorded.")

@@ -13,18 +13,19 @@ import (
 )
 
 const (
-	// trustFor is how long an administrator is admitted before a node is asked again.
+	// trustFor is how long an administrator's credentials are accepted before a node is asked about them again.
 	trustFor = 5 * time.Second
 	// maxAdmins bounds the credentials that are remembered.
 	maxAdmins = 64
-	// roleTimeout bounds the question about unknown credentials, and recheckTimeout that about remembered ones.
+	// roleTimeout limits the request to a node about unknown credentials. recheckTimeout limits the request about the
+	// credentials of a remembered administrator.
 	roleTimeout    = 10 * time.Second
 	recheckTimeout = 500 * time.Millisecond
 
 	adminRole = "admin"
 )
 
-// credentialsHash is the hash of what identifies the sender of a request.
+// credentialsHash is the hash of a request's Authorization header and session cookie.
 type credentialsHash [sha256.Size]byte
 
 // sessionCookie is the cookie with which a node signs a browser in.
@@ -64,8 +65,8 @@ func (a *admins) only(next http.Handler) http.Handler {
 	}))
 }
 
-// role returns the role of the account that sent the request, "" without a session. An administrator stays one
-// until a node denies it.
+// role returns the role of the account that sent the request, or "" if it has no session. If no node responds, a
+// remembered administrator keeps that role.
 func (a *admins) role(r *http.Request) (string, error) {
 	who := hashCredentials(r)
 	a.mu.Lock()
@@ -98,7 +99,8 @@ func (a *admins) remembers(r *http.Request) bool {
 	return known
 }
 
-// note remembers an administrator, and forgets any other role. The one that was asked about longest ago makes room.
+// note remembers the credentials of an administrator, and forgets credentials with any other role. Above maxAdmins, it
+// drops the credentials that were checked longest ago.
 func (a *admins) note(who credentialsHash, role string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -11,9 +11,9 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// awaitNodes waits until each serving node can decide and has the sample people. A node is ready when it
-// can check sessions, and the session secret is the last thing that a new cluster receives. It
-// returns an error when ctx ends or a node fails to start.
+// awaitNodes waits until each serving node is ready. A ready node can verify sessions, so it has the session secret. A
+// new cluster stores that secret last, so the node also has the sample people. awaitNodes returns an error when ctx
+// ends, readyTimeout passes, or a node fails to start.
 func (s *supervisor) awaitNodes(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()

@@ -14,10 +14,14 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// This file proves that no check-in is lost. A comparison takes every decision that the morning has received, and looks
+// for its event on each running node. For example, if the check-in with the key K was accepted, each node must have
+// exactly one event with that key, of the type attendance.accepted.
+
 const (
 	// compareAfter is the time between a recovery and the comparison, and between two attempts.
 	compareAfter = time.Second
-	// compareTries bounds the attempts to include a node that runs, and may still be starting.
+	// compareTries limits how often a comparison is repeated to include a running node, which may still be starting.
 	compareTries = 60
 	compareTime  = time.Minute
 	nodeTimeout  = 2 * time.Second
@@ -25,7 +29,7 @@ const (
 
 var errNoAnswer = errors.New("no node answers")
 
-// nextComparison outdates the current comparison, and returns the context of a new one. The caller holds the lock.
+// nextComparison cancels the current comparison, and returns the context of a new one. The caller holds the lock.
 func (m *Morning) nextComparison() context.Context {
 	m.outdate()
 	ctx, cancel := context.WithCancel(m.life)
@@ -33,8 +37,8 @@ func (m *Morning) nextComparison() context.Context {
 	return ctx
 }
 
-// compareSoon compares the nodes a moment after recording goes on. It repeats that while a running node is left out.
-// The caller holds the lock.
+// compareSoon starts a comparison in the background. It waits until the cluster decides check-ins again, and then for
+// compareAfter. It repeats the comparison until all running nodes are included. The caller holds the lock.
 func (m *Morning) compareSoon() {
 	ctx, sent := m.nextComparison(), m.sent
 	if ctx.Err() != nil {
@@ -143,7 +147,7 @@ func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, e
 	return complete, nil
 }
 
-// eventTypes has the types of a node's events by idempotency key.
+// eventTypes maps an idempotency key to the types of a node's events with that key.
 type eventTypes map[string][]string
 
 // countDifferences counts the check-ins whose decision is missing on a node, and those with several events on a node.

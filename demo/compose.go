@@ -38,7 +38,8 @@ const (
 	nginxFolder    = "nginx"
 )
 
-// mysqlWait is how long the banner waits for MySQL, whose first start would push it out of the terminal.
+// mysqlWait is how long the banner waits for MySQL. The log of MySQL's first start would otherwise scroll the banner
+// out of the terminal.
 const mysqlWait = 30 * time.Second
 
 var composeNodes = []string{"node-1", "node-2", "node-3"}
@@ -48,10 +49,11 @@ type ComposeConfig struct {
 	Dir     string    // receives the files that the nodes and nginx read
 	URL     string    // at which a browser reaches nginx
 	History int       // days of check-ins in a new school
-	Token   string    // of the control and of the buttons service
-	Out     io.Writer // for several goroutines at once, like a file
+	Token   string    // bearer token of the control and of the buttons service
+	Out     io.Writer // must be safe for concurrent use
 	Log     *slog.Logger
-	// Audience is the host and port at which the engine publishes the audience's listener. Optional: there is none.
+	// Audience is the host and port at which the container engine publishes the audience's listener. If it is empty,
+	// the demo has no audience.
 	Audience string
 }
 
@@ -128,8 +130,9 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	return school, fsync.WriteFile(path, fmt.Appendln(nil, key))
 }
 
-// writeNginxFiles replaces the configuration of nginx. It comes from the binary, because the user nginx may be unable
-// to read the clone: for example, under umask 077 or SELinux.
+// writeNginxFiles replaces the configuration of nginx with the copy that is embedded in the binary. Mounting it from
+// the Git checkout could fail, because the user nginx may be unable to read it: for example, under umask 077 or
+// SELinux.
 func writeNginxFiles(dir string) error {
 	dir = filepath.Join(dir, nginxFolder)
 	if err := os.RemoveAll(dir); err != nil {
@@ -219,8 +222,9 @@ func (d *composeDemo) watchers(dial dialFunc) []watcher {
 	return all
 }
 
-// composeBanner has the URL, the other links, the accounts and a first API call. The command that deletes data names
-// its project, because after make secrets a plain docker compose addresses the installation.
+// composeBanner is a format string. Its arguments are the URL, the other links, the accounts and a first API call. The
+// command that deletes data names the Compose project: after "make secrets", a plain "docker compose" would address the
+// real installation instead of the demo.
 const composeBanner = `
 ================================================================================
   The hadir demo is ready. Open %s

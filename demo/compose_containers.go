@@ -16,7 +16,8 @@ import (
 
 var errNoButtons = errors.New("the demo cannot act on its containers: run docker compose up -d buttons")
 
-// containers implements processes for the nodes of the Compose demo. A node counts as dead until it first responds.
+// containers implements the interface processes for the nodes of the Compose demo. It learns their states from
+// watchers, and sends actions to the buttons service. A node counts as dead until it first responds.
 type containers struct {
 	buttons    admin.Demo  // the client of the buttons service
 	hasButtons atomic.Bool // whether that service runs

@@ -35,7 +35,7 @@ const (
 	Stop   = "stop" // shuts a node down, or ends the morning
 )
 
-// School stands for the morning in requests to the control, in the place of a node.
+// School is used instead of a node's name in a request that starts or stops the morning: POST /school/start.
 const School = "school"
 
 // ErrBadRequest means that a control does not know a request.
@@ -61,7 +61,8 @@ type sender interface {
 	Stop()
 }
 
-// control receives the nodes' requests in the parent process.
+// control is the HTTP handler through which a node asks the demo's parent process to kill, stop, freeze, thaw or start
+// a node, for example when an administrator presses a button on a page.
 type control struct {
 	set     processes
 	morning sender
@@ -74,7 +75,7 @@ type control struct {
 
 	life context.Context
 	end  context.CancelFunc
-	mu   sync.Mutex // no action begins after life has ended
+	mu   sync.Mutex // ensures that no action begins after life has ended
 	wg   sync.WaitGroup
 }
 

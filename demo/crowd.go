@@ -9,13 +9,14 @@ import (
 )
 
 const (
-	// roundLength is the time in which each person has one turn. It exceeds restTime, so that a turn causes no
-	// duplicate, and about a fifth of the people are always free for the check-ins of a page.
+	// roundLength is the time in which each person has one turn to check in. It exceeds restTime, so a turn never
+	// causes a duplicate. It also leaves about a fifth of the people free at any time, for the check-ins that a page
+	// sends.
 	roundLength = 7 * time.Minute
 
-	absentEvery = 50 // one person of so many stays at home
-	twiceEvery  = 33 // one of so many presses a second time, which is a duplicate
-	leavesEvery = 4  // one of so many leaves and returns, once school has begun
+	absentEvery = 50 // one person in 50 stays at home
+	twiceEvery  = 33 // one person in 33 presses a second time, which is a duplicate
+	leavesEvery = 4  // one person in 4 leaves and returns, once school has begun
 )
 
 // crowd simulates the people of a school. They check in one after another at a steady pace, in rounds. A demonstration
@@ -46,7 +47,7 @@ func newCrowd(people []uint64, l *ledger) *crowd {
 	return &crowd{ledger: l, people: people, leaveFrom: time.Now().Add(sample.MaxTimeToStart)}
 }
 
-// passageAt returns the check-in of a turn that is taken at a time.
+// passageAt returns the person and the direction of a turn, if the turn is taken at the given time.
 func (c *crowd) passageAt(turn int, at time.Time) passage {
 	i := turn % len(c.people)
 	in, out := passage{c.people[i], "in"}, passage{c.people[i], "out"}

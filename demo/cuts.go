@@ -18,11 +18,13 @@ import (
 
 const cutsPath = "/demo/cuts"
 
-// cutOffFaults isolate a node. They include Redis, through which the other nodes would take over its queued check-ins.
+// cutOffFaults are the faults that isolate a node. They also block Redis, through which the other nodes would otherwise
+// take over the node's queued check-ins.
 var cutOffFaults = faults.State{Mute: true, Firewall: true, NoRedis: true}
 
-// cuts cuts nodes off from the other nodes, and reconnects them. It writes the files from which the nodes read their
-// faults, so it needs no access to a process or a container, and a cut outlasts a restart of its node.
+// cuts simulates network partitions: it cuts a node off from the other nodes, and reconnects it. Each node reads the
+// faults that it must inject from a file, and cuts writes that file. It therefore needs no access to a process or a
+// container, and a cut outlasts a restart of its node.
 type cuts struct {
 	nodes   func() []InfoNode
 	client  *http.Client

@@ -56,7 +56,7 @@ func describeAccounts(school *sample.School) string {
 	return b.String()
 }
 
-// firstCall has the demo's URL, a token and a user id.
+// firstCall is a format string. Its arguments are the demo's URL, a token and a user id.
 const firstCall = `  check a pupil in; a second run is a duplicate, from another node:
   curl %s/api/v1/checkins --oauth2-bearer %s -H 'Content-Type: application/json' -d '{"user_id":%d,"type":"in"}'
 `

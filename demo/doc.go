@@ -10,8 +10,8 @@
 //   - roster adds and removes nodes while the demo runs. The layout records each change before it begins, so a restart
 //     of the demo finishes it.
 //   - control serves the nodes' requests to kill, freeze, thaw or start a node. It listens on loopback, and requires
-//     a token that only the nodes know. A request may arrive through the node that it kills, so control responds
-//     first and acts shortly afterwards.
+//     a token, which only the nodes and the --info file get. A request may arrive through the node that it kills, so
+//     control responds first and acts shortly afterwards.
 //   - routes serves the demo's own routes, and passes other requests to the load balancer. The demo's routes work
 //     even when all nodes are down, because admins caches who is an administrator. Browsers then receive outagePage.
 //   - cuts cuts nodes off from the other nodes, with the faults of package faults.

@@ -7,12 +7,12 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
-// Fault is a time in which a node did not run, or was cut off.
+// Fault is a period in which a node did not run, or was cut off from the other nodes.
 type Fault struct {
 	Node string    `json:"node"`
 	Kind FaultKind `json:"kind"`
-	// At is when the demo sent the signal. For an end without its signal, it is when the demo noticed the end.
-	// For a frozen container, it is when the demo sent the first probe that got no response.
+	// At is when the demo sent the signal. If the process ended without a signal from the demo, it is when the demo
+	// noticed the end. For a frozen container, it is when the demo sent the first probe that got no response.
 	At time.Time `json:"at"`
 	// Until is when the node was started again, thawed or reconnected, or when a frozen node ended. It is null while
 	// the fault lasts.
@@ -30,10 +30,12 @@ const (
 	Cut    FaultKind = "cut"   // independent of the other kinds: a node that is cut off can also be killed
 )
 
-// maxFaults bounds a faultLog. It exceeds the number of nodes, so a full log has a fault that is over.
+// maxFaults limits the length of a faultLog. It exceeds the number of nodes, so a full log always contains a finished
+// fault that can be dropped.
 const maxFaults = 20
 
-// faultLog has the latest faults, oldest first. A node has at most one that lasts, and that one is never dropped.
+// faultLog contains the latest faults, oldest first. A fault is lasting until its Until is set. A node has at most one
+// lasting fault, which is never dropped.
 type faultLog []Fault
 
 var faultKinds = map[proc.Change]FaultKind{

@@ -12,7 +12,7 @@ import (
 
 const (
 	gatewayPath = "/demo/gateway"
-	maxMessages = 500      // that the gateway keeps
+	maxMessages = 500      // number of messages that the gateway keeps
 	maxRequest  = 64 << 10 // bytes
 )
 

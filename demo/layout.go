@@ -18,29 +18,31 @@ import (
 	"github.com/hadir-school/hadir/internal/errno"
 )
 
-// layout has the ports and directories of the nodes. It is stored in the demo's directory. Its methods may be called
-// concurrently.
+// layout contains the ports and directories of the nodes. It is stored in the demo's directory, because Raft remembers
+// the addresses of its members, so a restarted demo must use the same ports. Its methods may be called concurrently.
 type layout struct {
 	dir   string
 	front int // port of the load balancer
 
-	// Founders is the number of nodes with which the demo was created.
+	// Founders is the number of nodes with which the demo was created. Those nodes, the founders, bootstrap the
+	// cluster.
 	Founders int `json:"founders"`
 
 	mu    sync.Mutex
 	Nodes []nodeLayout `json:"nodes"`
-	// Last is the highest number that a node has had. A number is never reused, because the history names the nodes.
+	// Last is the highest number that a node has had, such as 4 for n4. A number is never reused, because the cluster's
+	// history refers to nodes by name.
 	Last int `json:"last_node"`
 }
 
-// nodeLayout contains the ports of one node, and its unfinished changes.
+// nodeLayout contains the ports of one node, and records whether it is still joining or leaving the cluster.
 type nodeLayout struct {
 	ID string `json:"id"`
-	// HTTP is 0 for a founder, whose port is derived from the load balancer's port.
+	// HTTP is 0 for a founder, whose port is the load balancer's port plus the node's number: 8082 for n2 behind 8080.
 	HTTP    int  `json:"http_port,omitempty"`
 	Peer    int  `json:"peer_port"`
 	Gossip  int  `json:"gossip_port"`
-	Joining bool `json:"joining,omitempty"` // the load balancer has never included the node
+	Joining bool `json:"joining,omitempty"` // the node was added, and has never been serving
 	Leaving bool `json:"leaving,omitempty"`
 }
 
@@ -110,7 +112,7 @@ func (l *layout) info() (nodes []InfoNode) {
 	return nodes
 }
 
-// ports returns the ports of the nodes, without those for tunnels.
+// ports returns the HTTP, peer and gossip ports of the nodes. It omits the ports that outside returns.
 func (l *layout) ports(nodes []nodeLayout) (ports []int) {
 	for _, n := range nodes {
 		ports = append(ports, l.httpPort(n), n.Peer, n.Gossip)
@@ -118,11 +120,12 @@ func (l *layout) ports(nodes []nodeLayout) (ports []int) {
 	return ports
 }
 
-// lastPort returns the highest port of the nodes, without those for tunnels.
+// lastPort returns the highest HTTP, peer or gossip port of the current nodes.
 func (l *layout) lastPort() int { return slices.Max(l.ports(l.list())) }
 
-// add stores a new node, which is joining. Its ports are free, and differ from those of the nodes that are down.
-// Its name differs from those of the cluster's members, which may include a node that was added by hand.
+// add stores a new node, which is joining. Its ports are free, and also differ from the ports of nodes that are down.
+// members contains the names of the cluster's members, which may include a node that was added by hand. The new name
+// differs from all of them.
 func (l *layout) add(members ...string) (n nodeLayout, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -163,7 +166,8 @@ func (l *layout) remove(id string) error {
 	return l.save(slices.DeleteFunc(slices.Clone(l.Nodes), func(n nodeLayout) bool { return n.ID == id }))
 }
 
-// save writes the layout with other nodes. After an error, it keeps the old nodes. The caller holds the lock.
+// save replaces l.Nodes and writes the layout to its file. After an error, it keeps the old nodes. The caller holds the
+// lock.
 func (l *layout) save(nodes []nodeLayout) error {
 	old := l.Nodes
 	l.Nodes = nodes
@@ -179,8 +183,8 @@ func openLog(path string) (*os.File, error) {
 	return os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 }
 
-// loadLayout reads the layout of a directory, or creates one for a new directory. It returns an
-// error if a port is taken. For a demo that has grown or shrunk, nodes may be its first or its current size.
+// loadLayout reads the layout of a directory, or creates one for a new directory. It returns an error if a port is
+// taken. For an existing directory, nodes must be the number of founders or the current number of nodes.
 func loadLayout(dir string, nodes, port int) (*layout, error) {
 	l := &layout{dir: dir, front: port}
 	b, err := os.ReadFile(filepath.Join(dir, layoutFile))
@@ -215,8 +219,9 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 	return l, l.checkPorts()
 }
 
-// outside returns the address of a node's listener for a tunnel. With the usual port of the load balancer, the first
-// node has the default of hadir serve. The port is bound only after the page From home has opened the way in.
+// outside returns the address at which a node listens for a tunnel from the internet (--outside-addr). If the load
+// balancer has its default port, n1 gets the default of hadir serve. The node binds the port only after an
+// administrator has enabled remote access on the page "From home".
 func (l *layout) outside(n nodeLayout) string {
 	return loopback(min(l.front+400+n.number()-1, math.MaxUint16))
 }

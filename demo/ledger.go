@@ -8,11 +8,11 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
-// restTime is the time after which a check-in can be repeated: the default duplicate window, and half a minute for
-// the delivery.
+// restTime is the time after which a person can check in again without causing a duplicate. It is the default duplicate
+// window, plus half a minute for the delivery.
 const restTime = 5*time.Minute + 30*time.Second
 
-// passage identifies the check-ins that can be duplicates of each other.
+// passage is a person and a direction. Two check-ins can be duplicates of each other only if their passages are equal.
 type passage struct {
 	user uint64
 	kind string // in or out
@@ -25,8 +25,10 @@ type pupil struct {
 	Type string `json:"type"` // of the check-in to send
 }
 
-// ledger shares the sample people between the morning and the pages, so that neither causes a duplicate for the other.
-// Unlike a node, it also knows the check-ins that are still queued. Its methods may be called concurrently.
+// ledger records who has recently checked in, so that the simulated morning and the demonstrations on the pages never
+// cause a duplicate for each other. For example, a page reserves 30 pupils at 09:00, and the morning skips them for
+// restTime. Unlike a node, the ledger also knows the check-ins that are still queued. Its methods may be called
+// concurrently.
 type ledger struct {
 	mu       sync.Mutex
 	used     map[passage]time.Time
@@ -79,8 +81,8 @@ func (l *ledger) use(p passage) bool {
 	return true
 }
 
-// reserve reserves n different users for a page, or returns nil if fewer are free. It returns departures only if too
-// few arrivals are free.
+// reserve reserves n different users for a page, or returns nil if fewer are free. It prefers users who can check in,
+// and adds users who can check out only if those are too few.
 func (l *ledger) reserve(n int, users []api.User) []pupil {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -19,7 +19,7 @@ import (
 
 const (
 	morningLength = time.Hour // limited, because the load keeps every check-in in memory
-	maxOpen       = 500       // check-ins without a decision
+	maxOpen       = 500       // maximum number of check-ins that wait for a decision
 	// settleTime is how long check-ins may wait for a decision after the end.
 	settleTime = 30 * time.Second
 	tryTimeout = 10 * time.Second
@@ -30,20 +30,22 @@ type MorningConfig struct {
 	Front string            // URL that receives the check-ins
 	Nodes func() []InfoNode // returns the current nodes; only ID, State and URL are used
 	Log   *slog.Logger
-	Done  func(Report) // gets the result
+	Done  func(Report) // is called with the final report of each morning
 	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
 	Accounts []admin.Account
 	// SetAside lists the pupils of the audience. The demo never checks them in either. Optional.
 	SetAside []uint64
-	// Compose returns that field of a Report. Optional.
+	// Compose returns the value for Report.Compose. Optional.
 	Compose func() *ComposeReport
 }
 
 // ErrRunning means that a morning is already running.
 var ErrRunning = errors.New("a morning is already running")
 
-// Morning sends check-ins for the sample people and compares the nodes at the end. Its methods may
-// be called concurrently.
+// Morning simulates a school morning. It sends check-ins for the sample people through the load balancer, while the
+// presenter kills, freezes or cuts off nodes. It measures how long each fault delays the decisions, and verifies that
+// every node has every decided check-in; see compare.go. It can be started again after it has ended. Its methods may be
+// called concurrently.
 type Morning struct {
 	cfg    MorningConfig
 	http   *http.Client
@@ -67,7 +69,7 @@ type Morning struct {
 type checkIns struct {
 	load    *load.Load
 	admin   api.Client
-	after   uint64    // the last event before them
+	after   uint64    // sequence number of the last event before the morning
 	settled time.Time // when the last retry ended; zero until then. The lock of the morning guards it.
 }
 
@@ -189,8 +191,8 @@ func (m *Morning) faultChanged(node string, hasBegun bool, at time.Time) {
 	m.compareSoon()
 }
 
-// measure begins or continues an outage. The next person taps at once, so that the gap contains no pause of the crowd.
-// The caller holds the lock.
+// measure begins or continues an outage. It makes the next person check in at once, so that the measured gap does not
+// include the normal pause between two check-ins. The caller holds the lock.
 func (m *Morning) measure(node string, at time.Time) {
 	if m.report.State != Running {
 		return

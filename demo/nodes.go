@@ -107,8 +107,8 @@ func (s *supervisor) handleEvent(e proc.Event) {
 	}
 }
 
-// handleStartOrExit prints the start or the end of a node, and starts a node again after a crash. started is set once
-// all nodes have been ready.
+// handleStartOrExit prints the start or the end of a node. It restarts a node that has exited by itself, unless the
+// node was removed from the cluster or was ended by a signal. started is set once all nodes have been ready.
 func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 	switch {
 	case !started && e.State == proc.Dead:

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// unansweredPath precedes the address of a page whose form got no response.
+	// A browser whose form got no response is redirected to unansweredPath, followed by the path of the form's page.
 	unansweredPath = "/demo/unanswered"
 	resumePath     = "/demo/resume"
 	assetsPath     = "/assets/"
@@ -34,7 +34,8 @@ type outagePage struct {
 	repairs func() []string
 }
 
-// fallback responds to a browser's request that no node has responded to, and reports whether r is one.
+// fallback handles a request that no node has responded to. It serves assets and requests for HTML, and reports whether
+// it has responded.
 func (p *outagePage) fallback(w http.ResponseWriter, r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
 	if name, isAsset := strings.CutPrefix(r.URL.Path, assetsPath); isAsset && reads {

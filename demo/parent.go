@@ -31,8 +31,8 @@ func FindParent(getenv func(string) string) *Parent {
 	return &Parent{url: u, token: token, http: &http.Client{Timeout: parentTimeout}}
 }
 
-// Act implements httpapi.Demo: it asks the parent process to act on a node. The action follows shortly after Act has
-// returned. Errors: admin.ErrUnknownNode, admin.ErrNotNow, or a connection error.
+// Act implements [admin.Demo]: it asks the parent process to act on a node. The parent process acts shortly after Act
+// has returned. Act returns admin.ErrUnknownNode, admin.ErrNotNow or ErrBadRequest if the request is refused.
 func (p *Parent) Act(ctx context.Context, node, action string) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, p.url+"/"+url.PathEscape(node)+"/"+url.PathEscape(action), http.NoBody)
 	if err != nil {

@@ -19,8 +19,9 @@ const (
 	loopbackName, loopbackIP = "localhost", "127.0.0.1"
 )
 
-// pupilPhone opens the check-in page as the sample pupil. A browser keeps cookies and storage per host name, so the
-// pupil gets a separate session under the name of the loopback interface that the administrator does not use.
+// pupilPhone opens the check-in page as the sample pupil, while the presenter stays signed in as an administrator in
+// the same browser. A browser keeps cookies and storage per host name. If the administrator uses localhost, the pupil
+// therefore gets 127.0.0.1, and otherwise localhost.
 type pupilPhone struct {
 	accounts []admin.Account // of the sign-in page
 	admins   *admins

@@ -25,8 +25,9 @@ const (
 	redisTimeout = 10 * time.Second // for its start
 )
 
-// redisConfig has the settings with which a copy of a queued check-in counts as safe. Its values are the port and the
-// password, which must not be on a command line.
+// redisConfig is the format string of redis.conf, with the port and the password as arguments. It makes Redis sync
+// every write and evict nothing, so that its copy of a queued check-in is durable. The password is in this file because
+// other users can read command lines.
 const redisConfig = `bind 127.0.0.1
 port %d
 requirepass %s
@@ -36,7 +37,7 @@ appendfsync always
 maxmemory-policy noeviction
 `
 
-// redisServer is the demo's own Redis. It is in a set of its own, so the controls of the nodes cannot reach it.
+// redisServer is the demo's own Redis process. It has its own proc.Set, so the controls for the nodes cannot kill it.
 type redisServer struct {
 	dir  string
 	addr string

@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// Report is the state of a morning. At any moment
-// Sent = Accepted + Duplicate + Review + Rejected + Waiting.
+// Report is the state of a [Morning]. At any moment, Sent = Accepted + Duplicate + Review + Rejected + Waiting.
 type Report struct {
 	Now time.Time `json:"now"` // by the demo's clock
 	// Faults has the latest faults of the nodes, oldest first, also those outside a morning. It is never null.
@@ -29,16 +28,17 @@ type Report struct {
 	Failed    int        `json:"failed"`  // requests that were repeated
 	// LongestGapMS is the longest time between two decisions.
 	LongestGapMS int64 `json:"longest_gap_ms"`
-	// Gap is that after the latest fault of this morning; null if there was none.
+	// Gap describes the pause in decisions after the latest fault of this morning. It is null if there was no fault.
 	Gap *Gap `json:"gap"`
-	// Lost counts decided check-ins that a node lacks or has with another decision, Doubled those that are decided
-	// twice. A fault makes both null. The nodes are compared a moment after recording goes on, after a node has come
-	// back, and at the end.
+	// Lost counts the decided check-ins that a node lacks, or has with another decision. Doubled counts the check-ins
+	// that a node has decided twice. A fault resets both to null until the next comparison. The nodes are compared
+	// shortly after decisions resume, after a node has come back, and at the end.
 	Lost    *int `json:"lost"`
 	Doubled *int `json:"doubled"`
-	// Compared is the number of check-ins that these two are about. Later ones wait for the next comparison.
+	// Compared is the number of check-ins in the latest comparison. Later check-ins wait for the next comparison.
 	Compared int `json:"compared"`
-	// Checked are the nodes that were compared, Unchecked those that did not respond.
+	// Checked lists the nodes that were compared. Unchecked lists the nodes that were down, frozen or cut off, or did
+	// not respond.
 	Checked   []string `json:"checked"`
 	Unchecked []string `json:"unchecked"`
 	Error     string   `json:"error,omitempty"`
@@ -51,16 +51,18 @@ type ComposeReport struct {
 	Repairs map[string]string `json:"repairs"`
 }
 
-// Gap is the time without a recorded check-in after a fault. Further faults continue it until one is recorded.
+// Gap is the time after a fault in which no check-in is decided. If another fault occurs before a check-in is decided,
+// the same Gap continues.
 type Gap struct {
 	Node string    `json:"node"` // of the first fault
 	At   time.Time `json:"at"`   // of the first fault
-	// MS lasts until a check-in was recorded. Without one it lasts until now, or until the morning gave up.
+	// MS is the time in milliseconds from At until a check-in was decided. If none was, it is the time until now, or
+	// until the morning stopped retrying.
 	MS int64 `json:"ms"`
 	// Recorded is set when a check-in that began after the faults is recorded. Then MS is final.
 	Recorded bool `json:"recorded"`
-	Over     bool `json:"over"` // and all that had to wait are recorded
-	// Held has the check-ins that had to wait: when each was sent, in ms after At.
+	Over     bool `json:"over"` // Recorded is set, and all check-ins in Held are decided
+	// Held has an element for each check-in that had to wait: the time at which it was sent, in milliseconds after At.
 	Held []int64 `json:"held"`
 }
 

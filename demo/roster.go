@@ -22,13 +22,17 @@ const changePause = 250 * time.Millisecond
 
 // roster adds and removes the nodes of a supervisor, one at a time. It implements resizer.
 //
-// The layout records a change before the change begins. A goroutine then repeats the remaining steps until they
-// succeed, so the change outlasts a failover, a fault of its node, and a restart of the demo.
+// A change is the addition or the removal of one node. The layout records a change before it begins. A goroutine then
+// repeats the remaining steps until they succeed, so the change outlasts a failover, a fault of its node, and a restart
+// of the demo.
+//
+// For example, add stores n4 as joining, and starts its process. finishJoining is then retried until n4 is ready and a
+// Raft voter. Only then does n4 get its share of the requests.
 type roster struct {
 	*supervisor
 	cuts *cuts
 
-	changing sync.Mutex // held while a change begins
+	changing sync.Mutex // held while a change begins; guards the following fields
 	isOpen   bool       // the demo has started, and is not stopping
 	pause    func()     // stops the goroutine of the current change, and waits for it
 }
@@ -126,7 +130,9 @@ func readMembers(ctx context.Context, caller api.Client) (names []string, err er
 	return names, nil
 }
 
-// beginRemoval marks a node as leaving, and removes it from the cluster. It undoes the mark if the cluster refuses.
+// beginRemoval marks a node as leaving, and asks the cluster to remove it. If the cluster has no leader or would lose
+// its quorum, beginRemoval undoes the mark and returns errNoQuorum. After any other error from the cluster, the mark
+// stays, and finishLeaving tries again.
 func (r *roster) beginRemoval(ctx context.Context, caller api.Client, id string) error {
 	before := r.layout.node(id)
 	leaving := before
@@ -186,7 +192,8 @@ func (r *roster) forget(id string) error {
 	return nil
 }
 
-// resume finishes the change of a node in the background, if it has one. The caller holds the lock.
+// resume starts a goroutine that finishes the change of a node, if the node is joining or leaving. It first stops the
+// previous goroutine. The caller holds r.changing.
 func (r *roster) resume(n nodeLayout, caller api.Client) {
 	if n.state() == Serving {
 		return
@@ -234,7 +241,8 @@ func (r *roster) repeat(ctx context.Context, caller api.Client, n nodeLayout, fi
 	}
 }
 
-// finishJoining includes a node in the load balancer once it can decide check-ins, and votes.
+// finishJoining includes a node in the load balancer once it is ready and a Raft voter. Until then, it returns an
+// error.
 func (r *roster) finishJoining(ctx context.Context, caller api.Client, n nodeLayout) error {
 	node := caller.At(r.layout.url(n))
 	if err := node.Ready(ctx); err != nil {
@@ -273,8 +281,9 @@ func (r *roster) finishLeaving(ctx context.Context, caller api.Client, n nodeLay
 	return nil
 }
 
-// drain returns nil when a node has retired. A removed node does that by itself, after it has delivered its queued
-// check-ins. Only that node has them, so drain makes it run and reconnects it.
+// drain makes one attempt to retire a node, and returns nil once the node has retired and its process has ended. A node
+// that is removed from the cluster delivers its queued check-ins, marks its data directory as retired, and exits. Only
+// that node has those check-ins, so drain starts, thaws and reconnects it as needed.
 func (r *roster) drain(ctx context.Context, caller api.Client, n nodeLayout) error {
 	isRetired := errors.Is(datadir.CheckRetired(r.layout.data(n.ID)), datadir.ErrRetired)
 	state := r.control.states()[n.ID]
@@ -316,7 +325,7 @@ func (r *roster) abandon(ctx context.Context, caller api.Client, n nodeLayout) e
 	return expel(ctx, caller, n.ID)
 }
 
-// checkGrowth returns why no node can be added to some nodes, or nil.
+// checkGrowth returns an error if no node can be added to a demo with the given nodes.
 func checkGrowth(nodes []InfoNode) error {
 	if len(nodes) >= maxServers {
 		return errTooMany
@@ -327,7 +336,8 @@ func checkGrowth(nodes []InfoNode) error {
 	return nil
 }
 
-// checkShrinkage returns why one of some nodes cannot be removed, or nil. A node that is joining can always be removed.
+// checkShrinkage returns an error if the node id cannot be removed from a demo with the given nodes. A node that is
+// joining can always be removed.
 func checkShrinkage(nodes []InfoNode, id string) error {
 	i := slices.IndexFunc(nodes, func(n InfoNode) bool { return n.ID == id })
 	if i < 0 {

@@ -31,7 +31,8 @@ var (
 // resizer adds and removes the nodes of a demo. After a *refusal or admin.ErrUnknownNode, nothing has
 // changed. token is the session of an administrator.
 type resizer interface {
-	// checkAdd and checkRemove return the refusal that follows from the list of nodes alone.
+	// checkAdd and checkRemove return an error if the current list of nodes rules out the change. They do not contact
+	// the cluster, so add and remove may still refuse.
 	checkAdd() error
 	checkRemove(id string) error
 	// add starts a new node, which is then joining.

@@ -23,21 +23,21 @@ import (
 // Config is what Run needs. Fields without "optional" are required.
 type Config struct {
 	Nodes   int
-	Port    int       // of the load balancer; node i listens on Port + i
-	Dir     string    // optional: a temporary directory that is removed at the end
-	Info    string    // optional: file for scripts
+	Port    int       // of the load balancer; node i of the initial nodes listens on Port + i
+	Dir     string    // optional: the default is a temporary directory that is removed at the end
+	Info    string    // optional: path of a file that receives an [Info] as JSON
 	History int       // optional: days of check-ins in a new school
 	Morning bool      // start a morning at once
 	Serve   []string  // more flags for each node
 	Program string    // the hadir binary
 	Env     []string  // environment of the nodes
-	Out     io.Writer // for several goroutines at once, like a file
+	Out     io.Writer // must be safe for concurrent use
 	Log     *slog.Logger
 	// Full adds an export to SQLite. It also starts Redis if that is installed, unless HasRedis is set. Optional.
 	Full     bool
 	HasRedis bool // optional: Serve or Env names a Redis
-	// Exports are URLs of databases, which may have passwords. With them or with Full, the demo's own
-	// --export-url-file replaces one in Serve or Env. Optional.
+	// Exports are the URLs of databases to export to, which may contain passwords. If Exports or Full is set, the demo
+	// passes its own --export-url-file, which overrides that setting in Serve or Env. Optional.
 	Exports []string
 	// Audience lets phones in the local network check in. The optional AudienceAddr replaces the address of their
 	// listener.
@@ -70,7 +70,7 @@ type supervisor struct {
 	set     *proc.Set
 	front   *front.Front
 	control *control
-	access  *InfoControl // of control
+	access  *InfoControl // URL and token of control
 	morning *Morning
 	roster  *roster
 	servers httpServers

@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/node/sample"
 )
 
-// signInPause spreads the sign-ins of the phones, because each costs a node one password hash. Phones arrive at less
-// than half of this rate, so a check-in finds its session ready.
+// signInPause is the time between the sign-ins of two simulated phones, because each sign-in costs a node one password
+// hash. The crowd sends check-ins from phones at less than half of this rate, so a phone is signed in before its turn.
 const signInPause = 250 * time.Millisecond
 
 // senders chooses the client of each check-in of a morning: the person's own phone, or the gate.

@@ -22,11 +22,11 @@ import (
 
 // services are what the nodes use besides each other: the SQL exports and Redis.
 type services struct {
-	flags   []string        // for each node
+	flags   []string        // command-line flags for each node
 	urlFile string          // has passwords, so it is removed at the end; "" without one
 	targets []export.Target // those in urlFile
 	redis   *redisServer    // nil without one
-	noRedis string          // why a full demo has none
+	noRedis string          // why the demo has not started Redis although Config.Full is set
 }
 
 // startServices prepares the exports and starts Redis. The demo goes on if Redis is missing or fails.

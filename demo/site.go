@@ -26,7 +26,8 @@ func newSite(log *slog.Logger) (*site, error) {
 	return &site{web: config, pages: plain}, err
 }
 
-// request starts a response. It omits X-Hadir-Node, by which clients distinguish a node from the load balancer.
+// request prepares a response. It removes nodeHeader, because clients use that header to distinguish the response of a
+// node from the response of the load balancer.
 func (s *site) request(w http.ResponseWriter, r *http.Request) *web.Request {
 	req := s.web.NewRequest(w, r, func(int) error { return nil })
 	w.Header().Del(nodeHeader)

@@ -49,7 +49,7 @@ var errNoNode = errors.New("no node responds")
 // Front is the demo's load balancer. It implements http.Handler, and Close stops its probes.
 type Front struct {
 	cfg Config
-	// These count the turns of the two rotations. See turn.
+	// These count the requests in the two round-robin rotations; see turn.
 	browserTurns, otherTurns atomic.Uint64
 
 	proxy       *httputil.ReverseProxy
@@ -189,9 +189,11 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 	return nil, last
 }
 
-// turn returns the position of a request in its rotation. Check-ins that a person sends, from a browser or without a
-// key, have their own rotation. Polls and the simulated morning would otherwise take turns between them: 30 check-ins
-// would not reach ten per node, and two from curl might reach the same node.
+// turn returns the position of a request in its round-robin rotation. There are two rotations: one for the check-ins
+// that a person sends, from a browser or without an idempotency key, and one for all other requests.
+//
+// With a single rotation, polls and the simulated morning would use up turns in between. A page's 30 check-ins would
+// then not reach three nodes ten times each, and two check-ins from curl might reach the same node.
 func (f *Front) turn(req *http.Request) uint64 {
 	isByHand := req.Header.Get("Cookie") != "" || req.Header.Get("Idempotency-Key") == ""
 	if req.URL.Path == checkInsPath && isByHand {
@@ -200,9 +202,11 @@ func (f *Front) turn(req *http.Request) uint64 {
 	return f.otherTurns.Add(1)
 }
 
-// order returns the nodes to try, and how many of them are up. Those come first, and share the turns evenly. Nodes that
-// are down or cut off follow as a last resort, but do not replace a 502 or 503 from the last node that is up. Nodes
-// that are frozen or not serving are left out.
+// order returns the nodes to try: first the connected nodes, then those that are cut off, then those that are down.
+// Within each of these three sets, turn selects the first node. Nodes that are frozen or not serving are omitted.
+//
+// up is the size of the first set that is not empty. A 502 or 503 is retried only within that set. The later nodes are
+// tried only after an error, such as a refused connection or a timeout.
 func (f *Front) order(turn uint64) (order []*node, up int) {
 	var connected, cutOff, down []*node
 	for _, n := range f.list() {

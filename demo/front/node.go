@@ -79,7 +79,8 @@ func (n *node) setFrozen(frozen bool) {
 	}
 }
 
-// untilFrozen returns a context that has ended while the node is frozen.
+// untilFrozen returns a context that ends when the node is frozen. If the node is frozen now, the context has already
+// ended.
 func (n *node) untilFrozen() context.Context {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -120,7 +120,9 @@ func (s *Set) start(name string) (Info, error) {
 
 func (s *Set) wait(c *child, cmd *exec.Cmd) {
 	err := cmd.Wait()
-	s.mu.Lock() // The end is reported after all signals of a call, so its time must follow theirs.
+	// A call to signal holds mu while it signals several children, and its events precede this one. Reading the time
+	// under mu ensures that this event also has the later time.
+	s.mu.Lock()
 	at := time.Now()
 	s.mu.Unlock()
 
