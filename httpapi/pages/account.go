@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// accountRoutes returns forms without a key: they are safe to repeat, and a second attempt may have another password.
+// accountRoutes returns the routes of the user's own account. Its forms contain no idempotency key: they are safe to
+// repeat, and a second attempt may send a different password.
 func (s *Site) accountRoutes() []auth.Route {
 	p, self := newPage(s, "account", s.readAccount), access.SignedIn.About(access.Self)
 	return []auth.Route{
@@ -24,7 +25,8 @@ func (s *Site) accountRoutes() []auth.Route {
 	}
 }
 
-// needsOwnPassword reports whether a route shows a whole page to a user, other than the account.
+// needsOwnPassword reports whether a route needs withOwnPassword. That applies to every whole page for signed-in users,
+// except the account page, where the password is changed.
 func needsOwnPassword(route auth.Route) bool {
 	forUsers := !route.Access.Public() || route.Path == "/"
 	return forUsers && route.Method == http.MethodGet && !route.Part && route.Path != accountPath

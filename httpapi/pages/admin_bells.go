@@ -19,9 +19,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page on which an administrator enters the bell times: the start and end of each lesson period.
+// One form computes the periods from a plan, such as "8 periods of 40 minutes from 07:00, with a break of 20 minutes
+// after the fourth". Another form edits each day's periods as text. The page also selects which staff teach.
+
 const (
-	bellBreaks       = 3   // that the form has
-	maxPeriodMinutes = 240 // of a period or a break
+	bellBreaks       = 3   // number of breaks in the form
+	maxPeriodMinutes = 240 // maximum length of a period or a break
 )
 
 func (s *Site) bellRoutes() []auth.Route {
@@ -35,7 +39,7 @@ func (s *Site) bellRoutes() []auth.Route {
 	}
 }
 
-// bellDays returns the periods of the weekdays from Monday on, and last those of days with special hours.
+// bellDays returns eight lists of periods: Monday to Sunday, and then the list for days with special hours.
 func bellDays(b *lessons.Bells) (days []*lessons.Periods) {
 	for i := range b.Week {
 		days = append(days, &b.Week[i])
@@ -45,7 +49,8 @@ func bellDays(b *lessons.Bells) (days []*lessons.Periods) {
 
 func periodsField(day int) string { return fmt.Sprint("periods.", day) }
 
-// readBellsPage reads the staff, and both forms of the times. A form that was not sent has its defaults.
+// readBellsPage reads the staff, and the two forms that set the periods. A form that was not submitted gets its
+// defaults.
 func readBellsPage(r *request, d *ui.Bells) error {
 	return r.readState(func(tx *access.Scope) error {
 		bells, err := lessons.ReadBells(tx.ReadTx)
@@ -91,9 +96,9 @@ func readWhoTeaches(tx *access.Scope, d *ui.Bells) error {
 	return nil
 }
 
-// setTeaching moves the selected people to the list that the button names.
+// setTeaching marks the selected people as teaching or non-teaching staff, depending on the button.
 func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
-	d.Form.Act, d.Values = "teachers", nil // The boxes have the names of those for the weekdays.
+	d.Form.Act, d.Values = "teachers", nil // The weekdays' checkboxes are also named pick.N.
 	nonTeaching, err := strconv.ParseBool(in.text(nonTeachingBox))
 	if err != nil {
 		return nil, invalid.New(nonTeachingBox, invalid.NotBoolean)
@@ -109,8 +114,8 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 	return then, people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
 }
 
-// usualPlan returns the fields with which the plan begins: those of the first weekday that has periods. Without one,
-// it proposes a usual day for Monday to Friday.
+// usualPlan returns the default values of the plan form, taken from the first weekday that has periods. If no weekday
+// has periods, it proposes a typical day for Monday to Friday.
 func usualPlan(bells lessons.Bells) url.Values {
 	v := make(url.Values)
 	periods := lessons.Plan{Start: 7 * 60, Length: 40, Count: 8, Breaks: map[uint8]attendance.Minute{4: 20}}.Periods()
@@ -222,7 +227,8 @@ func editBells(r *request, in *form, d *ui.Bells) (next, error) {
 	return done(timePath, "bells_saved"), err
 }
 
-// atPeriodsField moves the mistake in a field such as "week[4][2].from" to the field of that day.
+// atPeriodsField renames an invalid API field, such as "week[4][2].from", to the form field of that day, "periods.4".
+// special is the index of the field for days with special hours.
 func atPeriodsField(f invalid.Field, special int) error {
 	if rest, ok := strings.CutPrefix(f.Name, "week["); ok {
 		day, _, _ := strings.Cut(rest, "]")

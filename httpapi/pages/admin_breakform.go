@@ -8,14 +8,16 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// The forms of hours share the fields of a break: break_start and break_end for all days that contain it, and
-// break_start.4 and break_end.4 for another one on Friday.
+// All forms for weekly hours use the same fields for a break. break_start and break_end set the usual break, which
+// applies on every day whose sessions contain it. A suffix sets a different break for one weekday: break_start.4 and
+// break_end.4 are for Friday.
 const (
 	breakStart = "break_start"
 	breakEnd   = "break_end"
 )
 
-// readBreaks returns the breaks of a form for its week. A break that no day contains is an error.
+// readBreaks returns each weekday's break from a form. It returns an error for a break that is outside the sessions of
+// all days to which it could apply.
 func readBreaks(v url.Values, week attendance.Week) (all attendance.Breaks, err error) {
 	for i, sessions := range week {
 		if all[i], err = readBreak(v, breakStart, breakEnd, sessions); err != nil {
@@ -41,7 +43,8 @@ func readBreaks(v url.Values, week attendance.Week) (all attendance.Breaks, err 
 	return all, nil
 }
 
-// readBreak returns the break in two fields, or none if they are empty or the sessions do not contain it.
+// readBreak returns the break that two fields describe. It returns the zero Break if the fields are empty or the
+// sessions do not contain the break.
 func readBreak(v url.Values, startField, endField string, sessions []attendance.Hours) (attendance.Break, error) {
 	start, hasStart := attendance.ParseTypedMinute(v.Get(startField))
 	end, hasEnd := attendance.ParseTypedMinute(v.Get(endField))
@@ -56,7 +59,7 @@ func readBreak(v url.Values, startField, endField string, sessions []attendance.
 	return attendance.BreakAmong(sessions, start, end).Within(sessions), nil
 }
 
-// setBreaks is the inverse of readBreaks. The first break is the usual one, unless a day without a break contains it.
+// setBreaks is the inverse of readBreaks.
 func setBreaks(v url.Values, version attendance.Version) {
 	set := func(start, end string, b attendance.Break) {
 		if b != (attendance.Break{}) {
@@ -74,6 +77,8 @@ func setBreaks(v url.Values, version attendance.Version) {
 	}
 }
 
+// usualBreak returns the break for the fields without a suffix: the first break of the week. It returns the zero Break
+// if that break would also fit a day that has no break, because saving the form would add it to that day.
 func usualBreak(version attendance.Version) (usual attendance.Break) {
 	for _, b := range version.Breaks {
 		usual = cmp.Or(usual, b)

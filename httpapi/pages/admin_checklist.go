@@ -16,19 +16,23 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the two checklists that guide an administrator: one for setting up a new school, and one for each
+// new school year. A step's progress comes from the school's data. For example, the step "people" looks at the pupils
+// that exist. The administrator can skip an optional step ("set it aside"), and resume it later.
+
 // step is one item of a checklist.
 type step struct {
 	// key selects its texts: step.KEY is the title, todo.KEY says what to do, and sofar.KEY shows its progress in
 	// numbers.
 	key  string
 	path string
-	// required keeps a school from putting the step aside.
+	// required reports that the step cannot be skipped.
 	required bool
 	// isGradual marks a step that takes weeks. Once it is begun, the other steps come first.
 	isGradual bool
 	// forGate hides the step from a school without a gate.
 	forGate bool
-	// progress must be cheap, and ask no other node.
+	// progress computes how far the step is. It must be cheap, and must not contact another node.
 	progress func(checklist.School) (checklist.Progress, error)
 }
 
@@ -38,8 +42,8 @@ var (
 	cardsStep     = step{key: "cards", path: cardsPath, forGate: true, progress: checklist.Cards}
 )
 
-// setupSteps returns the steps of a new school, in their order. They end with the first day that counts. Whatever can
-// wait until after that day is only under Settings.
+// setupSteps returns the steps of a new school, in order. The last step chooses the day from which attendance counts.
+// Tasks that can wait until after that day are not steps; the user finds them under Settings.
 func (s *Site) setupSteps() []step {
 	all := []step{
 		{key: "hours", path: schedulePath, required: true, progress: checklist.Hours},
@@ -58,7 +62,8 @@ func (s *Site) setupSteps() []step {
 		{key: "counting", path: firstDayPath, required: true, progress: checklist.Counting},
 	}
 
-	// A hosted school chooses no place for its backups. Only there does a phone's check-in need the area.
+	// A hosted school does not choose where its backups go. It is also the only kind of school that must define its
+	// area for check-ins by phone.
 	leftOut := "area"
 	if s.Hosting.IsOn() {
 		leftOut = health.BackupStep
@@ -70,7 +75,7 @@ func areaProgress(school checklist.School) (checklist.Progress, error) {
 	return checklist.Progress{Done: len(school.Places()) > 0}, nil
 }
 
-// newPupilsStep follows a promotion, at any time of the year.
+// newPupilsStep is the step that follows a promotion (moving classes up a grade), at any time of the year.
 var newPupilsStep = step{key: "new_pupils", path: importPath, progress: checklist.NewPupils}
 
 // yearSteps are the steps of each new school year, in their order.
@@ -96,8 +101,8 @@ func (s *Site) checklistRoutes() []auth.Route {
 	}
 }
 
-// setAside returns the action that puts the step in the field aside aside, or takes up the one in the field resume,
-// for the page with a path. The name of a step of a new school year begins with that year, as in 2027.cards.
+// setAside returns an action that skips the step named in the field "aside", or resumes the step named in the field
+// "resume". It then redirects to path. In the checklist of a new school year, names begin with the year: 2027.cards.
 func setAside[T any](path string) action[T] {
 	return func(r *request, in *form, _ *T) (next, error) {
 		name := cmp.Or(in.text("aside"), in.text("resume"))
@@ -140,8 +145,9 @@ func (s *Site) readLists(tx *access.Scope, d *ui.Checklists) error {
 	return err
 }
 
-// readDueList returns the checklist that the administrator is to work on; an empty one if none is due. That of a new
-// year comes first. The setup ends on the first day that counts, and a demo has neither.
+// readDueList returns the checklist that the administrator should work on, or an empty checklist. The checklist of a
+// new school year takes precedence. The setup checklist is due only until attendance begins to count. A demo has no
+// checklist that is due.
 func (s *Site) readDueList(school checklist.School) (ui.Checklist, error) {
 	if s.Operator.Demo != nil {
 		return ui.Checklist{}, nil
@@ -186,7 +192,7 @@ func readYearList(school checklist.School) (list ui.Checklist, err error) {
 	return list, err
 }
 
-// readSteps returns the state of some steps, whose names have a prefix.
+// readSteps returns the state of each step. A step's name is prefix followed by its key.
 func readSteps(school checklist.School, steps []step, prefix string) (all []ui.Step, err error) {
 	aside, err := checklist.Aside(school.ReadTx)
 	if err != nil {
@@ -214,12 +220,12 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 	return all, nil
 }
 
-// resultPaths maps the page of a step to the path at or below which its form shows the result.
+// resultPaths maps a step's page to the path at or below which the user lands after submitting that page's form.
 var resultPaths = map[string]string{
 	schedulePath: timePath, calendarImportPath: timePath, importPath: importsPath, cardsPath: cardsPath,
 }
 
-// endsOn reports whether the page with a path shows the result of a step.
+// endsOn reports whether path is the step's own page, or a page that shows the result of its form.
 func endsOn(st ui.Step, path string) bool {
 	own, _, _ := strings.Cut(st.Href, "#")
 	own, _, _ = strings.Cut(own, "?")
@@ -227,7 +233,8 @@ func endsOn(st ui.Step, path string) bool {
 	return path == own || (hasResult && isBelow(path, result))
 }
 
-// endsTask reports whether the page shows the result of an action. Of a printout in parts, only the last part does.
+// endsTask reports whether the page shows that an action has succeeded. If a printout is split into parts, only the
+// last part counts.
 func (r *request) endsTask() bool {
 	if r.inputs == nil {
 		return false
@@ -238,8 +245,8 @@ func (r *request) endsTask() bool {
 	return r.inputs.Form.Done != ""
 }
 
-// addNextStep names the next step of the checklist on a page on which an administrator has just worked on a step.
-// The pages with a checklist have it already, and a page names no step of its own.
+// addNextStep adds a link to the checklist's next step, if the page belongs to a step that the administrator has begun
+// or finished. It adds no link on pages that show the checklist, and no link to the page itself.
 func (s *Site) addNextStep(r *request) error {
 	here := r.HTTP.URL.Path
 	if r.Kind() != access.Admin || !strings.HasPrefix(here, adminPath+"/") || here == checklistPath {

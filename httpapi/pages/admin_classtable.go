@@ -18,7 +18,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readClassTable reads what all groups of the school lack, and the rows of the classes that isShown selects.
+// readClassTable reads the table that shows whether each class has a homeroom teacher (its "head"), cards, and links
+// for guardians. The totals cover the whole school. Only the classes that isShown selects get a row.
 func readClassTable(
 	tx *access.Scope, groups []people.Coming, isShown func(class uint64) bool, in ui.Inputs,
 ) (t ui.ClassTable, err error) {
@@ -55,7 +56,7 @@ func readClassTable(
 	}
 	t.Staff = in.Selects(len(t.Rows), staffChoices(staff))
 
-	// The cards of the staff are printed along with those of the pupils. A school may also do without them.
+	// Staff cards are optional, so only a pupil without a card causes the button to appear. It prints staff cards, too.
 	if lacksCards {
 		t.Cards = lacking(allCardsPath, people.WithoutCard(groups...))
 	}
@@ -82,7 +83,8 @@ func readClassRow(tx *access.Scope, class people.Coming, in ui.Inputs) (ui.Class
 	}
 	row.Chosen = row.Was
 
-	// A returned form keeps both values. With a newer Was, an untouched row would undo another administrator's change.
+	// A form that is shown again keeps both submitted values. If Was were read again, an untouched row could differ
+	// from it, and would undo another administrator's change.
 	if field := fmt.Sprint("head.", class.ID); in.Values.Has(field) {
 		row.Chosen, row.Was = in.Values.Get(field), in.Values.Get(fmt.Sprint("was.", class.ID))
 	}

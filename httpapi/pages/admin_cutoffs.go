@@ -9,11 +9,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxEarlyCutOffs bounds the rows on the home page. The API can give each person such hours.
+// maxEarlyCutOffs limits the rows on the home page. Through the API, every person could have an early cut-off.
 const maxEarlyCutOffs = 5
 
-// readEarlyCutOffs returns the hours of today and of later days in which a person is absent while an arrival would
-// still be on time. They come from the API, or from the forms of release 0.7.0 and earlier.
+// readEarlyCutOffs returns the current and future hours with an early cut-off, so that the home page can warn about
+// them. The cut-off is the time from which a missing person counts as absent. It is early if an arrival would still be
+// on time: for example, a cut-off at 08:05 with a start at 08:00 and a tolerance of 10 minutes. Such hours come from
+// the API, or from the forms of release 0.7.0 and earlier.
 func readEarlyCutOffs(tx *access.Scope) (d ui.EarlyCutOffs, _ error) {
 	today := tx.Today()
 	site, errSite := tx.SiteFacts(today.Onwards())

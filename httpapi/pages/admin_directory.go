@@ -21,7 +21,8 @@ var peopleParams = []string{"q", "role", "active", "class", "lacks"}
 // idsParam limits the list of people to some idRanges, such as the people whom an import has created.
 const idsParam = "ids"
 
-// peopleFilter returns the pairs of peopleParams and idsParam in a request, with a value for lacks.
+// peopleFilter returns the request's peopleParams and idsParam as name-value pairs. lack replaces the value of "lacks",
+// the filter for people who have no class, phone number or card.
 func peopleFilter(r *request, lack string) (pairs []string) {
 	for _, name := range peopleParams {
 		value := r.query.Text(name)
@@ -80,7 +81,7 @@ func readPeople(r *request, d *ui.People) error {
 	})
 }
 
-// classChoices returns the options for a class. chosen is the id of the selected one.
+// classChoices returns the options of a field that selects a class. chosen is the id of the selected class.
 func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
 	classes, err := people.Classes(tx)
 	if err != nil {

@@ -27,7 +27,7 @@ func readFirstDay(r *request, d *ui.FirstDay) error {
 	})
 }
 
-// setFirstDay sets the day from which attendance counts. The button always makes every day count instead.
+// setFirstDay sets the day from which attendance counts. With the button "always", every day counts.
 func setFirstDay(r *request, in *form, _ *ui.FirstDay) (next, error) {
 	if in.values.Has("always") {
 		_, err := admin.SetCountsFrom(r.Context(), r.Caller, in.keyFor("always"), 0)

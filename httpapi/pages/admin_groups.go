@@ -100,7 +100,7 @@ func createGroup(r *request, in *form, d *ui.GroupList) (next, error) {
 	return done(groupPath(g.ID), "group_created").naming(details{group: g.ID}), nil
 }
 
-// readGroupPage reads a group with several forms, one of which may have been sent.
+// readGroupPage reads a group's page. The page has several forms, and one of them may just have been submitted.
 func readGroupPage(r *request, d *ui.GroupPage) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -152,7 +152,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 	})
 }
 
-// readPlanned reads the people who join a group on a later day, and proposes the first day of further ones.
+// readPlanned reads the people who join a group on a later day, and proposes a first day for further new members.
 func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 	coming, err := people.ReadComing(tx.ReadTx, g, tx.Today())
 	if err != nil {
@@ -174,7 +174,8 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 	return nil
 }
 
-// personRows returns a page of some users by name, and the id after which the next one starts, or 0.
+// personRows returns one page of the given users, sorted by name. next is the id after which the next page starts, or
+// 0.
 func personRows(tx *access.Scope, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
 	users, next, err := people.ByName(tx.ReadTx, ids, after, store.MaxPage)
 	if err != nil {
@@ -279,8 +280,9 @@ func changePeople(r *request, in *form, key string, e people.Edit) (next, error)
 // maxLines bounds the people that one form may name.
 const maxLines = 200
 
-// joinGroup adds people to a group. Nothing is changed and the form asks if a line matches no person or several, if a
-// teacher would become a pupil, or if a pupil is in another class.
+// joinGroup adds the people whom the form names to a group. In three cases it changes nothing, and shows the form with
+// a question: a line matches no person or several, a staff member would join a class as a pupil, or a pupil is already
+// in another class.
 func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act, d.Who = "add", in.text("who")
 	found, err := in.findPeople(r)
@@ -305,7 +307,8 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		d.Who = strings.Join(found.text, "\n")
 		return stay(http.StatusUnprocessableEntity), nil
 	}
-	// A change without a date spares a person who is added after school an absence for today.
+	// changePeople takes effect now, not at the start of today. So a person who is added after school has ended does
+	// not count as absent today.
 	if b.Since == today && answer != "leave" {
 		return changePeople(r, in, in.keyFor("add"), people.Edit{Add: found.ids})
 	}
@@ -316,8 +319,8 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	return then, people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 
-// readJoin returns the command for the people of a form, which begins today unless the form has a date. It puts into d
-// what the form must ask about new pupils of a class.
+// readJoin returns the command that adds the found people to the group, from the form's date or else from today. For
+// new members of a class, it also sets the questions in d: who is staff, and who is in another class.
 func readJoin(
 	r *request, in *form, found matches, d *ui.GroupPage,
 ) (b attendance.Join, today attendance.Day, err error) {
@@ -352,8 +355,8 @@ func readJoin(
 	return b, today, err
 }
 
-// uiOtherClasses returns the question about some pupils. The name of its field contains their ids, so that an answer
-// does not apply to pupils who are typed afterwards.
+// uiOtherClasses returns the question whether some pupils leave their other classes. The name of its field contains
+// their ids, so that the answer does not apply to pupils whom the user adds to the form afterwards.
 func uiOtherClasses(pupils []people.Classed, since attendance.Day) ui.OtherClasses {
 	q := ui.OtherClasses{Field: "others", Since: since.Time()}
 	for _, p := range pupils {
@@ -363,7 +366,7 @@ func uiOtherClasses(pupils []people.Classed, since attendance.Day) ui.OtherClass
 	return q
 }
 
-// askWhoIsMeant follows a form with lines that match no person or several.
+// askWhoIsMeant shows the form again, and asks about the lines that match no person or several.
 func askWhoIsMeant(r *request) error {
 	r.Problem, r.status = problem.CodeUnknownUser, http.StatusUnprocessableEntity
 	r.inputs.Form.Problem = "unclear"
@@ -427,7 +430,7 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 			unknown = append(unknown, line)
 		}
 	}
-	m.text = append(m.text, unknown...) // to be corrected
+	m.text = append(m.text, unknown...) // The user can correct these lines.
 	slices.Sort(m.ids)
 	m.ids = slices.Compact(m.ids)
 	return m, nil

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file shows how the preview of an import has read its file, and reads the user's corrections.
+// The preview of an import shows how the file was interpreted: which sheets were read, and which column contains which
+// field. This file builds that section, and reads the user's corrections into a roster.Mapping.
 
 // readMapping returns the mapping of a dry run with the changes that its form has made, and whether there are any.
 func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, changed bool) {
@@ -46,8 +47,9 @@ func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, ch
 	return m, changed || m.Role != checked.Mapping.Role || m.IgnoreHeadings != checked.Mapping.IgnoreHeadings
 }
 
-// readSheetChoice adds to the choices for a sheet each input that differs from what the preview has shown. A browser
-// omits an unticked box, so a hidden input shows that the form has the sheet's line. Forms of 0.7.0 lack it.
+// readSheetChoice returns c with the choices that the user has changed for one sheet. input is the name of a hidden
+// field, and the prefix of the sheet's other fields. A browser omits an unchecked checkbox, so only the hidden field
+// shows that the form contained the sheet. Forms of release 0.7.0 lack that field.
 func readSheetChoice(values url.Values, input string, shown roster.Sheet, c roster.SheetChoice) roster.SheetChoice {
 	if !values.Has(input) {
 		return c

@@ -19,6 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page for the "own hours" of a group or a person: weekly hours that replace the school's hours.
+// For example, one class has its lessons in the afternoon. The group or person is called the owner of the hours.
+
 func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
@@ -46,7 +49,8 @@ func readOwner(q *input.Query) facts.Owner {
 // maxFoundOwners bounds the people that a search shows.
 const maxFoundOwners = 20
 
-// readOtherHours reads who follows which hours from today on.
+// readOtherHours reads the groups and people that have their own hours today or later, and the groups that follow the
+// usual hours. If the user has searched for a person, it also reads the matches.
 func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) error {
 	entries, errEntries := facts.ReadEntries(tx)
 	groups, errGroups := tx.AllGroups()
@@ -81,7 +85,7 @@ func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours
 	return findOwners(tx, filter, d)
 }
 
-// usersWithHours returns the active users who have an entry that lasts until today or longer, by name.
+// usersWithHours returns the active users who have their own hours today or later, sorted by name.
 func usersWithHours(tx *access.Scope, entries facts.Entries) (users []attendance.User, _ error) {
 	var ids []uint64
 	for _, e := range entries {
@@ -160,7 +164,8 @@ func readOwnHours(r *request, d *ui.OwnHours) error {
 	})
 }
 
-// fillOwnHours sets the fields to tomorrow's hours of the owner, or else to the usual day of the site.
+// fillOwnHours sets the form's defaults to the owner's hours as of tomorrow. If the owner has none, it uses the
+// school's first session on each school day. Submitted values take precedence.
 func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error {
 	tomorrow := tx.Today() + 1
 	week := facts.UsualWeek()
@@ -201,7 +206,8 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	return nil
 }
 
-// changeOwnHours takes one of the three forms of the page.
+// changeOwnHours handles the page's three forms. They delete an entry, return to the usual hours from a day on, or set
+// new hours.
 func changeOwnHours(r *request, in *form, _ *ui.OwnHours) (next, error) {
 	owner := readOwner(r.query)
 	if err := r.query.Done(); err != nil {

@@ -24,6 +24,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the form for the school's settings. Saving takes two steps: the first submission shows a preview
+// of the changes, and the second applies them. A switch is an on/off setting. Other pages can ask about a single switch
+// in a small form ("offer" it), until the administrator has answered.
+
 func (s *Site) paramsRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readParams)
 	routes := []auth.Route{
@@ -36,7 +40,7 @@ func (s *Site) paramsRoutes() []auth.Route {
 	return routes
 }
 
-// switchPath returns the address of the form that offers a switch. Release 0.4.0 had such forms for two others.
+// switchPath returns the path of the form that sets one switch. Release 0.4.0 had such forms for two other switches.
 func switchPath(s settings.Switch) string {
 	return paramsPath + "/" + strings.ReplaceAll(s.Name, "_", "-")
 }
@@ -47,7 +51,7 @@ var commonZones = []string{
 	"Asia/Manila", "Asia/Tokyo", "Australia/Perth", "Europe/Berlin", "UTC",
 }
 
-// readParams reads the form. One that was sent keeps what the administrator has typed.
+// readParams reads the settings form. A submitted form keeps what the administrator has typed.
 func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 	if d.Removed, err = s.Operator.RemovedTargets(r.Context()); err != nil {
 		return err
@@ -81,8 +85,8 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 	})
 }
 
-// isOnForm reports whether a new form has a setting. The first day that counts has its own page, but a form of release
-// 0.7.0 still sends it.
+// isOnForm reports whether a new form shows a setting. The day from which attendance counts has its own page, although
+// a form of release 0.7.0 still sends it. The check-out switch needs a gate.
 func isOnForm(tx *access.Scope, s settings.Setting) bool {
 	return s.Name != countsField && (s.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx))
 }
@@ -112,7 +116,7 @@ func uiSetting(
 // since.
 func typedSettings(form url.Values) map[string]settings.Value {
 	typed := make(map[string]settings.Value)
-	if !form.Has("time_zone") { // No form was sent, or that of one switch.
+	if !form.Has("time_zone") { // The settings form was not submitted.
 		return typed
 	}
 
@@ -199,7 +203,7 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 			return done(paramsPath, "params_set").naming(changedSettings(langOf(r.Request), d.Changes)), err
 		}
 	}
-	d.Form.Key = in.key // Nothing was proposed under it.
+	d.Form.Key = in.key // The key is still unused.
 	return stay(status), nil
 }
 
@@ -227,7 +231,7 @@ func uiSettingChange(c settings.Change, lang ui.Lang) ui.Change {
 func changeSettings(r *request, key string, before, after settings.Values) error {
 	changes := before.Changes(after)
 	for _, c := range changes {
-		if err := checkTurn(r, c.Switch, c.After.IsYes()); err != nil {
+		if err := checkSwitch(r, c.Switch, c.After.IsYes()); err != nil {
 			return err
 		}
 	}
@@ -242,14 +246,15 @@ func changeSettings(r *request, key string, before, after settings.Values) error
 	return nil
 }
 
-// checkTurn returns the problem of a switch that the caller may not turn yet.
-func checkTurn(r *request, s settings.Switch, on bool) error {
+// checkSwitch returns an error if the caller may not yet set a switch to on.
+func checkSwitch(r *request, s settings.Switch, on bool) error {
 	if s != settings.GuardPasswords || !on {
 		return nil
 	}
 	return home.CheckGuard(r.Context(), r.Caller)
 }
 
+// endOffer stops the pages from suggesting a switch.
 func endOffer(r *request, s settings.Switch) error {
 	if !slices.Contains(settings.Offered, s) {
 		return nil
@@ -265,7 +270,7 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
-		if err := checkTurn(r, s, answer == "yes"); err != nil {
+		if err := checkSwitch(r, s, answer == "yes"); err != nil {
 			return nil, err
 		}
 		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
@@ -280,7 +285,7 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 	}
 }
 
-// readOffers reads the switches that the school has not been asked about.
+// readOffers reads the switches to suggest: those that are off, would have an effect, and have no answer yet.
 func (s *Site) readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	answered, err := checklist.Aside(tx.ReadTx)
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const nonTeachingBox = "non_teaching" // in the form about a person
+const nonTeachingBox = "non_teaching" // name of a checkbox in the form for a person
 
 // peopleRoutes must precede personRoutes, whose {id} would match their paths.
 func (s *Site) peopleRoutes() []auth.Route {
@@ -54,7 +54,7 @@ func readNewPerson(r *request, d *ui.NewPerson) error {
 	})
 }
 
-// departmentChoices returns the departments for a new member of the staff. In a new form, the only one is chosen.
+// departmentChoices returns the departments for a new staff member. If there is only one, a new form selects it.
 func departmentChoices(tx *access.Scope, sent url.Values) (all []ui.Choice, _ error) {
 	groups, err := tx.AllGroups()
 	if err != nil {
@@ -102,8 +102,9 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	return done(userPath(got.User.ID), "person_added").naming(added), nil
 }
 
-// partlyAdmitted shows what is stored of a new person. The form keeps its key and its values, so that it can only
-// continue with the same person.
+// partlyAdmitted handles a failure after the person was created, for example while adding the person to a class. It
+// shows which steps are stored. The form keeps its idempotency key and its values, so a retry continues with the same
+// person.
 func partlyAdmitted(key string, a people.Admission, got people.Admitted, p *problem.Problem, d *ui.NewPerson) next {
 	d.Form.Key = key
 	d.Partly = &ui.PartlyAdded{
@@ -134,7 +135,8 @@ func personFields(u attendance.User) map[string]string {
 	return fields
 }
 
-// person returns the fields of a person with a prefix, as they were typed.
+// person returns the typed values of the person's fields. prefix is "" for the inputs, and "was." for the hidden fields
+// that contain the values first shown.
 func (f *form) person(prefix string) map[string]string {
 	fields := personFields(attendance.User{})
 	for name := range fields {
@@ -218,7 +220,8 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *ui.PersonAccount)
 	return readLeaving(tx, u, d)
 }
 
-// withOwner returns the error of a form about a person. If an identifier is taken, it adds the owner to the form.
+// withOwner returns refusal, the error of a form for a person. If the error is that an identifier belongs to another
+// user, withOwner also shows that user on the form.
 func withOwner(r *request, d *ui.PersonForm, refusal error) error {
 	taken, ok := errors.AsType[people.TakenError](refusal)
 	if !ok {
@@ -309,7 +312,7 @@ func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error)
 	return done(userPath(id), "password_set"), err
 }
 
-// moveUser moves a pupil to a class from a day on. If that cancels plans, the response names them.
+// moveUser moves a pupil to a class from a day on. If that cancels a planned move or departure, the response says so.
 func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "class"
 	d.Account.Class, d.Account.On = in.text("class"), in.text("on")
@@ -338,8 +341,9 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return stay(http.StatusOK), nil
 }
 
-// refuseGuessable returns an invalid.Field for a new password of the own names of a user. of is the command that
-// creates the user, or has only the id. The API accepts such a password, and the pages then ask for another one.
+// refuseGuessable returns an invalid.Field if text, a new password, is made of the names or numbers of the user or the
+// school. The argument of is the command that creates the user, or contains only the id of an existing user. The API
+// accepts such a password, and the pages then ask the user to change it.
 func refuseGuessable(r *request, text string, of attendance.PutUser) error {
 	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
 		u := of.Apply(attendance.User{})

@@ -11,6 +11,8 @@ import (
 
 // These pages show what applies, and lead to the forms that change it.
 
+// profileRoutes returns two overview pages: the school's profile, and how the school is reached over the network. They
+// show the current settings, and link to the forms that change them.
 func (s *Site) profileRoutes() []auth.Route {
 	return []auth.Route{
 		get(profilePath, access.Admins, newPage(s, "admin", s.readProfile).show),

@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// describeRetention adds to the settings what is kept on a day, and what is about to be deleted.
+// describeRetention adds to the settings page the first day whose records are kept, the date of an announced deletion,
+// and the day of the oldest stored event.
 func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) error {
 	first := tx.Params().FirstKeptDay(today)
 	d.FirstKept = first.Time()
@@ -31,7 +32,8 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) err
 	return nil
 }
 
-// lossOf returns what a change of the parameters releases for deletion.
+// lossOf returns the days before which coordinates and records may be deleted as a result of changing the settings. A
+// day is set only if the change shortens that retention period, or is the school's first choice of retention.
 func lossOf(before, after settings.Values, now attendance.Millis) ui.Loss {
 	today, _ := after.Zone.Day(now)
 	chosen := before.IsHeld && !after.IsHeld

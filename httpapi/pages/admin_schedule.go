@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the form for the school's weekly hours. Each change adds a version that applies from a given day,
+// so earlier days keep their hours.
+
 func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)
 	return []auth.Route{
@@ -81,12 +84,13 @@ func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 	return done(timePath, "hours_deleted").naming(details{days: since.Onwards()}), err
 }
 
-// firstHours returns the first session of a week, or else the usual one.
+// firstHours returns the first session of a week, or facts.UsualHours if the week has no sessions.
 func firstHours(week attendance.Week) attendance.Hours {
 	return append(slices.Concat(week[:]...), facts.UsualHours())[0]
 }
 
-// weekValues returns the fields of a form for a week, in which only the ends of the days differ.
+// weekValues returns the form's values for a week. The form has one session per day, and only its end can differ
+// between days, so other details of the week are lost.
 func weekValues(week attendance.Week) url.Values {
 	first := firstHours(week)
 	v := hoursValues(first)

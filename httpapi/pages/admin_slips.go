@@ -15,7 +15,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readSlips reads the generated passwords of an import, to be printed and cut apart.
+// readSlips reads the password slips of an import: small pieces of paper, each with one person's login and generated
+// password, that are printed and cut apart.
 func (s *Site) readSlips(r *request, d *ui.Slips) error {
 	choice := r.readPartChoice()
 	job, instead := s.findImport(r)
@@ -30,7 +31,7 @@ func (s *Site) readSlips(r *request, d *ui.Slips) error {
 	byClass := make(map[string][]ui.Slip)
 	for _, row := range result.Items {
 		if row.Role != attendance.Student.String() {
-			row.Class = "" // the password of a teacher must not reach the class
+			row.Class = "" // A teacher's slip must not be handed out with those of a class.
 		}
 		if row.Password != "" {
 			slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}

@@ -11,8 +11,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// sessionFields are the fields of one session in the form of a group's or a person's hours. Their names begin with
-// its number: 1.start, 1.end, 1.tolerance and 1.absent_from, and for each weekday 1.day.0, 1.start.0 and 1.end.0.
+// sessionFields are the fields of one session in the form for a group's or a person's hours. Their names begin with the
+// session's number. The usual times of session 1 are in 1.start, 1.end, 1.tolerance and 1.absent_from. For Monday
+// (weekday 0), the checkbox 1.day.0 selects the day, and 1.start.0 and 1.end.0 can override the usual times.
 type sessionFields struct {
 	values url.Values
 	number int
@@ -26,7 +27,8 @@ func (f sessionFields) wrong(field string) error {
 	return invalid.New(f.name(field), invalid.OutOfRange)
 }
 
-// minute returns a time of day, or otherwise if the field is empty. It returns NoTime for an invalid one.
+// minute returns the time of day in a field. It returns the argument otherwise if the field is empty, and
+// attendance.NoTime if the field is invalid.
 func (f sessionFields) minute(field string, otherwise attendance.Minute) attendance.Minute {
 	m, ok := attendance.ParseTypedMinute(f.get(field))
 	switch {
@@ -38,7 +40,7 @@ func (f sessionFields) minute(field string, otherwise attendance.Minute) attenda
 	return m
 }
 
-// times returns a session with the start and the end in two fields.
+// times returns a session with the start and the end from two fields. An empty field takes its time from usual.
 func (f sessionFields) times(startField, endField string, usual attendance.Hours) (h attendance.Hours, err error) {
 	start := f.minute(startField, usual.Start)
 	if start == attendance.NoTime || start == attendance.DayMinutes {
@@ -100,7 +102,8 @@ func (f sessionFields) addTo(week *attendance.Week) error {
 	return nil
 }
 
-// source returns the field from which a weekday has its start or its end.
+// source returns the name of the field that sets a weekday's start or end: the weekday's own field if it is filled in,
+// and otherwise the usual field.
 func (f sessionFields) source(field string, weekday int) string {
 	if own := onWeekday(field, weekday); f.get(own) != "" {
 		return own
@@ -129,7 +132,8 @@ func readOwnWeek(v url.Values) (week attendance.Week, err error) {
 	return week, nil
 }
 
-// checkOwnCutOffs refuses a week of the form in which a person is absent while an arrival would still be on time.
+// checkOwnCutOffs returns an error if a session's "absent from" time is so early that an arrival would still be on
+// time. The error names the field of that session.
 func checkOwnCutOffs(v url.Values, week attendance.Week) error {
 	for i, sessions := range week {
 		for j, h := range sessions {
@@ -145,7 +149,8 @@ func checkOwnCutOffs(v url.Values, week attendance.Week) error {
 	return nil
 }
 
-// ownWeekValues is the inverse of readOwnWeek. Without a second session, its fields have the days of the first.
+// ownWeekValues is the inverse of readOwnWeek. If the week has no second session, the fields for that session default
+// to the days and the tolerance of the first.
 func ownWeekValues(week attendance.Week) url.Values {
 	v := make(url.Values)
 	first, second := sessionFields{v, 1}, sessionFields{v, 2}

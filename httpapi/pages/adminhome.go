@@ -25,7 +25,8 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 	}
 }
 
-// adminHomeMenu returns the pages about today and the past. The journal is for a school with lessons.
+// adminHomeMenu returns the menu of the administrator's home page. It links the teaching journal only if the school
+// records lessons.
 func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 	groups := menuOf(adminTab, false)
 	dropUnoffered(tx.ReadTx, groups)
@@ -91,7 +92,8 @@ func (s *Site) readToReview(tx *access.Scope, d *ui.AdminHome) error {
 	return nil
 }
 
-// readPreparation reads the checklist that is due with the classes, the duties that lapse, and the missing cards.
+// readPreparation reads what the school has yet to prepare: the checklist that is due, the table of classes, the duties
+// that end without a successor, and the missing cards.
 func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 	school, err := checklist.Read(tx)
 	if err != nil {
@@ -118,7 +120,7 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 	return err
 }
 
-// earliestLapses returns the first duty of each kind that lapses.
+// earliestLapses returns, for each kind of post, the first duty that ends without a successor.
 func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 	byDay := func(a, b checklist.Vacancy) int { return cmp.Compare(a.From, b.From) }
 	for _, v := range slices.SortedStableFunc(slices.Values(all), byDay) {

@@ -22,6 +22,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains two logs for administrators. The audit page lists who did what; each entry is an "act", built from
+// stored events. The journal lists the requests that one node has refused.
+
 func (s *Site) auditRoutes() []auth.Route {
 	audit := newPage(s, "admin", s.readAudit,
 		"who", "kind", "days", "event_type", "node_id", "from_home", "before", "at")
@@ -34,7 +37,8 @@ func (s *Site) auditRoutes() []auth.Route {
 // auditPeriods are the numbers of days that the list offers, today included.
 var auditPeriods = []uint64{1, 7, 30}
 
-// readAuditQuery reads the filters. An address with an older filter and without a kind also lists check-ins.
+// readAuditQuery reads the filters. Without the parameter "kind", the page lists only changes. But if such a URL
+// selects an event, a person, an event type or a node, as older links do, the page also lists check-ins.
 func readAuditQuery(q *input.Query, d *ui.Audit) acts.Query {
 	events := register.ReadEvents(q)
 	query := acts.Query{
@@ -106,11 +110,11 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	})
 }
 
-// lostReceiptJSON is attendance.LostReceipt in an event. API clients receive it as a time, because the field is
-// required.
+// lostReceiptJSON is how an event's JSON shows attendance.LostReceipt, which replaces an unreliable time of receipt.
+// The API must send a time, because the field is required. The page shows null instead.
 const lostReceiptJSON = `"received_at": "9999-12-31T23:59:59.999Z"`
 
-// actorIcons stand for the actors without initials.
+// actorIcons contains the icon for each kind of actor. It replaces the initials of an actor without a name.
 var actorIcons = map[attendance.PrincipalKind]string{
 	attendance.UserPrincipal: "me", attendance.DevicePrincipal: "devices", attendance.SystemPrincipal: "server",
 	attendance.GuardianPrincipal: "letter",

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A check-in's evidence shows how it was made: for example, with the code from the gate screen, inside the school's
+// area, or on a phone that another user also uses. This file turns evidence into labels, and builds the page of
+// "doubts", which lists today's signs of cheating.
+
 func (s *Site) doubtRoutes() []auth.Route {
 	p, lists := newPage(s, "records", s.readDoubts, ui.ExpandField), access.Staff.About(access.People)
 	return []auth.Route{
@@ -45,7 +49,7 @@ func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Ev
 	return out, err
 }
 
-// uiRemote returns a remote check-in; zero for the zero value.
+// uiRemote returns the view of a check-in that was made away from the school. For any other, it returns the zero value.
 func uiRemote(tx *access.Scope, x attendance.Sighting) ui.Remote {
 	if x.Remoteness == 0 {
 		return ui.Remote{}
@@ -54,7 +58,7 @@ func uiRemote(tx *access.Scope, x attendance.Sighting) ui.Remote {
 	return ui.Remote{Kind: x.Kind.String(), At: zone.local(x.At), Why: ui.Label(x.Remoteness.String())}
 }
 
-// evidenceAt returns the evidence of the check-in in an event; zero for the seq 0.
+// evidenceAt returns the evidence of the check-in in the event seq, or the zero value if seq is 0.
 func evidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
 	if seq == 0 {
 		return ui.Evidence{}, nil
@@ -117,7 +121,8 @@ func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 // maxDoubtRows bounds the check-ins of one person. The earliest are shown.
 const maxDoubtRows = 4
 
-// readFlagged returns a list for each flag of a check-in.
+// readFlagged returns a list of people for each reason to doubt a check-in: a shared phone, a new phone, a very early
+// arrival, a location outside the school, or a request from the internet.
 func (s *Site) readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
 	tx = tx.ToView(day.Only())
 	found, err := s.Suspects.Doubtful(tx)
@@ -141,10 +146,12 @@ func (s *Site) readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.Dou
 	return lists, nil
 }
 
-// earlyLabel names the list of early arrivals. It follows from the hours, so the evidence of a check-in never has it.
+// earlyLabel names the list of implausibly early arrivals. These are computed from the session's start, so the label
+// never appears in a check-in's evidence.
 const earlyLabel ui.Label = "early"
 
-// remoteLabel marks a check-in from the internet. A phone at the gate may use mobile data, so it is not a flag.
+// remoteLabel marks a check-in from the internet. A phone at the gate may use mobile data, so ui.Label.IsDoubtful is
+// false for this label.
 const remoteLabel ui.Label = "remote"
 
 // flaggedPeople returns each person with a check-in that has a label, in the order of found.
@@ -178,8 +185,9 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, label ui.Label) 
 	return people, nil
 }
 
-// readSkipping returns those who had arrived and were missing at a roll call, and those for whom
-// [register.Member.IsDoubtful] holds. One skipped lesson casts no doubt on a check-in.
+// readSkipping returns two lists of people who had arrived. Those in lost were then marked absent twice, and not seen
+// again; see [register.Member.IsDoubtful]. Those in atRollCall are the others who were missing at a roll call. One
+// skipped lesson is no reason to doubt a check-in.
 func (s *Site) readSkipping(tx *access.Scope) (atRollCall, lost []ui.Doubt, err error) {
 	rolls, err := s.Rolls.All(tx)
 	if err != nil {

@@ -90,17 +90,17 @@ func drawMonth(
 	return month
 }
 
-// readHistory reads the caller's own month, notes and records. The later pages of the records have only those.
+// readHistory reads the caller's own month, leave notes and check-ins. Later pages show only older check-ins.
 func readHistory(r *request, d *ui.History) error {
 	return readHistoryWith(r, r.query.Text(leaveParam), d)
 }
 
-// readSickReport reads the history with the sheet for sickness, which the staff open from their first page.
+// readSickReport reads the history with the form for sick leave open. Staff reach it from their first page.
 func readSickReport(r *request, d *ui.History) error {
 	return readHistoryWith(r, attendance.Sick.String(), d)
 }
 
-// readHistoryWith is readHistory with the sheet for the code leave, or without a sheet if that is "".
+// readHistoryWith reads the history, and opens the leave form for the attendance code leave, unless leave is "".
 func readHistoryWith(r *request, leave string, d *ui.History) error {
 	q := r.query
 	day, hasDay := q.Day("date")
@@ -128,8 +128,9 @@ func readHistoryWith(r *request, leave string, d *ui.History) error {
 	})
 }
 
-// readOwnMonth reads the month of a day. The notes include those that are yet to come. A person who was never in a
-// group has neither. The staff get their notes from readOwnLeave.
+// readOwnMonth reads the caller's calendar for the month that contains day. For a pupil, it also reads the semester's
+// totals and the leave notes; the current month also lists future notes. Staff get their notes from readOwnLeave. It
+// reads nothing for a person who was never in a group.
 func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	user, today := tx.Viewer.ID, tx.Today()
 	all, err := tx.MembershipsOf(user)

@@ -155,17 +155,17 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 		d.At, d.FirstNode = zone.local(out.Record.At), out.Record.Node
 	}
 	if out.Status == attendance.AcceptedStatus && kind == attendance.In {
-		err = judgeArrival(r, answer.Result.Index, d)
+		err = addArrivalCode(r, answer.Result.Index, d)
 	}
 	return stay(http.StatusOK), err // A duplicate gets 200, too: browsers treat other statuses as errors.
 }
 
-// judgeArrival adds the attendance code to the result of an accepted check-in, if that check-in is the arrival of the
+// addArrivalCode adds the attendance code to the result of an accepted check-in, if that check-in is the arrival of the
 // current session.
-func judgeArrival(r *request, index uint64, d *ui.Result) error {
+func addArrivalCode(r *request, index uint64, d *ui.Result) error {
 	today, err := ownToday(r, cluster.Read{MinIndex: index})
 	if errors.Is(err, cluster.ErrBehind) {
-		d.Look = "recorded" // it may be late
+		d.Look = "recorded" // The code is unknown, so the page must not say "on time".
 		return nil
 	}
 	if m := today.Mark; m != nil && m.In.Equal(d.At) {
@@ -186,10 +186,11 @@ func readZone(r *auth.Request) (z siteZone, err error) {
 	return z, err
 }
 
-// maxRows bounds the records of a page without a next one.
+// maxRows limits the records in one list on the check-in page and the history page.
 const maxRows = 50
 
-// readLatestToday reads the part of a page that has just checked its user in.
+// readLatestToday reads the caller's attendance today from this node's latest state, so that it includes a check-in
+// that the page has just sent.
 func readLatestToday(r *request, d *ui.Today) (err error) {
 	if err := r.query.Done(); err != nil {
 		return err
@@ -206,7 +207,7 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 		if err != nil {
 			return err
 		}
-		page, err := readPresentRecords(tx, me, day)
+		page, err := readCurrentRecords(tx, me, day)
 		if err != nil {
 			return err
 		}
@@ -224,8 +225,8 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 	return d, err
 }
 
-// readPresentRecords returns a person's records and open claims of today and of the running session, newest first.
-func readPresentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
+// readCurrentRecords returns a person's records and open claims of today and of the running session, newest first.
+func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
 	zone, s := tx.Params().Zone, me.Session
 	from, until := zone.Bounds(today.Only())
 	if s.Number != 0 {
@@ -257,7 +258,8 @@ func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, 
 	}
 }
 
-// withClaims returns records and the caller's open claims from a time up to before another, newest first.
+// withClaims adds the caller's open claims in [from, until) to page, and sorts it newest first. A claim is a check-in
+// that waits for review, such as one made offline. It is omitted if it would be a duplicate of a record in page.
 func withClaims(tx *access.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
 	claims, err := tx.Claims(tx.Viewer.ID, from, until)
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readOwnDay reads when the caller came and left, and the check-in that takes one tap. It reads nothing in a school
-// that keeps no attendance of its staff.
+// readOwnDay reads the line on a staff member's first page that shows when the caller arrived and left, with a button
+// to check in or out. The line has no times and no such button if the school keeps no staff attendance.
 func readOwnDay(r *request, d *ui.OwnDay) error {
 	var today ui.Today
 	if err := readLatestToday(r, &today); err != nil {
@@ -42,7 +42,8 @@ func readOwnDay(r *request, d *ui.OwnDay) error {
 	return err
 }
 
-// readOwnRoll reads the roll call or the lesson that replaces the caller's check-in.
+// readOwnRoll reads the roll call or lesson that shows that the caller is at work. A teacher who saves one counts as
+// present without a check-in.
 func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	me, err := register.ReadAttendee(tx, tx.Viewer.ID, tx.Now())
 	if err != nil {
@@ -69,9 +70,11 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	return nil
 }
 
-// offerCheckIn sets the caller's times, and chooses the button that the line shows. Until the caller has an arrival, it
-// shows the check-in, unless she is free or on leave. The staff roll call gives her no arrival. It shows the check-out
-// after her own roll call, or when the check-in page puts the check-out first.
+// offerCheckIn sets the caller's times, and chooses the button.
+//
+// It offers the check-in until the caller has an arrival time, unless the caller has a day off or leave. Being marked
+// present in the staff roll call sets no arrival time. It offers the check-out after the caller has saved a roll call,
+// or has arrived and the check-in page would suggest a check-out.
 func offerCheckIn(today ui.Today, d *ui.OwnDay) {
 	m := today.Mark
 	isDue := m == nil

@@ -28,7 +28,8 @@ func (s *Site) newCheckInRows(r *request, tx *access.Scope) checkInRows {
 	}
 }
 
-// byDay returns the rows of a page, split by day. Rows up to the seq known are only named by their ids.
+// byDay returns the rows of a page, split by day. The browser already has the rows with ids up to known, so those
+// contain only their ids.
 func (b checkInRows) byDay(page []register.Attempt, known uint64) (days []ui.CheckInDay, err error) {
 	var lastDay attendance.Day
 	for _, a := range page {
@@ -86,7 +87,7 @@ func (b checkInRows) row(a register.Attempt) (ui.CheckInRow, error) {
 	return row, nil
 }
 
-// isPlaceLabel reports whether the place and the means of a row already say what a label says.
+// isPlaceLabel reports whether a label would only repeat the row's Place or Means (card, machine or phone).
 func isPlaceLabel(l ui.Label) bool {
 	return slices.Contains([]ui.Label{"inside", "outside", "uncertain", "gate", "none"}, l)
 }
@@ -122,7 +123,8 @@ func (b checkInRows) addClass(row *ui.CheckInRow, at attendance.Millis) error {
 	return nil
 }
 
-// addWinner adds the record that a duplicate has lost to. A time correction may have withdrawn that record since.
+// addWinner adds to a duplicate's row the record that counted instead. winner is the id of that record, or 0 if the row
+// is no duplicate. A time correction may have removed the record since.
 func (b checkInRows) addWinner(row *ui.CheckInRow, winner uint64) error {
 	if winner == 0 {
 		return nil

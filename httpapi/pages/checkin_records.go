@@ -26,12 +26,13 @@ func (s *Site) recordRoutes() []auth.Route {
 	}
 }
 
-// The minimum number of milliseconds between two refreshes of the rows. A filtered list may pass thousands of
-// records to fill a page.
+// The minimum number of milliseconds between two refreshes of the rows. A filtered list uses slowPace, because it may
+// scan thousands of records to fill a page.
 const fastPace, slowPace = 180, 1000
 
-// readRecords lists the check-ins that the caller may see, newest first. A browser that refreshes the rows passes the
-// epoch and the seq of its last response, and gets only the ids of the rows up to that seq.
+// readRecords lists the check-ins that the caller may see, newest first. To refresh the rows, a browser sends the event
+// number (seq) of its last response in "after", and gets only the ids of the rows up to that event. It also sends the
+// epoch, which changes when a backup is restored.
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)
@@ -54,7 +55,8 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		d.Newest = address(recordsPath, filter...)
 	}
 	return r.readLive(&d.Live, func(tx *access.Scope, today attendance.Day) error {
-		// The principal sees everyone on the page, without their coordinates. The file has coordinates and addresses.
+		// The principal may view everyone's check-ins, but not their coordinates. The download contains coordinates and
+		// addresses, so it needs that permission.
 		view := tx.ToView(attendance.Day(0).Onwards())
 		if mayReadCoordinates(tx, view) {
 			d.Downloads = recordDownloads(l, filter)

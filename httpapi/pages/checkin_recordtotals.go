@@ -54,8 +54,8 @@ func (s *Site) recordTotals(r *request, tx, view *access.Scope) (out ui.RecordTo
 	return out, nil
 }
 
-// nodeCounts returns the count of each member, and of each former member that has one. It returns none in a school with
-// one server.
+// nodeCounts returns the number of check-ins for each node of the cluster, and for each removed node that has received
+// any. It returns nil in a school with one server.
 func (s *Site) nodeCounts(byNode map[string]int) (counts []ui.NodeCount) {
 	if hasOneServer(s.Node.Status()) {
 		return nil
@@ -68,7 +68,8 @@ func (s *Site) nodeCounts(byNode map[string]int) (counts []ui.NodeCount) {
 	return counts
 }
 
-// plotOf draws at least one place and some positions, on the plane at the first place.
+// plotOf draws the school's areas and the positions of check-ins, relative to the first point of the first area. places
+// must not be empty.
 func plotOf(places []attendance.Place, positions []register.Position) *ui.WherePlot {
 	origin := places[0].Points[0]
 	areas := make([]ui.Area, len(places))

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page of check-ins and leave requests that wait for a decision. A check-in needs a review if,
+// for example, a phone made it offline and only claims its time. An outage is a set of such claims from several users
+// at about the same time, which an administrator can decide together.
+
 func (s *Site) reviewRoutes() []auth.Route {
 	p := newPage(s, "records", s.readReviews, "cursor")
 	return []auth.Route{
@@ -25,7 +29,8 @@ func (s *Site) reviewRoutes() []auth.Route {
 	}
 }
 
-// readReviews lists what must be decided, oldest first. Administrators decide, and one form may have been sent.
+// readReviews lists what waits for a decision, oldest first. Only administrators get the forms for check-ins. A form
+// that was just submitted gets the page's idempotency key, and every other form gets a new key.
 func (s *Site) readReviews(r *request, d *ui.Reviews) error {
 	d.Decide = r.Kind() == access.Admin
 	err := r.readList(&d.List, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
@@ -99,7 +104,8 @@ func (z siteZone) review(v checkin.Review) ui.Review {
 	return row
 }
 
-// readOutages returns the outages among the first page of reviews and those that follow next; 0 for none.
+// readOutages returns the outages among all open reviews. first is the first page of reviews, and next is the cursor of
+// the following page, or 0.
 func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []ui.Outage, err error) {
 	var rest []checkin.Review
 	if next != 0 {
@@ -158,7 +164,8 @@ func decideReview(r *request, in *form, d *ui.Reviews) (next, error) {
 	return done(reviewsPath, checkin.Became(body, outcome).String()).naming(saved), nil
 }
 
-// readReviewTime returns the time that a form has for the check-in of a review, or 0 if that keeps its own.
+// readReviewTime returns the time that the form sets for a reviewed check-in. It returns 0 if the field is empty, and
+// also an error if the check-in has no usable time of its own.
 func readReviewTime(r *request, in *form, seq uint64) (attendance.Millis, error) {
 	if in.text(checkin.TimeField) != "" {
 		return readMoment(r, in, checkin.TimeField)

@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readUnknownCards lists the badges of today and of a running night that have no holder, each with its first check-in.
+// readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
+// first check-in. It covers today, and a night session that is still running.
 func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	var firsts []uint64
 	seen := make(map[attendance.Identifier]bool)
@@ -60,7 +61,8 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 	return row, tap.Badge, nil
 }
 
-// uiBadge returns a PIN, or the end of a card's number. That distinguishes cards, and is useless at a reader.
+// uiBadge returns a PIN in full, and of a card only the last four characters. They are enough to tell cards apart, but
+// not to check in.
 func uiBadge(id attendance.Identifier) ui.Badge {
 	b := ui.Badge{Kind: id.Kind.String(), Digits: id.Value}
 	if id.Kind != attendance.MachinePIN {

@@ -21,10 +21,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A menu shows a status line (ui.Condition) below some of its items, such as the number of pupils below People, or the
+// time of the last backup below Backups. This file computes those lines.
+
 // conditionFunc returns the status line that a menu shows for a page. It uses that page's readers.
 type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
 
-// conditions has the rows that show more than their purpose, by address.
+// conditions returns the function for each menu item that has a status line, by the item's path.
 func (s *Site) conditions() map[string]conditionFunc {
 	return map[string]conditionFunc{
 		peoplePath:    ofState(peopleCondition),
@@ -43,7 +46,7 @@ func (s *Site) conditions() map[string]conditionFunc {
 	}
 }
 
-// ofState returns a conditionFunc that needs only the state.
+// ofState adapts a function that reads only the replicated state to a conditionFunc.
 func ofState(f func(*access.Scope, ui.Lang) (ui.Condition, error)) conditionFunc {
 	return func(r *request, lang ui.Lang) (st ui.Condition, _ error) {
 		err := r.readState(func(tx *access.Scope) (err error) {
@@ -161,7 +164,8 @@ func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	return ui.Fine(lang.Text("stand.desk", strings.Join(names, ", "))), nil
 }
 
-// promotionCondition has the checklist's progress while the school year changes.
+// promotionCondition shows the progress of the promotion while the school year changes, and otherwise the month of the
+// next promotion.
 func promotionCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	year, err := checklist.ReadYear(tx)
 	if err != nil {
@@ -225,7 +229,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 }
 
 func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ error) {
-	heard := s.hearMachines(r)
+	heard := s.readMachineContacts(r)
 	err := r.readState(func(tx *access.Scope) error {
 		machines, err := heard.list(tx)
 		if err != nil {
@@ -268,7 +272,8 @@ func (s *Site) serversCondition(_ *request, lang ui.Lang) (ui.Condition, error) 
 	return ui.Idle(running, lang.Text("stand.no_spare")), nil
 }
 
-// backupsCondition describes the first server whose backups are not in order, or else the oldest of the last backups.
+// backupsCondition describes the first server whose backups have a problem. Otherwise it shows the time of the last
+// backup, for the server where that is longest ago.
 func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	var d ui.Backups
 	if err := s.readBackups(r, &d); err != nil {
@@ -280,7 +285,7 @@ func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) 
 	}
 	now, isTimeKnown := zone.local(attendance.MillisOf(r.Began)), s.Node.Status().Time.Doubt == ""
 
-	// The row of the servers names those that do not answer.
+	// The status line of the Servers page already reports the servers that do not answer.
 	answering := slices.DeleteFunc(slices.Clone(d.Servers), func(b ui.BackupServer) bool { return b.Silent })
 	if len(answering) == 0 {
 		return ui.Idle(lang.Text("pc.backup.unknown")), nil
@@ -309,7 +314,8 @@ func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) 
 	return ui.Fine(last), nil
 }
 
-// maxCopyLag is the lag from which a copy in a database is worth a look. One that works follows within seconds.
+// maxCopyLag is the lag from which an export to an SQL database (a "copy") is shown as a problem. A healthy export
+// follows within seconds.
 const maxCopyLag = time.Minute
 
 func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
@@ -344,7 +350,7 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	return ui.Fine(lang.Text("stand.copy_even")), nil
 }
 
-// isUnseenCopy reports whether another server writes to a copy, and this one cannot read it.
+// isUnseenCopy reports whether another server runs an export, and this server cannot read the target's state.
 func isUnseenCopy(t report.Status) bool {
 	return t.State == report.Standby && (!t.Known || t.LastError != nil)
 }

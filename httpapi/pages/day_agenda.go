@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the agenda: a teacher's first page. It shows what needs attention today, such as roll calls to
+// take, leave requests, and the missing pupils of the teacher's classes. The board is the part that JavaScript
+// refreshes.
+
 func (s *Site) agendaRoutes() []auth.Route {
 	self := access.Staff.About(access.Self)
 	return []auth.Route{
@@ -57,7 +61,7 @@ func (s *Site) firstPage(r *auth.Request) error {
 	}
 
 	keepLang(r)
-	if q := r.HTTP.URL.Query(); q.Has("did") { // The confirmation of a form must arrive, or a phone sends it again.
+	if q := r.HTTP.URL.Query(); q.Has("did") { // A phone resends a form until it sees this confirmation.
 		return r.Redirect(address(tabs[0].Href, "did", q.Get("did"), "min_index", q.Get("min_index")))
 	}
 	return r.Redirect(tabs[0].Href)
@@ -109,8 +113,9 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	return readFirstAtRisk(r, d)
 }
 
-// readFirstRoll reads the first roll call that the teacher has yet to take today. In a school without a gate, that roll
-// call fills the whole page. She can postpone it, and is not asked while she has a stand-in.
+// readFirstRoll reads the first roll call that the teacher has yet to take today. It applies only in a school without a
+// gate, where that roll call fills the whole page. The teacher can postpone it, and is not asked while a stand-in
+// covers the class.
 func (s *Site) readFirstRoll(r *request, d *ui.Agenda) error {
 	if r.query.Flag("later") {
 		return nil
@@ -198,7 +203,7 @@ func readTodaysTeaching(r *request, d *ui.Agenda) error {
 	})
 }
 
-// readFirstAtRisk reads the pupils who are furthest beyond the limits of this semester.
+// readFirstAtRisk reads the pupils who most exceed this semester's limits for absence and lateness.
 func readFirstAtRisk(r *request, d *ui.Agenda) error {
 	list, err := r.reports().Pupils(r.Context(), r.query)
 	d.RiskProgress = progressOfReport(err)
@@ -221,7 +226,7 @@ func readFirstAtRisk(r *request, d *ui.Agenda) error {
 	return err
 }
 
-// readAgendaBoard reads what waits for a teacher, her classes, and what her duties are about.
+// readAgendaBoard reads a teacher's open tasks, classes and duties.
 func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 	t := s.newContactStatuses(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
@@ -270,19 +275,22 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 	return err
 }
 
-// The bounds of the rows of a class and of a duty. Their own pages have the rest.
+// The maximum number of rows that the agenda shows for a class and for a duty. Their own pages show all rows.
 const (
 	maxMissingRows = 10
 	maxDutyRows    = 5
 )
 
-// recentFor is how long a settled row stays in view, so that its decision can be undone.
+// recentFor is how long the row of a member who was just excused stays visible, so that the teacher can undo that.
 const recentFor attendance.Millis = 15 * 60_000
 
-// addOwnClass adds a group with its missing members, longest absence first. A member whose request is listed above gets
-// no second row. A member who was just excused keeps the row for a while, so that a wrong tap can be undone. Members
-// whose attendance is not taken share one row. Without a gate, the rows show the result of the roll call, so all
-// excused members stay. Members who have only checked in remotely come last.
+// addOwnClass adds a group with its missing members, longest absence first. These rules apply:
+//
+//   - A member whose leave request is already in d.Requests gets no second row.
+//   - A member who was just excused keeps the row for recentFor, so that a wrong tap can be undone.
+//   - Members whose attendance is not taken get no rows of their own.
+//   - Without a gate, the rows show the result of the roll call, so excused members keep their rows.
+//   - Members who have only checked in remotely come last.
 func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
@@ -383,8 +391,8 @@ func withEarlyComers(tx *access.Scope, roll register.Roll, class ui.OwnClass) ui
 	return class
 }
 
-// readDuties reads the school's counts for a teacher with a duty. For the front desk, it also reads the first people
-// who need attention.
+// readDuties reads the school's counts for a teacher who is at the front desk or is the counsellor. For the front desk,
+// it also reads the first people who need attention.
 func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 	duties, err := access.DutiesAt(b.tx.ReadTx, b.tx.Viewer, b.tx.Now())
 	if err != nil {

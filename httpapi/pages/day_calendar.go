@@ -9,10 +9,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxBreakDays is how far a day off looks ahead for the next school day. It spans the longest holidays.
+// maxBreakDays limits the search for the next school day after a day off. It exceeds the longest holidays.
 const maxBreakDays = 92
 
-// readSchoolsCalendar returns today's entries of the calendar for the site, and for all groups that differ from it.
+// readSchoolsCalendar returns today's calendar entry for the whole school, and the entries of the groups that differ.
 func readSchoolsCalendar(tx *access.Scope) (ui.CalendarToday, error) {
 	site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
 	if err != nil {
@@ -27,8 +27,8 @@ func readSchoolsCalendar(tx *access.Scope) (ui.CalendarToday, error) {
 	return readCalendarToday(tx, attendance.User{}, groups...)
 }
 
-// readCalendarToday returns the entry of the calendar that applies to the running day of a user, followed by the other
-// entries that apply to some groups. The zero user is the site.
+// readCalendarToday returns the calendar entry for the day of a user's running session, followed by the other entries
+// that apply to the given groups today. The zero user stands for the whole school.
 func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64) (d ui.CalendarToday, err error) {
 	site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
 	if err != nil {
@@ -65,7 +65,7 @@ func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64)
 func readGroupsLines(
 	tx *access.Scope, site *attendance.JudgeInput, groups []uint64, shown uint64,
 ) (lines []ui.CalendarLine, _ error) {
-	var ids []uint64 // of the lines
+	var ids []uint64 // ids[i] is the calendar entry of lines[i]
 	for _, group := range groups {
 		entry, ok := facts.MemberOf(site, group).SpecialDayOn(tx.Today())
 		if !ok || entry.ID == shown {

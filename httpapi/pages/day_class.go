@@ -85,7 +85,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 	return err
 }
 
-// readPupils lists those first for whom the teacher has something to do, or those whom the filter selects.
+// readPupils sorts the members into the lists of the class page. d.Open gets those who need the teacher's attention, or
+// those whom the filter selects. d.InBatch gets those who are excused together, as for a trip. d.Arrivals gets the
+// rest.
 func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
 	b, errRows := s.newRows(tx, day, classPath(d.ID))
 	absent, err := s.Rolls.AbsentDays(tx, roll)
@@ -180,8 +182,9 @@ func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 	return nil
 }
 
-// readLostIntervals returns the lost intervals that explain a class page: those that overlap the session of a member
-// who may have come, or an earlier day that is not taken.
+// readLostIntervals returns the periods whose check-ins were lost when a backup was restored, as far as they explain
+// gaps on the class page. Such a period overlaps the session of a member who may have come, or an earlier day on which
+// attendance was not taken.
 func readLostIntervals(tx *access.Scope, roll register.Roll, untaken []ui.Untaken) (shown []ui.LostInterval, _ error) {
 	all, err := tx.LostIntervals()
 	if err != nil || len(all) == 0 {

@@ -15,10 +15,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// The form of a correction shows the stored one, and repeats it in hidden fields such as was_in. Only what differs
-// from those is named, so a form that was open for a while keeps the work of another teacher.
+// A correction overrides a person's arrival, departure or attendance code in one session, or discards check-ins. The
+// form shows the stored corrections, and repeats them in hidden fields such as was_in. Only the fields that differ from
+// those are saved. So if one teacher corrects the arrival while another has the form open to correct the departure,
+// both changes take effect.
 
-// corrections returns those of the day, the latest first.
+// corrections returns the day's corrections, the latest first.
 func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
 	entered := slices.Clone(p.facts.Entered)
 	after := func(f attendance.Fact) uint64 {
@@ -108,7 +110,7 @@ func (p personDay) fixForm(session uint8) ui.FixForm {
 	return form
 }
 
-// discardBox returns the box that discards a check-in. Without a time it stands for all check-ins of a kind.
+// discardBox returns the checkbox that discards a check-in. If d.At is 0, it stands for all check-ins of d.Kind.
 func (p personDay) discardBox(d attendance.Discard) ui.Discard {
 	return ui.Discard{
 		Name: fmt.Sprintf("%s.%d", d.Kind, int64(d.At)), Kind: d.Kind.String(), At: siteZone(p.facts.Zone).local(d.At),
@@ -166,12 +168,12 @@ func deleteCorrection(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return deleteFact(page[ui.PersonPage]{}, attendance.CorrectionFact, then)(r, in, d)
 }
 
-// correctedParts are the fields that show a part of the stored corrections.
+// correctedParts maps each form field to the part of a correction that it shows.
 var correctedParts = map[string]attendance.Parts{
 	"in": attendance.InPart, "out": attendance.OutPart, "code": attendance.CodePart,
 }
 
-// readCorrection names the fields with a new value, and clears the parts whose fields were emptied.
+// readCorrection returns a correction that sets the changed fields, and reverts the parts whose fields were emptied.
 func (p personDay) readCorrection(tx *access.Scope, in *form) (attendance.Correction, error) {
 	var clears attendance.Parts
 	fields := in.fact("session", "reason")
@@ -196,7 +198,9 @@ func (p personDay) readCorrection(tx *access.Scope, in *form) (attendance.Correc
 	return fields.Correction(tx, p.facts, discards)
 }
 
-// discards reads the boxes. To take one discard back, a correction takes all back and names the others again.
+// discards returns the check-ins that the form newly discards, and adds the parts to revert to clears. A correction
+// cannot revert a single discard. So if the user unchecks one, the correction reverts all discards, and repeats those
+// that are still checked.
 func (f *form) discards(clears *attendance.Parts) (all []attendance.Discard, err error) {
 	picked, was := f.picked(), strings.Fields(f.text("was_picked"))
 	for _, box := range was {

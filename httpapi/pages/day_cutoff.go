@@ -10,7 +10,11 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// Each session of a form of hours has these fields, besides start, tolerance, absent_from and end.
+// A session's cut-off (the field absent_from) is the time from which a missing person counts as absent. If the user
+// moves the start from 07:00 to 08:30 and leaves the cut-off at 08:00, the cut-off should move to 09:30. JavaScript
+// does that while the user types. This file does it for browsers without JavaScript.
+
+// In a form for hours, each session has these fields besides start, tolerance, absent_from and end.
 const (
 	// shownField contains the start and the cut-off that the form has shown, such as 07:00/08:00. JavaScript moves the
 	// cut-off while the user types, and does not send this field.
@@ -23,8 +27,8 @@ func shownValue(h attendance.Hours) string {
 	return h.Start.String() + "/" + h.AbsentFrom.OnClock().String()
 }
 
-// movingCutOff returns the action of a form of hours for a browser without JavaScript. If an unchanged cut-off has to
-// move, the action saves nothing and shows the form with the new time. The user therefore sees each time that is saved.
+// movingCutOff wraps the action of a form for hours. If an unchanged cut-off has to move, it saves nothing, and shows
+// the form with the new time. The user therefore sees every time before it is saved.
 func movingCutOff[T any](act action[T]) action[T] {
 	return func(r *request, in *form, d *T) (next, error) {
 		if in.text("kind") == "off" { // A day off ignores the hours.

@@ -28,7 +28,7 @@ func (s *Site) dashboardRoutes() []auth.Route {
 
 // readDashboard reads the day so far. The chart covers the whole site, and the rest what the caller may see.
 func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
-	needsDuty := r.query.Flag("duty") // An open page reports the end of the duty.
+	needsDuty := r.query.Flag("duty") // With this flag, an open page gets an error once the duty ends.
 	var today attendance.Day
 	var seesAllWeeks bool
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
@@ -128,10 +128,12 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	return nil
 }
 
-// The trend has the last weeks with school. It looks further back than that, so that it spans a holiday.
+// The trend chart shows the last trendWeeks weeks that had school. It looks for them among the last trendWeeksBack
+// weeks, so that it can skip holidays.
 const trendWeeks, trendWeeksBack = 6, 10
 
-// readOutlook reads the number of pupils at risk, and the trend. That reads every pupil, so no refresh repeats it.
+// readOutlook reads the number of pupils at risk, and the weekly trend. It reads every pupil, so it runs only for the
+// whole page, not for a refresh.
 func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1)
 	o, err := r.reports().Outlook(r.Context(), first, today)
@@ -173,7 +175,8 @@ func (s *Site) readClasses(tx *access.Scope) (classes, others []register.Roll, e
 	return classes, others, nil
 }
 
-// refreshAt makes a page refresh when the first member becomes absent.
+// refreshAt schedules the page's next refresh no later than the next time at which a member's attendance changes by the
+// clock alone, as when a missing pupil becomes absent.
 func refreshAt(l *ui.Live, rolls ...register.Roll) {
 	next := attendance.MillisOf(l.Next)
 	for m := range everyone(rolls) {
@@ -182,7 +185,8 @@ func refreshAt(l *ui.Live, rolls ...register.Roll) {
 	l.Next = next.Time()
 }
 
-// nightsOf returns the sessions of groups that belong to another day than today.
+// nightsOf returns the groups' running sessions that belong to another day than today, such as a night shift that began
+// yesterday.
 func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 	var sessions []attendance.DatedSession
 	for _, roll := range rolls {
@@ -218,7 +222,7 @@ func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 	return cards
 }
 
-// maxCells is the number of people above which the cards of the dashboard show only their counts.
+// maxCells is the number of people above which the dashboard's class cards show only counts, and not a cell per person.
 const maxCells = 2_000
 
 func omitManyCells(d *ui.Dashboard) {
@@ -248,8 +252,8 @@ func oneIf(yes bool) int {
 // maxLatestRows bounds the list of records on the dashboard.
 const maxLatestRows = 5
 
-// arrivalsSince returns the arrivals by minute from a time until the end of a day. Those before its midnight have
-// negative minutes.
+// arrivalsSince returns the number of arrivals in each minute of day. If since is on the previous day, it includes the
+// arrivals from then on, with negative minutes: 23:50 is -10.
 func arrivalsSince(tx *access.Scope, since attendance.Millis, day attendance.Day) map[int]uint64 {
 	arrivals := tx.Stats(day).Minutes[attendance.In]
 	if before, first := tx.Params().Zone.Day(since); before < day {

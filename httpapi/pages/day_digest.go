@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A sheet (recap.Sheet) is a group's attendance report for a period. This file builds its digest: the totals of each
+// person, without the single days.
+
 // The values of the parameter sort.
 const sortByName, sortByMissed = "name", "missed"
 
@@ -62,7 +65,7 @@ func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) 
 	}}
 }
 
-// uiAttendance returns totals as the sheet has them: D counts as H.
+// uiAttendance returns totals as the printed sheet shows them: "on duty" counts as "present".
 func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
 	a := ui.Attendance{Link: link}
 	if t.SchoolDays() > 0 {
@@ -78,8 +81,8 @@ func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance
 	return a
 }
 
-// openRollOf returns the URL of the latest roll call that is not taken on a draft sheet. It returns "" if the caller
-// may not enter that roll call.
+// openRollOf returns the URL of the latest missing roll call on a sheet. It returns "" if no roll call is missing, the
+// sheet has ever been closed, or the caller may not enter that roll call.
 func openRollOf(tx *access.Scope, s recap.Sheet) (string, error) {
 	if len(s.NotTaken) == 0 || !s.HasRoll || len(s.Revisions) > 0 {
 		return "", nil

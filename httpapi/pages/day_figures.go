@@ -14,6 +14,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file counts today's attendance for the overviews. All of them use these functions, so that their numbers agree.
+
 // everyone yields each member of the lists once, with the first group that contains the member.
 func everyone(rolls []register.Roll) iter.Seq2[*register.Member, *attendance.Group] {
 	return func(yield func(*register.Member, *attendance.Group) bool) {
@@ -78,14 +80,15 @@ func summaryOf(classes []register.Roll) ui.Summary {
 	return ui.Summary{Count: countOf(classes...), Share: shareOf(taken), Rolls: &rolls}
 }
 
-// hasFigures reports whether a class has school by now, and is taken.
+// hasFigures reports whether a class has meaningful counts: its session has opened, and its attendance is taken.
 func hasFigures(class register.Roll) bool { return class.IsDue() && !class.IsUntaken() }
 
 // hasNoGate reports whether some class lists belong to a school without a gate.
 func hasNoGate(rolls []register.Roll) bool { return len(rolls) > 0 && rolls[0].NoGate }
 
-// shareOf returns the share of some classes or departments. Every page that shows a share calls it. It is zero while
-// most are unknown: after a power cut, the few who have checked in would make it 100 %.
+// shareOf returns the attendance rate of some classes or departments. Every page that shows the rate calls it. It
+// returns the zero value while most members' attendance is unknown: after a power cut, the few who have checked in
+// would make the rate 100 %.
 func shareOf(classes []register.Roll) (s ui.Share) {
 	unknown := 0
 	for m := range everyone(classes) {
@@ -126,15 +129,16 @@ func staffOf(rolls []register.Roll) (staff []register.Roll) {
 	return staff
 }
 
-// codes has the code of a member by the code of the mark. A membership that ended at midnight has none until the leader
-// has begun the day.
+// codes maps a mark's attendance code to the code that pages show. A member has the code 0 if the membership ended at
+// midnight, and the leader has not yet begun the new day.
 var codes = [...]ui.Code{
 	0: ui.NoSchool, attendance.Present: ui.Present, attendance.Late: ui.Late, attendance.Sick: ui.Sick,
 	attendance.Excused: ui.Excused, attendance.OnDuty: ui.OnDuty, attendance.Absent: ui.Absent,
 	attendance.NotYet: ui.NotYet, attendance.NoSchool: ui.NoSchool, attendance.Unknown: ui.Unknown,
 }
 
-// codeOf returns the code that pages show. The flag of NotYet is from [register.Person.AsShown].
+// codeOf returns the code that pages show for a mark. The flag NotTaken shows as "?" even if the code is NotYet;
+// [register.Person.AsShown] sets the flag in that case.
 func codeOf(m attendance.Mark) ui.Code {
 	if m.Flags&attendance.NotTaken != 0 {
 		return ui.Unknown
@@ -157,6 +161,7 @@ func isAway(m register.Member) bool {
 	return m.Excused() || partOf(m) == ui.Absent || partOf(m) == ui.NotYet
 }
 
+// isVisitor reports whether a member has come on a day without school.
 func isVisitor(m register.Member) bool { return m.Code == attendance.NoSchool && m.Arrived() }
 
 func isIn(code ui.Code) func(register.Member) bool {

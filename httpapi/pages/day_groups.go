@@ -71,7 +71,7 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 	})
 }
 
-// rollOrder has those first for whom a teacher has something to do.
+// rollOrder is the order of attendance codes in a list. The codes that need a teacher's attention come first.
 var rollOrder = []ui.Code{
 	ui.Absent, ui.Unknown, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.Later, ui.NoSchool,
 	ui.Uncounted,

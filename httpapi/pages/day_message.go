@@ -16,7 +16,8 @@ const schoolMessagePath = "/dashboard/share"
 // messageReloadSeconds is the interval at which the page of a message reloads itself, also without JavaScript.
 const messageReloadSeconds = "60"
 
-// dayMessageRoutes show today's attendance as a text for a chat group: of one class, or of all that the caller sees.
+// dayMessageRoutes returns the pages that show today's attendance as a text to paste into a chat group. The text covers
+// one class, or all classes that the caller may see.
 func (s *Site) dayMessageRoutes() []auth.Route {
 	class := newPage(s, todayTab.Key, s.readClassMessage, "names")
 	school := newPage(s, todayTab.Key, s.readSchoolMessage, "names")
@@ -29,7 +30,8 @@ func (s *Site) dayMessageRoutes() []auth.Route {
 	}
 }
 
-// readMessage reads what all messages share, and calls read for the figures.
+// readMessage reads what both kinds of message share, and calls read for the counts. It calls read again if the first
+// read turns out to be stale.
 func (s *Site) readMessage(r *request, d *ui.DayMessage, read func(*access.Scope) error) error {
 	d.Lang, d.HasNames = langOf(r.Request), r.query.Flag("names")
 	fill := func(tx *access.Scope, today attendance.Day) error {
@@ -171,7 +173,7 @@ func classFigures(r *request, tx *access.Scope, roll register.Roll, d *ui.DayMes
 	}
 
 	f.Came, f.Due = card.Arrived(), card.People-card.Free()
-	if card.NoSchool == card.People { // Those who came on a day off are no attendance rate.
+	if card.NoSchool == card.People { // A day off has no attendance rate, even if some have come.
 		f.Came, f.Due = 0, 0
 	}
 
@@ -190,8 +192,8 @@ func classFigures(r *request, tx *access.Scope, roll register.Roll, d *ui.DayMes
 	return f
 }
 
-// messagePartOf returns the part under which a message counts a member. While check-ins may be missing, a member
-// without one is not known to be away.
+// messagePartOf returns the heading under which a message counts a member. While check-ins may be missing from this
+// node's state (isIncomplete), a member without a check-in counts as unsure, not as absent.
 func messagePartOf(m register.Member, isIncomplete bool) ui.MessagePart {
 	code := partOf(m)
 	switch {

@@ -8,12 +8,17 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// hintDays is for how many days of a month a homeroom teacher is reminded of the last one.
+// After a month has ended, the school closes each group's attendance sheet, which stores a revision of it. This file
+// builds the reminders about that: sheets to close, closed sheets whose data has changed since, and gaps that a
+// homeroom teacher can still fill.
+
+// hintDays is the number of days at the start of a month on which a homeroom teacher is reminded of the previous month.
 const hintDays = 10
 
 func lastMonth(tx *access.Scope) attendance.DayRange { return (tx.Today().Month().Since - 1).Month() }
 
-// readMonthCard returns the card of a first page, or nil unless the last month waits for the caller to close it.
+// readMonthCard returns the reminder to close the previous month. It returns nil if no sheet waits to be closed, or the
+// caller may not close it.
 func readMonthCard(tx *access.Scope) (*ui.MonthCard, error) {
 	if !tx.MayCloseMonth() {
 		return nil, nil
@@ -28,14 +33,14 @@ func readMonthCard(tx *access.Scope) (*ui.MonthCard, error) {
 	}, nil
 }
 
-// The number of rows of closed sheets that one request checks. A first page checks about five classes, so that it stays
-// fast. Its part then checks the rest, a month of a large school at a time.
+// The number of rows of closed sheets that one request checks for changes. A whole page checks about five classes, so
+// that it stays fast. JavaScript then requests the rest, about one month of a large school at a time.
 const (
 	rowsPerPage = 180
 	rowsPerPart = 1500
 )
 
-// readChangedMonths reads the closed months that differ from their revisions.
+// readChangedMonths reads the closed months whose attendance has changed since they were closed.
 func (s *Site) readChangedMonths(r *request, tx *access.Scope, d *ui.ChangedMonths) error {
 	maxRows := rowsPerPage
 	if r.Route.Part {
@@ -68,7 +73,8 @@ func (s *Site) readChangedPart(r *request, d *ui.ChangedMonths) error {
 	})
 }
 
-// readMonthHints returns the caller's own classes with a ? or an A in the last month, as far as she can repair it.
+// readMonthHints returns the caller's own classes that have absences or missing roll calls in the previous month. It
+// omits a class if the caller may no longer enter its roll calls for that month.
 func readMonthHints(r *request, tx *access.Scope) (hints []ui.MonthHint, err error) {
 	month := lastMonth(tx)
 	if tx.Today() >= month.Until+hintDays {

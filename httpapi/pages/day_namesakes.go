@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file applies access.Scope.NameInClass and NameInSchool to the rows of several kinds of lists.
+// Two pupils may have the same name. Pages then add a label to the name, as in "Budi (4711)". This file applies
+// access.Scope.NameInClass and NameInSchool, which choose the label, to several kinds of lists.
 
 // labelled returns a user with the name that a list of the class shows.
 func labelled(tx *access.Scope, u attendance.User) attendance.User {
@@ -19,7 +20,8 @@ func labelled(tx *access.Scope, u attendance.User) attendance.User {
 	return u
 }
 
-// labelledIfNumberless is like labelled, for a list that shows each pupil's number anyway.
+// labelledIfNumberless is like labelled, for a list that shows each pupil's number. It labels only a pupil who has
+// neither a school number (NIS) nor a national number (NISN).
 func labelledIfNumberless(tx *access.Scope, u attendance.User) attendance.User {
 	if attendance.IsPlaceholder(u.NIS) && attendance.IsPlaceholder(u.NISN) {
 		u.Name = tx.NameInSchool(u.ID, u.Name)

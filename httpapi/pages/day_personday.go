@@ -73,8 +73,8 @@ func readDayOf(r *request, tx *access.Scope, user uint64, day attendance.Day) (p
 	return personDay{person.User, day, class, person.AsShown(tx.ReadTx).Verdict(day).Marks, person.Facts}, err
 }
 
-// openDayOf returns the path of a person's day, or "" if the caller may not open that day. The front desk settles the
-// messages of earlier days, but sees only today.
+// openDayOf returns the path of a person's day, or "" if the caller may not open that day. For example, the front desk
+// handles messages about earlier days, but may open only today.
 func openDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error) {
 	days, err := tx.ToView(day.Only()).DaysOf(user)
 	if err != nil || !days.Overlaps(day.Only()) {
@@ -127,7 +127,7 @@ func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
 	return nil
 }
 
-// isAtSchool reports whether a person has come to the last session of a day, and has neither left nor leave.
+// isAtSchool reports whether a person has come to the day's last session, has not checked out, and has no leave.
 func isAtSchool(marks []attendance.Mark) bool {
 	if len(marks) == 0 {
 		return false
@@ -147,8 +147,8 @@ func mayBeInside(marks []attendance.Mark) bool {
 	return len(marks) == 0
 }
 
-// fill reads the attendance on a person's page, with the forms that the caller may send. leave is the code of the
-// sheet to open, or "".
+// fill reads the attendance on a person's page, with the forms that the caller may send. leave is the attendance code
+// for which to open the leave form, or "".
 func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err error) {
 	if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
 		return err
@@ -220,8 +220,8 @@ func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
 	return nil
 }
 
-// readSemesterBeside returns a person's totals in the semester of a day, for a page that also shows a month. If both
-// begin to count on the same day, it removes that notice from the month.
+// readSemesterBeside returns a person's totals in the semester of day, for a page that also shows month. If both would
+// show the same notice "attendance counts from this date", it removes the notice from month.
 func readSemesterBeside(tx *access.Scope, user uint64, day attendance.Day, month *ui.Month) (ui.Semester, error) {
 	sum, err := recap.ReadPersonTotals(tx, user, day)
 	if err != nil {

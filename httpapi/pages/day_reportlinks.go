@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/teaching"
 )
 
+// This file builds the URLs of reports. A recap is the attendance report of a group for a period. A summons is a letter
+// that asks a pupil's parents to come to school.
+
 func monthEndOf(month attendance.DayRange) string {
 	return monthEndPath + "/" + month.Since.Time().Format(attendance.MonthLayout)
 }
@@ -18,7 +21,7 @@ func recapOf(sel recap.Selection, more ...string) string {
 	return address(recapPath, paramsOf(sel, more...)...)
 }
 
-// paramsOf returns the pairs of parameters that make a selection, and some more.
+// paramsOf returns more, followed by the query parameters of a selection, as name-value pairs.
 func paramsOf(sel recap.Selection, more ...string) []string {
 	more = append(more, "group_id", web.Cursor(sel.GroupID), "revision", web.Cursor(uint64(sel.Revision)))
 	if sel.View == recap.Days {
@@ -27,7 +30,7 @@ func paramsOf(sel recap.Selection, more ...string) []string {
 	return append(more, "view", string(sel.View), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
 }
 
-// datesOf returns the pairs of parameters that select some days, and some more.
+// datesOf returns more, followed by the query parameters that select days, as name-value pairs.
 func datesOf(days attendance.DayRange, more ...string) []string {
 	return append(more, "from", days.Since.String(), "to", (days.Until - 1).String())
 }

@@ -20,13 +20,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// rows builds the rows of a staff list, such as the front desk's. It is valid only while its scope is open.
+// rows builds the rows of the lists of pupils that staff see, such as the front desk's. It is valid only while its
+// scope is open.
 type rows struct {
 	tx     *access.Scope
 	day    attendance.Day                 // today
 	since  attendance.Millis              // see store.ReadTx.PresentSince
 	back   string                         // see ui.Subject
-	queued map[uint64]attendance.Sighting // by user
+	queued map[uint64]attendance.Sighting // check-ins that wait on this node, by user
 
 	messages notices.Settings // for the language of a chat
 	tooMany  bool             // see maxContacts
@@ -61,7 +62,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 			return p, err
 		}
 	}
-	if number > 1 { // a leave that begins with the day lasts for all of it
+	if number > 1 { // Leave entered in the first session covers the whole day.
 		p.Session = number
 	}
 	// A note would leave a corrected attendance code as it is.
@@ -91,7 +92,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 			p.Leave = append(p.Leave, note)
 		}
 	}
-	if len(p.Leave) > 0 { // the notes say more than those flags
+	if len(p.Leave) > 0 { // The row shows the notes, so these flags would repeat them.
 		m.Flags &^= attendance.OnLeave | attendance.WasSentHome
 		p.Flags = uiToday(b.tx, m).Flags
 	}
@@ -107,7 +108,7 @@ func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui
 	}
 }
 
-// anyReason stands for the reason that the user has yet to type.
+// anyReason is a placeholder for the reason that the user has yet to type, for permission checks.
 const anyReason = "reason"
 
 func mayExcuse(tx *access.Scope, user uint64, day attendance.Day) bool {
@@ -207,7 +208,7 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 	return notes, nil
 }
 
-// buttonRoutes returns the routes of the buttons in a row, which stand on several pages.
+// buttonRoutes returns the routes of the buttons in a pupil's row. Several pages show such rows.
 func (s *Site) buttonRoutes() []auth.Route {
 	p, pupil := s.noPage(), access.Staff.About(access.Person)
 	return []auth.Route{
@@ -308,7 +309,8 @@ func refuseOtherDay(r *request, in *form, user uint64) error {
 	return err
 }
 
-// recordByHand records a check-in, and returns its result for done: "checked_in", or "received" while it waits.
+// recordByHand records a check-in, and returns the key of its success message: "checked_in", or "received" if the
+// check-in is queued or needs a review.
 func (s *Site) recordByHand(r *request, key string, user uint64, kind attendance.Kind) (string, error) {
 	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: key, Received: r.Began}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)

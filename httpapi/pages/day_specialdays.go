@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readSpecialDay returns the row of a special day, with those whom it leaves out.
+// readSpecialDay returns the row of a calendar entry. The row also names those to whom the entry does not apply: groups
+// and people with their own hours, and possibly its author.
 func readSpecialDay(
 	tx *access.Scope, id uint64, day attendance.SpecialDay, groups []attendance.Group,
 ) (ui.SpecialDay, error) {
@@ -69,8 +70,9 @@ func detailsOfSpecialDay(day attendance.SpecialDay) details {
 	return d
 }
 
-// askIfLonger returns the result of a form with special hours that was not saved. If they lengthen a day, the form
-// comes back with the question. It joins adjacent weekdays that differ in nothing else.
+// askIfLonger handles the error from saving special hours. If the hours were refused because they would make a day
+// longer, it fills q, and shows the form again with that question. Adjacent weekdays with the same change share a row.
+// Any other error is returned.
 func askIfLonger(q *ui.Longer, err error) (next, error) {
 	all, asks := errors.AsType[facts.LongerDays](err)
 	if !asks {

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file converts attendance totals for the pages: the summary of a group's report, the pupils at risk (those who
+// exceed the school's limits for absence or lateness), and the weekly trend.
+
 func (r *request) reports() risk.Reader {
 	return risk.Reader{
 		Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule, MaxNewCodes: codesPerReport,
@@ -49,7 +52,8 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	return row
 }
 
-// rowName returns the name in a row, with the date on which the person left the group. A month shows that in its cells.
+// rowName returns the name for a report's row, with the date on which the person left the group. The report of a single
+// month omits the date, because its cells show it.
 func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
 	switch {
 	case row.LastDay == 0 || s.Days == s.Days.Since.Month():
@@ -78,7 +82,7 @@ func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 	return row
 }
 
-// uiMisses returns the days with S, I, A and T.
+// uiMisses returns the number of sick, excused, absent and late days.
 func uiMisses(t attendance.Totals, lang ui.Lang) (all []ui.Miss) {
 	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
 		all = append(all, uiMiss(t, code, lang))

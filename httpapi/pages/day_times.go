@@ -44,7 +44,7 @@ func hoursValues(h attendance.Hours) url.Values {
 	}
 }
 
-// hoursForm returns the fields of hoursValues for their reader, with the end in a given field.
+// hoursForm returns the fields that hoursValues names as a facts.Form. It takes the end from endField.
 func hoursForm(v url.Values, endField string) facts.Form {
 	return facts.Form{
 		"start": v.Get("start"), "tolerance": v.Get("tolerance"), "absent_from": v.Get("absent_from"),

@@ -67,7 +67,8 @@ func todaysHoursValues(running attendance.DatedSession) url.Values {
 	return v
 }
 
-// setTodaysHours replaces one session of the site. Its other session and its margins stay.
+// setTodaysHours replaces one of the school's sessions on the form's day. It keeps the other session, and the margins
+// before and after the session in which check-ins count.
 func setTodaysHours(r *request, in *form, d *ui.TodaysHours) (next, error) {
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
@@ -114,20 +115,22 @@ func closeSchoolToday(r *request, in *form, _ *ui.TodaysHours) (next, error) {
 // backFromTodaysHours redirects to the page that has linked to the form, or else to the front desk.
 func backFromTodaysHours(in *form, what string) next { return in.orReturn(what, done(deskPath, what)) }
 
-// readHoursOfDay returns all that decides the hours of the site's running day besides its week.
+// readHoursOfDay returns the exceptions to the school's weekly hours on the day of the running session: calendar
+// entries, and groups and people with different hours.
 func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfDay, err error) {
 	day := site.Running(tx.Now()).Day
 	if !tx.ToView(day.Only()).Everyone() {
 		day = tx.Today()
 	}
-	flood := attendance.SpecialDay{Dates: attendance.Dates{First: day, Last: day}, Sessions: site.Timetable(day)}
-	keeping, errKeeping := facts.OwnHours(tx, flood)
+	dates := attendance.Dates{First: day, Last: day}
+	wholeSchool := attendance.SpecialDay{Dates: dates, Sessions: site.Timetable(day)}
+	keeping, errKeeping := facts.OwnHours(tx, wholeSchool)
 	others, errOthers := facts.OtherHours(tx, day)
 	groups, err := tx.AllGroups()
 	if err := errors.Join(errKeeping, errOthers, err); err != nil {
 		return d, err
 	}
-	d.OwnHours, d.HasTwoSessions = namesOfOwners(keeping), len(flood.Sessions) > 1
+	d.OwnHours, d.HasTwoSessions = namesOfOwners(keeping), len(wholeSchool.Sessions) > 1
 
 	for _, owner := range others {
 		hours := uiHours(owner.Sessions)

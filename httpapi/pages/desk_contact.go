@@ -10,8 +10,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxContacts bounds the rows of a page whose button has the numbers and the text. Before school starts, every pupil
-// is missing.
+// This file builds the contact button in a missing pupil's row. The button lists the guardians' numbers, and opens a
+// chat with a prepared question.
+
+// maxContacts is the number of missing pupils above which the contact buttons of a page omit the numbers and the text.
+// The limit matters before school starts, when every pupil is missing.
 const maxContacts = 200
 
 // awaits reports whether a member is a missing pupil whose absence is unexplained. This excludes a pupil with the
@@ -58,8 +61,8 @@ func (b rows) contact(m register.Member, class string) (*ui.ContactButton, error
 	return b.anyContact(m, b.question(m, class))
 }
 
-// anyContact returns the button that contacts the guardians of any pupil, or nil if the caller may not see them. The
-// chat opens with a text.
+// anyContact is like contact, but also for a pupil who is not missing. The chat opens with text. It returns nil if the
+// caller may not see the pupil's guardians.
 func (b rows) anyContact(m register.Member, text string) (*ui.ContactButton, error) {
 	if sees, err := b.tx.SeesGuardians(m.ID); err != nil || !sees {
 		return nil, err

@@ -15,14 +15,17 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// contactStatuses records whether the parents of missing pupils were contacted. A page reads the statuses in its read
-// transaction, and completes them afterwards, because that may require a request to the leader.
+// contactStatuses records whether the parents of missing pupils were told. An open item is a status that needs a
+// person's action, for example because the message failed or the pupil has no guardian's number.
+//
+// A page calls keep inside its read transaction. It calls complete after the transaction, because that may require a
+// request to the leader.
 type contactStatuses struct {
 	all    notices.ContactStatuses
 	zone   siteZone
 	today  attendance.Day
 	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
-	days   map[pupilDay]string // by openDayOf
+	days   map[pupilDay]string // results of openDayOf
 
 	contacts map[uint64]*ui.ContactButton // by pupil with an open item
 
@@ -40,7 +43,7 @@ func (s *Site) newContactStatuses(r *request) *contactStatuses {
 	})}
 }
 
-// keep takes the result of a reader.
+// keep stores the statuses, and reads everything else that their rows need from tx.
 func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
 	t.all, t.mayFix = slices.Clone(all), make(map[uint64]bool)
 	t.zone, t.today = siteZone(tx.Params().Zone), tx.Today()
@@ -90,7 +93,8 @@ func (s *Site) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *c
 	return t.keep(tx, all)
 }
 
-// complete adds the holds. It asks the leader only while a message waits.
+// complete adds the holds: the reasons why the leader is delaying a message. It asks the leader only while a message
+// waits to be sent.
 func (t *contactStatuses) complete() {
 	if t.all.NeedHolds() {
 		t.all.ApplyHolds(t.report())
@@ -131,8 +135,8 @@ func (t *contactStatuses) told(one notices.ContactStatus) ui.Told {
 // maxUntoldNames bounds the names in the summary of the open items.
 const maxUntoldNames = 3
 
-// untold returns the summary of the open items, with rows for the first ones. The latest days are first, and in each
-// day the pupils without a number are last. back is the page on which the rows stand.
+// untold returns the summary of the open items, with at most maxRows rows. The latest days come first, and within a day
+// the pupils without a guardian's number come last. back is the path of the page that shows the rows.
 func (t *contactStatuses) untold(maxRows int, back string) (u ui.Untold) {
 	open := t.all.Open()
 	names.Sort(open, func(one notices.ContactStatus) string { return one.Pupil })
@@ -172,7 +176,8 @@ func (t *contactStatuses) row(one notices.ContactStatus, back string) ui.UntoldR
 	return row
 }
 
-// readOwnContactStatuses reads the open items for a first page. An administrator gets those that may reach no teacher.
+// readOwnContactStatuses reads the open items for the caller's first page. An administrator gets only the items that no
+// teacher may see in time; see notices.ContactStatuses.Unattended.
 func (s *Site) readOwnContactStatuses(tx *access.Scope, t *contactStatuses) error {
 	err := tx.NeedToTellParents()
 	if errors.Is(err, access.ErrNoDuty) {
@@ -195,7 +200,7 @@ func (s *Site) readOwnContactStatuses(tx *access.Scope, t *contactStatuses) erro
 	return err
 }
 
-// answerButton takes a button of an open item.
+// answerButton handles the buttons of an open item: send the message, discard it, or record that the parents were told.
 func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	user, errUser := r.PathID()

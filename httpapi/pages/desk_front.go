@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page of the front desk: the teacher on duty who receives late pupils, and follows up on
+// absences in the whole school. It also contains the evacuation list, which shows who is in the building.
+
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
 	report := newPage(s, "desk", s.readDeskReport, "print", ui.ExpandField)
@@ -90,7 +93,8 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 	return hours, err
 }
 
-// uncalled returns the classes with a gate that have no roll call, except those that [untakenNow] has.
+// uncalled returns the classes whose roll call is optional and has not been taken, in a school with a gate.
+// [untakenNow] returns the classes that need a roll call.
 func uncalled(classes []register.Roll) (all []ui.Choice) {
 	for _, roll := range classes {
 		if !roll.NoGate && roll.CalledAt == 0 && roll.Session().Number != 0 && !roll.IsWanted() {
@@ -100,8 +104,8 @@ func uncalled(classes []register.Roll) (all []ui.Choice) {
 	return all
 }
 
-// search finds people by name or number, the missing ones first. Those have a search of their own, so that twenty
-// pupils who are at school cannot hide one who stands at the desk.
+// search finds people by name or number. It searches the missing people first and separately, so that many matches who
+// are already at school cannot hide the late pupil who stands at the desk.
 func (b rows) search(rolls []register.Roll, d *ui.DeskBoard) error {
 	if d.Query == "" {
 		return nil
@@ -140,7 +144,8 @@ func (b rows) search(rolls []register.Roll, d *ui.DeskBoard) error {
 	return nil
 }
 
-// foundRow returns a result of the search, with the one button that fits its state. The name leads to all others.
+// foundRow returns a search result, with the one button that fits the person's state. The name links to the person's
+// page, which has the other actions.
 func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 	class, err := classOf(b.tx.ReadTx, m.ID)
 	if err != nil {

@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A late slip is the paper with which the front desk sends a late pupil to class. This file contains the form that
+// records the arrival and its reason, and the slip to print.
+
 // mayArrive reports whether a member is a missing pupil whom the caller may check in.
 func (b rows) mayArrive(m register.Member) bool {
 	return m.Role == attendance.Student && m.Missing() && !m.Inside(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
@@ -77,8 +80,9 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 	return nil
 }
 
-// lateDaysUntil returns the late days in a user's month as its calendar counts them, up to a day. It returns 0 if the
-// caller may not see all those days, or if the count has half a day.
+// lateDaysUntil returns the number of days on which a user was late, from the start of the month through day. It
+// returns 0 if the caller may not see all those days, or if the count is not a whole number: on a day with two
+// sessions, each counts as half a day.
 func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, error) {
 	days := attendance.DayRange{Since: day.Month().Since, Until: day + 1}
 	visible, err := tx.ToView(days).DaysOf(user)
@@ -104,7 +108,7 @@ func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, erro
 	return 0, nil
 }
 
-// lateReason returns the chosen tile, or else the typed text.
+// lateReason returns the predefined reason that the user has chosen, or else the typed text.
 func (f *form) lateReason() string { return cmp.Or(f.text("reason"), f.text("text")) }
 
 // arrive checks a pupil in, and then acts like setLateReason. The check-in comes first, because it needs no quorum.

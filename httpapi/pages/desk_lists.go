@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// maxDeskRows bounds each list of the front desk. Its report names everybody.
+// maxDeskRows limits each list on the front desk's page. The desk's report has no limit.
 const maxDeskRows = 30
 
 func maxRowsOf(d *ui.DeskBoard) int {
@@ -77,6 +77,7 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	return l
 }
 
+// sortCounted adds a member whom the school's totals include to the lists that match the member's attendance.
 func (l *deskLists) sortCounted(one listed) {
 	m := *one.Member
 	switch part, isPupil := partOf(m), m.Role == attendance.Student; {
@@ -95,8 +96,8 @@ func (l *deskLists) sortCounted(one listed) {
 	}
 }
 
-// sortNoted lists a member whose note has not determined their attendance code. A batch gets one row: if a trip is
-// already in the leave list, that row also counts the participants who have checked in.
+// sortNoted lists a member who has a decided leave note, but is not excused by it. A batch (notes entered together, as
+// for a trip) gets only one row. If the batch is already in the leave list, that row also counts this member.
 func (l *deskLists) sortNoted(one listed) {
 	var amongLeave, rest []attendance.Fact
 	for _, f := range one.Notes {
@@ -114,7 +115,8 @@ func (l *deskLists) sortNoted(one listed) {
 	}
 }
 
-// addWithNotes counts a member in the batches of some notes. The member gets a row unless the batches say all.
+// addWithNotes counts a member in the rows of the batches to which the notes belong. The member also gets a separate
+// row, unless the batches describe all of the member's leave.
 func (l *deskList) addWithNotes(one listed, notes []attendance.Fact) {
 	l.batches = withBatches(l.batches, notes, one.Session.Day)
 	if isOnlyInBatch(*one.Member) {
@@ -124,7 +126,8 @@ func (l *deskList) addWithNotes(one listed, notes []attendance.Fact) {
 	l.add(one)
 }
 
-// hasDecidedLeave includes a refused request, so that the refusal can be undone.
+// hasDecidedLeave reports whether a member has approved or refused leave. Refused leave is listed so that the refusal
+// can be undone.
 func hasDecidedLeave(m register.Member) bool {
 	return m.Excused() || m.HasLeave(attendance.Approved, attendance.Refused)
 }
@@ -142,7 +145,7 @@ func (b rows) readLists(l deskLists, d *ui.DeskBoard) error {
 		return err
 	}
 
-	// Until somebody is overdue, most of the school is still to come, so the desk has only their number.
+	// Until a session has started, most pupils have yet to come, so the page shows only how many.
 	if !d.IsWhole && !slices.ContainsFunc(l.notYet.members, func(m listed) bool { return b.isOverdue(*m.Member) }) {
 		l.notYet.members = nil
 	}
@@ -162,7 +165,7 @@ func (b rows) readLists(l deskLists, d *ui.DeskBoard) error {
 	return nil
 }
 
-// readLate reads the late, the newest first. Their one button is the slip.
+// readLate reads the rows of the late arrivals, the latest first. Their only button prints the late slip.
 func (b rows) readLate(l deskList, d *ui.DeskBoard) error {
 	slices.SortStableFunc(l.members, func(a, b listed) int { return cmp.Compare(b.ArrivedAt, a.ArrivedAt) })
 	d.LateList.Count = l.count
@@ -178,7 +181,8 @@ func (b rows) readLate(l deskList, d *ui.DeskBoard) error {
 	return nil
 }
 
-// readActions reads the people who need the desk. A pupil who was sent home needs it only if that message has failed.
+// readActions reads the people for whom the front desk must act. A pupil who was sent home is listed for that reason
+// only if the message to the guardians has failed.
 func (b rows) readActions(l deskList, d *ui.DeskBoard) error {
 	var open []listed
 	for _, m := range l.members {
@@ -263,8 +267,8 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 	return p, err
 }
 
-// addToDesk notes in the lists whether the parents were told, and adds those who were not to the actions. A pupil has
-// one action, also with messages of several days.
+// addToDesk notes in the lists whether the parents were told, and adds an action for each pupil whose parents were not.
+// A pupil gets only one action, even with open messages from several days.
 func (t *contactStatuses) addToDesk(l deskLists, d *ui.DeskBoard) {
 	t.annotate(d.Found, d.AbsentList.Rows)
 	absent := make(map[uint64]attendance.DatedSession, l.absent.count)

@@ -20,6 +20,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page of notices: the automatic messages that tell guardians about a pupil's attendance. A
+// notice is held while there is a reason to doubt it. Staff can send or discard held notices. See contactStatuses for
+// open items.
+
 func (s *Site) noticeRoutes() []auth.Route {
 	p, pupil := newPage(s, "desk", s.readNotices, ui.ExpandField), access.Staff.About(access.Person)
 	return []auth.Route{
@@ -30,7 +34,8 @@ func (s *Site) noticeRoutes() []auth.Route {
 	}
 }
 
-// decideNotices returns the action of a form that has the ids of the notices which its page has shown.
+// decideNotices returns an action that sends or discards notices. The form contains the ids that the page has shown, so
+// newer notices are not affected. what is the key of the success message.
 func decideNotices(discard bool, what string) action[ui.Notices] {
 	return func(r *request, in *form, _ *ui.Notices) (next, error) {
 		d := notices.Decision{Discard: discard}
@@ -50,7 +55,7 @@ func decideNotices(discard bool, what string) action[ui.Notices] {
 	}
 }
 
-// readNoticeLine returns the line of the front desk about messages. It asks the leader only while some wait.
+// readNoticeLine returns the front desk's summary of the notices. It asks the leader only while a notice waits.
 func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLine, err error) {
 	var all []notices.Item
 	var settings notices.Settings
@@ -86,7 +91,7 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 		switch {
 		case n.Shown == notices.Held:
 			c.Held++
-		case n.State == attendance.NoticeFailed: // It is an open item.
+		case n.State == attendance.NoticeFailed: // The page lists it among the open items instead.
 		case n.State.IsOpen():
 			c.Waiting++
 		case n.State == attendance.NoticeSent:
@@ -187,8 +192,8 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 	return nil
 }
 
-// heldClasses returns the held notices by class. Of several classes it also returns the whole, with the reasons that
-// all share.
+// heldClasses returns the held notices by class. If there are several classes, and one form can name all notices, it
+// also returns all of them in whole. The reasons that all notices share then appear only in whole.
 func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices) {
 	zone := siteZone(tx.Params().Zone)
 	byClass := make(map[uint64][]notices.Item)

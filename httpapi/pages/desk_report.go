@@ -8,7 +8,8 @@ import (
 
 const deskReportPath = deskPath + "/report"
 
-// readDeskReport reads the lists of the front desk whole. A long list still names everybody, by class.
+// readDeskReport reads the front desk's lists without a limit, for printing. A list that is too long for full rows
+// still shows every name, grouped by class.
 func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
 	d.Prints, d.IsWhole = r.query.Text("print") == "true", true
 	lists, lang := r.readLongLists(deskReportPath), langOf(r.Request)
@@ -16,7 +17,7 @@ func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
 		return err
 	}
 
-	// The lists whose details matter most on paper are the first to get the room of the page.
+	// The page has a limited number of full rows, so the lists whose details matter most come first.
 	d.Actions, d.MoreActions = shorten(lists, "action", d.Actions, func(a ui.DeskAction) entry {
 		if a.Pupil != nil {
 			return deskEntry(*a.Pupil, lang)

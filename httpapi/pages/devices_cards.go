@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the pages that assign ("enrol") chip cards to people. Card readers type the same card's number in
+// different formats, such as decimal or hexadecimal. The reader test learns the format from a card that is already
+// enrolled, and a cookie stores it in the browser.
+
 func (s *Site) cardRoutes() []auth.Route {
 	test := newPage(s, "admin", readReaderTest)
 	enrolment := newPage(s, "admin", readEnrolment, "user_id", "after")
@@ -33,7 +37,7 @@ func (s *Site) cardRoutes() []auth.Route {
 	}
 }
 
-// readerCookie has the format of the reader that is plugged into a browser.
+// readerCookie stores the format of the card reader that the browser uses.
 const readerCookie = "hadir_reader"
 
 // readerFormat returns the format of the browser's reader.
@@ -54,7 +58,7 @@ func keepReader(r *auth.Request) attendance.CardFormat {
 	return format
 }
 
-// afterReaderTest returns the page that needs the reader.
+// afterReaderTest returns the path of the page from which the reader test was opened.
 func afterReaderTest(r *request) string { return strings.TrimSuffix(r.Route.Path, readerPath) }
 
 func readReaderTest(r *request, d *ui.ReaderTest) error {
@@ -110,8 +114,9 @@ func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
 	}
 }
 
-// readEnrolment asks for the card of one member: the one in user_id, or the next without a card after the one in after.
-// A school that prints most of its cards is asked only with one of these parameters.
+// readEnrolment reads the page that asks for one member's card. The parameter "user_id" selects the member. Otherwise
+// it is the first member without a card who follows the member in "after". If both parameters are absent and the school
+// has more printed cards than chip cards, the page sets d.Prints and selects no member.
 func readEnrolment(r *request, d *ui.Enrolment) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -156,11 +161,12 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 	return nil
 }
 
-// eightDigits matches a number that is a card in either base.
+// eightDigits matches a card number that is valid both as decimal and as hexadecimal.
 var eightDigits = regexp.MustCompile(`^\d{8}$`)
 
-// enrolledCard returns the card in a text. The page's JavaScript names the format: "typed" for a number that a person
-// has entered, or the format that it has learned from several cards, which the browser then keeps.
+// enrolledCard parses the card number in text. named comes from the page's JavaScript. It is "typed" if a person has
+// entered the number, or else the format that the JavaScript has learned from several cards. If the reader is untested,
+// enrolledCard stores the learned format in the cookie, and without one it rejects an ambiguous number.
 func enrolledCard(r *auth.Request, text, named string) (attendance.Identifier, error) {
 	format, learned := keepReader(r), attendance.CardFormat(named)
 	switch {

@@ -11,7 +11,8 @@ func (s *Site) gateRoutes() []auth.Route {
 	return pairedRoutes[ui.Gate](s, auth.GatePath, access.Gate, gateState)
 }
 
-// gateStateJSON is what a gate screen needs to show codes without a connection.
+// gateStateJSON is the state of a gate screen, which shows a changing code that phones scan to prove that they are at
+// school. With Key, the screen computes the codes without a connection.
 type gateStateJSON struct {
 	pairedJSON
 	Screen uint64 `json:"screen"`

@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A kiosk is a browser at the gate at which people scan their cards. This file serves its state, and records its scans.
+// A kiosk queues scans while it is offline. It also keeps each decided scan with a receipt, so that it can send the
+// scan again if restoring a backup has lost it. An epoch identifies the event history between two restores.
+
 func (s *Site) kioskRoutes() []auth.Route {
 	cards := auth.Route{
 		Method: http.MethodPost, Path: auth.KioskPath + "/cards", Access: access.Kiosks, Do: s.checkInCard,
@@ -31,9 +35,10 @@ type kioskStateJSON struct {
 	pairedJSON
 	Format     attendance.CardFormat  `json:"format"`
 	Departures [][2]attendance.Millis `json:"departures,omitempty"`
-	// BySchedule reports that every node takes a card without a type. Else the kiosk chooses one by Departures.
+	// BySchedule reports whether all nodes accept a scan without a direction (in or out). If they do not, the kiosk
+	// chooses "out" during the intervals in Departures.
 	BySchedule bool `json:"by_schedule,omitempty"`
-	Barcodes   bool `json:"barcodes,omitempty"` // a NIS or a NISN counts as a card
+	Barcodes   bool `json:"barcodes,omitempty"` // a pupil's number (NIS or NISN) counts as a card
 
 	// A kiosk compares its receipts with these. FormerEpochs has the last surviving event of each earlier epoch.
 	School       string            `json:"school"`
@@ -42,7 +47,7 @@ type kioskStateJSON struct {
 	RestoredAt   attendance.Millis `json:"restored_at,omitempty"` // the age of kept cards counts from here
 }
 
-// kioskDays is for how many days a kiosk knows the directions.
+// kioskDays is the number of days for which a kiosk gets Departures in advance.
 const kioskDays = 14
 
 // noteBacklog records a kiosk's report of the cards that it has yet to send. Messages to guardians wait for them, and
@@ -131,7 +136,8 @@ type cardResultJSON struct {
 	Person string            `json:"person,omitempty"`
 
 	// Replaced marks an unknown printed card. Such a card has a holder from the start, so it was replaced, unless it is
-	// from another school or its holder was erased. It is not a look, which an open kiosk of version 0.6.0 would lack.
+	// from another school or its holder was erased. It is a separate field, because a kiosk that still runs the
+	// JavaScript of version 0.6.0 would not understand a new value of Look.
 	Replaced bool `json:"replaced,omitempty"`
 
 	Receipt *cardReceiptJSON `json:"receipt,omitempty"`
@@ -170,7 +176,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 	// After an error the kiosk sends the card again, and gets the same decision.
 	var result cardResultJSON
 	_, err = r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
-		if result, err = judgeCard(tx, answer.Result.Outcome); err != nil {
+		if result, err = cardResultOf(tx, answer.Result.Outcome); err != nil {
 			return err
 		}
 		result.Replaced = result.Look == "unknown" && req.Body.Badge.Kind == attendance.PrintedCard
@@ -200,8 +206,9 @@ func readCardReceipt(tx *access.Scope, out attendance.Outcome) (body *cardReceip
 	return body, nil
 }
 
-// judgeCard returns what a kiosk shows for a decision. Tapping the card again never makes a late arrival look on time.
-func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
+// cardResultOf returns what a kiosk shows for a decision. Tapping the card again never makes a late arrival look on
+// time.
+func cardResultOf(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	if out.Reason == attendance.UnknownCard {
 		return cardResultJSON{Look: "unknown", At: out.At}, nil
 	}
@@ -237,8 +244,9 @@ func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON,
 	return result, nil
 }
 
-// mayEndStay reports whether a timesheet may take a further arrival for the departure. A teacher who came at 06:55 then
-// reads "Saved 13:40", because "Already recorded 06:55" would say that this card does not count.
+// mayEndStay reports whether a staff member's timesheet may count this second arrival as the departure. For example, a
+// teacher arrives at 06:55 and scans again at 13:40. The kiosk then shows "Saved 13:40", because "Already recorded
+// 06:55" would suggest that the scan does not count.
 func mayEndStay(u attendance.User, m attendance.Mark, out attendance.Outcome) bool {
 	since := out.Record.FirstSeenAt.Time().Sub(m.ArrivedAt.Time())
 	return u.Role != attendance.Student && out.Status != attendance.DuplicateStatus &&

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// uploadMachineFile starts the preview of a file from a USB stick.
+// uploadMachineFile starts the preview of an attendance machine's log file, as exported to a USB stick.
 func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error) {
 	job, err := s.previewMachineFile(r)
 	if err == nil {

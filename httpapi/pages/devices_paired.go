@@ -16,8 +16,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// pairedRoutes returns the routes of a kind of device that works without a connection. Its page T is the same for all
-// devices, and its JavaScript reads the state.
+// Kiosks, gate screens and wall displays are browsers that have no user. An administrator creates a device and gets a
+// pairing code. Entering that code in the browser pairs it with the device. The browser then polls its state.
+
+// pairedRoutes returns the routes of a kind of device that keeps working without a connection. Its page, with data of
+// type T, is the same for all devices of that kind. JavaScript reads each device's state separately.
 func pairedRoutes[T any](s *Site, path string, kind access.Kind, read stateReader) []auth.Route {
 	p, browsers := newPage[T](s, "", nil), access.Browsers.And(kind)
 	return []auth.Route{
@@ -64,7 +67,7 @@ func (s *Site) sendState(read stateReader) handler {
 		status := s.Node.Status()
 		clock := status.Time
 		if clock.Doubt != "" {
-			r.Header().Set("X-Hadir-Time", "unknown") // The code of the problem is also that of a node that starts.
+			r.Header().Set("X-Hadir-Time", "unknown") // A starting node returns the same problem code.
 			return problem.ErrTimeUnknown
 		}
 		var state any
@@ -106,7 +109,7 @@ func hasMixedVersions(status cluster.Status) bool {
 	return len(versions) > 1
 }
 
-// pairingPage has the form for a code, which is sent to the path of the request.
+// pairingPage returns the page with the form for a pairing code. The form posts to the path of the request.
 func (s *Site) pairingPage() page[ui.Pairing] {
 	return newPage(s, "", func(r *request, d *ui.Pairing) error {
 		d.Path = r.Route.Path
@@ -131,8 +134,8 @@ func (s *Site) pair(r *request, in *form, d *ui.Pairing) (next, error) {
 	return goTo(auth.PathOf(scope)), nil
 }
 
-// toFirstPageOfKiosk follows the pairing of a kiosk. The test of a reader needs an enrolled card, so a school without
-// one skips it.
+// toFirstPageOfKiosk redirects a newly paired kiosk to the test of its card reader. The test needs an enrolled card, so
+// a school without one skips it.
 func (s *Site) toFirstPageOfKiosk(r *request) error {
 	var enrolled int
 	_, err := s.People.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// reissueRoutes returns the page on which staff print a pupil's card again, or replace a lost card.
 func (s *Site) reissueRoutes() []auth.Route {
 	p, pupil := newPage(s, "", readReissue), access.Staff.About(access.Person)
 	return []auth.Route{

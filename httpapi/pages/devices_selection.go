@@ -10,8 +10,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// onlyParam narrows a page of cards or links to some users. A form that makes the missing ones names them in it, so the
-// page that follows has the same people however often it is sent.
+// This file selects the people on a printout of cards or of guardians' links: one person, one group, or the whole
+// school.
+
+// onlyParam limits a printout to some users. The button that creates missing cards or links lists their users in this
+// parameter. So the resulting page shows the same people, even if the form is submitted twice.
 const onlyParam = "only"
 
 // readSelection returns the people whom the path and the query name. A path without a group stands for all groups.
@@ -29,7 +32,7 @@ func readSelection(r *request) (sel people.Selection, err error) {
 	return sel, r.query.Done()
 }
 
-// onlyPath returns the address of a page for some users; "" for none.
+// onlyPath returns the URL of a printout that is limited to users, or "" if users is empty.
 func onlyPath(path string, users []uint64) string {
 	if len(users) == 0 {
 		return ""
@@ -37,7 +40,7 @@ func onlyPath(path string, users []uint64) string {
 	return address(path, onlyParam, rangesOf(users).String())
 }
 
-// lacking returns the button that makes what some users lack on a page.
+// lacking returns the button that creates the missing cards or links of users, and opens their printout at path.
 func lacking(path string, users []uint64) ui.Lacking {
 	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
 }
@@ -74,7 +77,7 @@ func countOmitted(tx *access.Scope, sel people.Selection, isPrinted func(attenda
 	return n, nil
 }
 
-// printoutOf describes the page of a selection, which has one route for a group and one for all groups.
+// printoutOf describes the printout of a selection. ofGroup is the route for one group, and ofAll for all groups.
 func printoutOf(
 	tx *access.Scope, sel people.Selection, groups []people.Coming, ofGroup, ofAll string,
 ) (p ui.Printout, err error) {

@@ -7,11 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 )
 
-// muhammad matches the keys of the usual spellings and abbreviations of Muhammad.
+// muhammad matches the usual spellings and abbreviations of Muhammad, as normalized by names.Key.
 var muhammad = regexp.MustCompile(`^(m|mhd|mohd|m[ou]c?h(amm?[ae]d)?)$`)
 
-// shortName returns a given name and the initial of the last name, as in "Aditya P.", because a whole queue reads the
-// kiosk. A first word that many people share keeps the next word: "M. Rizki", "Ni Putu A.". Degrees are left out.
+// shortName returns a given name and the initial of the last name, as in "Aditya P.", because everyone in the queue can
+// read the kiosk's screen. If the first word is one that many people share, it keeps the second word, too: "M. Rizki",
+// "Ni Putu A.". It omits academic degrees, which follow a comma.
 func shortName(name string) string {
 	withoutDegrees, _, _ := strings.Cut(name, ",")
 	words := strings.Fields(withoutDegrees)

@@ -44,7 +44,7 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 	if r.query.Has("serial") {
 		d.Values = url.Values{"serial": {r.query.Text("serial")}}
 	}
-	heard := s.hearMachines(r)
+	heard := s.readMachineContacts(r)
 	certificates := s.Certificates.Last(r.Context())
 	d.Partial = !heard.isComplete
 	return r.readList(&d.List, tokensPath, nil, func(tx *access.Scope, after uint64) (_ uint64, err error) {

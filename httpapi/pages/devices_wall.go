@@ -13,6 +13,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the wall display: a public screen that shows today's attendance by class, without names.
+
 func (s *Site) wallRoutes() []auth.Route {
 	p, browsers := newPage(s, "", s.readWall), access.Browsers.And(access.Display)
 	return []auth.Route{
@@ -26,7 +28,8 @@ func (s *Site) wallRoutes() []auth.Route {
 // wallState adds nothing to the common state, because the counts come with a part of the page.
 func wallState(_ *auth.Request, _ *access.Scope, common pairedJSON) (any, error) { return common, nil }
 
-// maxWallStale keeps a node that is cut off from replacing newer counts with its own.
+// maxWallStale limits how stale a refresh may be. Without it, a node that has lost contact with the leader could
+// replace the display's counts with older ones.
 const maxWallStale = 2 * time.Second
 
 func (s *Site) readWall(r *request, d *ui.Wall) error {
@@ -71,11 +74,11 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 	})
 }
 
-// From how many minutes before them the wall shows the start and the end of a session.
+// The wall announces the start and the end of a session this many minutes in advance.
 const announceStart, announceEnd attendance.Minute = 90, 15
 
-// wallSession returns the session that the wall announces: that of the most pupils among those that it is time for.
-// Without one, it returns any session of the groups, or else that of the site.
+// wallSession returns the session that the wall announces. Among the groups' sessions for which isAnnounced holds, it
+// chooses the one with the most members. If there is none, it returns any session of the groups, or else the school's.
 func wallSession(rolls []register.Roll, site attendance.JudgeInput, now attendance.Millis) attendance.DatedSession {
 	best := site.Running(now)
 	pupils := make(map[attendance.DatedSession]int)
