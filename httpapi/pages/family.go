@@ -20,7 +20,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// linkHolders may use the pages of guardians that need no child.
+// A guardian has no account. The school prints a slip with a secret link for each pupil. The guardian opens the link,
+// and enters the last four digits of a guardian's phone number. The browser then gets a cookie for that child. See
+// package link.
+
+// linkHolders is the access rule of the guardians' pages that are not about one child. It admits everyone, with or
+// without a guardian's cookie.
 var linkHolders = access.Anyone.And(access.Guardian)
 
 func (s *Site) familyRoutes() []auth.Route {
@@ -34,7 +39,8 @@ func (s *Site) familyRoutes() []auth.Route {
 	}, s.familyHomeRoutes())
 }
 
-// readEntrance asks a new device for the digits. It ignores other parameters, because chat apps add their own.
+// readEntrance reads the page that a slip's link opens, which asks for the digits of the phone number. If this browser
+// has opened the link before, it redirects to the child's page.
 func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 	code := r.query.Text(auth.FamilyCode)
 	e, isOpen, err := s.Auth.FindLink(r.Request, code)
@@ -82,8 +88,8 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 	return nil, why
 }
 
-// readChildren runs f with the child of each of some guardians, and describes the state in l. days returns the days
-// that f needs. f may run twice for a child.
+// readChildren runs f once for each guardian's child, and records in l how fresh the data is. days returns the days
+// that f needs. If the first read turns out to be stale, f runs again for that child, with l.Incomplete set.
 func (s *Site) readChildren(
 	r *request, guardians []*access.Caller, days func(today attendance.Day) attendance.DayRange, l *ui.FamilyLive,
 	f func(i int, tx *access.Scope, child link.Child) error,
@@ -168,7 +174,7 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	return s.readSiblings(r, d)
 }
 
-// readSiblings reads the other children that the phone knows.
+// readSiblings reads the other children for whom the browser has a cookie.
 func (s *Site) readSiblings(r *request, d *ui.FamilyChild) error {
 	known, err := s.Auth.Guardians(r.Request)
 	if err != nil {
@@ -222,7 +228,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}
 	totals := child.Totals(soFar)
 	d.Coverage = uiCoverage(child.Coverage(soFar))
-	if d.Month.Coverage == d.Coverage { // The semester's card says it.
+	if d.Month.Coverage == d.Coverage { // The semester's card already shows the same notice.
 		d.Month.Coverage = ui.Counting{}
 	}
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
@@ -286,8 +292,8 @@ func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, er
 	return nil, invalid.New("arrivals", invalid.Choice, "start, stop")
 }
 
-// sendFamilyProblem sends a problem as a page without links into the rest of the site. Its page is the same for all
-// links that are not valid.
+// sendFamilyProblem sends the error page for guardians, which has no links to the rest of the site. All invalid links
+// get the same page.
 func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 	if p.Status() == http.StatusUnauthorized { // the state machine has found that the session ended
 		p = access.ErrNoLink

@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The gateway is an external HTTP service through which hadir sends messages to guardians' phones. On this page, an
+// administrator configures it and sends a trial message. After the administrator confirms that the trial has arrived,
+// only responses with the same shape as the trial's response count as a success.
+
 func (s *Site) gatewayRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readGateway, "preset")
 	return []auth.Route{
@@ -111,6 +115,7 @@ func (s *Site) removeGateway(r *request, in *form, _ *ui.Gateway) (next, error) 
 	return then, notices.RemoveSettings(r.Context(), r.Caller, in.keyFor("delete"), s.ItemKeys)
 }
 
+// tryGateway sends a trial message to the phone number in the form.
 func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {
 	d.Phone = in.text("phone")
 	d.Values = nil // The main form keeps the stored settings.
@@ -134,7 +139,7 @@ func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {
 	return stay(http.StatusOK), nil
 }
 
-// answerTrial takes the answer to "Did it arrive?".
+// answerTrial processes the administrator's answer to the question whether the trial message has arrived.
 func (s *Site) answerTrial(r *request, in *form, d *ui.Gateway) (next, error) {
 	d.Values = nil
 	if in.text("arrived") != "yes" {
@@ -145,7 +150,7 @@ func (s *Site) answerTrial(r *request, in *form, d *ui.Gateway) (next, error) {
 	return done(gatewayPath, "trial_confirmed"), err
 }
 
-// readTrialOffer asks for a trial on the administrator's first page.
+// readTrialOffer reads whether the administrator's start page should ask for a trial message.
 func (s *Site) readTrialOffer(tx *access.Scope, d *ui.AdminHome) (err error) {
 	d.NeedsTrial, err = notices.NeedsTrial(tx.ReadTx, s.ItemKeys)
 	return err

@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A teacher who leaves a class may have kept copies of its guardian links or printed cards. This file suggests
+// replacing them, and replaces them for a whole group at once.
+
 // replaceAllSuffix follows the path of the page that prints a group's links or cards.
 const replaceAllSuffix = "/replace-all"
 
@@ -35,7 +38,7 @@ func (x replacer) routes(nav string, who access.Access) []auth.Route {
 	return []auth.Route{get(path, who, p.show), post(path, who, p.form(x.replace))}
 }
 
-// read reads the question, which names the people concerned.
+// read reads the confirmation page, which names the people whose secrets will be replaced.
 func (x replacer) read(r *request, d *ui.ReplaceAll) error {
 	group, err := r.PathID()
 	if err != nil {
@@ -56,7 +59,7 @@ func (x replacer) read(r *request, d *ui.ReplaceAll) error {
 	})
 }
 
-// replace leads to the page that prints the new secrets.
+// replace replaces the group's secrets, and redirects to the page that prints the new ones.
 func (x replacer) replace(r *request, in *form, _ *ui.ReplaceAll) (next, error) {
 	group, err := r.PathID()
 	if err != nil {

@@ -24,9 +24,15 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A batch is the same leave for many people, such as a class trip. It is stored as one note per person, and can be
+// changed or withdrawn as a whole.
+//
+// The form's checkboxes are named pick.USER on the page of one class. On the page of all groups, they are named
+// pick.USER.GROUP, and pick.gGROUP selects a whole group.
+
 func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 
-// batchRoutes returns the routes of one note for many people.
+// batchRoutes returns the routes that create, show and change batches.
 func (s *Site) batchRoutes() []auth.Route {
 	ofClass, ofAll := newPage(s, "class", s.readClassBatch, "pick"), newPage(s, "desk", readNewBatch)
 	p, person := newPage(s, "", readBatch, ui.ExpandField), access.Staff.About(access.Person)
@@ -67,8 +73,9 @@ func chooseOthers(ofAll page[ui.NewBatch]) action[ui.NewBatch] {
 	}
 }
 
-// readClassBatch reads the form for one group. A new form selects all members, unless the URL of an earlier release
-// sets the parameter pick. Members who have leave are selected only if the new note can yield to that leave.
+// readClassBatch reads the form for one group. A new form selects all members, unless the URL has the parameter pick,
+// which links from earlier releases do. A member who already has leave is selected only if the new note can yield,
+// which means that it applies only where no other note does.
 func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -132,7 +139,7 @@ func teacherBoxes(
 	return boxes, nil
 }
 
-// mayExcuseRoll reports whether the caller may enter a note of a day for a member of a group.
+// mayExcuseRoll reports whether the caller may enter leave on day for at least one member of the group.
 func mayExcuseRoll(tx *access.Scope, roll register.Roll, day attendance.Day) bool {
 	return slices.ContainsFunc(roll.Members, func(m register.Member) bool { return mayExcuse(tx, m.ID, day) })
 }
@@ -184,7 +191,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 	})
 }
 
-// maxBoxes bounds the boxes for people in a form whose groups are all complete.
+// maxBoxes is the number of checkboxes for people up to which the form lists the members of every group.
 const maxBoxes = 600
 
 // omitClosedGroups removes the members of the groups that are not open, if the form has too many boxes.
@@ -239,7 +246,8 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	return done(batchAt(batch.ID), "batch_saved").naming(saved), nil
 }
 
-// changeBatch sets the state of the batch in the path, or the other fields.
+// changeBatch changes the batch in the path. If the form has the field state, it withdraws or approves the batch.
+// Otherwise it changes the batch's code, days, hours and text.
 func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
 	id, errID := r.PathID()
 	seq, errSeq := in.number("seq", 63)
@@ -324,7 +332,7 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	return nil
 }
 
-// readBatchPeople reads the people of a batch by name, and by their class on its first day.
+// readBatchPeople reads the people of a batch, sorted by their class on the note's first day, and then by name.
 func readBatchPeople(tx *access.Scope, b facts.Batch, lists *longLists, d *ui.Batch) error {
 	for _, f := range b.Notes {
 		u, err := tx.User(f.Subject())
@@ -371,7 +379,8 @@ func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err e
 	return others, nil
 }
 
-// withBatches counts one person in the rows of their approved batches that last until a day or longer.
+// withBatches adds one person's notes to rows, which count the people of each batch. It ignores notes that are not
+// approved, or that end before day.
 func withBatches(rows []ui.BatchRow, notes []attendance.Fact, day attendance.Day) []ui.BatchRow {
 	for _, f := range notes {
 		n, _ := f.Content.(attendance.Note)
@@ -388,7 +397,8 @@ func withBatches(rows []ui.BatchRow, notes []attendance.Fact, day attendance.Day
 	return rows
 }
 
-// isOnlyInBatch reports whether the row of a batch says all about a member's leave.
+// isOnlyInBatch reports whether all of a member's leave belongs to batches, and no correction has changed the
+// attendance code. The row of the batch then describes the member fully.
 func isOnlyInBatch(m register.Member) bool {
 	inBatch := false
 	for _, f := range m.Notes {

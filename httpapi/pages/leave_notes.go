@@ -17,13 +17,17 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// onClock returns a bound as the value of a field.
+// A note records a person's sickness or leave. This file handles the forms for notes on a person's page: the leave
+// sheet (see leave_sheet.go), departures, and changes to a note's end. A departure is a note for leaving during the
+// school day, either sent home ill or with a permit.
+
+// onClock formats the start or end time of a note for a form field.
 func onClock(b attendance.Bound) string {
 	b.At = b.At.OnClock()
 	return b.String()
 }
 
-// uiBound returns nil for an open side.
+// uiBound converts the start or end time of a note. It returns nil if that time is not set.
 func uiBound(b attendance.Bound) *time.Time {
 	if !b.Set {
 		return nil
@@ -36,13 +40,13 @@ func (f *form) note(more ...string) facts.Form {
 	return f.fact(append(more, "first", "last", "from", "until", "continuous", "text")...)
 }
 
-// continuousValue returns the value of the field continuous for a note. It is "false" only if the note has hours on
-// each of several days, so that a note of one day grows into one span.
+// continuousValue returns the value of the field continuous for a note. It is "false" only if the note's hours apply on
+// each of several days. So if the user extends a note "from 10:00" by a day, it becomes one uninterrupted span.
 func continuousValue(n attendance.Note) string {
 	return strconv.FormatBool(n.Continuous || n.First == n.Last || !n.HasHours())
 }
 
-// enterDeparture stores the approved note of a person who leaves school. fields have its day, and may have more.
+// enterDeparture stores the approved note of a person who leaves school. fields must contain the day.
 func enterDeparture(
 	r *request, key string, user uint64, reason attendance.NoteReason, fields facts.Form,
 ) (attendance.Fact, error) {
@@ -66,9 +70,10 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 	return afterButton(back, "note_saved").naming(details{key: in.key}), err
 }
 
-// excuse enters the approved notes of the sheet on a person's page, and leads to the first of their days.
+// excuse stores the approved notes from the leave sheet on a person's page, and redirects to their first day.
 //
-// The form of release 0.7.0 and earlier hid its first day. So the sheet shows the days of such a form for a check.
+// The form of release 0.7.0 and earlier did not show its first day. Such a form is not saved; the sheet shows its days,
+// so that the user can check them.
 func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, err := r.PathID()
 	if err != nil {
@@ -88,7 +93,8 @@ func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	return in.orReturn("note_saved", done(dayOf(user, saved.days.Since), "note_saved")).naming(saved), nil
 }
 
-// depart enters the note of one of the two forms for a departure. A permit leads to its slip.
+// depart stores a departure: the person is sent home ill, or leaves with a permit. For a permit, it redirects to the
+// printable slip.
 func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, day, err := pathDay(r)
 	if err != nil {

@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readRequests returns the requests that the caller decides, the oldest first. back is the page.
+// readRequests returns the leave requests that the caller decides, oldest first. back is the path to which their
+// buttons return.
 func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveRequest, err error) {
 	all, err := s.Requests.List(tx)
 	if err != nil {
@@ -37,7 +38,7 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 	return rows, nil
 }
 
-// readRequestsWithTeachers returns the pupils' requests that wait for others than the caller, the oldest first.
+// readRequestsWithTeachers returns the pupils' leave requests that other staff must decide, oldest first.
 func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveRequest, _ error) {
 	all, err := s.Requests.WithTeachers(tx)
 	if err != nil {
@@ -79,8 +80,8 @@ func readDecisions(tx *access.Scope, listed []ui.LeaveRequest) (rows []ui.LeaveR
 	return rows, nil
 }
 
-// readOwnLeave reads the notes of a teacher or an administrator, who need no department for them. The
-// notes are those of the month of a day; the present month also has all that are recent, open or yet to come.
+// readOwnLeave reads the own notes of a teacher or an administrator, even one without a department. It lists the notes
+// in the month of day. The current month also lists all recent, undecided and future notes.
 func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	today, days := tx.Today(), day.Month()
 	isPresent := days.Has(today)

@@ -16,13 +16,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// One sheet takes sickness and leave on a person's page, on the user's own history, and on the guardians' first page.
-// Each of these pages decides which days it offers, and what it does with the notes.
+// The leave sheet is the dialog in which a user enters sickness or leave. It opens over a person's page, the user's own
+// history, and the guardians' start page. It offers days as tiles, which are checkboxes, or lets the user type other
+// dates. Each of these pages decides which days it offers, and what it does with the notes.
 
 const (
 	leaveParam = "leave" // opens the sheet; its value is sick or excused
 	dayBox     = "on."   // followed by the date of a tile
-	maxTiles   = 10      // that a form may send
+	maxTiles   = 10      // limit on the checked tiles of a submitted form
 )
 
 // newLeaveSheet returns the sheet for a code, without its days. in contains the values of a refused form, if any.
@@ -52,10 +53,10 @@ func addKinds(sheet *ui.LeaveSheet, kinds ...timesheet.Kind) {
 	}
 }
 
-// offerLeaveDays fills the tiles of a sheet that has its kinds.
+// offerLeaveDays fills the tiles of a sheet. The caller must set sheet.Kinds first.
 //
-// A refused form keeps each of its days, even one that is no longer offered. After a partial failure, the retry
-// therefore has the same notes.
+// A refused form keeps each of its days, even a day that is no longer offered. After a partial failure, the retry
+// therefore sends the same notes.
 func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSheet) {
 	picked, _ := pickedDays(sheet.Values) // The action has reported an invalid day.
 	absent, coming := days.Absent, days.Coming
@@ -146,8 +147,8 @@ func adoptEarlierForm(r *request, in *form) bool {
 	return true
 }
 
-// leaveNotes returns the notes of a sheet, without their user and state: one for each run of ticked days, or one for
-// the other dates.
+// leaveNotes returns the notes of a submitted sheet, without their user and state. Consecutive checked days form one
+// note: Monday, Tuesday and Thursday become two notes. Typed dates form a single note.
 func (f *form) leaveNotes() ([]attendance.Note, error) {
 	days, err := pickedDays(f.values)
 	if err != nil {

@@ -17,11 +17,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file fills the form in which a teacher records a lesson: its subject, topic and periods, and a row with an
+// answer (present, late, sick and so on) for each pupil. lesson_save.go processes the submitted form.
+
 const (
 	newLessonRoute = "/lessons/new"
 	lessonRoute    = "/lessons/{id}"
 
-	// taskOnly is the state of a form for a task at which no attendance was taken.
+	// taskOnly is the form's value for a lesson in which the class only got a task, and attendance was not taken.
 	taskOnly = "task_only"
 )
 
@@ -60,7 +63,8 @@ func (s *Site) lessonRoutes() []auth.Route {
 	}
 }
 
-// askedLesson returns the id of the stored lesson that a request is about, or else the new one of its query.
+// askedLesson returns the id of the stored lesson in the request's path. If the path has no id, it returns the new
+// lesson that the query describes.
 func askedLesson(r *request) (id uint64, l attendance.Lesson, err error) {
 	if r.Var("id") != "" {
 		id, err = r.PathID()
@@ -90,8 +94,9 @@ func queryMinute(q *input.Query, name string) attendance.Minute {
 	return m
 }
 
-// readLesson reads the form of a lesson. A form that was sent keeps its input. If it has met a stored lesson that it
-// had not shown, it becomes the form of that one: see mergeLesson.
+// readLesson reads the form of a lesson. A submitted form keeps its input. It may have met a conflict: the same lesson
+// was stored or changed after the form was opened. It then becomes a form that edits the stored lesson; see
+// mergeLesson.
 func readLesson(r *request, d *ui.Lesson) error {
 	r.readRanges("kept") // Only the phone's JavaScript needs it.
 	left := r.readRanges("left")
@@ -146,7 +151,8 @@ func readDraft(tx *access.Scope, id uint64, l attendance.Lesson) (lessons.Draft,
 	return lessons.NewDraft(tx, l)
 }
 
-// lessonValues returns the fields of a draft but the pupils. The times stay empty if they follow from the periods.
+// lessonValues returns the form fields of a draft, except the pupils' rows. The times stay empty if they follow from
+// the periods.
 func lessonValues(draft lessons.Draft) url.Values {
 	v := url.Values{
 		"seq": {fmt.Sprint(draft.Seq)}, "subject": {draft.Title}, "topic": {draft.Topic},
@@ -173,8 +179,8 @@ func lessonValues(draft lessons.Draft) url.Values {
 	return v
 }
 
-// mergeLesson turns a form that was sent into a change of a stored lesson. It keeps what the teacher has typed. An
-// empty topic or substitution, and a row that was left as shown, take what is stored.
+// mergeLesson turns a submitted form into a change of a stored lesson, and keeps what the teacher has entered. The
+// stored values fill an empty topic, an empty replaced teacher (for_id), and each row that the teacher has not changed.
 func mergeLesson(sent, stored url.Values) {
 	sent.Set("seq", stored.Get("seq"))
 	sent.Set("version", stored.Get("version"))
@@ -191,7 +197,7 @@ func mergeLesson(sent, stored url.Values) {
 	}
 }
 
-// describeLesson sets all but the rows and the teachers.
+// describeLesson fills d, except for the pupils' rows and the teachers.
 func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 	d.ID, d.Action = draft.ID, lessonPath(draft.ID)
 	if draft.ID == 0 {
@@ -214,8 +220,8 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 	}
 }
 
-// addLessonSeats adds the rows. Those that the form has sent keep their answers. "Whole class" makes those that are
-// not part begin as in any new lesson.
+// addLessonSeats adds a row (a ui.Seat) for each pupil. A submitted row keeps its answer. The button "Whole class"
+// gives the pupils who are marked as not taking part the default answer of a new lesson.
 func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 	ticksAll := d.Values.Has("all") && d.OffersAll
 	for _, seat := range draft.Rows {
@@ -248,7 +254,8 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 	d.IsStarted = draft.HasPupils || isStarted(d.RollForm)
 }
 
-// lessonSeat returns the row of a pupil without its answer. A pupil on leave needs no request.
+// lessonSeat returns the row of a pupil without its answer. It offers the answers sick and excused only if the pupil
+// has no leave yet.
 func lessonSeat(seat lessons.Row) ui.Seat {
 	row := ui.Seat{
 		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.Letter.String())},
@@ -263,7 +270,8 @@ func lessonSeat(seat lessons.Row) ui.Seat {
 	return row
 }
 
-// readLessonTeachers reads those whom the teacher may have replaced, and for the front desk who has taught.
+// readLessonTeachers reads the teachers whom the form offers as the replaced teacher. A caller who may enter lessons
+// for others, such as the front desk, also chooses from them who has taught.
 func readLessonTeachers(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) (err error) {
 	if d.ChoosesTeacher, err = lessons.MayEnterForOthers(tx, draft.GroupID, draft.Day); err != nil {
 		return err

@@ -16,7 +16,7 @@ func lessonLine(m lessons.Marked, with string) ui.LessonLine {
 	return ui.LessonLine{Subject: m.Title, With: with, Periods: m.Periods(), Day: m.Day.Time(), From: wallTime(m.From)}
 }
 
-// pupilLessons returns the rows of lessons that have the mark of one pupil.
+// pupilLessons returns a row for each lesson. The first mark of each lesson must be the pupil's mark.
 func pupilLessons(tx *access.Scope, all []lessons.Marked) (rows []ui.PupilLesson, _ error) {
 	names := namesOf(tx.ReadTx)
 	for _, m := range all {
@@ -32,8 +32,8 @@ func pupilLessons(tx *access.Scope, all []lessons.Marked) (rows []ui.PupilLesson
 	return rows, nil
 }
 
-// readSkipped returns the lessons that a pupil has skipped on some days, the latest first. It returns none while
-// lessons are off.
+// readSkipped returns the lessons that a pupil has skipped on the given days, latest first. It returns nil if the
+// school does not record lessons.
 func readSkipped(tx *access.Scope, user uint64, days attendance.DayRange) ([]ui.PupilLesson, error) {
 	if !tx.HasLessons() || days.IsEmpty() {
 		return nil, nil
@@ -100,8 +100,8 @@ func readTruants(tx *access.Scope) (rows []ui.Truant, _ error) {
 	return rows, nil
 }
 
-// readGaps reads the classes whose pupils lack an entry for the running period, and makes the page refresh when they
-// may change.
+// readGaps reads the classes with pupils for whom no lesson is recorded in the current period. It makes the page
+// refresh when that list may change.
 func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error {
 	gaps, next, err := lessons.Gaps(tx, classes)
 	if err != nil {

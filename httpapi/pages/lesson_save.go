@@ -17,13 +17,17 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// In the form of a lesson, each pupil's row has three fields. For the pupil with id 42, was.42 is the answer that the
+// form showed when it was opened, pick.42 is the checkbox for "present", and why.42 is the answer that applies if that
+// box is unchecked.
+
 // formAnswers maps the answers of a lesson to the values that the rows of a roll call form use.
 var formAnswers = map[lessons.Answer]string{
 	lessons.Present: string(ui.Present), lessons.Late: string(ui.Late), lessons.Missing: string(ui.Absent),
 	lessons.Sick: string(ui.Sick), lessons.Excused: string(ui.Excused), lessons.NotPart: ui.NotPart,
 }
 
-// lessonFields has the fields of the form whose names differ from those in a problem.
+// lessonFields maps the field names in a validation error to the form's field names, where they differ.
 var lessonFields = map[string]string{
 	"first": "first_period", "last": "last_period", "from": "lesson_from", "until": "lesson_until",
 	"present": "marks", "late": "marks", "missing": "marks",
@@ -76,8 +80,9 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 	return l
 }
 
-// followSubject sets the subject of a new lesson to that of the replaced teacher, unless the subject was typed, and
-// reports whether that changes it. A substitute's form begins with the subject that he teaches in the class himself.
+// followSubject updates the subject of a new lesson after the user has chosen another replaced teacher, and reports
+// whether the subject has changed. A substitute's form opens with the substitute's own subject, but the lesson probably
+// has the replaced teacher's subject. A subject that the user has typed stays.
 func followSubject(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)
 	if err != nil || id != 0 || e.ForID == shown.ForID || e.Subject != shown.Title {
@@ -251,13 +256,13 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	return afterLesson(saved.Day, "lesson_saved").naming(details{key: in.key}), nil
 }
 
-// shownExpectations has what was known about a pupil, by the answer with which the row of a new lesson began.
+// shownExpectations maps the answer that a new lesson's row showed at first to what was then known about the pupil.
 var shownExpectations = map[string]attendance.Expectation{
 	"": attendance.ExpectUnknown, string(ui.Present): attendance.ExpectInside, string(ui.Absent): attendance.ExpectAway,
 }
 
-// describeRows adds to an entry how its rows began. A row that the teacher has changed while the form waited on her
-// phone has the time of that in the field changed_ID.
+// describeRows sets e.Shown to what the rows of a new lesson showed at first. It also sets e.ChangedAt from the fields
+// changed_ID, which contain the time at which the teacher changed a row while the form waited on her phone.
 func describeRows(v url.Values, e *lessons.Entry) error {
 	e.Shown, e.ChangedAt = make(map[uint64]attendance.Expectation), make(map[uint64]attendance.Millis)
 	for user := range e.Answers {
@@ -274,8 +279,7 @@ func describeRows(v url.Values, e *lessons.Entry) error {
 	return nil
 }
 
-// otherDayOfLesson returns the day of the browser if the form of today's lesson is about another day, and otherwise
-// zero.
+// otherDayOfLesson is otherDeviceDay for the form of a lesson.
 func otherDayOfLesson(r *request, in *form) (time.Time, error) {
 	if !isForToday(in.values, false) {
 		return time.Time{}, nil
@@ -302,7 +306,8 @@ func shownRows(v url.Values, e lessons.Entry) (rows attendance.Rows) {
 	return rows
 }
 
-// explainLesson returns a problem with the fields of the form, and puts its details on the page.
+// explainLesson translates the field names in err to those of the form. It also records in d whether the lesson already
+// exists, or has not begun yet.
 func explainLesson(err error, d *ui.Lesson) error {
 	p := problem.Of(err)
 	d.Existing = p.Lesson
@@ -330,7 +335,7 @@ func deleteLesson(r *request, in *form, _ *ui.Lesson) (next, error) {
 	return afterLesson(day, "lesson_deleted").naming(details{key: key}), lessons.Delete(r.Context(), r.Caller, key, id)
 }
 
-// afterLesson leads to the caller's lessons of a day. Those of today are on the first page of most teachers.
+// afterLesson redirects to the caller's lessons of a day. For today, that is the start page of most teachers.
 func afterLesson(day attendance.Day, what string) next {
 	return func(r *request) error {
 		ofDay := []string{"date", day.String()}
@@ -352,7 +357,7 @@ func afterLesson(day attendance.Day, what string) next {
 	}
 }
 
-// outsideHours returns the question about a lesson whose periods are not during school; nil for none.
+// outsideHours returns the confirmation question for a lesson that lies outside school hours, and otherwise nil.
 func outsideHours(r *request, e lessons.Entry) (*ui.Outside, error) {
 	found, err := lessons.FindOutside(r.Context(), r.Caller, e)
 	if err != nil || found == nil {

@@ -16,8 +16,8 @@ func (s *Site) teachingRoutes() []auth.Route {
 	return []auth.Route{get(teachingPath, access.Staff.About(access.Self), p.show).FromHome()}
 }
 
-// readTeachingPage reads the caller's lessons of a day, the groups for another one, and the days for which a teacher
-// may enter lessons.
+// readTeachingPage reads the caller's lessons of a day, the groups for which the caller can add a lesson, and links to
+// the recent days for which a teacher may enter lessons.
 func readTeachingPage(r *request, d *ui.TeachingPage) error {
 	asked, _ := r.query.Day("date")
 	return r.readState(func(tx *access.Scope) (err error) {
@@ -47,7 +47,8 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 	})
 }
 
-// readTeaching returns the caller's lessons of a day, those of substitutes, and the suggestions, by start.
+// readTeaching returns the rows of the caller's teaching day, sorted by start time: the lessons that the caller has
+// recorded, those that substitutes taught for the caller, and suggested lessons.
 func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 	d := ui.Teaching{Day: day.Time()}
 	suggested, errSuggested := lessons.Suggestions(tx, day)

@@ -21,7 +21,8 @@ func (s *Site) meRoutes() []auth.Route {
 	}
 }
 
-// readMe links the user's own matters, and the pages of a teacher's work that have no tab.
+// readMe reads the Me page, a menu with the user's own attendance and account. For a teacher, it also lists the work
+// pages that have no tab.
 func readMe(r *request, d *ui.Me) error {
 	if r.Kind() != access.Student {
 		own := address(timesheetsPath, "user_id", strconv.FormatUint(r.User.ID, 10))
@@ -64,8 +65,9 @@ func readMe(r *request, d *ui.Me) error {
 	return err
 }
 
-// withoutGatePages removes the pages that a teacher does not need in a school without a gate. The reviews stay while
-// one waits, and the overview stays for several groups. A teacher who sees the whole school also keeps the records.
+// withoutGatePages removes the pages that a teacher does not need in a school without a gate, where pupils do not check
+// in on arrival. The reviews stay while a check-in awaits review. The dashboard stays for a teacher who heads several
+// groups. A teacher who sees the whole school keeps the dashboard and the records.
 func withoutGatePages(tx *access.Scope, items []ui.HubItem) ([]ui.HubItem, error) {
 	reviews, _, err := checkin.Reviews(tx, 0, 1, false)
 	if err != nil {

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// If the server's clock is wrong, or a page has been open since yesterday, a teacher may save "today's" attendance
+// under the wrong date. So a form also sends the browser's time, and the page asks for confirmation if the two dates
+// differ.
+
 // The hidden fields of a roll call and of a lesson.
 const (
 	// deviceField contains the browser's time in milliseconds. It is empty without JavaScript. A lesson may wait on the
@@ -18,7 +22,7 @@ const (
 	deviceTimeBits = 47 // hold the times up to the year 6429
 )
 
-// nightGrace is how long after the end of a night its roll call still belongs to the present.
+// nightGrace is how long after the end of a night session its roll call is saved without a question about the date.
 const nightGrace = attendance.HourMillis
 
 // deviceTime returns the time of the browser that has sent a form, or 0 if the form lacks it.
@@ -30,8 +34,8 @@ func (f *form) deviceTime() (attendance.Millis, error) {
 	return attendance.Millis(ms), nil
 }
 
-// isForToday reports whether a form is for today. One that was sent stays as it was opened: the clock may have been
-// corrected since.
+// isForToday reports whether a form is meant for today. For a new form, that is isRunning. A submitted form keeps the
+// value with which it was opened, because the server's clock may have been corrected since.
 func isForToday(sent url.Values, isRunning bool) bool {
 	if sent.Has(todayField) {
 		return sent.Get(todayField) != ""
@@ -39,8 +43,9 @@ func isForToday(sent url.Values, isRunning bool) bool {
 	return isRunning
 }
 
-// otherDeviceDay returns the day of the browser if a form for today is about another day. Otherwise it returns zero,
-// also for a form without the browser's time. end is that of the session, or 0 for a lesson.
+// otherDeviceDay returns the browser's time if the form is meant for today, but the browser's date is not day.
+// Otherwise, and for a form without the browser's time, it returns the zero time. end is the end of the session, or 0
+// for a lesson.
 //
 // For example, the roll call of Monday's night session, from 22:00 to 06:00, accepts a phone time from Monday 00:00
 // until Tuesday 07:00.

@@ -11,11 +11,19 @@ import (
 	"github.com/hadir-school/hadir/school/resend"
 )
 
+// Restoring a backup loses everything that was saved after the backup. For example, a backup from 02:00 that is
+// restored at 10:00 lacks the morning's roll calls. So teachers' phones keep their saved forms, and resend them after a
+// restore.
+//
+// A restore starts a new history, in which the ids in such a form may be missing or belong to other objects. The form
+// therefore carries its origin (the history, user and time of its page), and is adapted before it is saved. Each saved
+// form gets a receipt, the number of the event that stored it, by which a resent form is recognised as already stored.
+
 // keptForm is a form that a phone has stored, and resends after a restore; see ui/src/lib/resend.ts.
 type keptForm struct {
 	*form
 	origin  resend.Origin
-	receipt uint64   // of its last confirmation; 0 for none
+	receipt uint64   // from the last time that the form was saved; 0 for none
 	skipped []string // the ids of the rows that were removed
 }
 
@@ -23,12 +31,13 @@ type keptForm struct {
 type formKind struct {
 	act string // what the action passes to form.keyFor; "" if it uses the key itself
 
-	// adapt rewrites a form from another history for the state, or returns resend.ErrLost.
+	// adapt rewrites a form from another history to fit the current state. It returns resend.ErrLost if that is
+	// impossible.
 	adapt func(r *request, tx *access.Scope, f *keptForm) error
 }
 
-// resendable returns an action that also takes forms from before a restore, and that confirms each form with a receipt.
-// A form without an origin comes from a browser without JavaScript, and goes straight to save.
+// resendable wraps save, so that it also accepts forms from before a restore, and responds with a receipt. A form
+// without an origin comes from a browser without JavaScript, and goes straight to save.
 func resendable[T any](kind formKind, save action[T]) action[T] {
 	return func(r *request, in *form, d *T) (next, error) {
 		if !in.values.Has("origin_epoch") {
@@ -116,6 +125,7 @@ func (k formKind) confirm(r *request, f *keptForm) error {
 	return err
 }
 
+// findDecision returns the number of the event that stored the form, or 0 if the state does not contain the form.
 func (k formKind) findDecision(r *request, tx *access.Scope, f *keptForm) (uint64, error) {
 	key := f.key
 	if k.act != "" {

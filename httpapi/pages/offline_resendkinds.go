@@ -13,6 +13,8 @@ import (
 	"github.com/hadir-school/hadir/school/resend"
 )
 
+// This file adapts each kind of resent form to the state after a restore; see offline_resend.go.
+
 // The kinds of forms that phones keep.
 var (
 	rollCallKind      = formKind{adapt: adaptRollCall}
@@ -52,7 +54,7 @@ func (f *keptForm) skipLostPupils(tx *access.Scope) error {
 	return nil
 }
 
-// checkUsers returns resend.ErrLost unless some fields still name the same users.
+// checkUsers returns resend.ErrLost unless the id in each field still belongs to the user whom the form showed.
 func (f *keptForm) checkUsers(tx *access.Scope, fields ...string) error {
 	for _, field := range fields {
 		id, err := f.number(field, 63)
@@ -92,7 +94,9 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 	return nil
 }
 
-// adaptRow removes a lost report from a row, and enters the result of [register.Row.Restate] as the teacher's answer.
+// adaptRow handles a row that relied on data which the restore has lost. It removes the reference to a guardian's lost
+// leave request. If the teacher left the row unchanged, and the check-in or note behind it is lost, the result of
+// [register.Row.Restate] becomes the teacher's own answer.
 func (f *keptForm) adaptRow(tx *access.Scope, row register.Row) error {
 	id := fmt.Sprint(row.ID)
 	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.values, id), row.ID)
@@ -127,7 +131,8 @@ func adaptNewLesson(r *request, tx *access.Scope, f *keptForm) error {
 	return cmp.Or(f.origin.CheckGroup(tx.ReadTx, r.query.ID("group_id")), f.checkUsers(tx, "teacher_id", "for_id"))
 }
 
-// adaptStoredLesson directs a change or a deletion to the id and the seq that its lesson has now.
+// adaptStoredLesson rewrites a form that changes or deletes a lesson, so that it has the lesson's id and seq in the
+// restored state.
 func adaptStoredLesson(r *request, tx *access.Scope, f *keptForm) error {
 	day, err := readDay(f.values, "date")
 	if err != nil {

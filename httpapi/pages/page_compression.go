@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// mayCompress reports whether the response to a request may be compressed. data is that of the page.
+// mayCompress reports whether the response to a request may be compressed. data is the page's data.
 //
 // Compression shortens a text that a page contains twice. If another site can put a guess into a page, the size of the
 // response therefore reveals to the network whether the guess is right (BREACH). Nearly every page has something worth
@@ -20,16 +20,17 @@ func mayCompress(r *http.Request, status int, data any) bool {
 	return !isSecret && !mayEcho(r, status)
 }
 
-// closedParams are the parameters from which no page takes a text: each is the id of an existing object, a date, one of
-// some words, or a number that the page does not repeat. A page must refuse or ignore any other value.
+// closedParams are the query parameters that cannot put arbitrary text into a page. Each value is the id of an existing
+// object, a date, a word from a fixed list, or a number that the page does not repeat. A page must refuse or ignore any
+// other value.
 var closedParams = []string{
 	"all", "area", "date", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print",
 	"revision", "session", "show", "sort", "start", "to", "view", leaveParam, partParam, divisionParam, ui.ExpandField,
 }
 
-// mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a
-// parameter such as a search. It reads only the request, because searching the page for the text would reveal as much
-// as compression.
+// mayEcho reports whether a page may repeat text from its request: from a form, a refused query, or a parameter such as
+// a search term. It inspects only the request, because searching the page for the text would reveal as much as
+// compression does.
 func mayEcho(r *http.Request, status int) bool {
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil || r.Method != http.MethodGet || status != http.StatusOK {

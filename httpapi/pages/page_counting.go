@@ -7,9 +7,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A school chooses the first day on which attendance counts, attendance.Params.CountsFrom. For example, it may set up
+// hadir from 1 July, and count from 14 July. This file converts that day into the notices that pages show.
+
 const countsField = "counts_from"
 
-// countingOn returns whether attendance counts on a day, and from when if it does not.
+// countingOn describes whether attendance counts on day. If it does not yet, the result contains the first day that
+// counts, provided that the school has chosen it.
 func countingOn(p attendance.Params, day attendance.Day) ui.Counting {
 	c := ui.Counting{NotYet: day < p.CountsFrom, Unset: p.CountsFrom == 0}
 	if c.NotYet && p.CountsFrom != attendance.Undecided {
@@ -21,8 +25,8 @@ func countingOn(p attendance.Params, day attendance.Day) ui.Counting {
 // firstCounted returns from when attendance counts. Its From is the chosen day, even if that day has passed.
 func firstCounted(p attendance.Params) ui.Counting { return countingOn(p, 0) }
 
-// uiCoverage returns the day from which a page's numbers count. It returns the zero value if they cover the whole
-// period.
+// uiCoverage returns the notice for a report whose period begins before attendance counts. It returns the zero value if
+// the report's numbers cover the whole period.
 func uiCoverage(c attendance.Coverage) ui.Counting {
 	if !c.IsPartial() || c.IsEmpty() {
 		return ui.Counting{NotYet: c.IsEmpty()}
@@ -48,7 +52,7 @@ func savedAs(done string, n ui.Note) string {
 	return done
 }
 
-// countsText returns the day from which attendance counts as the form has it; "" unless it is a date.
+// countsText returns the first counted day as the value of a form field, or "" if no day is chosen.
 func countsText(p attendance.Params) string {
 	if p.CountsFrom == 0 || p.CountsFrom == attendance.Undecided {
 		return ""

@@ -31,7 +31,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		_ = r.Redirect(s.signInURL(r))
 		return
 	}
-	if r.Route == nil || isClosed { // the request was not admitted, and the navigation depends on the caller
+	if r.Route == nil || isClosed { // The caller is not identified yet, but the navigation depends on the caller.
 		route := get("", access.Browsers, nil)
 		if c, err := s.Auth.Admit(r.Request, &route); err == nil {
 			r.Caller = c

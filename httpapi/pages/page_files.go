@@ -15,15 +15,15 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// offline is the check-in page that a phone keeps for times without a connection. It is the same
-// for all users, without personal data.
+// offline sends the check-in page that a phone caches for use without a connection. It is the same for all users, and
+// contains no personal data.
 func (s *Site) offline(r *auth.Request) error {
 	d := ui.Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().OffersAuthority() && !r.IsOutside}
 	return s.send(r, http.StatusOK, "offline", ui.Frame{Lang: langOf(r), IsOffline: true}, d)
 }
 
-// worker returns the service worker. It is at the root, because a worker serves only what is
-// below its own path.
+// worker sends the service worker. Its URL is at the root, because a service worker controls only the paths below its
+// own.
 func (s *Site) worker(r *auth.Request) error {
 	script := s.ui.ServiceWorker()
 	if script == nil {
@@ -63,7 +63,8 @@ func (s *Site) manifest(r *auth.Request) error {
 
 const cacheForEver = "public, max-age=31536000, immutable"
 
-// asset returns a file of the pages. A name with the present hash may be cached for ever.
+// asset sends a static file, such as a style sheet. If the requested name contains the hash of the current content, the
+// browser may cache the file for ever.
 func (s *Site) asset(r *auth.Request) error {
 	if tag, is := strings.CutPrefix(r.Var("name"), logoPrefix); is {
 		return s.logo(r, tag)
@@ -91,7 +92,7 @@ func (s *Site) asset(r *auth.Request) error {
 	return r.Send(http.StatusOK, a.Type, content)
 }
 
-// accepts reports whether a header accepts a content coding.
+// accepts reports whether an Accept-Encoding header allows a content coding, such as gzip. A weight of q=0 forbids it.
 func accepts(header, coding string) bool {
 	for part := range strings.SplitSeq(header, ",") {
 		name, weight, weighted := strings.Cut(strings.TrimSpace(part), ";")
@@ -118,7 +119,7 @@ func compress(content []byte) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// tapsFor returns the buttons of the check-in page, the one for next first.
+// tapsFor returns the check-in and check-out buttons. The button of the kind next comes first.
 func tapsFor(next string) []ui.Tap {
 	taps := []ui.Tap{{Kind: attendance.In.String()}, {Kind: attendance.Out.String()}}
 	if next == attendance.Out.String() {

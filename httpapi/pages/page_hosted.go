@@ -13,8 +13,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// machinePages returns a function that reports whether an address leads to a page about the machine. The route table
-// decides, so the menus and the checklist of a hosted school offer no page that it lacks.
+// A hosted school runs on the machines of an operator, who serves many schools. The operator manages the servers, their
+// addresses, clocks and disks. So the school has no pages about these, and the operator receives the health findings.
+
+// machinePages returns a function that reports whether a URL leads to a page about the machines. It consults the route
+// table, so the menus and the checklist of a hosted school never link to a missing page.
 func (s *Site) machinePages() func(href string) bool {
 	routes := sync.OnceValue(func() []auth.Route {
 		return slices.DeleteFunc(s.Routes(), func(r auth.Route) bool { return !r.OfMachine })
@@ -47,7 +50,7 @@ func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) 
 		if v[i].IsOfTheSchool() {
 			text = w.HostedText(ui.English)
 		}
-		if w.Href == slowHelp { // Each school measures another time, but hadir host list merges only equal texts.
+		if w.Href == slowHelp { // Omit the measured time: hadir host list merges only equal texts.
 			text = w.Sentences(ui.English).First + "."
 		}
 		text += " " + operatorRemedy(v[i])

@@ -89,8 +89,11 @@ func parseRanges(text string) (all idRanges, ok bool) {
 	return all, true
 }
 
-// pack returns the length of each gap and each range in Elias gamma code: a number of n bits follows n-1 zeros. The
-// first gap starts at id 0. The bits follow a 1, and are written as one number.
+// pack encodes the ranges compactly. It writes the length of each gap and of each range in Elias gamma code, in which a
+// number of n bits is preceded by n-1 zeros. The first gap starts at id 0. A leading 1 preserves the first zeros, and
+// all bits are then printed as one number in base 62.
+//
+// For example, the ids 3 to 4 are a gap of 3 and a range of 2, so the bits are 1 011 010.
 func (all idRanges) pack() string {
 	bits := []byte{'1'}
 	var next uint64
@@ -126,7 +129,8 @@ func unpackRanges(text string) (all idRanges, ok bool) {
 	return all, len(all) > 0
 }
 
-// cutGamma returns the number with which some bits start, and the rest. The number is 0 if they start with none.
+// cutGamma decodes the gamma-coded number at the start of bits, and returns the remaining bits. n is 0 if bits does not
+// start with a valid number.
 func cutGamma(bits string) (n uint64, rest string) {
 	zeros := strings.IndexByte(bits, '1')
 	if zeros < 0 || 2*zeros >= len(bits) {

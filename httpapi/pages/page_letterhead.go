@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// logoPrefix begins the name of the logo among the assets, which a kiosk keeps for times without a connection.
+// logoPrefix begins the asset name of the school's logo. The logo is served as an asset, because a kiosk caches assets
+// for use without a connection.
 const logoPrefix = "logo."
 
 // readLetterhead returns the letterhead for the frame of a page.
@@ -26,19 +27,20 @@ func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
 	return d, nil
 }
 
-// logo sends the logo to anyone, because the sign-in page has it. The present tag may be cached for ever.
+// logo sends the school's logo. It needs no session, because the sign-in page shows the logo. If tag identifies the
+// current logo, the browser may cache the response for ever.
 func (s *Site) logo(r *auth.Request, tag string) error {
 	var picture []byte
 	var media string
-	var isPresent bool
+	var isCurrent bool
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		isPresent = tag == letterhead.LogoTag(tx)
+		isCurrent = tag == letterhead.LogoTag(tx)
 		picture, media, err = letterhead.Logo(tx)
 		return err
 	}); err != nil {
 		return err
 	}
-	if isPresent {
+	if isCurrent {
 		r.Header().Set("Cache-Control", cacheForEver)
 	}
 	return r.Send(http.StatusOK, media, picture)

@@ -11,10 +11,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A page with a row for each of 1,500 pupils is too slow for a cheap phone. This file replaces the rows of a long list
+// with summary lines, normally one per class, which contain only names. The user can open one line at a time to get its
+// full rows.
+
 // A row has up to 25 elements, so these limits keep a page under 5,000 elements.
 const (
-	maxRowsPerPage = 200 // of all lists that are shown whole
-	maxRowsPerLine = 60  // A larger class has several lines. It also bounds the rows of a queue.
+	maxRowsPerPage = 200 // total of all lists that are not summarised
+	maxRowsPerLine = 60  // A larger class has several lines. shortenQueue also uses this limit.
 	minLongList    = 11  // A shorter list is always shown whole.
 )
 
@@ -25,7 +29,7 @@ type entry struct{ class, name string }
 type longLists struct {
 	path     string // of the whole page
 	expanded uint64 // key of the line whose rows the request asks for; 0 for none
-	rows     int    // of the whole lists so far
+	rows     int    // rows used so far by lists that are not summarised
 }
 
 // readLongLists reads from the query which line the user has opened.
@@ -33,8 +37,8 @@ func (r *request) readLongLists(path string) *longLists {
 	return &longLists{path: path, expanded: r.query.Number(ui.ExpandField, 0, math.MaxUint32, 0)}
 }
 
-// shorten returns the items of a list that get a row, and the others by class. The list stays whole if the page has
-// room for it. Otherwise only the opened line gets rows. id is that of the list's element, and unique in the page.
+// shorten divides a list into the items that get a full row, and summary lines for the rest. All items get a row if the
+// page has room for them. Otherwise only the items of the opened line do. id is the id of the list's HTML element.
 func shorten[T any](l *longLists, id string, items []T, describe func(T) entry) (rows []T, rest ui.ByClass) {
 	if len(items) < minLongList || l.rows+len(items) <= maxRowsPerPage {
 		l.rows += len(items)
@@ -53,8 +57,9 @@ func shorten[T any](l *longLists, id string, items []T, describe func(T) entry) 
 	return rows, rest
 }
 
-// shortenQueue returns the first items of a list, which get a row, and the others by class. It suits a list whose later
-// items move up when the user has dealt with the first ones, and a page without a URL.
+// shortenQueue returns the first maxRowsPerLine items, which get a full row, and summary lines for the rest. These
+// lines cannot be opened. That suits a list whose later items move up once the user has handled the first ones, and a
+// page that has no URL of its own.
 func shortenQueue[T any](items []T, describe func(T) entry) (rows []T, rest ui.ByClass) {
 	n := min(len(items), maxRowsPerLine)
 	for _, line := range classLines(items[n:], describe) {
@@ -63,7 +68,7 @@ func shortenQueue[T any](items []T, describe func(T) entry) (rows []T, rest ui.B
 	return items[:n], rest
 }
 
-// classLine is a line with the items that it names.
+// classLine is a summary line with the items that it stands for.
 type classLine[T any] struct {
 	ui.ClassLine
 	items []T
@@ -76,7 +81,7 @@ func (l classLine[T]) key(list string) uint64 {
 	return uint64(max(sum.Sum32(), 1))
 }
 
-// classLines divides some items by class, in the order of a school. Within a class, the items keep their order.
+// classLines groups items into summary lines by class, ordered by grade. Within a class, the items keep their order.
 func classLines[T any](items []T, describe func(T) entry) (lines []classLine[T]) {
 	whole := make(map[string]classLine[T])
 	for _, item := range items {

@@ -33,7 +33,8 @@ var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Admin:   {adminTab, dataTab, recapTab, settingsTab},
 }
 
-// desksOf returns the links to the desks that a teacher has at a time, the most specific first.
+// desksOf returns the links to the main pages of a teacher's responsibilities at the time now. In order, these are the
+// front desk, the principal's dashboard or else the counsellor's list of pupils at risk, and the teacher's first class.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
 	duties, err := access.DutiesAt(tx, u, now)
 	if err != nil {
@@ -54,8 +55,9 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 	return desks, nil
 }
 
-// workOf returns the links to a teacher's work at a time, in the order in which they get a tab. The recap is for those
-// who have, or had, something in it.
+// workOf returns the links to the pages on which a teacher works at the time now, in the order in which they get a tab.
+// The recap (the attendance report) is included for a teacher who is or was in charge of a group, who acts for a class,
+// or who sees the whole school.
 func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
 	desks, err := desksOf(tx, u, now)
 	if err != nil {
@@ -89,8 +91,8 @@ func tabsOf(work []ui.NavItem) []ui.NavItem {
 	return slices.Concat(work[:min(len(work), maxTabs-1)], []ui.NavItem{meTab})
 }
 
-// tabOf returns the tab to which a page belongs; zero for none. key is the page's own choice, which holds if the user
-// has that tab. Otherwise the page belongs to the menu that leads to it.
+// tabOf returns the navigation tab to highlight for a page, or the zero value for none. key names the tab that the page
+// asks for. If the user lacks that tab, tabOf returns the tab of the menu that leads to the page.
 func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	if key == "" || len(f.Nav) == 0 {
 		return ui.NavItem{}
@@ -101,7 +103,7 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 
 	i := slices.IndexFunc(f.Nav, func(tab ui.NavItem) bool { return tab.Key == key })
 	switch {
-	case i >= 0 && f.Nav[i] != adminTab: // All pages of administrators choose that key.
+	case i >= 0 && f.Nav[i] != adminTab: // All admin pages ask for adminTab, so the site map decides.
 		return f.Nav[i]
 	case key == riskTab.Key && f.Nav[0] == dashboardTab: // The overview leads to the pupils at risk.
 		return dashboardTab

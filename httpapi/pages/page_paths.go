@@ -22,7 +22,7 @@ const (
 // These are the paths of the pages for the school day.
 const (
 
-	// firstPath is the address of the school, and of the icon on a home screen.
+	// firstPath is the start page. The icon on a phone's home screen also opens it.
 	firstPath = "/"
 
 	batchesPath    = "/note-batches"
@@ -159,5 +159,6 @@ func classPath(group uint64) string { return fmt.Sprint("/groups/", group) }
 // pathOf returns a route with an id in place of its variable.
 func pathOf(route string, id uint64) string { return strings.Replace(route, "{id}", fmt.Sprint(id), 1) }
 
-// localPath matches the paths to which a button may return. No other site has such an address.
+// localPath matches the paths to which a form may redirect after saving. It cannot match the URL of another site, such
+// as //example.com.
 var localPath = regexp.MustCompile(`^(/|(/[a-z0-9-]+)+)$`)

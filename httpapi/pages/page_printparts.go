@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A printout for a whole school is too large for one web page, so it is divided into parts, which the user opens and
+// prints one at a time. For example, 30 classes of 32 pupils become three parts of 12, 12 and 6 classes.
+
 // maxPerPart is the number of people in one part of a printout or a roll call. It is a multiple of cardsPerSheet and
 // slipsPerSheet.
 const maxPerPart = 400
@@ -23,7 +26,7 @@ const (
 	divisionParam = "division"
 )
 
-// withParts returns some parameters of a page, and those that select a part.
+// withParts returns params followed by the names of the parameters that select a part.
 func withParts(params ...string) []string { return append(params, partParam, divisionParam) }
 
 // section is a unit of a printout that belongs in one part, usually a class.

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// quietZone is the light margin that a scanner needs, in modules.
+// quietZone is the light margin that a scanner needs, in modules (the small squares of a QR code).
 const quietZone = 4
 
 // drawQR returns the QR code of a text, with its quiet zone. Each run of dark modules in a row is one rectangle.
@@ -45,8 +45,8 @@ func drawQR(text string, level qr.Ecc) (ui.QR, error) {
 // LinkCode returns the QR code of a link that is shown on a screen.
 func LinkCode(link string) (ui.QR, error) { return drawQR(link, qr.Low) }
 
-// cores is the number of processors at the start. GOMAXPROCS rises during long work, but the additional processors are
-// meant for check-ins.
+// cores is GOMAXPROCS at the start of the process. GOMAXPROCS rises during long work, but the additional processors are
+// reserved for check-ins.
 var cores = runtime.GOMAXPROCS(0)
 
 // drawCodes sets the QR code of each slip. of returns a slip's URL, and the field for its code. Choosing the most

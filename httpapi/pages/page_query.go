@@ -41,8 +41,9 @@ func decodeParams(raw string, names ...string) (values url.Values, malformed []s
 	return values, malformed
 }
 
-// longParam returns a parameter that a page has written, and that may be longer than input.Query allows, such as a
-// list of people. It is not among the params of newPage. The query of the request records an invalid value.
+// longParam returns a query parameter that may be longer than input.Query allows, such as a list of people in a link
+// that a page has generated. Do not list such a parameter in newPage. If its value is invalid, longParam records the
+// error in r.query, and returns "".
 func (r *request) longParam(name string) string {
 	values, malformed := decodeParams(r.HTTP.URL.RawQuery, name)
 	if len(values[name]) > 1 {

@@ -14,13 +14,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// latest returns a read that reflects this request and the form before it, whichever node processed that.
+// latest returns the options for a read that sees the writes of this request, and of the form that redirected here,
+// even if another node processed that form.
 func (r *request) latest() cluster.Read {
 	return cluster.Read{MinIndex: max(r.Trace().Index, r.minIndex)}
 }
 
-// readState runs f on the latest state, and notes on the page if that may be stale. It fails if the query is
-// invalid, so the page reads its own parameters first.
+// readState runs f on the state as of [request.latest], and marks the page if that state may be stale. It first
+// validates the query with Done, so a page must read its parameters before it calls readState.
 func (r *request) readState(f func(*access.Scope) error) error {
 	if err := r.query.Done(); err != nil {
 		return err
@@ -33,8 +34,7 @@ func (r *request) readState(f func(*access.Scope) error) error {
 	return err
 }
 
-// readLive ends the query, and reads data that JavaScript refreshes. l describes the data, and f receives the current
-// day.
+// readLive validates the query, and runs f for a page that JavaScript keeps up to date. See readToday for l and f.
 func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	if err := r.query.Done(); err != nil {
 		return err
@@ -42,8 +42,9 @@ func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) err
 	return readToday(r.Request, r.latest(), l, f)
 }
 
-// readList ends the query, and reads a page of a list whose cursor is an id. read returns the id after which the next
-// page starts, or 0. l links the other pages, with the pairs of parameters in filter.
+// readList validates the query, and reads one page of a list whose cursor is an id. read returns the cursor of the next
+// page, or 0 for the last page. readList stores the links to the first and the next page in l; they keep the query
+// parameters in filter.
 func (r *request) readList(
 	l *ui.List, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
 ) error {
@@ -63,7 +64,8 @@ func (r *request) readList(
 	})
 }
 
-// readToday runs f with the present day of the site, and describes in l the data that f has read.
+// readToday runs f with the current day in the school's time zone. It records in l when the data was read, and at which
+// position in the event history.
 func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	// Valid with an error: a page that refuses its query still shows how fresh the state is.
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
@@ -79,7 +81,8 @@ func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Sco
 	return err
 }
 
-// address returns a path with pairs of parameters. Empty ones are omitted.
+// address returns the URL for a path and query parameters, which are pairs of name and value. It omits parameters with
+// an empty value.
 func address(path string, params ...string) string {
 	values := make(url.Values)
 	for i := 0; i < len(params); i += 2 {
@@ -105,7 +108,7 @@ var zoneNames = map[string]string{
 	"Asia/Jakarta": "WIB", "Asia/Pontianak": "WIB", "Asia/Makassar": "WITA", "Asia/Jayapura": "WIT",
 }
 
-// local returns a time as the clocks of the site show it; zero for 0, and for a time that is lost.
+// local converts m to the school's time zone. It returns the zero time if m is 0 or attendance.LostReceipt.
 func (z siteZone) local(m attendance.Millis) time.Time {
 	if m == 0 || m == attendance.LostReceipt {
 		return time.Time{}
@@ -114,8 +117,7 @@ func (z siteZone) local(m attendance.Millis) time.Time {
 	return m.Time().In(time.FixedZone(zoneNames[z.Name], int(offset/time.Second)))
 }
 
-// namesOf returns a function that reads the names of users, each once. It returns "" for an
-// unknown user.
+// namesOf returns a function that looks up and caches the names of users. That function returns "" for an unknown user.
 func namesOf(tx *store.ReadTx) func(uint64) (string, error) {
 	names := make(map[uint64]string)
 	return func(id uint64) (string, error) {

@@ -18,7 +18,7 @@ import (
 //
 // Names are read without a permission check, so the ids must be those that the use case has accepted.
 type details struct {
-	name   string // of anything but an existing person or group, such as a holiday, a device or a deleted class
+	name   string // a literal name, such as that of a holiday, a device or a deleted class
 	user   uint64
 	users  []uint64
 	group  uint64
@@ -34,8 +34,8 @@ type details struct {
 
 	from, until attendance.Bound // of leave, which may be open on one side
 
-	// key is the idempotency key of a decision about a fact or a check-in. The decision supplies the person, the groups
-	// and the days, so the message shows what is really stored.
+	// key is the idempotency key of a command that stored a fact or a check-in. The person, the groups and the days are
+	// then read from that command's event, so the message shows what is really stored.
 	key string
 }
 
@@ -45,11 +45,11 @@ const (
 	detailsCookie  = "hadir_saved"
 	detailsSeconds = 60
 	maxDetails     = 600 // bytes; nginx allows 4 KiB for all headers of a response
-	maxNamed       = 3   // people or groups; further ones are counted
-	maxRuns        = 7   // likewise; the sheet for leave has seven tiles
+	maxNamed       = 3   // people or groups that are named; the others are only counted
+	maxRuns        = 7   // further ranges of days; the leave form offers seven days
 )
 
-// naming adds details to the success message of then, which must end in done.
+// naming adds details to the success message of the step then, which must call done.
 func (then next) naming(d details) next {
 	return func(r *request) error {
 		r.details = &d
@@ -110,7 +110,8 @@ func (r *request) detailsPrefix(what string, index uint64) string {
 	return fmt.Sprintf("%s %d %d\n", what, index, user)
 }
 
-// addDecision adds the values of a principal's decision under d.key, if there is such a decision.
+// addDecision fills d from the event that the principal's command with the key d.key has produced, if there is such an
+// event.
 func (d *details) addDecision(tx *store.ReadTx, by attendance.Principal) error {
 	if d.key == "" {
 		return nil

@@ -82,7 +82,8 @@ var signInErrors = map[problem.Code]string{
 	problem.CodeOverloaded: "error.busy", problem.CodeNotReady: "error.not_ready",
 }
 
-// signIn starts a session. The dialog adds the field user_id, which admits only that user, and gets 204 on success.
+// signIn starts a session. The dialog of checkSession also sends the field user_id. Only that user may then sign in,
+// and success is reported with status 204 instead of a redirect.
 func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	only, err := in.number("user_id", 63)
 	if err != nil {

@@ -135,7 +135,7 @@ func keepChoice(r *auth.Request, cookie, value string) {
 	r.SetCookie(http.Cookie{Name: cookie, Value: value, Path: "/", MaxAge: 365 * 24 * 3600})
 }
 
-// frame returns what surrounds a page.
+// frame returns the data for the layout around a page: the language, the user, the navigation and the cluster's status.
 func (s *Site) frame(r *auth.Request) ui.Frame {
 	status := s.Node.Status()
 	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
@@ -192,7 +192,7 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 	return r.SendPage(status, page)
 }
 
-// screen sends a page; active is its item in the navigation, and days is request.days.
+// screen sends a whole page inside its frame. active is the key of its navigation tab. For days, see request.days.
 func (s *Site) screen(r *auth.Request, status int, active string, days attendance.DayRange, page any) error {
 	f := s.frame(r)
 	s.addVerdict(r, &f)

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Teachers have these pages, too.
+// These menu items also appear on a teacher's Me page.
 var (
 	dashboardItem = ui.HubItem{Key: "dashboard", Href: "/dashboard", Icon: "grid"}
 	riskItem      = ui.HubItem{Key: "risk", Href: atRiskPath, Icon: "risk"}
@@ -97,8 +97,8 @@ type menuSection struct {
 // menuPage is a row of a menu, with the URL paths that belong to it. Each path includes the paths below it.
 type menuPage struct {
 	item  ui.HubItem
-	tabs  []pageTab // stand in its header
-	parts []string  // open from its buttons, and lead back to it
+	tabs  []pageTab // the tabs in the page's header
+	parts []string  // subpages, which the page's buttons open and which link back to it
 }
 
 // pageTab is a tab in the header of a page. Its key selects the text pagetab.KEY.
@@ -141,8 +141,9 @@ func locate(path string) (ui.NavItem, menuPage) {
 	return adminTab, menuPage{}
 }
 
-// placeIn adds to a frame the page that a path is a part or a tab of. The tabs are those that the user may open, and
-// a single one is left out. hidden has the addresses that the school does not use; the open tab shows in any case.
+// placeIn sets a frame's back link if path is a subpage, and its header tabs if path is a tab. It includes only the
+// tabs that the user may open, and sets no tabs if only one remains. hidden lists the paths of features that the school
+// does not use. The current tab is always included.
 func placeIn(f *ui.Frame, path string, hidden []string) {
 	_, p := locate(path)
 	item := p.named(f.IsSinglePC)

@@ -10,12 +10,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// pageSwitches has the pages that the menus and tabs of the staff offer only while a switch is on.
+// pageSwitches maps the path of an optional page to the school setting that enables it. The staff's menus and tabs link
+// to the page only while that setting is on.
 var pageSwitches = map[string]settings.Switch{
 	doubtsPath: settings.Gate, checkInPath: settings.StaffAttendance, timesheetsPath: settings.StaffAttendance,
 }
 
-// isOffered reports whether the school's switches leave a link in the menus. Its address opens in any case.
+// isOffered reports whether the menus link to href under the school's settings. A page that is not offered can still be
+// opened by its URL.
 func isOffered(tx *store.ReadTx, href string) bool {
 	path, _, _ := strings.Cut(href, "?")
 	s, depends := pageSwitches[path]
@@ -29,7 +31,7 @@ func dropUnoffered(tx *store.ReadTx, groups []ui.MenuGroup) {
 	}
 }
 
-// unoffered returns the addresses that the school's switches take out of the menus and tabs.
+// unoffered returns the paths of the pages whose setting is off.
 func unoffered(tx *store.ReadTx) []string {
 	paths := slices.Collect(maps.Keys(pageSwitches))
 	return slices.DeleteFunc(paths, func(path string) bool { return isOffered(tx, path) })

@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The health status is a list of findings, such as a full disk or a missing backup. This file turns findings into the
+// warnings that administrators see, each with a link to the page that helps to fix it.
+
 // remedies maps a finding to the page that fixes it, unless that is the Servers page.
 var remedies = map[string]string{
 	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
@@ -55,10 +58,12 @@ func showsWarnings(path string) bool {
 	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, clusterPath}, path)
 }
 
-// onStage has the findings that the stage of the servers shows. Above it they would be stale a second later.
+// onStage lists the findings that the stage, the live diagram on the Servers page, shows itself. A static warning about
+// them would be stale a second later.
 var onStage = []string{"starting", "no_quorum", "no_leader", "stalled", "server_out", "queued"}
 
-// besideStage returns the warnings that stand above the stage, without links to its own page.
+// besideStage returns the warnings to show above the live diagram. It omits those in onStage, and removes links to the
+// Servers page itself.
 func besideStage(all []ui.Warning) (shown []ui.Warning) {
 	for _, w := range all {
 		if w.Href == clusterPath {
@@ -71,8 +76,8 @@ func besideStage(all []ui.Warning) (shown []ui.Warning) {
 	return shown
 }
 
-// addVerdict adds the health status to an administrator's frame. A setup step that is still open, such as the backups,
-// is a reminder: it may last for weeks, so the header of every page leaves it to the pages that list warnings.
+// addVerdict adds the health status to an administrator's frame. A finding about an unfinished setup step, such as the
+// backups, may last for weeks. It is therefore only a reminder: the page header never shows it as the worst finding.
 func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 	if !f.Admin() {
 		return
@@ -82,7 +87,7 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 		f.Pulse.Worst = &all[i]
 	}
 	f.Pulse.HasReminders = slices.ContainsFunc(all, func(w ui.Warning) bool { return w.Step != "" })
-	if showsWarnings(f.Here) { // A copy has a line on every page.
+	if showsWarnings(f.Here) { // Every page already has a banner for a restored copy.
 		f.Warnings = slices.DeleteFunc(slices.Clone(all), func(w ui.Warning) bool { return w.Key == "copy" })
 	}
 }
@@ -103,7 +108,7 @@ func (s *Site) findings(r *auth.Request) health.Verdict {
 func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning) {
 	zone, hasGate := utc, true
 	if len(v) > 0 {
-		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The health status reports it.
+		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // A read error is itself a finding.
 			zone, hasGate = siteZone(tx.Params().Zone), settings.Gate.IsOn(tx)
 			return nil
 		})

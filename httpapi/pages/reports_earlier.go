@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A school that starts to use hadir in October still needs report cards for the whole semester. In this form, a teacher
+// copies each pupil's earlier totals from the paper register: the days sick, excused and absent before hadir began to
+// count.
+
 // earlierCodes are the columns of the form, in the order of facts.TypedDays.
 var earlierCodes = [...]ui.Code{ui.Sick, ui.Excused, ui.Absent}
 
@@ -30,7 +34,8 @@ func (s *Site) earlierTotalsRoutes() []auth.Route {
 	}
 }
 
-// earlierFormOf returns the form that a request selects. The parameter from is a day of its semester, by default today.
+// earlierFormOf returns the class and the semester that a request selects. The parameter from is any day of the
+// semester, and defaults to today.
 func earlierFormOf(r *request) (f facts.EarlierForm, err error) {
 	if f.GroupID, err = r.PathID(); err != nil {
 		return f, err
@@ -82,7 +87,7 @@ func readEarlierTotals(r *request, d *ui.EarlierTotals) error {
 	})
 }
 
-// usualLastDay returns the last day that most rows share.
+// usualLastDay returns the most common end date of the rows' earlier totals.
 func usualLastDay(rows []facts.EarlierRow) (usual attendance.Day) {
 	counts := make(map[attendance.Day]int)
 	for _, row := range rows {
@@ -180,7 +185,7 @@ func readEarlierNotice(tx *access.Scope, s recap.Sheet, lang ui.Lang) (ui.Earlie
 		if err != nil {
 			return notice, err
 		}
-		if may && row.LastDay == 0 { // A former pupil is in the form of the present class.
+		if may && row.LastDay == 0 { // A pupil who has moved is listed in the new class's form.
 			notice.Form = earlierTotalsOf(facts.EarlierForm{GroupID: s.GroupID, Semester: s.Days}, "")
 			break
 		}

@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file serves the reports that consist of a single table, called a sheet: the absentees of a day, the summary by
+// class, a pupil's semester, and the notes of a class.
+
 const excelSuffix = "/excel"
 
 func (s *Site) paperRoutes() []auth.Route {
@@ -40,15 +43,15 @@ func (s *Site) sheetRoutes(path string, who access.Access, source sheetSource, p
 	}
 }
 
-// sheetSource reads the one table behind a page, its printout and its Excel file. page is nil for the file. Otherwise
-// the source adds the page's title and links to it.
+// sheetSource reads the table of a report, for both its web page and its Excel file. For the web page, it also sets the
+// title and the links in page. For the file, page is nil.
 type sheetSource func(r *request, tx *access.Scope, page *ui.SingleSheet) (singleSheet, error)
 
 // singleSheet is the result of a sheetSource.
 type singleSheet struct {
 	table    func(sheet.Language) sheet.Table // nil if the caller sees nothing on these days
 	days     attendance.DayRange
-	class    string // of its style
+	class    string // CSS class
 	filename string // without the extension
 }
 
@@ -101,7 +104,7 @@ func (source sheetSource) open(r *request) (attachment, error) {
 	return attachment{s.filename + ".xlsx", web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
 }
 
-// readDateParam returns the day in the parameter date, or today, and ends the query.
+// readDateParam returns the day in the parameter date, which defaults to today. It also validates the whole query.
 func readDateParam(r *request, today attendance.Day) (attendance.Day, error) {
 	day, hasDay := r.query.Day("date")
 	if hasDay && attendance.CheckDay("date", day) != nil {
@@ -208,7 +211,8 @@ func readPupilSheet(r *request, tx *access.Scope, page *ui.SingleSheet) (singleS
 	return singleSheet{table: totals.Table, days: days, class: "of-person", filename: filename}, nil
 }
 
-// readClassNotes reads the notes of the group in the query. They contain reasons, so they are only a download.
+// readClassNotes reads the leave notes of the group in the query. They contain the reasons for absences, so they are
+// offered only as a download.
 func readClassNotes(r *request, tx *access.Scope, _ *ui.SingleSheet) (singleSheet, error) {
 	sel := recap.ReadSelection(r.query, tx.Today())
 	if sel.GroupID == 0 {

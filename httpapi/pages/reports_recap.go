@@ -18,6 +18,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The recap is the attendance report of a month or a semester. It has one sheet (a table) per group, with a row per
+// person. Closing a month stores the sheet as a numbered revision, which later changes do not affect.
+
 var recapParams = recap.Params(withParts("all", "start", "letters", "sort")...)
 
 func (s *Site) recapRoutes() []auth.Route {
@@ -28,15 +31,17 @@ func (s *Site) recapRoutes() []auth.Route {
 	}
 }
 
-// Language returns the words of files in the language with a tag.
+// Language returns the translations for exported files in the language with the given tag, such as "id".
 func Language(tag string) sheet.Language {
 	lang, _ := ui.ParseLang(tag)
 	return lang
 }
 
-// readRecap reads a single sheet, or a list of several. The parameter "all" shows all sheets, for printing. "start" is
-// the first group for which a long list shows numbers. The month of a department with staff is its timesheet, unless
-// the parameter "letters" is set. "sort" orders the rows for a phone.
+// readRecap reads a single sheet, or a list of several. For the month of a staff department, it redirects to the
+// department's timesheet. It has these parameters besides the selection:
+//
+// "all" shows all sheets, for printing. "start" is the first group for which a long list shows numbers. "letters" shows
+// a department's attendance codes instead of redirecting. "sort" orders the rows for a phone.
 func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all, choice := q.Flag("all"), r.readPartChoice()
@@ -119,7 +124,8 @@ func readRecap(r *request, d *ui.Recap) error {
 			d.List = append(d.List, uiSummary(group, lang))
 		}
 	}
-	if len(d.List) > 1 && seesSchool && !list.IsTooLarge && sel.View != recap.ReportCard { // That counts a day twice.
+	// Report cards include a pupil's absences in earlier groups, so their sum would count those days twice.
+	if len(d.List) > 1 && seesSchool && !list.IsTooLarge && sel.View != recap.ReportCard {
 		d.School = uiSchool(recap.SchoolOf(list.Sheets), lang)
 	}
 	if seesSchool && sel.GroupID == 0 && !all && len(list.Sheets) > 0 {
@@ -229,7 +235,8 @@ func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 	return ui.Paper{Table: t, Class: "of-" + string(s.View)}
 }
 
-// uiClose returns the form that closes a sheet. mayRevise allows it for one that is closed and has changed.
+// uiClose returns the form that closes a sheet's month. If the sheet has changed since it was closed, the form is
+// offered only if mayRevise is true.
 func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	if s.IsTooLong() {
 		c.MaxPeople, c.AwaitsUpgrade = s.MaxRows(), s.AwaitsUpgrade()
@@ -246,8 +253,8 @@ func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	}
 }
 
-// uiOpenRolls returns the sessions of a sheet that are not taken. Those of a department are of its members' classes,
-// and get no link. Nor do those of a deleted class.
+// uiOpenRolls returns the sessions of a sheet in which attendance was not taken. They link to their roll calls only if
+// the sheet belongs to a class that still exists.
 func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 	hasSecond := slices.ContainsFunc(s.NotTaken, func(x recap.Session) bool { return x.Number > 1 })
 	for _, x := range s.NotTaken {
@@ -263,8 +270,8 @@ func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 	return rolls
 }
 
-// closeMonth closes the month of the group in the query. It asks first while check-ins may be missing, or a session is
-// not taken. The form of release 0.4.0 names no group, and closes all.
+// closeMonth closes the month of the group in the query. It first asks for confirmation if check-ins may be missing, or
+// if attendance was not taken in a session. A form of release 0.4.0 names no group, and closes all groups.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.query
 	for _, name := range recapParams {

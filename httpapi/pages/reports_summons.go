@@ -18,6 +18,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A summons is a printed letter that lists a pupil's absences, and invites the guardians to a meeting at school.
+
 // maxSummonsText is the number of characters of a typed text. Longer ones would push the letter beyond its page.
 const maxSummonsText = 60
 
@@ -27,7 +29,7 @@ func (s *Site) summonsRoutes() []auth.Route {
 	return []auth.Route{get(summonsPath, access.Staff.About(access.Person), p.show).FromHome()}
 }
 
-// readSummons reads the summons letter with a form that changes it. The form is the query, so nothing is stored.
+// readSummons reads the letter, and the form that edits it. The form is submitted as a query, so nothing is stored.
 func readSummons(r *request, d *ui.Summons) error {
 	pupil, err := r.PathID()
 	if err != nil {
@@ -53,7 +55,8 @@ func readSummons(r *request, d *ui.Summons) error {
 	return r.refuseQuery(err)
 }
 
-// readMeeting reads what the writer of a summons has typed. The form keeps it, also if it is invalid.
+// readMeeting reads and validates the letter's number and round, and the day, time and place of the meeting. The form
+// keeps what was typed, even if it is invalid.
 func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *ui.Summons) {
 	d.Values = make(url.Values)
 	for name, absent := range map[string]string{

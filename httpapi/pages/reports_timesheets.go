@@ -18,12 +18,15 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A timesheet lists a staff member's attendance and working hours for each day of a period. A summary has one row of
+// totals per person.
+
 func (s *Site) timesheetRoutes() []auth.Route {
 	p := newPage(s, "staff", s.readTimesheets, timesheet.Params(withParts()...)...)
 	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), p.show).FromHome()}
 }
 
-// timesheetParams returns the pairs of parameters that make a selection, and some more.
+// timesheetParams returns the query parameters for sel and those in more, as pairs of name and value.
 func timesheetParams(sel timesheet.Selection, more ...string) []string {
 	more = append(more, "user_id", web.Cursor(sel.UserID), "group_id", web.Cursor(sel.GroupID))
 	more = append(more, "view", string(sel.View))
@@ -37,7 +40,8 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 	return address(timesheetsPath, timesheetParams(sel, more...)...)
 }
 
-// readTimesheets reads a summary, or the sheets of the selected people. Callers who see no department get their own.
+// readTimesheets reads a summary, or the timesheets of the selected people. Callers who may see no department get their
+// own timesheet.
 func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	q, lang := r.query, langOf(r.Request)
 	missing, choice := r.Incomplete(), r.readPartChoice()
@@ -97,8 +101,8 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	return nil
 }
 
-// daysPerSlip is the number of rows in a person's timesheet that count as much as one slip. A part
-// therefore contains the months of 133 people.
+// daysPerSlip scales timesheets to the unit of maxPerPart, which is one slip per person. A timesheet counts as one
+// slip, plus one for every daysPerSlip days. A month therefore counts as 3, and a part contains 133 people.
 const daysPerSlip = 11
 
 // readTimesheetPart reads the whole summary, or one part of the sheets of the selected people.
@@ -115,7 +119,7 @@ func readTimesheetPart(
 	})
 }
 
-// readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.
+// readStaffToday reads today's attendance in the department with the id selected, or in all of groups if selected is 0.
 func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selected uint64) (ui.StaffToday, error) {
 	rolls, err := s.Rolls.All(tx)
 	if err != nil {
@@ -141,7 +145,8 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 	return today, nil
 }
 
-// leaveReason returns whether a member's code stands for annual leave or official travel; 0 for neither.
+// leaveReason returns the reason of the approved note behind a member's attendance code, such as annual leave or
+// official travel. It returns 0 if there is no such reason.
 func leaveReason(m register.Member) attendance.NoteReason {
 	for _, f := range slices.Backward(m.Notes) {
 		n, _ := f.Content.(attendance.Note)
@@ -218,12 +223,12 @@ func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d 
 	}
 }
 
-// kindTones has the tones of the kinds of days, except those of leave.
+// kindTones maps a kind of day to the colour of its chip. The kinds of leave are omitted, and get "info".
 var kindTones = map[timesheet.Kind]string{
 	timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad", timesheet.NotTaken: "warn",
 }
 
-// staffChips returns the totals that are not 0.
+// staffChips returns a chip (a small coloured label) for each total that is not 0.
 func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 	add := func(applies bool, tone, number, name string) {
 		if applies {
@@ -287,8 +292,8 @@ func dayRows(t sheet.Table) (rows []ui.TimesheetRow) {
 	return rows
 }
 
-// timesheetInstead returns the URL of the timesheet that stands for a recap, or "". That is so for the month of one
-// department with staff, if the caller may see its timesheet.
+// timesheetInstead returns the URL of the timesheet to show instead of a recap, or "" to show the recap. The timesheet
+// replaces the monthly recap of a single staff department, if the caller may see it.
 func timesheetInstead(tx *access.Scope, sel recap.Selection, l recap.List, params ...string) (string, error) {
 	if sel.View != recap.Days || sel.Revision != 0 || l.IsTooLarge || len(l.Sheets) != 1 || !l.Sheets[0].IsOfStaff() {
 		return "", nil

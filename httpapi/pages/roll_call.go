@@ -19,6 +19,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// In a roll call, a teacher records who is present in one session of a group. The form has a row (a ui.Seat) for each
+// member, prefilled from evidence such as check-ins and leave notes. Other users may change the same data while the
+// form is open, so each row also sends what it showed, and the server can tell which rows the teacher has changed.
+//
+// The row of the member with id 42 has these fields. was.42 is the answer that the row showed. pick.42 is the checkbox
+// for "present". why.42 is the answer that applies if that box is unchecked. all.42 means that the button "all are
+// present" has checked the box. report_42 names a guardian's report, which is a request for leave.
+
 const (
 	rollCallRoute = "/groups/{id}/roll-call"
 	maxRollForm   = 256 << 10 // bytes; holds five fields for each of attendance.MaxMissing members
@@ -39,8 +47,8 @@ func (s *Site) rollCallRoutes() []auth.Route {
 	}
 }
 
-// readRollCall reads the form of a session. A form that was sent keeps what the teacher has changed, and its other rows
-// show what is stored about the time at which she saved it.
+// readRollCall reads the form of a session. A submitted form keeps the teacher's changes. Its other rows show the
+// stored answers for the time at which the teacher saved the form.
 func readRollCall(r *request, d *ui.RollCall) (err error) {
 	if d.ID, err = r.PathID(); err != nil {
 		return err
@@ -72,7 +80,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	})
 }
 
-// fillRollCall sets the form. The pupils whom a guardian has reported come first.
+// fillRollCall fills the form. Pupils whom a guardian has reported sick or on leave come first.
 func fillRollCall(
 	tx *access.Scope, call register.RollCall, sent register.Answers, ticksAll bool, d *ui.RollCall,
 ) (err error) {
@@ -105,7 +113,7 @@ func fillRollCall(
 	return err
 }
 
-// describeRollCall sets all but the rows.
+// describeRollCall fills d, except for the rows.
 func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) {
 	session := call.Session
 	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
@@ -168,7 +176,7 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 	return row
 }
 
-// requestKind returns the value of ui.Seat.Request.
+// requestKind returns the kind of a member's undecided leave request, such as "sick", or "" if there is none.
 func requestKind(m register.Member) string {
 	for _, f := range m.Notes {
 		if n, _ := f.Content.(attendance.Note); n.State == attendance.Requested && n.Code != attendance.Late {
@@ -203,8 +211,8 @@ func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 	}
 }
 
-// sentAnswers reads the fields of a form. Each row has the fields was, pick, why and all, followed by the member's id.
-// A form from version 0.3.0 contains only the checked boxes, and means that all others are away.
+// sentAnswers decodes a submitted roll call. A form from version 0.3.0 contains only the checked boxes, and means that
+// all other members are away.
 func sentAnswers(v url.Values) (register.Answers, error) {
 	day, err := readDay(v, "date")
 	if err != nil {
@@ -254,8 +262,8 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	return t, nil
 }
 
-// openedRow returns a row as the form has shown it. The name of the field evidence_ID has no dot, so that older
-// versions ignore it. Without a signal, the row of a stored roll call is blank.
+// openedRow returns a row as the form showed it. The name of the field evidence_ID has no dot, so that older versions
+// ignore it. A row is blank if the phone was offline, and so could not show the stored answer.
 func openedRow(v url.Values, id string) register.OpenedRow {
 	return register.OpenedRow{
 		Answer: register.Answer(v.Get("was." + id)), Evidence: register.Evidence(v.Get("evidence_" + id)),
@@ -289,7 +297,7 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 	if v.Has("pick." + id) {
 		name, c.ByAll = string(register.Present), wasTickedByAll
 	}
-	// A row without evidence has "absent" chosen.
+	// A row that showed no answer had "absent" preselected.
 	isAsShown := !wasTickedByAll && !isChanged && name == string(cmp.Or(c.Was, register.Absent))
 	if c.Shown && (openedRow(v, id).IsBlank || isAsShown) {
 		return register.Change{}, true
@@ -332,7 +340,8 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	return afterRollCall(r, in, t)
 }
 
-// readQuestions sets the questions about some answers. It skips a form that is already stored or cannot be stored.
+// readQuestions sets the confirmation questions that the answers require: many members are absent, an answer
+// contradicts leave, or the browser's date differs. It sets none for a form that is already stored or cannot be stored.
 func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := t.Read(tx)
@@ -357,8 +366,9 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 	return err
 }
 
-// afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,
-// or members have left, it leads back to the form, which names those members. A part leads to the next part.
+// afterRollCall chooses the page to show after a roll call is saved. Normally that is the class page, which lists the
+// days that still need a roll call. If other entries have overruled some answers, or members have left the group, it is
+// the form again, which names those members. If the roll call has further parts, it is the next part.
 func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
@@ -370,7 +380,7 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 			return err
 		}
 
-		overruled := r.readOverruled().openIn(call) // The form of one conflict passes the others on.
+		overruled := r.readOverruled().openIn(call) // A conflict's form lists the other conflicts in its URL.
 		overruled.addForm(in.values, t, call, tx.Now())
 		skipped, nextPart := t.Skipped(call), nextRollPart(call, t)
 		switch {

@@ -10,6 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A class list is a printable table with the pupils' names and empty columns, for taking attendance on paper.
+
 func (s *Site) classListRoutes() []auth.Route {
 	p := newPage(s, "class", s.readClassList)
 	return []auth.Route{

@@ -11,7 +11,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readConflicts returns both answers for each member whose row the last save of a roll call has left unchanged.
+// A conflict arises when another entry overrules an answer in a roll call. For example, a teacher marks a pupil absent
+// on an offline phone, and the front desk enters a sick note before the phone sends the form. The page then shows both
+// answers, and lets the teacher choose.
+
+// readConflicts returns a conflict, with the teacher's answer and the stored answer, for each overruled row.
 func readConflicts(
 	r *request, tx *access.Scope, call register.RollCall, overruled overruledAnswers,
 ) (all []ui.Conflict, _ error) {
@@ -61,8 +65,8 @@ func readConflict(r *request, tx *access.Scope, row register.Row, own overruledA
 	return c, err
 }
 
-// markLessonConflicts adds the stored answer to each row that differs in a form that has met a stored lesson, and puts
-// those rows first. d.Seats must be in the order of the draft.
+// markLessonConflicts handles a submitted form that conflicts with a stored lesson. It adds the stored answer to each
+// row that differs from it, and moves those rows to the top. d.Seats must be in the order of draft.Rows.
 func markLessonConflicts(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) error {
 	if !d.HasMet || !draft.HasPupils {
 		return nil
@@ -92,7 +96,7 @@ func markLessonConflicts(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) er
 	return nil
 }
 
-// uiAnswerSource returns the source of an answer about a day.
+// uiAnswerSource describes who gave an answer about day, and when.
 func uiAnswerSource(tx *access.Scope, source register.Source, day attendance.Day) (_ ui.AnswerSource, err error) {
 	savedOn, _ := tx.Params().Zone.Day(source.At)
 	shown := ui.AnswerSource{

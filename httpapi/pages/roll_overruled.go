@@ -19,11 +19,13 @@ type overruledAnswer struct {
 	at     attendance.Millis
 }
 
-// overruledAnswers contains the overruled answers of a roll call, by user.
+// overruledAnswers contains the overruled answers of a roll call, by user; see roll_conflicts.go.
 //
-// The server does not store them, so they travel in the URL of the confirmation. A phone that sends a form in the
-// background keeps that URL until the teacher opens it. The parameter kept lists the users. The parameter answers has
-// one ANSWER_TIME_USERS for each distinct answer and time; a URL from version 0.6.0 lacks it.
+// The server does not store them, so they travel in the URL to which the saved form redirects. A phone that sends a
+// form in the background keeps that URL until the teacher opens it. The parameter kept lists the users whose stored
+// answer was kept. The parameter answers has one ANSWER_TIME_USERS for each distinct answer and time. For example,
+// 5_1800000000000_7-9 means that the teacher marked the users 7 to 9 absent. A URL from version 0.6.0 lacks that
+// parameter.
 type overruledAnswers map[uint64]overruledAnswer
 
 // urlAnswers numbers the answers, so that a proxy's log does not spell out who is sick. The list is append-only.
@@ -32,7 +34,8 @@ var urlAnswers = []register.Answer{
 	register.Away, register.Never,
 }
 
-// overruledParams contains the users of each overruled answer in a URL. The zero answer lists all users.
+// overruledParams is the decoded form of that URL: it maps each overruled answer to its users. The zero answer maps to
+// all users in the parameter kept.
 type overruledParams map[overruledAnswer]idRanges
 
 func (r *request) readOverruled() overruledParams {
@@ -49,7 +52,7 @@ func (r *request) readOverruled() overruledParams {
 	return all
 }
 
-// openIn returns the answers that still differ from the rows of a roll call.
+// openIn returns the overruled answers that still differ from the stored rows of a roll call.
 func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
 	open := make(overruledAnswers)
 	for _, row := range call.Rows {
@@ -90,7 +93,7 @@ func (all overruledAnswers) addForm(v url.Values, t register.Answers, call regis
 	}
 }
 
-// params returns the parameters of the page that shows the answers, and that names the skipped users.
+// params returns the query parameters of the roll call page that shows these answers, and names the skipped users.
 func (all overruledAnswers) params(session attendance.DatedSession, skipped []uint64) []string {
 	var users []uint64
 	byAnswer := make(map[overruledAnswer][]uint64)

@@ -14,6 +14,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// Before the first day of a class, its teacher can practise a roll call with the real names. Nothing is stored.
+
 const practiceRoute = "/groups/{id}/practice"
 
 func (s *Site) practiceRoutes() []auth.Route {
@@ -24,7 +26,8 @@ func (s *Site) practiceRoutes() []auth.Route {
 	}
 }
 
-// practise stores nothing. The form comes back with what a roll call would have stored.
+// practise processes a practice roll call. It shows the form again, with the answers that a real roll call would have
+// stored.
 func practise(_ *request, in *form, d *ui.Practice) (next, error) {
 	d.IsSaved = !in.values.Has("all")
 	return stay(http.StatusOK), nil
@@ -80,7 +83,8 @@ func mayPractise(tx *access.Scope, class uint64) (bool, error) {
 	return tx.MayTakeRoll(class, tx.Today())
 }
 
-// addComingClasses adds the caller's classes whose first day is yet to come. They replace those without members.
+// addComingClasses adds the caller's classes whose first day is yet to come. If d.Classes already lists such a class
+// without members, that entry is removed.
 func addComingClasses(tx *access.Scope, d *ui.AgendaBoard) error {
 	classes, err := people.OwnBeforeFirstDay(tx)
 	if err != nil {

@@ -19,13 +19,17 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A stand-in is a teacher who takes the roll calls of a class while its own teacher is away. On this page, the
+// principal chooses a stand-in, and can approve the absent teacher's leave in the same step. A stand-in who "runs the
+// class" has further permissions; see the field RunsClass of attendance.Duty.
+
 const standInRoute = "/groups/{id}/stand-in"
 
 // maxCandidates is the number of teachers who are shown at first, so that the buttons fit on a phone.
 const maxCandidates = 4
 
-// standInPathOf returns the URL of the page that chooses a stand-in for a class on a day. It is for callers of whom
-// [access.Scope.MayNameStandIns] holds.
+// standInPathOf returns the URL of the page that chooses a stand-in for a class on a day. Offer it only if
+// [access.Scope.MayNameStandIns] is true.
 func standInPathOf(group uint64, day attendance.Day, params ...string) string {
 	return address(classPath(group)+"/stand-in", append([]string{"date", day.String()}, params...)...)
 }
@@ -40,8 +44,8 @@ func (s *Site) standInRoutes() []auth.Route {
 	}
 }
 
-// standInPathFor returns the URL at which the caller names the stand-in for a note, and approves it; "" for none. back
-// is the page that has the note.
+// standInPathFor returns the URL of the page that approves a teacher's leave note f and chooses a stand-in, or "" if
+// that page does not apply. back is the path to which the page returns.
 func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, error) {
 	n, _ := f.Content.(attendance.Note)
 	classes, err := facts.ClassesToCover(tx, n)
@@ -54,7 +58,7 @@ func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 // offersRunning reports whether all nodes can store a stand-in who runs her class.
 func offersRunning(tx *access.Scope) bool { return tx.Meta().Level >= attendance.RunsClassLevel }
 
-// readGap reads the gap that the URL names.
+// readGap reads the gap that the URL selects: the days on which a class lacks its teacher.
 func readGap(r *request, tx *access.Scope) (facts.Gap, error) {
 	class, err := r.PathID()
 	if err != nil {
@@ -140,8 +144,8 @@ func keepCandidate(all []ui.Candidate, id string) {
 	}
 }
 
-// readCandidates returns the teachers who could stand in for a class on a day. Those at school come first and those who
-// are away last, each with the teachers without a class before the others.
+// readCandidates returns the teachers who could stand in for a class on a day. Teachers who are at school come first,
+// and teachers on leave last. Within each of these ranks, teachers without a class come first.
 func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []ui.Candidate, _ error) {
 	teachers, err := people.ActiveTeachers(tx.ToOverseeStaff())
 	if err != nil {
@@ -207,7 +211,8 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 	return c, nil
 }
 
-// nameStandIn approves the leave, if the form offers that, and names a stand-in unless the button alone was pressed.
+// nameStandIn approves the leave, if the form offers that, and stores the chosen stand-in. If the form has the field
+// alone, it only approves the leave.
 func nameStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	class, errClass := r.PathID()
 	note, errNote := in.number("note_id", 63)
@@ -243,7 +248,8 @@ func nameStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	return then.naming(saved), nil
 }
 
-// afterApprovalAlone leads back, and names the leave that is approved without a stand-in.
+// afterApprovalAlone redirects to the previous page, with a message about the leave that was approved without a
+// stand-in.
 func afterApprovalAlone(r *request, in *form, note uint64) (next, error) {
 	var approved details
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
@@ -260,7 +266,7 @@ func afterApprovalAlone(r *request, in *form, note uint64) (next, error) {
 	return in.orReturn("approved_alone", done("/", "approved_alone")).naming(approved), nil
 }
 
-// afterStandIn leads to the next class of the same teacher that has no stand-in, or else back.
+// afterStandIn redirects to the absent teacher's next class that lacks a stand-in, or else to the previous page.
 func afterStandIn(r *request, in *form) (next, error) {
 	then := in.orReturn("stand_in", done("/", "stand_in"))
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {

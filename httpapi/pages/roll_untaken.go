@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A session is untaken if neither a gate nor a teacher has recorded who was present. This file asks staff to enter such
+// sessions. If no class at all was taken on a day, it asks the administrator a question instead: was there school, or
+// was it a day off?
+
 func (s *Site) untakenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readUntakenDays, "before")
 	return []auth.Route{
@@ -28,17 +32,19 @@ func (s *Site) untakenRoutes() []auth.Route {
 	}
 }
 
-// These are the attendance codes that one request computes for the days that are not taken: seven weeks of 1,500
-// pupils for Home, and three times as many for each request that continues.
+// Finding untaken sessions requires an attendance code for each pupil and day. These constants limit the codes that one
+// request computes. The administrator's start page covers about seven weeks of 1,500 pupils. Each request that
+// continues the work covers three times as much.
 const (
 	codesPerHome = 80_000
 	codesPerStep = 240_000
 )
 
-// maxUntakenDays bounds the days of a page, because each may have all classes.
+// maxUntakenDays limits the days on one page, because each day may list every class.
 const maxUntakenDays = 20
 
-// readUntakenDays reads the questions, and the days before the parameter before.
+// readUntakenDays reads the questions, and the latest days with untaken sessions. The parameter before selects older
+// days; such a page has no questions.
 func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
 	before, isLater := r.query.Day("before")
 	return r.readState(func(tx *access.Scope) error {
@@ -73,7 +79,7 @@ func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
 	})
 }
 
-// answerQuestion takes the answer whether there was school on some days.
+// answerQuestion stores the administrator's answer to whether there was school on a range of days.
 func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, error) {
 	first, errFirst := readDay(in.values, "first")
 	last, errLast := readDay(in.values, "last")
@@ -101,7 +107,7 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 // maxClasslessNames keeps the warning about pupils without a class to about two lines.
 const maxClasslessNames = 6
 
-// readAsks returns what the first page asks an administrator.
+// readAsks returns the tasks on the administrator's start page: pupils without a class, and untaken days.
 func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) {
 	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
 	if err != nil {
@@ -116,7 +122,8 @@ func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) 
 	return asks, err
 }
 
-// readAsksPart reads the part of Home that JavaScript refreshes while classes are unchecked.
+// readAsksPart reads the fragment of the start page that JavaScript polls until all classes have been checked for
+// untaken sessions.
 func (s *Site) readAsksPart(r *request, d *ui.Asks) error {
 	return r.readState(func(tx *access.Scope) error { return s.readUntakenAsks(r, tx, codesPerStep, d) })
 }
@@ -167,7 +174,8 @@ func (s *Site) readOwnUntaken(tx *access.Scope) ([]ui.Untaken, error) {
 	return uiUntaken(tx, all), nil
 }
 
-// readClassUntaken returns the recent sessions of a class that the caller may enter, and those of today in any case.
+// readClassUntaken returns the recent untaken sessions of a class that the caller may enter. Today's sessions are
+// always included, but have no link if the caller may not enter them.
 func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown []ui.Untaken, err error) {
 	sessions, err := s.Untaken.Recent(tx, class)
 	if err != nil {
@@ -188,7 +196,7 @@ func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown
 	return shown, nil
 }
 
-// withoutRunning removes the running session of a class from some that are not taken.
+// withoutRunning removes the current session of a class from a list of untaken sessions.
 func withoutRunning(all []ui.Untaken, roll register.Roll) []ui.Untaken {
 	session := roll.Session()
 	return slices.DeleteFunc(all, func(u ui.Untaken) bool {

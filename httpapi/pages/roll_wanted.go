@@ -13,10 +13,12 @@ import (
 
 // This file reads the dashboard's rows for the classes whose roll call is due.
 
-// maxWantedRows is the number of unfolded rows, unless more teachers are on leave.
+// maxWantedRows is the number of rows that the dashboard normally shows. Further rows are folded: hidden until the user
+// expands them. A class whose teacher is on leave is never folded.
 const maxWantedRows = 3
 
-// readWantedRolls returns the classes whose roll call is due. With a gate, more than two share one folded row.
+// readWantedRolls returns the classes whose roll call is due, first those whose teacher is on leave. In a school with a
+// gate, all other classes are folded if there are more than two.
 func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClasses, error) {
 	var onLeave, others []ui.UntakenClass
 	standIns := make(map[attendance.Day][]access.StandIn)
@@ -122,8 +124,9 @@ func readInCharge(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenCl
 	return expected, nil
 }
 
-// readLeaveNow returns the requested or approved leave that keeps a teacher from a session now, if the caller may see
-// it. At 07:12, leave from 10:00 does not. Before the session, its start counts.
+// readLeaveNow returns the requested or approved leave that currently keeps a teacher from a session, if the caller may
+// see it. For example, at 07:12 it ignores leave that begins at 10:00. Before the session begins, it uses the session's
+// start as the current time.
 func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedSession) (ui.TeacherLeave, error) {
 	entered, err := tx.FactsBySeq(teacher.ID, s.Day.Only().Widen(1))
 	if err != nil {

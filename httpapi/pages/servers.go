@@ -29,7 +29,8 @@ func (s *Site) serverRoutes() []auth.Route {
 	}
 }
 
-// servers works without a leader. If the state is unreadable, it uses the default limit for clock skew.
+// servers returns the list of the cluster's servers. It works without a leader. If the state is unreadable, it uses the
+// default limit for clock skew.
 func (s *Site) servers(r *request) ui.Servers {
 	skew := attendance.DefaultParams().Skew
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
@@ -79,7 +80,8 @@ func (s *Site) readAddServer(r *request, d *ui.AddServer) error {
 	})
 }
 
-// createServerToken shows a new token, once.
+// createServerToken creates a token with which a new server can join the cluster. The token is shown only in this
+// response.
 func (s *Site) createServerToken(r *request, _ *form, d *ui.AddServer) (next, error) {
 	token, expires, err := s.Servers.Create(r.Context(), r.Caller)
 	switch {

@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// On the Address page, an administrator gives the school a domain name, for which hadir orders a TLS certificate.
+// Without a domain, the nodes use certificates from the school's own certificate authority.
+
 func (s *Site) addressRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readAddress)
 	return []auth.Route{
@@ -89,16 +92,16 @@ func (s *Site) removeDomain(r *request, in *form, _ *ui.Address) (next, error) {
 	return done(addressPath, "domain_deleted"), s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
-// printedURL returns the address of the school for slips and instructions, with its scheme.
+// printedURL returns the school's URL for slips and instructions. It avoids a domain that currently leads to no server.
 func (s *Site) printedURL(r *auth.Request) string {
 	served := s.Address.Served()
-	if served.Astray != nil { // The reader opens the address now.
+	if served.Astray != nil { // The printed URL must work at once.
 		served.DomainURL = ""
 	}
 	return schoolURL(r, served)
 }
 
-// schoolURL returns the address of the school on its own network. The host of the request comes last.
+// schoolURL returns the school's URL on its own network. It uses the request's host only if no origin is configured.
 func schoolURL(r *auth.Request, served domain.Served) string {
 	if origin := served.Origin(); origin != "" {
 		return origin
@@ -109,7 +112,8 @@ func schoolURL(r *auth.Request, served domain.Served) string {
 	return "http://" + r.HTTP.Host
 }
 
-// reachableHost returns the host of a request. If only this machine knows that, it returns the node's own.
+// reachableHost returns a host at which other devices can reach this node. That is the request's host, unless it is a
+// loopback address and the node knows its own URL.
 func reachableHost(r *auth.Request, served domain.Served) string {
 	name := (&url.URL{Host: r.HTTP.Host}).Hostname()
 	ip, _ := netip.ParseAddr(name)

@@ -6,6 +6,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This page replaces the school's own certificate authority (CA), which phones install in order to trust the servers.
+
 func (s *Site) authorityRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readAuthority)
 	return []auth.Route{
@@ -17,7 +19,7 @@ func (s *Site) authorityRoutes() []auth.Route {
 func (s *Site) readAuthority(r *request, d *ui.Authority) error {
 	return r.readState(func(*access.Scope) error {
 		served := s.Address.Served()
-		if !served.OffersAuthority() && !served.HasRootKey { // Such a key is a danger to phones of earlier years.
+		if !served.OffersAuthority() && !served.HasRootKey { // Even an unused root key endangers phones that trust it.
 			return nil
 		}
 		d.Name, d.Version = served.Name, served.Version

@@ -49,7 +49,8 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 	})
 }
 
-// dropMachine removes the folders, the disks and the causes of errors, which only the operator may see.
+// dropMachine removes the folders, the disks and the causes of errors. In a hosted school, only the operator may see
+// them.
 func dropMachine(d *ui.Backups) {
 	d.OneDisk = false
 	for i, b := range d.Servers {
@@ -106,7 +107,8 @@ func (s *Site) setNightly(r *request, in *form, _ *ui.Backups) (next, error) {
 	return then, s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
 }
 
-// explainFault ends an action that has failed on the folder of a node. The page has a text for each backup.Fault.
+// explainFault shows a backup.Fault, a problem with a node's backup folder, on the page. It returns any other error
+// unchanged.
 func (s *Site) explainFault(err error, d *ui.Backups) (next, error) {
 	fault, ok := errors.AsType[backup.Fault](err)
 	if !ok {
@@ -161,7 +163,8 @@ func (s *Site) sheetProgress(tx checklist.School) (checklist.Progress, error) {
 	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, nil
 }
 
-// readSheet asks for the password. The keys come only from revealSheet.
+// readSheet reads the page of the recovery sheet, a printout of the keys that decrypt the backups. The page only asks
+// for the password; revealSheet adds the keys.
 func (s *Site) readSheet(r *request, d *ui.RecoverySheet) error {
 	d.Keyless = len(s.Backups.Keys) == 0
 	return r.readState(func(*access.Scope) error { return nil })

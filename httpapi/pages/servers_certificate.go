@@ -14,6 +14,9 @@ import (
 	qr "github.com/piglig/go-qr"
 )
 
+// This page explains how to install the certificate of the school's own certificate authority (CA) on a phone or PC. It
+// is also served over plain HTTP, because the device does not trust that CA yet.
+
 func (s *Site) certificateRoutes() []auth.Route {
 	return []auth.Route{
 		get(certificatePath, access.Browsers, newPage(s, "", s.readCertificate, "login").show),
@@ -43,7 +46,7 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		return nil
 	}
 
-	// The usual frame polls a part, which plain HTTP does not serve.
+	// The usual frame polls a fragment that is not served over plain HTTP.
 	f := ui.Frame{Lang: langOf(r.Request), Here: certificatePath}
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School

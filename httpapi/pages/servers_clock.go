@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// On the Clock page, an administrator sets the cluster's time, and corrects data that a wrong clock has dated. A time
+// correction is called a shift, and a proposed correction an offer. For example, if check-ins from 06:45 were stored as
+// 13:45, the administrator enters when the earliest of them really happened, and all of them move by seven hours.
+
 func (s *Site) clockRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readClock)
 	return []auth.Route{
@@ -28,7 +32,7 @@ func (s *Site) clockRoutes() []auth.Route {
 	}
 }
 
-// readClock reads the time of the site, and the check-ins that may have a wrong one.
+// readClock reads the cluster's time, and the proposed time corrections.
 func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	status := s.Node.Status()
 	state := status.Time
@@ -88,7 +92,8 @@ func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.Shift
 	return previews
 }
 
-// countShift shows the preview for the time in the form. It stores nothing.
+// countShift previews the time correction in the form: it counts the attendance codes that would change. It stores
+// nothing.
 func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
 	first, err := readMoment(r, in, "really")
 	if err != nil {
@@ -158,6 +163,8 @@ func acceptShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 
 func declineShift(r *request, in *form, _ *ui.ClockPage) (next, error) { return answerShift(r, in, 0) }
 
+// answerShift accepts the proposed correction in the form, or declines it if first is 0. first is the real time of the
+// earliest affected entry.
 func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
 	moves, err := admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
 	if err != nil {
@@ -169,6 +176,7 @@ func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
 	return done(clockPath, "shift_declined").naming(details{at: first}), nil
 }
 
+// suggestShift proposes a time correction for the data in the form's time range, including the range's last minute.
 func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	from, errFrom := readMoment(r, in, "dated_from")
 	until, err := readMoment(r, in, "dated_until")

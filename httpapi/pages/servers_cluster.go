@@ -26,7 +26,7 @@ func (s *Site) clusterRoutes() []auth.Route {
 		get(clusterPath, access.Staff, show),
 		part(clusterPath+"/pc", access.Staff, pc.part("pc")),
 		part(clusterPath+"/nodes", access.Staff, p.part("nodes")),
-		part("/n/{node}/api/v1/cluster", access.Staff, withoutFront),
+		part("/n/{node}/api/v1/cluster", access.Staff, withoutBalancer),
 		post(clusterPath+"/transfer", access.Admins, s.transfer),
 	}
 	if s.Operator.Demo != nil {
@@ -35,9 +35,10 @@ func (s *Site) clusterRoutes() []auth.Route {
 	return table
 }
 
-// withoutFront answers a request that a load balancer would have sent to the node named in its path. A 404 would log an
-// error in the console of each browser that opens the page.
-func withoutFront(r *auth.Request) error { return r.SendNothing() }
+// withoutBalancer responds with 204 to /n/NODE/..., a path that a load balancer would have forwarded to that node. The
+// request arrives here only if there is no such load balancer. A 404 would log an error in the console of each browser
+// that opens the page.
+func withoutBalancer(r *auth.Request) error { return r.SendNothing() }
 
 // readCluster fills the cluster page, even without a leader. If the state is unreadable, times are in UTC.
 func (s *Site) readCluster(r *request, d *ui.Cluster) error {

@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// An export target is an external database to which hadir copies its events. This page shows the state of each target,
+// and lets an administrator verify or reset it.
+
 func (s *Site) exportRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readExport)
 	return []auth.Route{
@@ -56,12 +59,13 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 	return nil
 }
 
-// isWorkingCopy reports whether events reach a copy. The result does not depend on which node is the writer.
+// isWorkingCopy reports whether events reach an export target. The result does not depend on which node writes to the
+// target.
 func isWorkingCopy(t report.Status) bool {
 	return t.State == report.Running || (t.State == report.Standby && !isUnseenCopy(t) && t.Lag < maxCopyLag)
 }
 
-// exportActs are the decisions about a target, with the word that reports each.
+// exportActs maps the value of the field act to the kind of reset, and to the key of its success message.
 var exportActs = map[string]struct {
 	how  report.Reset
 	done string
@@ -69,7 +73,7 @@ var exportActs = map[string]struct {
 	"keep": {report.ResetAuto, "export_kept"}, "empty": {report.ResetEmpty, "export_empty"}, "retire": {report.ResetRetire, "export_retired"},
 }
 
-// actOnExport compares a target with the events, or decides about it.
+// actOnExport verifies a target against the events, or resets it as exportActs specifies.
 func (s *Site) actOnExport(r *request, in *form, d *ui.Export) (next, error) {
 	act, _ := in.Text("act", 16)
 	decision, decides := exportActs[act]

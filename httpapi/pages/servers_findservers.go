@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// Servers lose contact if their IP addresses change, for example after the router is replaced. On this page, an
+// administrator types the new address of a missing server. The page works without a quorum.
+
 func (s *Site) findServersRoutes() []auth.Route {
 	p := newPage(s, "cluster", s.readFindServers, "found")
 	return []auth.Route{

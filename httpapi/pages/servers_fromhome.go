@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This page configures access from home, which means from outside the school's network. The administrator chooses the
+// way in which such requests arrive, the public address, and who may use it.
+
 func (s *Site) fromHomeRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readFromHome)
 	return []auth.Route{

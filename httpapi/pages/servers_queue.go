@@ -25,6 +25,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The Queue page shows work that waits or has failed: queued check-ins, background jobs, webhooks, and parked events,
+// which an export target has refused. An administrator can retry or dismiss the failures.
+
 func (s *Site) queueRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readQueue, "where")
 	return []auth.Route{
@@ -36,7 +39,7 @@ func (s *Site) queueRoutes() []auth.Route {
 	}
 }
 
-// readQueue reads what waits and what failed on all nodes.
+// readQueue reads the waiting and the failed work of all nodes.
 func (s *Site) readQueue(r *request, d *ui.Queue) error {
 	reason, missing := r.longParam("reason"), r.longParam("missing")
 	if err := r.query.Done(); err != nil {
@@ -66,7 +69,7 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 	}
 	d.Redis = (*ui.QueueRedis)(view.Redis)
 	setQueueNodes(d, view)
-	if s.Hosting.IsOn() { // The school decides about its check-ins. The rest is about the machine.
+	if s.Hosting.IsOn() { // A hosted school sees only its failures. The operator handles the rest.
 		d.Nodes, d.Redis = nil, nil
 		return setFailures(r, d, view.Failed, nil)
 	}
@@ -196,7 +199,7 @@ func (q queueFilters) sorted() []ui.QueueFilter {
 	return slices.SortedFunc(maps.Values(q), func(a, b ui.QueueFilter) int { return strings.Compare(a.Value, b.Value) })
 }
 
-// queueActs are the actions on failures, with the word that reports each.
+// queueActs maps each action on failures to the key of its success message.
 var queueActs = map[string]string{"retry": "retried", "dismiss": "dismissed"}
 
 // actOnQueue retries or dismisses failures: one with its own button, those that are checked, or

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A cluster that was restored from a backup starts as a copy, because the original cluster may still be running. On
+// this page, an administrator confirms that the copy replaces the original, and sees the tasks that remain after the
+// restore.
+
 func (s *Site) restoredRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readRestored)
 	return []auth.Route{
@@ -19,7 +23,7 @@ func (s *Site) restoredRoutes() []auth.Route {
 	}
 }
 
-// readRestored lists what a restore leaves to do, and asks a copy whether it is the school.
+// readRestored reads whether the cluster is still a copy, and the remaining tasks.
 func (s *Site) readRestored(r *request, d *ui.Restored) error {
 	d.HasAuthority, d.IsHosted = s.Address.Served().OffersAuthority(), s.Hosting.IsOn()
 	backlogs := s.Devices.Backlogs.Last(r.Context())

@@ -18,7 +18,8 @@ import (
 	"github.com/hadir-school/hadir/ui/guide"
 )
 
-// pcFindings has the keys under which a single PC shows the findings that name a server, or lead to its own page.
+// pcFindings maps the key of a health finding to its variant for a school with a single PC. The usual texts name a
+// server, or refer to the Servers page.
 var pcFindings = map[string]string{
 	"stalled": "pc_stuck", "no_quorum": "pc_stuck", "no_leader": "pc_stuck", "server_out": "pc_stuck",
 	"damaged": "pc_damaged", "unreadable": "pc_unreadable", "disk_full": "pc_disk_full", "disk_low": "pc_disk_low",
@@ -118,7 +119,7 @@ func checkOfDisk(v health.Verdict, n cluster.NodeStatus) ui.Check {
 	return ui.Check{State: "enough", Tone: "good"}
 }
 
-// checkOfClock calls the time right only while a time source vouches for it.
+// checkOfClock evaluates the clock. It reports "right" only while a time source confirms the time.
 func checkOfClock(t siteclock.Status) ui.Check {
 	switch {
 	case t.Doubt != "":
