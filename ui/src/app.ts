@@ -1,4 +1,7 @@
-// The code of every page. Most pages get it as a part of more.ts.
+// The behaviour that all pages share. Most pages load it as a part of more.ts.
+//
+// Two terms appear throughout these scripts. A part is an element with data-poll, whose content is refreshed from the
+// server; see lib/poll.ts. The pulse is the part that shows the state of the servers on every page.
 import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
@@ -10,7 +13,8 @@ import { asViewer } from "./lib/viewer";
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
 if (document.body.dataset["viewer"]) clearOnSignOut("user", "/");
 
-// The first page of the staff cannot check in. It hands over a scanned gate code, and a check-in that is still unsent.
+// A staff member's home page lacks the check-in script. It redirects to the check-in page if the user has scanned the
+// QR code at the gate, or if this phone has an unsent check-in.
 if (document.querySelector(".rail .brand + a")?.getAttribute("href") === location.pathname && !document.querySelector(".checkin")) {
   const handOver = (): void => {
     if (location.hash.startsWith("#gate=") || recall()?.unsent) location.replace(`/check-in${location.hash}`);

@@ -1,4 +1,5 @@
-// The test of a reader. The server accepts only an enrolled card, so every text is worth a try.
+// The page that tests a card reader. It submits the first scan, even one that looks incomplete: the server accepts only
+// the number of an enrolled card.
 import { onScan } from "./lib/reader";
 
 const field = document.querySelector("#card") as HTMLInputElement;

@@ -1,4 +1,5 @@
-// The check-in page. Without this script its two buttons are plain forms.
+// The check-in page. Without this script, its two buttons are plain forms. With it, a press stores the check-in on the
+// phone (lib/outbox.ts), sends it until a server has decided it, and shows its state on a receipt (lib/receipt.ts).
 import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { pageClock } from "./lib/clock";
@@ -18,7 +19,7 @@ import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 
 const responseTimeout = 8000;
-const recent = 10_000; // the server counts as reachable for so long after a response
+const recent = 10_000; // how long after a response the server counts as reachable
 const maxAccuracy = 100; // metres; above it the location is shown as poor
 const scanKey = "hadir-scan";
 const drainInterval = 30_000;
@@ -72,7 +73,7 @@ Alpine.data("checkin", () => ({
     let sending = false;
     let wasPressed = false; // Browsers refuse to vibrate before the user has touched the page.
     let broken = false; // the script has failed
-    let sendPlainly: (() => void) | undefined; // the form that was pressed, until its first attempt has ended
+    let sendPlainly: (() => void) | undefined; // submits the pressed form if the first attempt throws
     let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
     if (scan && scan.until < clock.now()) scan = undefined;
     // By sequence number, because the stream may be faster than the response with the number.
@@ -103,7 +104,7 @@ Alpine.data("checkin", () => ({
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
       look(current.body.type ?? "in", now, detail, clock.short(Date.parse(at)), letter.late ?? "");
       this.code = current.key;
-      // The phone's clock measured the time; the steps show the server's.
+      // current.madeAt is by the phone's clock, but the receipt shows the server's time.
       const madeAt = clock.now() - (Date.now() - current.madeAt);
       const copies = progress.get(d.attendance?.seq ?? 0);
       this.via = viaOf(current, format);
@@ -151,7 +152,8 @@ Alpine.data("checkin", () => ({
           show();
         },
         changed: (checkIn) => {
-          // The receipt for a check-in that has waited overnight would hide today's button. A failure offers that button.
+          // A check-in from an earlier day gets no receipt, because that would hide today's button. A rejected one
+          // does: its receipt offers another try.
           const isToday = clock.day(Date.parse(checkIn.body.client_time)) === clock.day(clock.now());
           const getsReceipt = isToday || decisionOf(checkIn.answer) === "rejected";
           if ((!current && getsReceipt) || current?.key === checkIn.key || checkIn.state === "refused") current = checkIn;
@@ -171,7 +173,7 @@ Alpine.data("checkin", () => ({
     const press = async (form: HTMLFormElement): Promise<void> => {
       const type = form.dataset["kind"] as Direction;
       const reachable = connected || clock.now() - lastResponse < recent;
-      const now = new Date(clock.now()); // a claim counts at this time, and the phone's clock may be wrong
+      const now = new Date(clock.now()); // the server's time, because the phone's clock may be wrong
       const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place) : {}) };
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
@@ -270,7 +272,7 @@ Alpine.data("checkin", () => ({
     };
     if (profile.locate) watchWhileVisible(showPlace);
 
-    // The code leaves the address, so that no bookmark keeps it.
+    // readScan takes the gate code from the URL, and removes it there, so that no bookmark stores it.
     const readScan = (): void => {
       const found = scanOf(location.hash);
       if (!found) return;
@@ -284,7 +286,8 @@ Alpine.data("checkin", () => ({
 
     const server = clock.now();
     watchClock(clock);
-    // The staff get the warning of all their pages instead, while the server's clock may be the wrong one.
+    // Warn that the phone's clock is wrong. Staff instead get the warning of watchClock, unless a time source has
+    // confirmed the server's time.
     if (differs(server) && !document.querySelector("[data-server-time]")) {
       this.skew = text("checkin.skew", Math.round(Math.abs(Date.now() - server) / 60_000));
     }

@@ -1,5 +1,8 @@
-// The live page of the servers. This file collects what the nodes, the stream and the demo report, and hands it to the
-// parts in stage/. Each of these turns a Scene into texts or a picture.
+// The Servers page. This file collects what the nodes, the stream and the demo report in a Scene. The modules in stage/
+// turn that scene into the texts and drawings of the stage, which is the live area of the page.
+//
+// In these files, the front is the demo's load balancer, and the morning is the demo's simulated school morning, which
+// sends check-ins. A view is one node's report on the cluster.
 import Alpine from "@alpinejs/csp";
 import { copy } from "./lib/clipboard";
 import { pageClock } from "./lib/clock";
@@ -26,8 +29,8 @@ import { Words } from "./stage/words";
 const interval = 1000; // between two requests to a node
 const fastInterval = 100; // while a node returns
 const drawInterval = 300;
-const hurry = 2000; // After a button the page asks as often as it draws, for so long.
-const setBack = 10 * 60_000; // The clocks of two nodes differ by less.
+const hurry = 2000; // how long after a button press the page polls at drawInterval
+const setBack = 10 * 60_000; // a view that is further behind shows that the clock was set back
 const copiedFor = 1500; // how long a command shows that it was copied
 const earlier = 200; // events before the page was opened that are shown, if they are new enough
 
@@ -59,12 +62,12 @@ const page = Alpine.reactive({
   title: "",
   time: "",
   steps: [] as Array<{ time: string; tone: string; parts: string[] }>, // Every other part is bold.
-  running: false, // the morning
+  running: false, // the morning is running
   canStart: false,
-  isBusy: false, // the stage has no room for the button that starts it
-  victims: [] as string[], // of the button in the header
+  isBusy: false, // the stage has no room for the button that starts the morning
+  victims: [] as string[], // the nodes that the button in the header kills
   victimsText: "",
-  canAct: true, // on the nodes
+  canAct: true, // the demo can kill, freeze and start nodes
   isCompose: false,
   copied: "", // the command that was just copied
   problem: "",
@@ -79,7 +82,10 @@ let shownAt = 0;
 let hurryUntil = 0;
 let streamNode = ""; // empty while the stream is lost
 
-/** now returns the server's time. It is never before that of a view, and follows a clock that is set back. */
+/**
+ * now returns the server's time. If a view is given, it first corrects the page's clock: forward to the time of that
+ * view, or backward if the server's clock was set back.
+ */
 function now(view?: View): number {
   const own = clock.now();
   const lead = Date.parse(view?.now ?? view?.as_of ?? "") - own;
@@ -146,7 +152,8 @@ function show(scene: Scene): void {
 /** readStop returns why check-ins stop, if only the server can know it: a full disk, or a time in doubt. */
 function readStop(): string {
   const stop = document.querySelector<HTMLElement>("[data-poll] [data-stop]");
-  // Behind a front that part comes from any node, and one that starts stops no other.
+  // The page detects these causes itself. It also ignores "starting" behind a load balancer: any node may have rendered
+  // the part, and the other nodes still accept check-ins.
   const known = ["no_quorum", "no_leader", "stalled", ...(watch.hasFront ? ["starting"] : [])];
   return stop && !known.includes(stop.dataset["stop"] ?? "") ? (stop.textContent ?? "") : "";
 }
@@ -155,7 +162,10 @@ function timeOf(at: number): string {
   return clock.day(at) === clock.day(now()) ? clock.exact(at) : `${clock.day(at)} ${clock.exact(at)}`;
 }
 
-/** showButtons chooses whom the button in the header kills: a follower and the leader, or after a fault the leader. */
+/**
+ * showButtons updates the demo's buttons. The one in the header kills a follower and the leader, or only the leader if
+ * a node is already down or cut off.
+ */
 function showButtons(scene: Scene): void {
   const { members, leader } = scene.summary;
   const running = members.filter((member) => member.up && !isOutside(scene, member)).map(({ id }) => id);
@@ -170,14 +180,17 @@ function showButtons(scene: Scene): void {
   page.isBusy = page.terms.length > 0 || !isWhole;
 }
 
-/** intervalOf returns how often a node is asked: never while the demo keeps it away, and often while it returns. */
+/**
+ * intervalOf returns the time between two polls of a node. A killed or frozen node is not polled, and a node that is
+ * catching up is polled often.
+ */
 function intervalOf(id: string): number {
   if (awayNodes().has(id)) return Infinity;
   const isReturning = scene?.faults.some((f) => f.node === id && f.caughtUp === Infinity && now() - f.until < 10 * hurry);
   return isReturning ? fastInterval : performance.now() < hurryUntil ? drawInterval : interval;
 }
 
-let morningAt = -Infinity; // when the demo last had its turn; Infinity during a request
+let morningAt = -Infinity; // when the last request to the demo ended; Infinity during a request
 async function askDemo(): Promise<void> {
   const every = performance.now() < hurryUntil || (page.running && morning?.gap?.over === false) ? drawInterval : interval;
   if (performance.now() - morningAt < every) return;

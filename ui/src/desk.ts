@@ -1,5 +1,6 @@
-// The script of the desks. It sends the buttons of the rows without leaving the page, and keeps the rows in their
-// places while the user works on them.
+// The script of the staff's live lists, such as the front desk and a teacher's class. It submits the buttons in a row
+// without leaving the page. While the user works on the list, it holds the rows in place, so that a refresh cannot move
+// another pupil under the user's finger.
 import { isSignedOut, pageOf, reasonIn } from "./lib/deliver";
 import { encode, type Fields, read } from "./lib/fields";
 import { submitOnce } from "./lib/once";
@@ -13,8 +14,8 @@ import { abortAfter } from "./lib/timeout";
 import { ulid } from "./lib/ulid";
 import { asViewer } from "./lib/viewer";
 
-const holdTime = 4000; // after a touch, for which the rows keep their order
-const minBusyTime = 500; // of a row, so that a double tap misses the button that undoes the first one
+const holdTime = 4000; // how long the rows keep their order after a touch
+const minBusyTime = 500; // a row stays busy this long, so that a double tap cannot hit the undo button
 const timeout = 10_000; // of one attempt
 
 const part = document.querySelector("[data-live]") as HTMLElement;
@@ -23,8 +24,8 @@ const texts = new Texts(toast.dataset["texts"] ?? "{}");
 const sender = readSender();
 
 const busy = new Set<string>(); // ids of the rows whose change is being sent
-const unanswered = new Set<string>(); // those without a decision
-const waiting = new Set<string>(); // those for which an attempt has failed
+const unanswered = new Set<string>(); // ids of the busy rows that still wait for the server's decision
+const waiting = new Set<string>(); // ids of the unanswered rows for which an attempt has failed
 const refusals = new Map<string, string>(); // texts by row, until it is sent again or the toast is touched
 const outcomes = new Map<string, string>(); // texts by row, from the data-done of its confirmed form
 const heights = new Map<string, number>(); // of the rows by id, in pixels, while they are held
@@ -65,13 +66,19 @@ function shown(index: number): Promise<void> {
   });
 }
 
-/** stamp returns the fields with which a form that is pressed now can be resent. The rows are fresh. */
+/**
+ * stamp returns the fields that a form needs to be resent after a restore: its origin, and the time of the press. The
+ * origin also gets the current time, because the rows are refreshed continuously.
+ */
 function stamp(): Fields {
   const now = Date.now() + sender.ahead;
   return { ...originOf({ ...sender, now }), taken_at: String(now) };
 }
 
-/** submit sends the form of a row. This phone keeps one with data-resend after its confirmation. */
+/**
+ * submit sends the form of a row. After its confirmation, a form with data-resend stays on this phone, in case a
+ * restore loses it; see lib/resend.ts.
+ */
 async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Element): Promise<void> {
   const isKept = form.matches("[data-resend]");
   const fields = { ...read(form), ...(isKept && stamp()), back: null, [button.name]: button.value, key: ulid(Date.now()) };

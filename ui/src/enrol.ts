@@ -1,4 +1,8 @@
-// Enrolment. Each card belongs to the person whom the page names when it is read, and is saved in the background.
+// The page that enrols the cards of a group. It names one person at a time, assigns the next scan to that person, and
+// saves the card in the background.
+//
+// A reader types card numbers in decimal or hexadecimal, and a text such as 12345678 fits both. While the reader's
+// format is "untested", such a card waits in the list early until further cards reveal the format; see lib/format.ts.
 import { formatOf, needsFormat } from "./lib/format";
 import { optional } from "./lib/optional";
 import { element, write } from "./lib/paired";
@@ -14,7 +18,7 @@ import { ulid } from "./lib/ulid";
 import { asViewer } from "./lib/viewer";
 
 const timeout = 10_000; // of one attempt
-const reactionTime = 1000; // after a refusal, in which a card was meant for the next person
+const reactionTime = 1000; // a card this soon after a refusal was probably meant for the next person
 const earlyKey = "hadir-early-cards";
 
 /** Card is a text that was read for a user. */
@@ -114,7 +118,7 @@ function enqueue(card: Card): void {
   queue = queue.then(() => save(card, learned)).catch((error: unknown) => fail(card, String(error))).finally(() => (unsaved -= 1));
 }
 
-/** take saves a card, or keeps it until further ones show the format. */
+/** take saves a card, or keeps it in early until further cards reveal the reader's format. */
 function take(card: Card): void {
   early = early.filter(({ user }) => user !== card.user);
   if (format !== "untested" || card.typed) {
@@ -134,7 +138,10 @@ function take(card: Card): void {
   keepEarly();
 }
 
-/** isOfAnotherReader reports whether ten digits come where only four bytes in hexadecimal have come so far. */
+/**
+ * isOfAnotherReader reports whether a text probably comes from a decimal reader, although the known format is
+ * hexadecimal. Ten digits suggest that, unless this reader has already typed a hexadecimal number of five bytes.
+ */
 function isOfAnotherReader(text: string): boolean {
   if (/^\d{10}$/.test(text)) return format.startsWith("hex") && !recall<{ fiveBytes: boolean }>("enrolment").fiveBytes;
   if (/^[\da-f]{10}$/i.test(text)) remember("enrolment", { fiveBytes: true });

@@ -1,4 +1,4 @@
-// The staff's check-in page lacks more.ts, and still sends the forms that wait.
+// The check-in page does not load more.ts. For staff, this script makes it send the roll calls that wait on this phone.
 import { loadFormsIfAny } from "./lib/formloader";
 
 loadFormsIfAny();

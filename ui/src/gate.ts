@@ -1,4 +1,5 @@
-// The gate screen. It computes each code itself, so it needs no connection.
+// The screen at the school's gate. It shows a changing QR code, which a phone scans to prove that it is at the gate. It
+// computes each code itself, so it needs no connection.
 import { encode } from "uqr";
 import { element, onResume, Paired, refreshInterval, type State, write } from "./lib/paired";
 import { fragmentAt, stepTime } from "./lib/proof";

@@ -10,7 +10,7 @@ const typedFields = "textarea, select, input:not([type=hidden]):not([type=checkb
 const edited = new WeakSet<Element>();
 const held = new WeakSet<HTMLFormElement>();
 let released: HTMLFormElement | undefined; // during its submit event
-let hasAsked = false; // after a refresh has found the session ended
+let hasAsked = false; // the sign-in dialog was offered because a refresh found the session ended
 
 function hold(event: SubmitEvent): void {
   const form = event.target as HTMLFormElement;
@@ -44,7 +44,9 @@ function showOffline(form: HTMLFormElement): void {
   (form.closest("dialog") ?? document.body).append(notice);
 }
 
-/** confirmLink asks before a link inside a form discards the form's input. A roll call is stored on the phone. */
+/**
+ * confirmLink asks before a link inside a form discards the form's input. It skips roll calls, which the phone stores.
+ */
 function confirmLink(event: MouseEvent): void {
   const link = (event.target as Element).closest('a[href^="/"]:not([target]):not([download])');
   const form = link?.closest(`${guarded}:not(.roll)`);

@@ -1,4 +1,5 @@
-// The kiosk. Each card is on the disk of the tablet before it is sent, and gets a result within a second.
+// The kiosk: a tablet at the gate at which people scan their cards. In this file, a card also means one such scan. Each
+// card is stored on the tablet before it is sent, and gets a result on the screen within a second.
 import { browser } from "./lib/browser";
 import { onCamera } from "./lib/camera";
 import { warn } from "./lib/compare";
@@ -11,20 +12,20 @@ import { SpareStore } from "./lib/spare";
 import { Texts } from "./lib/texts";
 import { play, type Tone } from "./lib/tones";
 
-const patience = 800; // after it, a card without a response is shown as stored
-const flipTime = 10_000; // for which a chosen direction waits for its card
+const patience = 800; // after this time without a response, a card is shown as stored
+const flipTime = 10_000; // how long a direction that was chosen with the button waits for a card
 const resendPause = 100; // A server accepts ten cards a second, so this leaves its burst limit to new cards.
-const owner = -1; // of all cards: a tablet that is paired again still delivers them
+const owner = -1; // the outbox owner of all cards, so that they are still sent after a new pairing
 
 /** KioskState is the response to /kiosk/state. */
 interface KioskState extends State, History {
   format: string;
-  departures?: Array<[number, number]>; // when most cards are departures
-  by_schedule?: boolean; // every node takes a card without a type
-  barcodes?: boolean; // a NIS or a NISN counts as a card
+  departures?: Array<[number, number]>; // the time ranges in which most cards are departures
+  by_schedule?: boolean; // all nodes can derive a card's direction from the schedule
+  barcodes?: boolean; // the barcode of a pupil number (NIS or NISN) counts as a card
 }
 
-/** Memory outlives the page. */
+/** Memory is what the kiosk stores in localStorage, so that it survives a reload. */
 interface Memory {
   school?: string; // with which the kiosk was last paired
   day: string;
@@ -50,7 +51,7 @@ const texts = new Texts(document.body.dataset["texts"] ?? "{}");
 const kiosk = new Paired<KioskState, Memory>("kiosk", { day: "", count: 0, latest: [] });
 const { memory } = kiosk;
 
-let pressed: { direction: Direction | undefined; until: number } | undefined; // the button
+let pressed: { direction: Direction | undefined; until: number } | undefined; // the last press of the button
 let current: Body | undefined; // of the card whose result is shown or awaited
 let showUnsent: (() => void) | undefined; // shows the current card's result if no server responds
 let broken = false; // the script has failed to send
@@ -137,7 +138,10 @@ function changed({ body, state, answer }: CheckIn): void {
 const deps = browser("/kiosk/cards", responseTimeout);
 const store = new SpareStore(deps.store, () => performance.now());
 
-/** failed withdraws the promise that a waiting card will be recorded. */
+/**
+ * failed handles an error of the disk or the script. The current card may be lost, so its holder is sent to the front
+ * desk.
+ */
 function failed(error: unknown): void {
   console.error(error);
   broken = true;
@@ -145,8 +149,9 @@ function failed(error: unknown): void {
 }
 
 /**
- * send keeps a card waiting unless the card itself is invalid: a lost pairing must not end it. A confirmed card is
- * stored before the outbox deletes it, so that it is on disk at every moment.
+ * send posts a card for the outbox. It reports every status above 400 as 503, so that the outbox retries: a lost
+ * pairing must not discard the card. It stores a confirmed card before the outbox deletes it, so that the card is
+ * on disk at every moment.
  */
 async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
   const reply = await deps.send(checkIn);
@@ -156,7 +161,7 @@ async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
   return reply && reply.status > 400 ? { ...reply, status: 503 } : reply;
 }
 
-// The cards of a kiosk always count at their own time, so a delay needs no mark.
+// The server always uses the time at which a kiosk has read a card, so a delayed card is never marked as offline.
 const outbox = new Outbox({ ...deps, store, send, changed, failed, school: () => memory.school }, owner, { maxDelay: Infinity, maxWait: 3000 });
 
 /** resend sends a confirmed card once no new card waits. It bypasses the outbox, so it shows no result. */
@@ -205,7 +210,10 @@ function report(waiting: number): string {
   return `?unsent=${waiting + pending}&refused=${refused}&epoch=${encodeURIComponent(epoch)}`;
 }
 
-/** resume sends the waiting cards and reads the state. It reports their number, so that messages to parents wait. */
+/**
+ * resume sends the waiting cards and reads the kiosk's state. It reports how many cards are unsent, so that the server
+ * holds back its messages to parents about absences.
+ */
 async function resume(): Promise<void> {
   void outbox.drain();
   const unsent = await waitingCards();

@@ -1,4 +1,5 @@
-// The sheet for sickness and leave. Its button spells out the days, and a notice names each H or T that would change.
+// The dialog for sickness and leave. Its button names the chosen days. A notice lists the days whose attendance code
+// "present" or "late" the leave would replace.
 import { type Run, runsOf, spell } from "./lib/spelled";
 import { Texts } from "./lib/texts";
 import { sendWithPhoto } from "./lib/withphoto";
@@ -44,7 +45,7 @@ function describe(): void {
   const label = isRequest ? texts.get("spelled.send", wordFor(kind), when) : texts.get("spelled.save", wordFor(kind), when);
   button.textContent = runs.length > 0 ? label : texts.get("spelled.none");
 
-  // Leave for some hours keeps an H.
+  // Leave for only some hours replaces no attendance code, so it gets no notice.
   const isChosen = (s: Overruled): boolean => runs.some(([first, last]) => first <= s.day && s.day <= last) && (!session || s.number === session);
   showNotice(hours ? [] : (overruled[kind] ?? []).filter(isChosen), kind);
 }
@@ -61,7 +62,9 @@ function showNotice(sessions: Overruled[], kind: string): void {
   notice.append(...sentence.split("|").map((text, i) => (i % 2 ? Object.assign(document.createElement("strong"), { textContent: text }) : text)));
 }
 
-/** choose keeps the tiles and the other dates apart. The user's first choice replaces the preselected day. */
+/**
+ * choose lets the user pick either day tiles or other dates, never both. The first choice replaces the preselected day.
+ */
 function choose(box: HTMLInputElement): void {
   if (box !== otherDates && !tiles.includes(box)) return;
   if (box.checked) {

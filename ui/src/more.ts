@@ -66,9 +66,9 @@ const refreshSoon = throttled("hadir:refresh", 500);
 const sync = document.querySelector<HTMLElement>("#sync");
 const indicator = sync && now ? indicate(sync, clock) : {};
 
-// A page with data-live refreshes its parts after each event of attendance, and at once after a change of a fact. With
-// the value "school" it also shows people whose events the user does not receive. With data-group it has a row
-// for each member of that group, and ignores what concerns only others.
+// A page with data-live refreshes its parts after each attendance event, and at once after a change of other data, such
+// as leave. If data-live is "school", the page also counts people whose events the user does not receive, so it
+// refreshes when the totals change. If it has data-group, it ignores changes that concern only other groups.
 const live = document.querySelector<HTMLElement>("[data-live]");
 if (live) {
   const refreshNow = throttled("hadir:changed", 50);

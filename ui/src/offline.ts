@@ -1,4 +1,5 @@
-// The roll without a signal. It fills the form of the shell with a class that this phone has kept.
+// The offline roll call. The service worker shows an empty form, the shell. This script fills it with a class that this
+// phone has stored; see lib/classes.ts.
 import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
 import { forgetOldNames } from "./lib/confirmedforms";
 import { recoverForms } from "./lib/keptforms";
@@ -9,7 +10,9 @@ import { UnsentList } from "./lib/unsentlist";
 
 const find = <T extends HTMLElement>(selector: string, parent: ParentNode = document): T => parent.querySelector(selector) as T;
 
-/** seatOf returns a copy of the row of the pupil 0. The server takes it for an answer even without a tick. */
+/**
+ * seatOf returns a pupil's row, as a copy of the blank row. The server treats it as answered even if it is unchecked.
+ */
 function seatOf(blank: HTMLElement, pupil: Pupil): HTMLElement {
   const seat = blank.cloneNode(true) as HTMLElement;
   for (const part of [seat, ...seat.querySelectorAll("*")]) {
@@ -26,7 +29,10 @@ function seatOf(blank: HTMLElement, pupil: Pupil): HTMLElement {
   return seat;
 }
 
-/** leaveRowsOpen is for a roll whose stored answers the phone lacks. A row without a tick and a reason stays as it is. */
+/**
+ * leaveRowsOpen prepares a roll call that is already taken, whose answers this phone lacks. It clears the reasons, so
+ * that the server keeps the stored answer of each row that the teacher leaves empty.
+ */
 function leaveRowsOpen(form: HTMLFormElement): void {
   form.className = "roll started";
   for (const part of form.querySelectorAll(".heading, .foot p")) part.remove();
@@ -64,7 +70,7 @@ function showTabs(rolls: Roll[], shown: Roll | undefined): void {
   tabs.hidden = rolls.every((roll) => roll === shown);
 }
 
-/** askedRoll returns the roll that the address names. An address with another day than those of the phone has none. */
+/** askedRoll returns the roll call that the page's URL asks for, or undefined if this phone lacks it. */
 function askedRoll(begun: Roll[], open: Roll[]): Roll | undefined {
   const { pathname, search, searchParams } = new URL(location.href);
   if (searchParams.has("date")) return begun.find(({ url }) => (pathname + search).startsWith(url));

@@ -1,4 +1,4 @@
-// The check-in page without a signal leads a teacher to the roll, if this phone has her classes.
+// The offline check-in page links to the roll call, if this phone has stored a class with an open session.
 import { keptClasses, openRolls } from "./lib/classes";
 
 const classes = keptClasses();

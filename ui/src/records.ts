@@ -45,7 +45,11 @@ function announce(fresh: HTMLElement): void {
   held.hidden = count === 0;
 }
 
-/** complete replaces the empty rows of a response by one mark for each row. It returns false if the page lacks one. */
+/**
+ * complete expands the placeholder rows of a response, each of which stands for rows that the page already shows. Each
+ * such row gets an element with data-keep, which the refresh leaves unchanged. complete returns false if the page lacks
+ * one of these rows.
+ */
 function complete(fresh: HTMLElement[]): boolean {
   const empty = fresh.filter((row) => !row.id);
   if (empty.length === 0) fullAt = performance.now();

@@ -9,7 +9,7 @@ import { UnsentList } from "./lib/unsentlist";
 
 const sender = readSender();
 const list = new UnsentList(sender);
-const isAboutRolls = document.querySelector("#rolls-page") !== null; // No other page is left for a confirmation.
+const isAboutRolls = document.querySelector("#rolls-page") !== null; // Only such a page may be redirected.
 
 let hasInput = false;
 for (const type of ["input", "submit"]) document.addEventListener(type, () => (hasInput = true));

@@ -1,5 +1,5 @@
-// The sign-in page. The classes leave the phone with the session, also if another device has ended that. The forms stay,
-// and the page says that they wait, without naming them.
+// The sign-in page. The session has ended, perhaps from another device, so the stored classes are removed from this
+// phone. Unsent forms stay. The page says that some are waiting, without naming them.
 import { forgetClasses } from "./lib/classes";
 import { expireConfirmed } from "./lib/confirmedforms";
 import { onlyOnThisPhone, recoverForms } from "./lib/keptforms";

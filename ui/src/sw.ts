@@ -1,6 +1,6 @@
-// The service worker. It caches the assets and an empty check-in page for a phone without
-// a connection, and never a page with personal data. A kiosk and a gate screen have workers of their own.
-// The pages of a teacher add an empty roll.
+// The service worker. When no server responds, it shows a shell: a cached page without personal data. A phone has a
+// shell for the check-in page, and a teacher's phone also has one for the roll call. A kiosk and a gate screen each
+// register this worker with their own scope and shell. Only shells and assets are cached.
 import { isFromNode } from "./lib/node";
 import { cacheShell, firstPath, isExact, probeScope, rollCache, rollShell } from "./lib/shell";
 
@@ -29,7 +29,7 @@ const shell = device ? `/${device}/offline` : "/offline";
 
 const rollTimeout = 6000; // A weak signal fails slowly, so the shell of the roll opens after this time.
 
-/** rollFor returns the shell of the roll, if it replaces the page with a path. */
+/** rollFor returns the shell of the roll call, if it is cached and can replace the page at path. */
 async function rollFor(path: string): Promise<Response | undefined> {
   if (path === firstPath) return caches.match(firstPath, { cacheName: rollCache, ignoreVary: true });
   if (/^\/groups\/\d+(\/roll-call)?$/.test(path)) return caches.match(rollShell, { cacheName: rollCache, ignoreVary: true });
@@ -37,8 +37,11 @@ async function rollFor(path: string): Promise<Response | undefined> {
 }
 
 /**
- * open returns a page, or a shell without a connection. A device, the roll and the check-in also prefer it to an error.
- * A phone is shown the other pages of a proxy, because its user may have to answer them.
+ * open fetches a page, and returns a shell instead if there is no connection. A shell also replaces a status of 500 or
+ * more on a kiosk, a gate screen and a roll call. On the home and check-in pages, it does so only for a proxy's error.
+ *
+ * On a kiosk or a gate screen, the shell replaces a proxy's 4xx too. A phone shows that response, because it may be a
+ * sign-in page that the user has to fill in.
  */
 async function open(request: Request): Promise<Response> {
   const page = fetch(request).catch(() => Response.error());
@@ -70,9 +73,9 @@ worker.addEventListener("activate", (event) => {
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
-  const isCheckIn = request.mode === "navigate" && pathname === "/check-in"; // The staff's first page sends it as a form.
+  const isCheckIn = request.mode === "navigate" && pathname === "/check-in"; // A staff home page posts to it.
   if ((request.method !== "GET" && !isCheckIn) || origin !== location.origin) return;
-  // A certificate that the phone does not trust fails like a lost connection. The way to a new one must stay open.
+  // An untrusted certificate fails like a lost connection. No shell may hide the page that installs a new certificate.
   if (pathname.startsWith("/certificate")) return;
   if (pathname.includes("/assets/")) {
     event.respondWith(caches.match(request).catch(() => undefined).then((kept) => (kept && isExact(kept) ? kept : fetch(request))));

@@ -1,4 +1,4 @@
-// The forms that the page of the school's time shows in its sheet.
+// The School time page opens its forms in a dialog. This script sets up each form when it has loaded.
 import { keepCutOff } from "./lib/hours";
 
 const part = document.querySelector<HTMLElement>(".sheet [data-poll]");

@@ -1,4 +1,4 @@
-// The wall display. Its clock goes on without a connection, and all classes fit on the screen.
+// The wall display. Its clock keeps running without a connection, and its cells shrink until all classes fit.
 import { pageClock } from "./lib/clock";
 import { onResume, Paired, refreshInterval } from "./lib/paired";
 

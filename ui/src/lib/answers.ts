@@ -1,9 +1,10 @@
-// The readable copy of a form, for a teacher whose form no server accepts.
+// Summarizes a roll call or a lesson in words. If the server refuses a form, the teacher can still read what she
+// entered, such as "Sick: Ayu, Budi".
 
-/** Answer is one row. A pupil who is present has no reason. */
+/** Answer is the row of one pupil. reason is why the pupil is absent; a pupil who is present has none. */
 export type Answer = [id: string, name: string, reason?: string];
 
-/** readAnswers returns the rows of a form that have a tick or a reason. */
+/** readAnswers returns the rows (class "seat") in which the pupil is marked present, or a reason is chosen. */
 export function readAnswers(form: ParentNode): Answer[] {
   return [...form.querySelectorAll(".seat")].flatMap((seat): Answer[] => {
     const id = seat.id.replace("seat-", "");
@@ -14,7 +15,10 @@ export function readAnswers(form: ParentNode): Answer[] {
   });
 }
 
-/** namesWith returns the pupils who have a reason, or without one those who are present. */
+/**
+ * namesWith returns the names of the pupils with the given reason. If reason is omitted, it returns those who are
+ * present.
+ */
 export const namesWith = (answers: Answer[], reason?: string): string[] =>
   answers.filter((answer) => answer[2] === reason).map(([, name]) => name);
 

@@ -1,4 +1,4 @@
-// What an outbox needs of the browser.
+// Connects an Outbox to the browser's IndexedDB, fetch and timers.
 import { disk } from "./disk";
 import { isFromNode } from "./node";
 import type { CheckIn, Deps } from "./outbox";

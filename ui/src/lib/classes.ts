@@ -1,4 +1,5 @@
-// The teacher's own classes, which this phone keeps for a roll without a signal: names, ids and the times of sessions.
+// A copy of the teacher's classes on this phone, so that she can take a roll call offline. It contains the pupils'
+// names and ids, and the times of the sessions.
 import { optional } from "./optional";
 import type { Sender } from "./sender";
 import { cacheShell, firstPath, rollCache, rollShell } from "./shell";
@@ -27,7 +28,7 @@ export interface Roll {
 }
 
 export interface Classes extends Sender {
-  is_first: boolean; // the roll is the first page
+  is_first: boolean; // the roll call is the teacher's home page
   pupils: Pupil[];
   rolls: Roll[]; // in the order of time
 }
@@ -50,7 +51,10 @@ export function forgetClasses(): void {
   optional(() => self.caches?.delete(rollCache));
 }
 
-/** refreshClasses replaces the classes by those of the server. Without a trusted certificate no shell could use them. */
+/**
+ * refreshClasses fetches the classes, and caches the offline page that shows them. It does nothing in a browser without
+ * a service worker, which could not open that page.
+ */
 export async function refreshClasses(): Promise<void> {
   if (!("caches" in self && "serviceWorker" in navigator)) return;
   const response = await fetch("/offline/classes", { signal: abortAfter(timeout) });

@@ -3,7 +3,7 @@
 import type { Clock } from "./clock";
 
 const tolerance = 120_000;
-const warnTime = 60_000; // for which a warning outlasts the response that has caused it
+const warnTime = 60_000; // how long a warning stays after the response that has caused it
 
 let expiry = 0;
 
@@ -23,7 +23,10 @@ function writeMoment(selector: string, clock: Clock, ms: number): void {
   if (element && element.textContent !== text) element.textContent = text;
 }
 
-/** warn shows or hides the warning. server is from a response of this moment, and undefined if that time is checked. */
+/**
+ * warn shows or hides the warning that the two clocks differ. server is the time in a response that has just arrived.
+ * It is undefined if the server's time needs no check, as when a time source has confirmed it.
+ */
 export function warn(clock: Clock, server: number | undefined): void {
   const isOff = server !== undefined && differs(server);
   if (isOff) {
@@ -35,7 +38,10 @@ export function warn(clock: Clock, server: number | undefined): void {
   expiry = setTimeout(() => show("#clock-warning", false), warnTime);
 }
 
-/** watchClock compares with each pulse. The page itself may come from a cache, so its time only asks for a pulse at once. */
+/**
+ * watchClock compares the clocks after each refresh of the pulse (the status line). The page itself may come from a
+ * cache, so a difference at the start only triggers a refresh.
+ */
 export function watchClock(clock: Clock): void {
   const pulse = document.querySelector(".pulse");
   if (!pulse || !document.querySelector("#clock-warning")) return;
@@ -47,7 +53,10 @@ export function watchClock(clock: Clock): void {
   if (differs(unchecked() ?? Date.now())) document.dispatchEvent(new CustomEvent("hadir:refresh"));
 }
 
-/** offerDeviceTime serves the two pages on which the server's clock can be corrected: the setup and the clock's own. */
+/**
+ * offerDeviceTime offers the browser's time as a correction of the server's clock, on the setup page and the Clock
+ * page.
+ */
 export function offerDeviceTime(clock: Clock): void {
   const isOff = differs(clock.now());
   show("[data-differs]", isOff);

@@ -1,8 +1,10 @@
 // The cards that a server has confirmed to a kiosk. The kiosk keeps them for three days, and resends those that a
 // restore has lost. They have a database of their own, so their number does not affect the outbox.
 //
-// Each card has a receipt, which names its event. Only the receipt for the resent card replaces it. So a reload, a lost
-// response or a second restore needs no further state.
+// Each card has a receipt with the epoch and the sequence number of its event. Every restore begins a new epoch. For
+// example, a backup ends at event 900 of epoch A. After its restore, the card with the receipt (A, 950) is resent. Only
+// the server's new receipt replaces the old one, so a reload, a lost response or a second restore needs no further
+// state.
 import { openStore, withTimeout } from "./disk";
 import type { Body, Direction, Reply } from "./outbox";
 import { belongsTo, type Labelled, labelled, type Server } from "./school";

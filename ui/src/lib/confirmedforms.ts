@@ -24,9 +24,9 @@ export interface SavedForm extends Labelled {
 
 export interface Confirmed extends SavedForm {
   url: string;
-  epoch: string; // in which a server has last decided it
+  epoch: string; // the epoch in which a server has last decided it; every restore begins a new one
   confirmedAt: number; // the time of that decision, by this phone's clock
-  receipt: string; // by which a server finds that decision
+  receipt: string; // identifies that decision to a server
   lostRows?: string[] | undefined; // it is stored without these pupils, whom a restore has lost
 }
 
@@ -72,7 +72,10 @@ export function forgetOldNames(): void {
 
 export const confirmed = (owner: Owner): Confirmed[] => allConfirmed().filter((form) => isOwn(owner, form));
 
-/** withRoom removes the oldest confirmed forms until store succeeds, and reports whether it did. */
+/**
+ * withRoom calls store until it succeeds, and frees space by removing the oldest confirmed form after each failure. It
+ * keeps forms that need attention. It reports whether store has succeeded.
+ */
 export function withRoom(store: () => boolean): boolean {
   while (!store()) {
     const oldest = allConfirmed().find((form) => !needsAttention(form));

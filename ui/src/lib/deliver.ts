@@ -1,11 +1,15 @@
-// Sends the form of a roll or a lesson until a server has decided.
+// Sends the form of a roll call or a lesson until a server has decided it, and interprets the response. A confirmation
+// is the response to a form that was stored: usually a redirect to a URL with the parameter did.
 import { encode, type Fields } from "./fields";
 import { isUndecided, send } from "./send";
 import { abortAfter, growing } from "./timeout";
 
 const timeout = 5000; // of the first attempt
 
-/** deliver returns the decision. Each attempt has the fields of that moment, and is left out if fields throws. */
+/**
+ * deliver posts a form until a server has decided it. It calls fields before each attempt, and skips the attempt if
+ * fields throws. It calls waiting before each retry.
+ */
 export function deliver(url: string, fields: () => Fields, waiting: () => void): Promise<Response> {
   let failed = 0;
   const post = async (): Promise<Response> =>
@@ -31,7 +35,7 @@ export async function deliverWhile(isWanted: () => boolean, url: string, fields:
 const parameter = (response: Response, name: string): string | null =>
   response.redirected ? new URL(response.url).searchParams.get(name) : null;
 
-/** isStored reports whether a response is the confirmation. That of a button in a row has no content. */
+/** isStored reports whether a response is a confirmation. A button in a row is confirmed with 204 No Content. */
 export const isStored = (response: Response): boolean => response.status === 204 || parameter(response, "did") !== null;
 
 /** receiptOf returns the receipt in a confirmation. A server of version 0.5.0 sends none. */
@@ -40,7 +44,9 @@ export const receiptOf = (response: Response): string => parameter(response, "re
 /** lostRowsOf returns the ids of the pupils whom the server has skipped, because a restore has lost them. */
 export const lostRowsOf = (response: Response): string[] | undefined => parameter(response, "lost_rows")?.split(",");
 
-/** isOverruled reports whether the confirmation names answers that gave way to others. */
+/**
+ * isOverruled reports whether the server has stored the form, but kept other entries instead of some of its answers.
+ */
 export const isOverruled = (response: Response): boolean => parameter(response, "kept") !== null;
 
 /** isSignedOut reports whether a form has led to the sign-in page. It can go again after signing in. */

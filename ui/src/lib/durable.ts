@@ -5,7 +5,7 @@
 // localStorage has lost the change. In every other case, localStorage is right.
 import { recall, remember } from "./storage";
 
-/** Copy is the record on disk: its fields must stay readable. */
+/** Copy is an entry as it is stored in IndexedDB. Later releases must be able to read its fields. */
 export interface Copy {
   id: string;
   version: number; // the time of the change; it increases even if the clock is set back
@@ -24,7 +24,7 @@ export interface Layout<T> {
   write(entries: Record<string, T>): boolean;
 }
 
-const removalTime = 86_400_000; // for which the disk remembers a removal
+const removalTime = 86_400_000; // how long IndexedDB remembers that an entry was removed
 
 export class DurableMap<T> {
   private readonly unwritten = new Set<string>(); // ids

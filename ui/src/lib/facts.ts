@@ -1,4 +1,7 @@
-/** Facts is a frame of the topic facts. A node of an earlier release sends only the index. */
+/**
+ * Facts is a stream frame that announces changed facts: the school's data other than check-ins, such as leave or
+ * schedules. It covers the Raft indexes above after, up to index. A node of an earlier release sends only index.
+ */
 export interface Facts {
   index: number;
   after?: number;
@@ -6,8 +9,8 @@ export interface Facts {
 }
 
 /**
- * aboutGroup returns a function that gets each frame, and reports whether the day of a group may have changed. For the
- * group 0, that is always so.
+ * aboutGroup returns a function that must be called with every frame. That function reports whether the group's
+ * attendance may have changed. It always returns true for group 0, and after a missed frame.
  */
 export function aboutGroup(group: number): (frame: Facts) => boolean {
   let last: number | undefined;

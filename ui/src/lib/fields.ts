@@ -1,6 +1,9 @@
 // Reads the fields of a form, compares them, and fills them in again.
 
-/** Fields has the values of a form by name. A box without a tick has null. */
+/**
+ * Fields contains the values of a form by name. An unchecked box has null. In a roll call, the row of a pupil has the
+ * fields pick.ID (present), why.ID (the reason for an absence) and was.ID (the answer that was stored before).
+ */
 export type Fields = Record<string, string | null>;
 
 type Control = HTMLInputElement | HTMLSelectElement;
@@ -32,7 +35,10 @@ export function answerIn(fields: Fields, id: string): string {
   return tick ? "present" : (reason ?? "");
 }
 
-/** changeTimes returns the fields changed_ID of a waiting lesson: now for each row that differs, or else its earlier time. */
+/**
+ * changeTimes returns the fields changed_ID, which contain the time at which each row of an unsent lesson was last
+ * edited. A row whose answer differs between before and after gets now. The others keep their times.
+ */
 export function changeTimes(before: Fields, after: Fields, now: number): Fields {
   const times: Fields = {};
   for (const name of Object.keys(after).filter((name) => name.startsWith("was."))) {

@@ -1,8 +1,8 @@
 // Learns from the first cards whether an untested reader writes decimal or hexadecimal digits.
 
-const enough = 3; // cards without a letter; one in 43 has none in hexadecimal
+const enough = 3; // this many cards without a letter mean decimal; 1 in 43 hexadecimal numbers has none
 
-/** bare returns a text without sentinels. */
+/** bare removes the start and end characters that some readers add, as in ;12345678?. */
 const bare = (text: string): string => text.replace(/^[;%](.+)\?$/, "$1");
 
 /** formatOf returns the format that some texts of one reader show, or nothing while both are possible. */

@@ -1,7 +1,7 @@
 import { confirmedName, openCopies, unsentName } from "./formdisk";
 import { recall } from "./storage";
 
-/** loadFormsIfAny loads the script of the roll calls if this phone keeps a form. After a crash, only the disk may have it. */
+/** loadFormsIfAny loads roll.ts if this phone stores a form. After a crash, the form may be only in IndexedDB. */
 export function loadFormsIfAny(): void {
   const src = document.querySelector<HTMLElement>("#unsent")?.dataset["script"];
   if (!src) return;

@@ -10,10 +10,15 @@ function minutesOf(time: string): number {
 
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
 
-/** after returns the minutes from one time on a clock to the next other one; NaN unless both are times. */
+/**
+ * after returns the minutes from one time of day to another, across midnight if necessary; NaN unless both are times.
+ */
 export const after = (from: string, to: string): number => (minutesOf(to) - minutesOf(from) + day) % day;
 
-/** cutOff returns the time that is some minutes after a start. It is after the tolerance, and at most the end if there is one. */
+/**
+ * cutOff returns the time from which a person is absent: the given minutes after start. It is moved if necessary, so
+ * that it lies after the tolerance, and no later than end. For example, 07:00 and 60 minutes give 08:00.
+ */
 export function cutOff(start: string, minutes: number, tolerance: number, end: string): string | undefined {
   const distance = minutes <= tolerance ? Math.max(usual, tolerance + 1) : minutes;
   const at = (minutesOf(start) + Math.min(distance, after(start, end) || day)) % day;

@@ -19,8 +19,9 @@ async function recover<T extends SavedForm>(forms: DurableMap<T>, server: Server
 }
 
 /**
- * recoverForms brings back what a crash has lost, and labels the forms of version 0.6.0. A page waits for it before it
- * sends or removes a form. It returns the URLs of the unsent forms that it has changed, and never rejects.
+ * recoverForms brings back the forms that localStorage has lost in a crash, and records the school in forms of version
+ * 0.6.0. A page waits for it before it sends or removes a form. It returns the URLs of the unsent forms that it has
+ * changed, and never rejects.
  */
 export async function recoverForms(server: Server): Promise<string[]> {
   const [ids] = await orAfterTimeout(Promise.all([recover(unsentForms, server), recover(confirmedForms, server)]), [[], []]);

@@ -10,7 +10,7 @@ import { ulid } from "./ulid";
 
 export type Direction = "in" | "out";
 
-/** Body is the body of the request. The key stands for it, so only `offline` may change: see deliver. */
+/** Body is the body of the request. The idempotency key is bound to it, so only `offline` may change: see deliver. */
 export interface Body extends Location {
   type?: Direction; // a kiosk may leave it to the schedule
   client_time: string;
@@ -56,7 +56,7 @@ export interface Reply {
 export interface Deps {
   store: Store;
   send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined unless a node has responded
-  school?(): string | undefined; // the last one that has responded at this address
+  school?(): string | undefined; // the school that has last responded at this address
   seemsOffline?(): boolean; // only a hint, because a server on the same machine is reachable without a network
   now(): number;
   random(): number;
@@ -145,7 +145,10 @@ export class Outbox {
     }
   }
 
-  /** sendAll sends the check-ins that no node has before those that wait on one, which must not delay a new one. */
+  /**
+   * sendAll first sends the check-ins that no node has stored. The recorded ones come last, so that they delay no new
+   * one.
+   */
   private async sendAll(): Promise<void> {
     const all = await this.undecided();
     for (const checkIn of [...all.filter((c) => c.state === "waiting"), ...all.filter((c) => c.state === "recorded")]) {
@@ -169,10 +172,11 @@ export class Outbox {
   }
 
   /**
-   * deliver sends a check-in. If it has waited, it is marked as offline, or else its delivery would count as the arrival.
-   * After a failed attempt, it is marked at once if the phone seems to be offline.
-   * The key belongs to the body that reached the server first, from any page. If that body differs in the mark, it is
-   * sent again to get the decision.
+   * deliver sends a check-in. It marks the check-in as offline if it has waited longer than maxDelay, or if an attempt
+   * fails while the phone seems to be offline. Without that mark, the time of delivery would count as the arrival.
+   *
+   * The server binds the key to the first body that it receives, from any page. If it reports key_reused, that body had
+   * the opposite mark, so deliver sends it that way to get the decision.
    */
   private async deliver(checkIn: CheckIn): ReturnType<Deps["send"]> {
     if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > this.limits.maxDelay) checkIn.body = { ...checkIn.body, offline: true };

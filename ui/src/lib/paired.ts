@@ -1,4 +1,5 @@
-// A paired browser that also works without a connection. It stores its state, and follows the clock of the nodes.
+// The code that kiosks, gate screens and wall displays share. Such a browser is paired: it has signed in as a device,
+// with a pairing code. It stores its last state and the server's time, so that it also works offline.
 import { keepAwake } from "./awake";
 import { Clock } from "./clock";
 import { isFromNode } from "./node";
@@ -18,10 +19,10 @@ export interface State {
   time_is_checked?: boolean; // by a time source
 }
 
-/** Paired has a state from the server, and a memory with more fields of the page. Both outlive the page. */
+/** Paired keeps the server's last state S, and the page's own fields M, in localStorage. */
 export class Paired<S extends State, M = object> {
   readonly memory: M & { state?: S; ahead: number }; // ahead is the server's clock minus this browser's
-  isTimeUnknown = false; // to the server, by its last response
+  isTimeUnknown = false; // the server has reported that it does not know the time
   readonly upkeep: Upkeep;
   private serverClock: Clock;
 

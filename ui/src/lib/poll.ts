@@ -45,7 +45,7 @@ export function poll(part: HTMLElement): void {
     const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(growing(timeout, failed)) });
     if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
     if (response.status === 401) return leaveToSignIn(part);
-    const refused = response.status === 403; // the right has ended: the response is a page that says so
+    const refused = response.status === 403; // the user has lost the permission, and the response says so
     if (!response.ok && !refused) throw new Error(String(response.status));
     const html = await response.text();
     if (requestedAt < shownAt || url !== part.dataset["poll"] || (!refused && inUse(part))) return;
@@ -90,8 +90,8 @@ export function poll(part: HTMLElement): void {
   timer = setTimeout(refresh, until(every));
   // Other scripts send this event when there is new data, with its index if they know it.
   document.addEventListener("hadir:refresh", (event) => void refresh((event as CustomEvent<number | undefined>).detail));
-  // This one is about a change by another user, which leaves the state of the servers as it is. It is for all parts, or
-  // for this one.
+  // This event announces a change by another user. It is sent to the document for all parts, or to a single part. The
+  // pulse ignores it, because the state of the servers has not changed.
   const changed = (event: Event): void => {
     wanted = Math.max(wanted, (event as CustomEvent<number>).detail);
     void refresh();
@@ -112,7 +112,7 @@ function isPointedAt(element: Element): boolean {
   return element.matches(":hover") || element.querySelector(focus) !== null;
 }
 
-/** positionOf returns the history and the last event that the content of a part includes, as far as it names them. */
+/** positionOf returns the epoch and the last event that the content of a part includes; "" and 0 if it names none. */
 function positionOf(part: HTMLElement): { epoch: string; seq: number } {
   const { epoch = "", seq = "0" } = part.querySelector<HTMLElement>("[data-seq]")?.dataset ?? {};
   return { epoch, seq: Number(seq) };
@@ -130,7 +130,9 @@ function dueOf(part: HTMLElement): number {
   return performance.now() + Number(part.querySelector<HTMLElement>("[data-due]")?.dataset["due"]);
 }
 
-/** prepare keeps what the user has unfolded, and reports whether an element has changed. One with data-keep has not. */
+/**
+ * prepare reports whether morphdom must update an element. It skips one with data-keep, and keeps open details open.
+ */
 function prepare(shown: HTMLElement, fresh: HTMLElement): boolean {
   if (fresh.hasAttribute("data-keep")) return false;
   if (shown instanceof HTMLDetailsElement) fresh.toggleAttribute("open", shown.open);
@@ -153,8 +155,8 @@ function unpack(cells: HTMLElement): void {
 }
 
 /**
- * keepOrder sorts the items in fresh like those of a list on the page. New items come last. With pad, an inert copy takes
- * the place of one that is gone.
+ * keepOrder sorts the items in fresh into the order of a list on the page. New items come last. If pad is true, an item
+ * that fresh lacks is replaced by an inert copy, so that the items below it do not move.
  */
 function keepOrder(list: Element, fresh: Element, pad: boolean): void {
   const copy = (item: Element): HTMLElement => Object.assign(item.cloneNode(true) as HTMLElement, { inert: true });

@@ -1,4 +1,5 @@
-// Gate codes and the signature of a phone. Package school/checkin/proof verifies both.
+// Evidence for a check-in. A gate code is the changing QR code on the screen at the gate, and shows that the phone was
+// there. A signature shows which phone has sent the check-in. Package school/checkin/proof verifies both.
 import { openStore } from "./disk";
 
 /** stepTime is for how long a screen shows one code, in milliseconds. */

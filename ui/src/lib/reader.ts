@@ -1,4 +1,4 @@
-// Connects a reader to a page. Most readers type like a keyboard; on Android some only fill the field that has the focus.
+// Connects a card reader to a page. Most readers type like a keyboard. On Android, some only fill the focused field.
 import { type Habits, noHabits, type Scan, Scanner } from "./scanner";
 import { recall, remember } from "./storage";
 
@@ -8,8 +8,9 @@ const afterScan = 700; // milliseconds in which a further Enter or Tab is the re
 export const isPlausible = (text: string): boolean => /^[ -~]{3,64}$/.test(text);
 
 /**
- * onScan calls read with each scan, wherever the focus is. The keys gather in a field. In a form, a person can also type
- * there, and use Enter and Tab between scans. Elsewhere no key ever presses a button. The result ends a scan at once.
+ * onScan calls read with each scan, wherever the focus is. It collects the keys in field. If field is in a form, a
+ * person can also type there, and use Enter and Tab between scans. Otherwise Enter and Tab never press a button. onScan
+ * returns a function that ends the current scan at once.
  */
 export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () => void {
   const scanner = new Scanner({ ...noHabits(), ...recall<Habits>("reader") }, performance.now());

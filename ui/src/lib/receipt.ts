@@ -42,9 +42,9 @@ export function decisionOf(answer: unknown): (typeof decisions)[number] | undefi
   return decisions.find((status) => status === (answer as Decision | undefined)?.status);
 }
 
-/** Letter is what the server has judged about the present session. Times are in milliseconds. */
+/** Letter is the attendance code that the server has computed for the current session. Times are in milliseconds. */
 export interface Letter {
-  lateFrom?: string; // only until there is an arrival
+  lateFrom?: string; // from when an arrival is late; absent once the user has arrived
   arrived?: string;
   code?: string;
   late?: string; // minutes
@@ -56,7 +56,7 @@ function seenAt(checkIn: CheckIn): number {
   return checkIn.body.type === "in" && d?.status === "accepted" ? Date.parse(d.attendance?.first_seen_at ?? "") : NaN;
 }
 
-/** codeOf returns the code of the letter if the check-in is its arrival. */
+/** codeOf returns the session's attendance code if it was computed from this check-in, and otherwise undefined. */
 export function codeOf(checkIn: CheckIn, letter: Letter): string | undefined {
   return seenAt(checkIn) === Number(letter.arrived) ? letter.code : undefined;
 }
@@ -68,7 +68,7 @@ export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}):
   const reason = (checkIn.answer as Decision | undefined)?.reason;
   if (reason === "offline_claim" || reason === "claim_exists") return "claimed";
   if (codeOf(checkIn, letter) === "late") return "late";
-  if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // never green before the server has judged it
+  if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // it may be late, so wait for the code
   return decisionOf(checkIn.answer) ?? "recorded";
 }
 
@@ -127,7 +127,7 @@ export function viaOf(checkIn: CheckIn, f: Format): string {
   return joined(place, receiver && f.text("proof.via", receiver), latency);
 }
 
-/** Step is a station on the path of a check-in. */
+/** Step is one stage on the path of a check-in: the phone, the receiving node, the leader, or the copies. */
 export interface Step {
   done: boolean;
   name: string;

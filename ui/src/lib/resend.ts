@@ -1,5 +1,6 @@
-// Keeps the forms that a server has confirmed, and sends them again after a restore. Each keeps its key and its time.
-// The server ignores those that the backup contains, so resending too often does no harm.
+// Keeps the forms that a server has confirmed, and resends them after a restore from a backup. Every restore begins a
+// new epoch, so a form that was confirmed in another epoch may be lost. It is resent with its original key and time.
+// The server ignores a form that the backup contains, so resending too often does no harm.
 import { addConfirmed, type Confirmed, confirmed, type Owner, type SavedForm, updateConfirmed } from "./confirmedforms";
 import { deliver, isOverruled, isSignedOut, isStored, lostRowsOf, pageOf, reasonIn, receiptOf } from "./deliver";
 import type { Server } from "./school";
@@ -24,7 +25,7 @@ async function outcomeOf(response: Response): Promise<Partial<Confirmed>> {
 export async function resend(owner: Owner): Promise<boolean> {
   const { school, epoch } = owner;
   for (const form of outdated(owner)) {
-    // The teacher has answered all questions.
+    // The field anyway skips the server's questions, which the teacher has answered the first time.
     const fields = { ...form.fields, origin_school: school ?? null, receipt: form.receipt, anyway: "on" };
     const response = await deliver(form.url, () => fields, () => undefined);
     if (isSignedOut(response)) return false;

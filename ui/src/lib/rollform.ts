@@ -1,5 +1,7 @@
-// A classroom may have no signal. This module keeps the form of a roll or a lesson on the phone until a server has stored
-// it, and sends it when the network is back. Each attempt has the key of the form, so it is stored once.
+// A classroom may have no signal. This module keeps the form of a roll call or a lesson on the phone until a server has
+// stored it, and sends it when the network is back. All attempts have the same idempotency key, so it is stored once.
+//
+// A form is a draft until the teacher presses Save. From then on it is due: it is sent until a server has decided it.
 import { type Answer, readAnswers } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
@@ -16,7 +18,7 @@ import type { UnsentList } from "./unsentlist";
 
 const urlOf = (form: HTMLFormElement): string => form.getAttribute("action") ?? "";
 
-/** takeOverForm takes over the form of the page, if it has one. */
+/** takeOverForm makes the page's roll call or lesson, if it has one, work offline. */
 export function takeOverForm(list: UnsentList): void {
   const form = document.querySelector<HTMLFormElement>(".roll[data-group]");
   if (!form) return;
@@ -74,7 +76,9 @@ class OutboxForm {
     restore(this.form, stored.fields);
     this.form.classList.add("started");
     this.form.dispatchEvent(new Event("hadir:restored"));
-    if (isToday && !stored.isDue) this.field("device").value = ""; // A server whose clock stood still opens yesterday's draft as today's.
+    // A server whose clock has stopped opens yesterday's draft as today's form. Yesterday's time in the field device
+    // would hide that the server's day is wrong.
+    if (isToday && !stored.isDue) this.field("device").value = "";
     this.status.textContent = this.texts.get("unsent.restored");
 
     this.fields = { ...originOf(this.sender), ...stored.fields }; // Version 0.5.0 has no origin.
@@ -90,7 +94,8 @@ class OutboxForm {
   }
 
   private takeFields(): void {
-    // The server compares the day of a lesson with the time of the first input, so one that has waited a night agrees.
+    // The field device has the phone's time of the first input. The server compares it with the day of the lesson, so
+    // the two still agree if the form is sent on the next day.
     if (!this.isRoll) this.field("device").value ||= String(Date.now());
     if (this.isDue) this.supersede();
     const fields = read(this.form);
@@ -101,8 +106,8 @@ class OutboxForm {
   }
 
   /**
-   * supersede prepares the change of a form that a server may have stored already. It needs another key, and each row of
-   * a roll that differs now begins from the answer that was sent, with the time of the change.
+   * supersede prepares the edit of a due form, which a server may have stored already. The form gets a new key. In each
+   * changed row of a roll call, the field was.ID gets the answer that was sent, and the time of the edit.
    */
   private supersede(): void {
     this.field("key").value = ulid(Date.now());

@@ -1,23 +1,25 @@
 // Finds the scans in what a reader types. Times are in milliseconds.
 //
-// A part of a number can be the card of another person. So a text is whole only if nothing speaks against it: neither
-// its timing, nor the lengths that this reader has typed before. A doubtful text passes when it is read twice in a row.
+// A scan can be cut in two, or lose its first keys, and the remaining digits may be the number of another person's
+// card. For example, a reader that usually types ten digits and Enter delivers only seven digits, without Enter. A text
+// is therefore "whole" only if its timing and its length fit the reader's earlier scans. Otherwise it is "broken", and
+// the card must be scanned again. A doubtful text is accepted when it is read twice in a row.
 
 const pause = 200; // ends a piece of a scan; slow readers get more
 const longPause = 700; // ends a scan that may be incomplete
 const maxPace = 160; // median time between two keys of a reader; a person is slower
-const tailTime = 3000; // after a text without an ending, in which its rest may come
-const startTime = 150; // after the start of a page, in which the first keys of a scan may be lost
+const tailTime = 3000; // how long after a text without Enter or Tab its rest may still arrive
+const startTime = 150; // how long after the page has loaded the first keys of a scan may be missing
 const minLength = 3;
 const minCardLength = 6; // of a piece that may be a card of its own
-const steadyAfter = 5; // scans of one length, after which a reader counts as one that pads
+const steadyAfter = 5; // after this many scans of one length, a reader is assumed to add leading zeros
 
-/** Habits is what a reader has shown so far. */
+/** Habits describes the earlier scans of a reader. */
 export interface Habits {
   lengths: number[]; // of its numbers
   scans: number;
-  pads: boolean; // with leading zeros
-  endsWithKey: boolean; // at its last scan
+  pads: boolean; // it has typed a leading zero
+  endsWithKey: boolean; // its last scan ended with Enter or Tab
 }
 
 export const noHabits = (): Habits => ({ lengths: [], scans: 0, pads: false, endsWithKey: false });
@@ -41,18 +43,18 @@ export class Scanner {
   private times: number[] = []; // of each change of the text
   private lengths: number[] = []; // of the text after each change
   private refused = ""; // the last text, if it was broken
-  private cut = { at: -Infinity, refused: false }; // the last text without an ending
+  private cut = { at: -Infinity, refused: false }; // when the last text ended, if it had no Enter or Tab
 
   constructor(readonly habits: Habits, private readonly startedAt: number) {}
 
-  /** change takes all that has been typed since the last end. */
+  /** change records the text that has been typed since the last call to end. */
   change(text: string, at: number): void {
     this.text = text;
     this.times.push(at);
     this.lengths.push(text.length);
   }
 
-  /** patience returns for how long after the last change the scan may go on. */
+  /** patience returns how long to wait for another key before the scan counts as ended. */
   patience(): number {
     const [first = "", ...others] = this.pieces();
     const repeats = others.length > 0 && first.length >= 8 && others.every((piece) => piece.length === first.length);
@@ -65,7 +67,10 @@ export class Scanner {
     return this.pace() > maxPace;
   }
 
-  /** end returns the scans in the text, after Enter or Tab or else after a pause. */
+  /**
+   * end returns the scans in the text, and starts a new text. byKey is true after Enter or Tab, and false after a
+   * pause.
+   */
   end(byKey: boolean): Scan[] {
     const scans = this.text === "" ? [] : this.judge(byKey);
     if (this.text !== "") {
@@ -97,7 +102,7 @@ export class Scanner {
     return [{ text, kind: text !== this.refused && this.doubts(text, byKey) ? "broken" : "whole" }];
   }
 
-  /** doubts reports whether a text may be the head or the tail of another. */
+  /** doubts reports whether a text may be only the beginning (head) or the end (tail) of a card's number. */
   private doubts(text: string, byKey: boolean): boolean {
     if (!isNumber(text)) return false;
     const began = this.times[0] ?? 0;
@@ -110,7 +115,9 @@ export class Scanner {
     return mayBeHead || followsHead || began - this.startedAt < startTime || (longer && !this.mayLackZero(text));
   }
 
-  /** mayLackZero reports whether a text is as a reader without leading zeros writes a smaller number. */
+  /**
+   * mayLackZero reports whether a text may be one digit shorter than usual only because the reader omits leading zeros.
+   */
   private mayLackZero(text: string): boolean {
     const { lengths, pads, scans } = this.habits;
     const varies = !pads && (scans < steadyAfter || lengths.length > 1);

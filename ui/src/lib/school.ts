@@ -15,7 +15,7 @@ export interface Labelled {
   otherSchools?: string[]; // to which an entry without a school is known not to belong
 }
 
-/** currentServer returns the server of the last pulse, which an open page refreshes. */
+/** currentServer returns the server that the page's status line describes. An open page refreshes that line. */
 export function currentServer(): Server {
   const data = document.querySelector<HTMLElement>("[data-history]")?.dataset ?? {};
   return { school: data["school"], epoch: data["history"] ?? "", isRestored: "restored" in data };
@@ -24,8 +24,9 @@ export function currentServer(): Server {
 /**
  * belongsTo reports whether an entry from an epoch belongs to a server's school.
  *
- * Without a label, the epoch decides. A school that was never restored has had only one epoch. A restored school cannot
- * list its epochs, because its backup may be older than an earlier restore, so it gets the benefit of the doubt.
+ * If the entry or the server names no school, the epoch decides. A school that was never restored has had only one
+ * epoch. A restored school cannot list its epochs, because its backup may be older than an earlier restore. It
+ * therefore gets every entry that is not known to belong to another school.
  */
 export function belongsTo(server: Server, entry: Labelled, epoch: string): boolean {
   if (entry.school && server.school) return entry.school === server.school;

@@ -1,5 +1,5 @@
-// The search of the front desk, while the user types. The results are in the live part, so its refresh fetches them and
-// drops the response to an older text.
+// The front desk's search, which runs while the user types. The results belong to the page's live part. A search
+// changes that part's URL and refreshes it, and poll drops any response to an older URL.
 
 const minLetters = 2;
 const pause = 120; // after a key, before the request

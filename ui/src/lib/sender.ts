@@ -20,8 +20,9 @@ export function readSender(): Sender {
 }
 
 /**
- * originOf returns the fields from which a restored server knows what the ids in a form mean. earlier is the previous
- * version of the form. If that is from before a restore, so are its ids, and its origin stays.
+ * originOf returns a form's origin: the school, user, epoch and time of the page from which its ids were read. A server
+ * needs them after a restore, when an id may mean another person. earlier is the previous version of the form. If that
+ * is from before a restore, so are its ids, and its origin stays.
  */
 export function originOf({ user, school, epoch, now }: Sender, earlier: Fields = {}): Fields {
   const { origin_epoch = epoch, origin_time = null } = earlier;

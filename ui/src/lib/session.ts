@@ -19,7 +19,10 @@ export const guardTexts = (): Texts => new Texts(document.body.dataset["guard"] 
 
 export const openDialog = (): HTMLDialogElement | null => document.querySelector("#sign-in-again");
 
-/** ensureSession checks that the page's user is signed in, and otherwise waits for the dialog. saves labels its button. */
+/**
+ * ensureSession checks that the page's user is signed in, and otherwise waits for the sign-in dialog. If saves is true,
+ * the dialog's button says that a form is saved afterwards.
+ */
 export async function ensureSession(saves = true): Promise<Session> {
   const user = document.body.dataset["viewer"];
   if (!user) return "unknown"; // The service worker's pages have no user.

@@ -1,4 +1,5 @@
-// A link with data-sheet shows that part of its page in a dialog, instead of leaving this page.
+// A click on a link with data-sheet opens a dialog instead of leaving the page. The dialog's content comes from the URL
+// in that attribute.
 
 export function sheet(dialog: HTMLDialogElement): void {
   if (!dialog.showModal) return; // an old browser follows the link

@@ -1,7 +1,9 @@
 // A shell is a page without personal data, which the service worker shows when no server responds.
 import { isFromNode } from "./node";
 
-/** The cache with the shell of the roll. It has that under firstPath, too, if the roll is the user's first page. */
+/**
+ * rollCache contains the shell of the roll call: under rollShell, and under firstPath if that is the user's home page.
+ */
 export const rollCache = "hadir-roll";
 export const rollShell = "/offline/roll";
 export const firstPath = "/";

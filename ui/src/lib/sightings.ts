@@ -1,11 +1,11 @@
-// A camera sees a card in many pictures. Sightings makes one scan of them.
+// A camera sees the same card in many consecutive pictures. Sightings turns these into a single scan.
 import { isPrinted } from "./printed";
 
-const absence = 4000; // after which a card counts again, in milliseconds
+const absence = 4000; // milliseconds for which a card must be out of view before it counts again
 const confirmation = 1500; // within which a barcode must be read twice
-const turn = 700; // for which the result of one card stays, if another is in view too
+const turn = 700; // minimum time between two scans, so that each result can be read
 
-/** isNumber reports whether a text may be a NIS or a NISN. */
+/** isNumber reports whether a text may be a pupil number: the school's (NIS) or the national one (NISN). */
 const isNumber = (text: string): boolean => /^(?=.*\d)[\w ./-]{3,32}$/.test(text);
 
 export class Sightings {
@@ -13,8 +13,9 @@ export class Sightings {
   private countedAt = -Infinity;
 
   /**
-   * next takes the texts in a picture, and returns the one that counts now. Other codes are ignored, because bottles
-   * and books have them too. A NIS counts only with barcodes, and when it is read again: bars can be misread.
+   * next takes the texts in a picture, and returns the one that counts as a new scan, if any. It ignores codes other
+   * than hadir's printed cards, because bottles and books have codes too. If barcodes is true, a pupil number also
+   * counts, but only at its second reading, because a barcode can be misread.
    */
   next(texts: string[], at: number, barcodes: boolean): string | undefined {
     for (const [text, last] of this.seen) {

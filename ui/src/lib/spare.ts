@@ -1,7 +1,7 @@
-// Memory as the spare of a disk that fails.
+// A store for check-ins that falls back to memory while IndexedDB fails.
 import type { CheckIn, Store } from "./outbox";
 
-const restTime = 5000; // after a failure, so that a disk that hangs delays only one card
+const restTime = 5000; // the disk is skipped this long after a failure, so that a hang delays only one card
 
 /** SpareStore never rejects. It keeps in memory what its disk has refused, and writes that when the disk is back. */
 export class SpareStore implements Store {
@@ -46,7 +46,9 @@ export class SpareStore implements Store {
     return this.attempt("write", () => (checkIn ? this.disk.put(checkIn) : this.disk.remove(key)));
   }
 
-  /** attempt reports whether the disk has done some work. */
+  /**
+   * attempt runs work on the disk, and reports whether it has succeeded. It skips work for restTime after a failure.
+   */
   private async attempt(kind: "read" | "write", work: () => Promise<void>): Promise<boolean> {
     if (this.now() - this.failedAt[kind] < restTime) return false;
     try {

@@ -1,4 +1,4 @@
-// What a page keeps for its next start. The page goes on without it if the storage is full or blocked.
+// Stores values in localStorage. A page works without them if the storage is full or blocked.
 import { optional } from "./optional";
 
 export function recall<T extends object>(name: string): Partial<T> {

@@ -1,6 +1,7 @@
 /**
- * throttled returns a function that sends an event to the parts of the page, at most once in a time. After a pause, the
- * first call waits only for the time first. With a part, the event goes only to that part, whose data-pace replaces ms.
+ * throttled returns a function that dispatches an event on the document, at most once in ms milliseconds. After a quiet
+ * period, the event follows the call after first milliseconds. If part is given, the event goes only to that element,
+ * and its data-pace overrides ms.
  */
 export function throttled(type: string, ms: number, first = ms, part?: HTMLElement): (index?: number) => void {
   let timer = 0;

@@ -1,10 +1,12 @@
-// The buttons "all are present" and "whole class", without a request.
+// Handles two buttons of a roll call or a lesson without a request: "all are present", and "whole class", which brings
+// back the pupils whom a lesson had left out. A seat is a pupil's row, and its tick is the checkbox "present".
 
 const tickOf = (seat: Element): HTMLInputElement => seat.querySelector(".here") as HTMLInputElement;
 
 /**
- * The field all.ID of a roll marks a row whose tick has come from "all are present", or was taken away. The server lets
- * such a tick give way to what the form has not shown, and takes such a row without a tick for an answer.
+ * markOf returns the hidden checkbox all.ID of a row, and creates it if necessary. It is checked in two cases. If "all
+ * are present" has set the tick, the server prefers any entry that the form has not shown. If the teacher has removed
+ * the tick, the server treats the row as answered.
  */
 function markOf(seat: Element): HTMLInputElement {
   const name = tickOf(seat).name.replace("pick", "all");

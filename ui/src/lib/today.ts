@@ -16,8 +16,8 @@ export function watchInput(): () => boolean {
 }
 
 /**
- * todayURL returns the URL that shows today in place of a page that was opened on day. A query that names that day is
- * dropped whole, because its other parameters belong to that day, too. A date that the user has chosen stays.
+ * todayURL returns the URL that shows today in place of a page that was opened on day. If the query names that day, the
+ * whole query is dropped, because its other parameters also belong to that day. Any other date stays.
  */
 export function todayURL(href: string, day: string): string {
   const url = new URL(href);

@@ -12,7 +12,7 @@ export type Tone = keyof typeof beeps;
 
 let audio: AudioContext | undefined;
 
-/** play needs an earlier key press or touch, which a card is. A browser without sound stays silent. */
+/** play plays a tone. Browsers allow that only after a key press or a touch; a card reader's keys count. */
 export function play(tone: Tone): void {
   optional(() => sound(tone));
 }

@@ -16,7 +16,9 @@ export class UnsentList {
   readonly texts = new Texts(this.element.dataset["texts"] ?? "{}");
   /** recovered is the result of recoverForms. */
   readonly recovered: Promise<string[]>;
-  /** resent settles after the confirmed forms. A newer form waits for it, because it may build on them. */
+  /**
+   * resent settles when the confirmed forms have been resent. A newer form waits for that, because it may change them.
+   */
   resent: Promise<unknown>;
   /** shown is the URL of the form on the page, which sends itself. */
   shown: string | undefined;
@@ -83,7 +85,7 @@ export class UnsentList {
     markTaken(url);
   }
 
-  /** noteSeen removes the notices about overruled answers that lead to a page. */
+  /** noteSeen removes the notices about overruled answers that link to page, which the teacher has just opened. */
   noteSeen(page: string): void {
     for (const [url, form] of unsent(this.sender)) {
       if (form.overruledURL === page) keep(this.sender, url, undefined);

@@ -1,4 +1,5 @@
-// Keeps an unattended screen on the server's release, and watches its certificate.
+// Maintains an unattended screen, such as a kiosk: reloads it after the server was upgraded, and checks that its
+// browser trusts the server's certificate.
 import { type Certificate, checkCertificate } from "./certificate";
 import { optional } from "./optional";
 

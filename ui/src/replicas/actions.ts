@@ -50,7 +50,10 @@ export class Actions {
     }
   }
 
-  /** checkInAt checks a pupil in at a node. During a cut, the check-in joins those of the step "sync". */
+  /**
+   * checkInAt checks a pupil in at a node. While a node is cut off from the others, the check-in counts for the step
+   * "sync".
+   */
   checkInAt(node: string): Promise<void> {
     const { trial, cuts } = this.scene;
     const send = (next: Trial): Promise<void> => this.sendTo(next, [node]);
@@ -94,7 +97,7 @@ export class Actions {
     }
   }
 
-  /** begin replaces the trial by one that keeps some attempts, and does its work. */
+  /** begin starts a new trial of a step, with the attempts in kept, and runs work for it. */
   private async begin(step: Step, kept: Attempt[], work: (trial: Trial) => Promise<void>): Promise<void> {
     const trial: Trial = { step, attempts: kept.slice(-batch), isBusy: true };
     this.scene.trial = trial;

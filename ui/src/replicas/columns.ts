@@ -1,4 +1,4 @@
-// The texts of a node's column.
+// Builds the column that the Replicas page shows for each node: its role, its last response and its latest check-ins.
 import type { Clock } from "../lib/clock";
 import { hueOf } from "../lib/receipt";
 import { maxLag } from "../stage/cards";
@@ -35,7 +35,7 @@ export interface Format {
 
 const phoneRows = 3;
 const crowdedRows = 5; // The QR code, or the button that removes a server, needs the room.
-const maxPinned = 6; // The other rows keep moving.
+const maxPinned = 6; // limits the highlighted rows, so that new check-ins still appear
 
 const tones = {
   accepted: "good", duplicate: "warn", review: "info", rejected: "bad", queued: "warn", failed: "bad",

@@ -1,4 +1,4 @@
-// Compares the nodes' histories by their chain hashes.
+// Compares the nodes' histories. A node's hash at an event covers all events up to it, so equal hashes mean equal data.
 import type { Replica } from "./replica";
 
 export type Agreement = "same" | "different" | "behind" | "unknown";

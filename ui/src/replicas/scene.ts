@@ -1,7 +1,8 @@
-// What the page has observed. Times are values of performance.now().
+// The state of the Replicas page. Times are values of performance.now().
 import type { Member, Replica, Row } from "./replica";
 import type { Failure, Pupil, Reply, Roster } from "./requests";
 
+/** Step is one of the five demonstrations that the page offers. */
 export type Step = "balance" | "realtime" | "conflict" | "sync" | "resilience";
 
 /** Attempt is a check-in that this page has sent. */

@@ -1,4 +1,4 @@
-// The card of each node: its role in a word and a sentence, its figures, and the buttons and commands of the demo.
+// The card of each node on the Servers page: its role, its counters, and the demo's buttons and commands.
 import { canAct, type Compose, standingOf } from "./demo";
 import { lastingOf } from "./faults";
 import { lastFault, leaderAt, type Scene } from "./scene";
@@ -45,7 +45,7 @@ export interface Card {
   term: string;
   figures: Array<{ name: string; value: string; tone: string }>;
   buttons: Button[];
-  commands: string[]; // that do the same to a container
+  commands: string[]; // shell commands that do to a container what the buttons do
   href: string; // of the node's own page, if this page has lost all contact
 }
 

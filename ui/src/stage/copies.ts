@@ -1,4 +1,5 @@
-// What lies behind the cluster: the SQL copies and Redis, from the stream's topic queue.
+// The boxes for the cluster's external copies, the SQL exports and Redis. Their data comes from the stream topic
+// "queue".
 import type { Scene } from "./scene";
 import type { Words } from "./words";
 

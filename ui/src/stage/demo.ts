@@ -7,8 +7,8 @@ export interface Gap {
   at: number;
   ms: number;
   recorded: boolean; // ms is final
-  over: boolean; // and all check-ins that had to wait are recorded
-  held: number[]; // when these were sent, after at
+  over: boolean; // ms is final, and all check-ins that had to wait are recorded
+  held: number[]; // when those check-ins were sent, in milliseconds after at
 }
 
 /** Compose is what only the demo in containers reports. */
@@ -30,7 +30,9 @@ type Standing = Server["state"] | "outside";
 export const standingOf = (id: string, servers: Server[] | undefined): Standing =>
   servers ? (servers.find((server) => server.id === id)?.state ?? "outside") : "serving";
 
-/** Morning is the report of the school morning, with times of the server's clock. */
+/**
+ * Morning is the report on the demo's simulated school morning, which sends check-ins. Times are by the server's clock.
+ */
 export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "review" | "rejected" | "waiting", number> {
   state: string;
   gap: Gap | undefined;

@@ -2,7 +2,10 @@
 // which nodes answer, and from the elections.
 import type { Election, Member, Summary } from "./summary";
 
-/** A silent node has stopped answering. A replaced one has lost the lead, and the page knows of nothing else. */
+/**
+ * Kind is what has happened to a node. The demo reports the first four kinds. A "silent" node has stopped responding. A
+ * "replaced" node has lost the leadership for no known reason.
+ */
 export type Kind = "killed" | "frozen" | "ended" | "cut" | "silent" | "replaced";
 
 export interface Fault {
@@ -18,7 +21,7 @@ export interface Fault {
 export const lastingOf = (faults: Fault[], ...kinds: Kind[]): Set<string> =>
   new Set(faults.filter(({ kind, until }) => until === Infinity && kinds.includes(kind)).map(({ node }) => node));
 
-/** slack is how far the last contact with a node may lie from its failure. */
+/** slack is the maximum time between the last contact with a node and its failure. */
 export const slack = 2000;
 const maxSilent = 20;
 const maxRestart = 5 * 60_000;
@@ -83,7 +86,10 @@ function startAfter(member: Member | undefined, at: number): number | undefined 
   return started > at ? started : undefined;
 }
 
-/** endAtStart corrects a return that a probe has found late, even after the election that the return has allowed. */
+/**
+ * endAtStart moves the end of a fault back to the start of the node's process. The demo's probe may notice a restart
+ * late, even after the election that the restart has made possible.
+ */
 function endAtStart(f: Fault, members: Member[]): Fault {
   const started = startAfter(members.find(({ id }) => id === f.node), f.at) ?? Infinity;
   return f.kind === "ended" && f.until < Infinity ? { ...f, until: Math.min(f.until, started) } : f;

@@ -1,13 +1,13 @@
-// The wires between the front, the cards and the copies. Dots pass a wire as often as check-ins do, so a wire without
-// traffic has none. The wires are drawn only while all cards stand in one row.
+// Draws the wires: the lines between the load balancer (the front), the nodes' cards and the external copies. Moving
+// dots show the rate of check-ins on a wire. The wires are drawn only while all cards stand in one row.
 import { add, framesOf, isStill } from "./svg";
 
-/** Wire connects two elements, by their data-end. Sand is a check-in on its way, and mint is a copy. */
+/** Wire connects two elements, named by their data-end. It carries check-ins ("in") or copies, or is cut. */
 export interface Wire {
   from: string;
   to: string;
   kind: "in" | "copy" | "cut";
-  rate: number; // a second
+  rate: number; // per second
   label?: string;
 }
 

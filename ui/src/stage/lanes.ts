@@ -1,5 +1,5 @@
-// A picture of the last seconds: one lane for each node, with a bar for each check-in that the node has.
-// The lane of the leader has a ground. Everything is drawn at its time and moves to the left as a whole.
+// A timeline of the last 12 seconds: one lane for each node, with a bar for each check-in that the node has. The
+// leader's lane is shaded. Everything is drawn at its time, and the whole drawing moves to the left.
 import type { Clock } from "../lib/clock";
 import type { Fault } from "./faults";
 import { type Failover, type Scene, together, waitingOf } from "./scene";

@@ -1,14 +1,14 @@
-// The top of the stage: one figure and two sentences.
+// The top of the Servers page: one large duration, a headline, and a line of detail.
 import type { Gap } from "./demo";
 import { quorumOf } from "./quorum";
 import { awayOf, type Failover, isFrozen, type Scene } from "./scene";
 import type { Summary } from "./summary";
 import { capital, type Words } from "./words";
 
-/** A failover that is over keeps the headline for so long. */
+/** recent is how long a finished failover stays in the headline. */
 const recent = 10 * 60_000;
 
-/** A larger cluster states its quorum. */
+/** The page states the quorum only for a cluster with more than usualVoters voters. */
 const usualVoters = 3;
 
 /** isCurrent reports whether a failover explains the present state. Another one may have begun without a known fault. */
@@ -25,7 +25,10 @@ export interface Figure {
   of: string;
 }
 
-/** figureOf returns how long check-ins were not recorded. Without a morning it returns how long no node has led. */
+/**
+ * figureOf returns for how long no check-in was recorded. If the demo has not measured that, it returns for how long
+ * there was no leader.
+ */
 export function figureOf(scene: Scene, f: Failover | undefined, words: Words): Figure | undefined {
   const { summary, now } = scene;
   const figure = (ms: number, of: string): Figure => {

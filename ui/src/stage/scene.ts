@@ -15,7 +15,7 @@ export interface Scene {
 /** Failover is the newest fault with what has followed it. */
 export interface Failover {
   at: number;
-  faults: Fault[]; // that began together, or while there was no leader
+  faults: Fault[]; // those that began together, or while there was no leader
   lost: number | undefined; // since when there was no leader; undefined if the leader stayed
   leader: string; // at that time; "" if there was none
   election: Election | undefined; // that it has caused
@@ -41,7 +41,7 @@ export function failoverOf(scene: Scene): Failover | undefined {
   return { at, faults: burst, lost: cause?.at, leader: leaderAt(summary.elections, at), election, gap: hasGap ? gap : undefined };
 }
 
-/** causeOf returns the first fault that has taken the leader or its majority, if that lasted until the newest one. */
+/** causeOf returns the first fault that has removed the leader or its majority, and still lasted when last began. */
 function causeOf({ faults, summary }: Scene, last: Fault): Fault | undefined {
   const since = summary.elections.filter((e) => e.at <= last.at).pop()?.at ?? -Infinity;
   const leader = leaderAt(summary.elections, last.at);

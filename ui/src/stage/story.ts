@@ -1,4 +1,4 @@
-// The steps of the last failover. Their times count from its first fault.
+// The list that tells the story of the last failover, step by step. Times count from its first fault.
 import { type Kind, lastingOf } from "./faults";
 import { awayOf, type Failover, isFrozen, lastFault, type Scene, waitingOf } from "./scene";
 import type { Words } from "./words";

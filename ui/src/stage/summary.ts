@@ -1,5 +1,6 @@
-// The state of the cluster from the views of its nodes. A node leads if it responds and a view of the highest term
-// names it. All times are in milliseconds of the server's clock.
+// Derives the state of the cluster from the views of its nodes. A view is one node's report on all nodes, and views may
+// disagree. A node counts as the leader if it responds, and a view of the highest term names it. All times are in
+// milliseconds of the server's clock.
 
 export interface NodeView {
   id: string;
@@ -45,7 +46,7 @@ export interface Member extends NodeView {
   up: boolean;
   downAt: number; // the time of the first summary in which it was down; NaN while it is up
   missed: number; // since when it answers this page, but has lost the other nodes; NaN if it has not
-  isCutOff: boolean; // that has lasted longer than the return of a node takes, or the demo has cut it off
+  isCutOff: boolean; // missed is more than maxDelay ago, or the demo has cut the node off
   term: number; // 0 if it is unknown
   heard: number; // when it last answered; NaN if that is unknown
   candidate: number; // since when it stands for election; NaN if it does not
@@ -62,7 +63,7 @@ export interface Election {
 }
 
 const maxElections = 50;
-const maxDelay = 2000; // with which a visible page learns of an election
+const maxDelay = 2000; // the longest time that a visible page needs to learn of an election
 
 export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped" | "unreachable";
 
@@ -77,7 +78,7 @@ export interface Summary {
   canLose: number;
   members: Member[]; // by name
   stalled: Member | undefined;
-  blocked: Link | undefined; // although both of its nodes run
+  blocked: Link | undefined; // a link that fails although both of its nodes run
   elections: Election[]; // oldest first
   seq: number; // newest event
 }
@@ -100,8 +101,9 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   const quorum = Math.floor(voters.length / 2) + 1;
   const at = Math.max(0, ...[...polls.values()].map((poll) => poll.at));
   const elections = electionsOf(newestFirst, last, hasOneClock ? NaN : at);
-  // The page's own connection may be slow. So a node is down only if the others miss it, too, or have just replaced it.
-  // They call a dead node reachable for a while, so only a contact after it was found down brings it back.
+  // The page's own connection may be slow. So a node that fails to respond is down only if the other nodes cannot reach
+  // it either, or have just replaced it as the leader. They report a dead node as reachable for a while, so a node that
+  // is down stays down until they have had a new contact with it.
   const before = (id: string): Member | undefined => last?.members.find((member) => member.id === id);
   for (const [id, view] of [...alive.values()].flatMap(viewsFromOne)) {
     const heard = lastHeard(id, polls);
@@ -181,7 +183,10 @@ function lastHeard(id: string, polls: Map<string, Poll>): number {
   return contacts.length > 0 ? Math.max(...contacts) : own?.view ? own.at : NaN;
 }
 
-/** electionsOf returns each election once, with the times of its winner if a view has them. now is NaN to trust its clock. */
+/**
+ * electionsOf returns each election once, with the times that its winner has measured if a view has them. If now is
+ * NaN, the winner's clock is assumed to agree with the page's.
+ */
 function electionsOf(views: View[], last: Summary | undefined, now: number): Election[] {
   const byTerm = new Map(last?.elections.slice(-maxElections).map((e) => [e.term, e]));
   const lastTerm = last && now - last.at < maxDelay ? (last.elections[last.elections.length - 1]?.term ?? Infinity) : Infinity;
@@ -193,7 +198,8 @@ function electionsOf(views: View[], last: Summary | undefined, now: number): Ele
     const shift = Math.abs(seen - Date.parse(time)) > maxDelay ? seen - Date.parse(time) : 0;
     const at = Date.parse(time) + shift;
     const e = { term, leader, former, seen, at, called: Date.parse(called_at) + shift, lost: at - leaderless_ms };
-    // Of two equal accounts the shorter one is right: the other node may have been frozen.
+    // If two reports have the same rank, the shorter time without a leader is right: the other node may have been
+    // frozen.
     if (!known || rank(e) > rank(known) || (rank(e) === rank(known) && e.at === known.at && e.lost > known.lost)) byTerm.set(term, e);
   }
   return [...byTerm.values()].sort((a, b) => a.term - b.term);

@@ -1,4 +1,5 @@
-// The sum of the demo's morning, and whether the nodes have all of it.
+// Counts the check-ins of the demo's simulated school morning as an equation, such as "500 sent = 480 accepted + 15
+// duplicates + 5 waiting". It also states how many are lost or stored twice, once the demo has compared the nodes.
 import type { Morning } from "./demo";
 import type { Words } from "./words";
 

@@ -1,5 +1,5 @@
-// Requests the view of every node through the front that serves the page, so that a failed node is one that does not
-// respond. Without a front it derives all views from that of one node.
+// Polls every node for its view of the cluster, through the load balancer (the front) that serves the page. A node that
+// does not respond has failed. Without a load balancer, all views are derived from the view of one node.
 //
 // Responses and frames of the stream may arrive late and in any order. Each view is therefore dated by the time at which
 // its node made it, and is dropped if something newer is known of that node.
@@ -13,7 +13,7 @@ export class Watch {
   readonly polls = new Map<string, Poll>();
   hasFront = true;
   private readonly hasResult = new Set<string>();
-  private readonly asked = new Map<string, number>(); // when a node last had its turn; Infinity during a request
+  private readonly asked = new Map<string, number>(); // when a node was last polled; Infinity during a request
   private readonly newest = new Map<string, number>(); // the time of a node's last view or failure
   private readonly offsets = new Map<string, number>(); // performance.now() minus a node's clock, at least
 

@@ -1,4 +1,4 @@
-// Which wires there are, and how much passes each. The rates come from the counters of the nodes.
+// Chooses the wires that flow.ts draws, and computes the rate of each from the nodes' counters.
 import type { Copy } from "./copies";
 import { standingOf } from "./demo";
 import type { Wire } from "./flow";
@@ -6,7 +6,7 @@ import type { Rates } from "./rates";
 import type { Scene } from "./scene";
 import type { Words } from "./words";
 
-/** front is the data-end of the front. No node has such a name. */
+/** front is the data-end of the load balancer. No node can have this name. */
 const front = "/";
 
 /** wiresOf returns the wires, and the rate of all check-ins. serving is the node whose SQLite file is shown. */
@@ -36,6 +36,6 @@ export function wiresOf({ summary, morning, now }: Scene, copies: Copy[], servin
     if (name === "Redis" && tone === "kept") wires.push(...keepers.map((from): Wire => ({ from, to: id, kind: "in", rate: rate / keepers.length })));
     if (name !== "Redis" && tone === "") wires.push({ from: name === "MySQL" ? leader : serving, to: id, kind: "copy", rate });
   }
-  // A morning repeats a waiting check-in at each node in turn, and each of them counts it.
+  // The simulated morning retries a waiting check-in at each node, and each node counts it. Its own count is exact.
   return [wires, morning?.state === "running" ? rates.of("sent", morning.sent, now) : total];
 }
