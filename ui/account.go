@@ -7,7 +7,7 @@ type AccountPage struct {
 	Inputs
 	Person    Person
 	Temporary bool // another user has set the password
-	Guessable bool // it is made of the user's or the school's names
+	Guessable bool // the password is made of the user's or the school's names
 	Sessions  []ListedSignIn
 	Uses      []Use
 

@@ -44,7 +44,7 @@ func NewBellChart(rows []BellRow) BellChart {
 	return BellChart{rows, Extent{first.Truncate(time.Hour), last.Add(time.Hour - time.Minute).Truncate(time.Hour)}}
 }
 
-// maxBellTicks is how many times fit the axis on a phone.
+// maxBellTicks is the number of labels that fit on the axis on a phone.
 const maxBellTicks = 5
 
 // Ticks returns the hours that the axis names.

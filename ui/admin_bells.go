@@ -6,7 +6,7 @@ import "time"
 type Bells struct {
 	Inputs
 	IsOn   bool      // lessons are on
-	Breaks int       // how many the form has
+	Breaks int       // the number of breaks in the form
 	Days   []BellDay // Monday to Sunday, and then the days with special hours
 
 	Teachers, NonTeaching []StaffBox // the active users with the role teacher

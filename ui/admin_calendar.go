@@ -14,12 +14,13 @@ type Calendar struct {
 	Overridden []string    // names of later entries for the same days, which saving would override
 
 	Groups     []Choice
-	OwnHours   []string // who would keep their hours
+	OwnHours   []string // names of the groups and people whose own hours would still apply
 	MayReplace bool     // the form offers to replace the week of a class
 	Longer     Longer
 }
 
-// HasEnds reports whether the form shows the ends of the weekdays: one is filled in, or a question suggests that.
+// HasEnds reports whether the form shows an end time for each weekday. It does if one is filled in, or if the form asks
+// about longer days, which an earlier end can avoid.
 func (c Calendar) HasEnds() bool {
 	for weekday := range 7 {
 		if c.Values.Get(fmt.Sprint("end.", weekday)) != "" {
@@ -29,7 +30,8 @@ func (c Calendar) HasEnds() bool {
 	return len(c.Longer.Days) > 0
 }
 
-// HasGroups reports whether the form shows the groups: one is ticked, or a question suggests that.
+// HasGroups reports whether the form shows the checkboxes of the groups. It does if one is checked, or if the form asks
+// about longer days, which limiting the entry to some groups can avoid.
 func (c Calendar) HasGroups() bool {
 	return len(c.Longer.Days) > 0 || slices.ContainsFunc(c.Groups, func(g Choice) bool { return g.Picked })
 }
@@ -37,7 +39,7 @@ func (c Calendar) HasGroups() bool {
 // Longer asks for confirmation when special hours would lengthen some days. The zero value asks nothing.
 type Longer struct {
 	Days   []LongerDays
-	Digest string // confirms them
+	Digest string // identifies Days; the form sends it back as the confirmation
 }
 
 // LongerDays are adjacent weekdays on which some people would come earlier or stay longer.
@@ -68,8 +70,8 @@ type SpecialDay struct {
 
 	KeepsClass, ReplacesClass bool // for the pupils in a department among the groups
 
-	OwnHours      []string // who keeps their hours
-	Author        string   // who is left out up to AuthorThrough; "" for none
+	OwnHours      []string // names of the groups and people whose own hours still apply
+	Author        string   // the entry skips its author's own days up to AuthorThrough; "" if it skips none
 	AuthorThrough time.Time
 	MayDelete     bool
 }

@@ -4,7 +4,7 @@ package ui
 type CalendarPreview struct {
 	Inputs
 	Notes        []Remark   // how the file was read
-	Order        *DateOrder // nil unless the file leaves it open
+	Order        *DateOrder // nil unless the order of day and month is ambiguous
 	New, Skipped []Holiday
 	Unlisted     int  // further skipped lines
 	IsNational   bool // the entries are the national holidays with a fixed date
@@ -15,7 +15,7 @@ type DateOrder struct {
 	Assumed string // day or month
 	Example string // a date of the file
 	IsOpen  bool   // the person has to choose
-	Copy    string // of the file, to read it again
+	Copy    string // the file's content, so that it can be read again in the other order
 }
 
 // Holiday is one entry of a calendar file.
@@ -26,7 +26,7 @@ type Holiday struct {
 	Line   int
 	Value  string // of its checkbox
 	Picked bool
-	Why    Remark // it is skipped or not selected
+	Why    Remark // why the entry is skipped or not selected
 }
 
 // Remark is a message about a calendar file. It is either a code with its arguments, or a Reason.

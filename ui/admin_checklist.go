@@ -20,15 +20,15 @@ type Checklist struct {
 	Steps    []Step
 }
 
-// Step is one item of a checklist.
+// Step is one item of a checklist. An administrator can put an optional step aside, which skips it.
 type Step struct {
 	Key      string // selects the texts
-	Name     string // under which it is put aside
+	Name     string // identifies the step when it is put aside
 	Number   int    // counted from 1
 	Href     string
 	Done     bool
 	Optional bool      // it may be put aside
-	CanWait  bool      // it is begun, and goes on beside the other steps
+	CanWait  bool      // it is begun, and the other steps need not wait for its end
 	Aside    bool      // it was put aside
 	Figures  []any     // values of the text sofar.KEY; empty for none
 	From     time.Time // before which it cannot be done; zero if it can be done now
@@ -74,15 +74,15 @@ func (c Checklist) Unlisted(all []Warning) []Warning {
 	return slices.DeleteFunc(listed.Uncovered(all), func(w Warning) bool { return !c.AsksFor(w.Step) })
 }
 
-// Uncovered returns the warnings that no open step will fix. A step that a page shows replaces its warning.
+// Uncovered returns the warnings that no open step will fix. A page that shows the step omits its warning.
 func (c Checklist) Uncovered(all []Warning) []Warning {
 	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return c.AsksFor(w.Step) })
 }
 
-// maxLaterSteps keeps today's attendance in reach on a phone.
+// maxLaterSteps limits the steps on the home page, so that a phone shows today's attendance without much scrolling.
 const maxLaterSteps = 3
 
-// Later returns the first open steps beside the next one.
+// Later returns the first few open steps other than Next.
 func (c Checklist) Later() []Step {
 	open := c.Open()
 	if next := c.Next(); next != nil {

@@ -14,7 +14,7 @@ type People struct {
 	Action              string // URL of the form with the checkboxes
 	HasGate             bool
 
-	IDs string // the ranges to which the list is limited; "" for everyone
+	IDs string // the ranges of user ids to which the list is limited; "" for everyone
 }
 
 // LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Duties is the page that assigns duties to teachers.
+// Duties is the page that assigns duties to teachers. A duty gives further permissions, such as those of the front
+// desk. A stand-in is a teacher who replaces the homeroom teacher of a class.
 type Duties struct {
 	Inputs
 	Teachers     []Choice
@@ -10,7 +11,7 @@ type Duties struct {
 	Vacancies    []Vacancy
 	Coming, Past []Duty
 
-	OffersRunning bool // a stand-in can run her class; false during an upgrade
+	OffersRunning bool // the form can give a stand-in the homeroom teacher's tasks; false during an upgrade
 }
 
 // Duty is a row of Duties.

@@ -11,7 +11,7 @@ import (
 type GroupList struct {
 	Inputs
 	List
-	Edit        AdminGroup // values in that form
+	Edit        AdminGroup // values in the form for a new group
 	Open        bool       // the form is open
 	Query, Only string     // filter
 	Table       ClassTable
@@ -28,7 +28,7 @@ type ClassTable struct {
 
 	// These are about the whole school.
 	Classes, Pupils int
-	First           time.Time // the later day from which the lists hold; zero for today
+	First           time.Time // the future day whose class lists are shown; zero for today
 	Cards, Links    Lacking
 }
 
@@ -86,7 +86,7 @@ func (p GroupPage) Removing() string {
 	return cmp.Or(p.Values.Get("as"), "planned")
 }
 
-// Ticks returns the checkboxes of a removal form, as they were sent.
+// Ticks returns a row with a checkbox for each person. After a refused removal, the user's selection stays.
 func (p GroupPage) Ticks(people []Person) []PersonRow {
 	rows := make([]PersonRow, len(people))
 	for i, person := range people {

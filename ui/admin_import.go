@@ -33,7 +33,7 @@ type ImportJob struct {
 	Report   *Report // nil until the import is done
 }
 
-// Report is the result of an import.
+// Report is the result of an import. With DryRun, it is a preview, and nothing has been stored.
 type Report struct {
 	DryRun, CanApply         bool
 	Role                     string    // student or teacher; "" for a list of both

@@ -7,7 +7,7 @@ import (
 
 // ImportReading is a form that shows how an imported file was interpreted, and lets the user correct that.
 type ImportReading struct {
-	Fault          Reason // of the header; zero for none
+	Fault          Reason // what is wrong with the file's header row; zero for nothing
 	Sheets         []ImportSheet
 	IsOpen         bool // the columns need attention
 	Used, Unused   []ImportColumn

@@ -8,7 +8,7 @@ type Letterhead struct {
 	Phone, Dial    string // of the school, as written and as dialled
 }
 
-// IsSet reports whether prints begin with more than the name of the school.
+// IsSet reports whether printed pages begin with more than the name of the school.
 func (l Letterhead) IsSet() bool { return l.Logo != "" || len(l.Above)+len(l.Address) > 0 }
 
 // LetterheadPage is the page that changes the letterhead. It shows the letterhead in its [Frame].

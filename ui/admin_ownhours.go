@@ -35,7 +35,7 @@ type OwnHours struct {
 	MayEnd     bool // some hours apply from today on
 	MayReplace bool // the hours can replace the week of a class
 	NoGroup    bool // the person gets no attendance codes
-	Simplifies bool // the present week has details that the form lacks
+	Simplifies bool // the stored schedule has details that saving the form would drop
 }
 
 // SessionForm contains the form fields of one session.

@@ -22,8 +22,8 @@ type Params struct {
 	Oldest    time.Time // day of the oldest event
 	Loss      Loss      // that Changes cause
 	Held      bool      // everything is kept until an administrator chooses the limits
-	Upgrading bool      // the command level does not allow that choice yet
-	Removed   []string  // databases and webhooks for which old school years stay
+	Upgrading bool      // the limits cannot be chosen until all servers are upgraded
+	Removed   []string  // removed SQL exports and webhooks that still block deleting old school years
 }
 
 // Setting is the form field of one setting. Package settings defines the values of Section and Kind.

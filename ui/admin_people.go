@@ -17,7 +17,7 @@ type PersonForm struct {
 	Was     map[string]string // the values that the form showed first; nil for a new person
 	HasGate bool
 
-	HasNamesake bool // so the form offers a nickname for a pupil, too
+	HasNamesake bool // another person has the same name, so the form offers a nickname for a pupil, too
 
 	Owners map[string]*Person // of the identifiers that were refused as taken, by field
 }

@@ -27,7 +27,7 @@ type MovePage struct {
 	Class  string    // to which they were moved; "" before that
 	On     time.Time // from which day
 
-	Unplanned []Person // who have lost a later class or a last day by it
+	Unplanned []Person // pupils whose planned class or last day the move has cancelled
 }
 
 // LeaversPage asks for the last day of some people at the school, and then shows the result.

@@ -4,7 +4,7 @@ package ui
 type Places struct {
 	Inputs
 	Places []Place
-	Days   string // for which coordinates are kept; "" until an administrator chooses
+	Days   string // how many days coordinates are kept; "" until an administrator chooses
 }
 
 // Place is a circle or a polygon.

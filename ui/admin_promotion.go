@@ -8,7 +8,7 @@ type Promotion struct {
 	Classes    []AdminGroup
 	Targets    map[uint64]string // id of the next class by class; "0" for graduates
 	On, Who    string            // values in the form: the day, and the pupils who stay
-	Again      bool              // value in the form
+	Again      bool              // also promote the pupils who already move up on another day
 	SomeStayed bool              // the form has left out pupils who move up on another day
 	Matches    []Match
 	Recent     []Promoted

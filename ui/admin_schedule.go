@@ -27,7 +27,7 @@ type Schedule struct {
 	Inputs
 	ID         uint64    // 0 if the site has no schedule
 	Versions   []Version // latest first
-	Simplifies bool      // the present week has details that the form lacks
+	Simplifies bool      // the stored schedule has details that saving the form would drop
 }
 
 // Version is a weekly schedule that applies from a given day on.

@@ -52,7 +52,7 @@ type DayOff struct {
 	IsToday bool
 }
 
-// Line returns the line of the menu, such as "Starts 07:00 · next day off 8 February".
+// Line returns the summary that a menu shows for this page, such as "Starts 07:00 · next day off 8 February".
 func (h SchoolHours) Line(l Lang, off DayOff) string {
 	dayAndMonth := l.language().Day
 	line := l.Text("time.unset")
@@ -92,7 +92,7 @@ type OtherHours struct {
 	MoreFound bool
 }
 
-// Add lists a group or a person with those who have the same terms.
+// Add adds a group or a person to the row with the same schedules, or to a new row.
 func (o *OtherHours) Add(owner HoursOwner, terms []WeeklyHours) {
 	i := slices.IndexFunc(o.Shared, func(s SharedHours) bool { return reflect.DeepEqual(s.Terms, terms) })
 	if i < 0 {

@@ -1,6 +1,7 @@
 package ui
 
-// Slips is the page of generated passwords, after an import or for one person. Each class begins a sheet.
+// Slips is the page of generated passwords, which are printed and cut into slips, after an import or for one person.
+// Each class begins on a new sheet.
 type Slips struct {
 	Back        string // URL of the import's report, or of the person's page
 	Person      string // name of the only person; "" after an import

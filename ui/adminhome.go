@@ -6,8 +6,8 @@ import "time"
 type AdminHome struct {
 	Inputs
 
-	HasNewRules bool   // since an upgrade, and not confirmed
-	Offers      []Link // switches by name, with the addresses of their forms
+	HasNewRules bool   // an upgrade has changed the attendance rules, and that is not confirmed yet
+	Offers      []Link // settings that the page suggests turning on, with the URLs of their forms
 	Changed     ChangedMonths
 	MonthEnd    *MonthCard // nil for none
 	Asks        Asks
@@ -15,7 +15,7 @@ type AdminHome struct {
 	Reviews     HubItem
 	Untold      Untold
 	WithoutCard int     // number of pupils
-	NeedsTrial  bool    // of the gateway
+	NeedsTrial  bool    // the gateway for messages to guardians needs a test message
 	Lapses      []Lapse // one for each kind of duty
 
 	EarlyCutOffs EarlyCutOffs
@@ -23,7 +23,7 @@ type AdminHome struct {
 	AsksAboutCheckIns bool // members can check in from home, and no administrator has chosen that
 
 	Checklist   Checklist  // empty unless one is due
-	EarliestDay time.Time  // that the page offers as the first day that counts; zero if that is decided
+	EarliestDay time.Time  // offered as the first day on which attendance counts; zero once that is chosen
 	Classes     ClassTable // empty unless a checklist is due
 
 	Live  Live // of Today
@@ -36,7 +36,7 @@ type AdminHome struct {
 	Decisions []LeaveRequest // on the user's own requests
 }
 
-// HasWaiting reports whether the page has a row about something that waits.
+// HasWaiting reports whether the page lists something that needs the administrator's attention.
 func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
 	waiting += len(h.EarlyCutOffs.Rows)

@@ -12,7 +12,7 @@ type Audit struct {
 	Kinds      []string
 	Periods    []uint64
 	Days       LogDays[Act]
-	StoppedAt  time.Time // down to which the search has come; zero if it is complete or has filled the page
+	StoppedAt  time.Time // how far back the search got; zero if it is complete or has filled the page
 	Seq        uint64    // last event on this node
 	Chain      string    // hash over all events up to Seq
 }
@@ -27,7 +27,7 @@ type LogDay[T any] struct {
 	Rows                 []T
 }
 
-// Add appends the row of a local time.
+// Add appends a row to the day of at, and starts a new day if necessary. at and now are local times.
 func (all *LogDays[T]) Add(row T, at, now time.Time) {
 	isOn := func(t time.Time) bool { return t.Year() == at.Year() && t.YearDay() == at.YearDay() }
 	if n := len(*all); n == 0 || !isOn((*all)[n-1].Date) {

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Evidence describes what shows that a person was really present at a check-in.
+// Evidence describes how well a check-in proves that the person was at school.
 type Evidence struct {
 	Labels []Label // empty if By is the only evidence
 	By     string  // name of another user who made the check-in; "" for none
@@ -14,10 +14,10 @@ type Evidence struct {
 // Label is one piece of evidence: gate, code, inside, outside, uncertain, remote, new, shared or none.
 type Label string
 
-// IsDoubtful reports whether the label is a flag.
+// IsDoubtful reports whether the label suggests cheating: a place outside the school, or a new or shared phone.
 func (l Label) IsDoubtful() bool { return l == "outside" || l == "new" || l == "shared" }
 
-// IsDoubtful reports whether the check-in has a flag.
+// IsDoubtful reports whether the check-in has a doubtful label.
 func (e Evidence) IsDoubtful() bool { return slices.ContainsFunc(e.Labels, Label.IsDoubtful) }
 
 // IsZero reports whether there is no check-in.
@@ -54,7 +54,7 @@ type DoubtList struct {
 // HasPeople reports whether the list names a person, with or without a row.
 func (l DoubtList) HasPeople() bool { return len(l.People) > 0 || len(l.More.Lines) > 0 }
 
-// Doubt is a person in Doubts, with flagged check-ins or with a mark.
+// Doubt is a person in Doubts, with the doubtful check-ins or the attendance that has raised the doubt.
 type Doubt struct {
 	User        uint64
 	Name, Class string

@@ -45,7 +45,7 @@ type MonthDay struct {
 	Current bool
 }
 
-// Total is the number of days with one attendance code.
+// Total is the number of days with one attendance code, counted in half days.
 type Total struct {
 	Code   Code
 	Halves int

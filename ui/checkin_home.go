@@ -15,7 +15,8 @@ type Home struct {
 	NeedsProof  bool // a check-in needs a gate code or a place inside the area
 	HasGateCode bool // a gate screen shows codes for the user; it is read only with NeedsProof
 
-	// HasAuthority is for the offline page, which a phone also shows after the school's CA was replaced.
+	// HasAuthority reports whether the school has its own certificate authority (CA). After that CA was replaced, a
+	// phone cannot connect and shows the offline page, so that page needs to know.
 	HasAuthority bool
 
 	// Node is the node of a demo at which the page was opened by name, or "". The page then sends its requests to that
@@ -55,7 +56,7 @@ type Today struct {
 	LateFrom time.Time // zero after the arrival, and after the session
 }
 
-// HasMoreThanMark reports whether a row has something that the mark does not show.
+// HasMoreThanMark reports whether Rows contains information that Mark, the session's summary, does not show.
 func (t Today) HasMoreThanMark() bool {
 	return slices.ContainsFunc(t.Rows, func(r Row) bool {
 		isInMark := t.Mark != nil && (r.At.Equal(t.Mark.In) || r.At.Equal(t.Mark.Out))
@@ -63,7 +64,7 @@ func (t Today) HasMoreThanMark() bool {
 	})
 }
 
-// Row is one attendance record, or an open claim.
+// Row is one attendance record, or a check-in that a phone has made offline and that awaits a decision (a claim).
 type Row struct {
 	Name    string
 	Kind    string    // in or out

@@ -3,7 +3,7 @@ package ui
 // Online is the list of people who are connected.
 type Online struct {
 	Inputs
-	People      int // also those beyond Rows
+	People      int // the total, including those who are not in Rows
 	Connections int
 	Rows        []OnlinePerson
 	More        bool // there are more people than these

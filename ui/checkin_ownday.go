@@ -2,13 +2,13 @@ package ui
 
 import "time"
 
-// OwnDay is the line about the teacher's own attendance.
+// OwnDay is the line about a teacher's own attendance. Saving a roll call at school also makes her present.
 type OwnDay struct {
 	IsKept bool // the school keeps the attendance of its staff; if not, the line only offers the sick report
 
 	In, Out time.Time // zero for none
 
-	Roll         *Seen // that has made her present; nil for none. It has no time if it was saved after her hours.
+	Roll         *Seen // the roll call that made her present, or nil; without a time if saved after hours
 	WasElsewhere bool  // she has saved a roll call from outside, and has not come since
 
 	Offer         string // in or out: the check-in that the line offers; "" for none

@@ -53,7 +53,7 @@ type CheckInRow struct {
 	Accuracy Metres // 0 unless the viewer may read the coordinates
 	Means    string // phone, card, machine or device; "" for a check-in by another user without a location
 
-	First *Row // the record that this duplicate has lost to, with At and Node; nil for a record
+	First *Row // the earlier record that this one duplicates, with only At and Node; nil for a record
 }
 
 // RecordTotals contains today's counts, which appear beside the table of check-ins.

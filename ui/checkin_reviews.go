@@ -24,9 +24,10 @@ type Outage struct {
 	Names       []string
 }
 
-// Review is a check-in, or the earlier time that a phone claims for one, that waits for a decision.
+// Review is a check-in or a claim that waits for a decision. A claim is the earlier time that a phone reports for a
+// check-in that it has made offline: for example, the check-in arrives at 07:40, and the phone claims 06:55.
 type Review struct {
-	Badge    Badge // without a holder; else zero
+	Badge    Badge // the card or PIN, if it belongs to no person; otherwise zero
 	Seq      uint64
 	For      string // tap or claim
 	Name     string
@@ -43,7 +44,7 @@ type Review struct {
 	Evidence Evidence
 	Key      string
 
-	CountsAt  time.Time // if it is accepted as it is; zero unless its time is the reason
+	CountsAt  time.Time // the time that counts if it is accepted unchanged; zero unless that is in doubt
 	TakesTime bool      // the form may give it another time
 	NeedsTime bool      // CountsAt is only the time of a restart, so the form must give one
 }

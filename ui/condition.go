@@ -26,7 +26,7 @@ func condition(tone string, parts []string) Condition {
 	return Condition{Line: strings.TrimSuffix(joinFilled(parts, " · "), "."), Tone: tone}
 }
 
-// Condition returns the first sentence of the fact.
+// Condition returns the first sentence of the warning as a status line.
 func (w Warning) Condition(lang Lang) Condition {
 	st := Trouble(w.Sentences(lang).First)
 	if w.Grave {
@@ -35,7 +35,7 @@ func (w Warning) Condition(lang Lang) Condition {
 	return st
 }
 
-// Count returns the text of a number, or "" for zero. For 1 it uses the key with ".one", if there is one.
+// Count returns the text with a key, filled with n, or "" if n is 0. For 1 it prefers the key with the suffix ".one".
 func (l Lang) Count(key string, n int) string {
 	if n == 0 {
 		return ""

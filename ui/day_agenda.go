@@ -52,14 +52,14 @@ type AgendaBoard struct {
 	Untaken      []Untaken // the latest first
 	Requests     []LeaveRequest
 	MoreRequests ByClass
-	Doubtful     []Link // pupils who were seen, and then marked absent twice
+	Doubtful     []Link // pupils who were seen at school, and then marked absent twice
 	Untold       Untold
 	Classes      []OwnClass
 	Teaches      bool // lessons are on
 
 	School *Count  // of all classes; nil without a duty
 	IsDesk bool    // the teacher has the front desk
-	AtDesk []Pupil // the first who need it
+	AtDesk []Pupil // the first few pupils who need the front desk's attention
 
 	Coming []ComingClass
 }
@@ -79,8 +79,8 @@ func (b AgendaBoard) OnlyClassOff() uint64 {
 	return classes[0].ID
 }
 
-// NeedsDialog reports whether the board has links that open in a dialog, or gets one with the roll call. Without the
-// dialog, such a link opens its page.
+// NeedsDialog reports whether the page needs a dialog element: the board has links that open in a dialog, or will have
+// some once a roll call is taken. Without that element, such a link opens as a page.
 func (b AgendaBoard) NeedsDialog() bool {
 	byRoll := func(c OwnClass) bool { return c.ByRoll }
 	return b.School != nil || b.Calendar.Off != nil || slices.ContainsFunc(b.Classes, byRoll)
@@ -95,11 +95,11 @@ type OwnClass struct {
 	StandIn *Covering // nil without one
 
 	ByRoll   bool // the session has opened, and only the roll call can show who has come
-	IsWanted bool
+	IsWanted bool // the roll call is due
 	TakenAt  time.Time
 
 	IsOff bool         // no member has school
-	Came  []EarlyComer // nevertheless; More counts those without a row
+	Came  []EarlyComer // members who have come although IsOff is set; More counts those without a row
 }
 
 // EarlyComer is a person who has checked in on a day without school.

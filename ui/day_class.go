@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Class is the page on which a teacher follows today's attendance of a group.
+// Class is the page on which a teacher follows today's attendance of a group. Open lists the members who need
+// attention, such as those who are missing or on leave.
 type Class struct {
 	Inputs
 	Live
@@ -10,7 +11,7 @@ type Class struct {
 	ID       uint64
 	Name     string
 	Others   []Link // the teacher's other groups
-	ToDecide int    // all requests that await the user, if they are more than the group has for today
+	ToDecide int    // all requests that await the user; 0 unless they exceed the group's for today
 	Own      bool   // the user is responsible for the group, or runs it as a stand-in
 	Hours    *Hours // of the present session; nil without one
 	Show     string // filter of Open; "" for none
@@ -28,7 +29,7 @@ type Class struct {
 	IsClass       bool   // false for a department
 	StandInHref   string // "" unless the user may name a stand-in
 
-	Lost     []LostInterval // those that explain an unknown absence
+	Lost     []LostInterval // times whose data a restore has lost, if they explain unknown attendance
 	Untaken  []Untaken      // the latest first
 	Doubtful []Link         // see AgendaBoard
 	Untold   Untold
@@ -36,7 +37,7 @@ type Class struct {
 
 	SeesGuardians bool // of the pupils; a stand-in does only if she runs the class
 
-	Coming ComingClass // without pupils from the first day on
+	Coming ComingClass // has pupils only before the class's first day
 }
 
 // OtherTallies counts the rows of Open that are on leave or skip class. The heading lists them after the missing.

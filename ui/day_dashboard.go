@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Night is a running session that belongs to another day than today.
+// Night is a session in progress that belongs to another day than today, such as yesterday's night shift at 02:00.
 type Night struct {
 	Day        time.Time
 	Start, End time.Time
@@ -73,7 +73,7 @@ type Dashboard struct {
 	Scheduled  bool // the site has a schedule
 }
 
-// Legend returns the codes of the cells that the legend names only if they can occur.
+// Legend returns the optional codes of the legend: NotYet and Unknown, each only if a cell can have it.
 func (d Dashboard) Legend() (codes []Code) {
 	if d.Rolls == nil || d.NotYet > 0 {
 		codes = append(codes, NotYet)

@@ -36,7 +36,7 @@ func (c Code) Letter() string { return letters[c] }
 // IsAttending reports whether the code is Present or Late.
 func (c Code) IsAttending() bool { return c == Present || c == Late }
 
-// IsLeave reports whether a code is S, I or D.
+// IsLeave reports whether the code is Sick, Excused or OnDuty.
 func (c Code) IsLeave() bool { return c == Sick || c == Excused || c == OnDuty }
 
 // Count counts the people of a class or a school by attendance code. Each person is counted under exactly one code.
@@ -84,7 +84,7 @@ func (c Count) visitors() Tally {
 	return Tally{"visitors", c.Visitors}
 }
 
-// Only returns the parts with some codes, unless they are 0.
+// Only returns the counts of the given codes. It omits counts that are 0.
 func (c Count) Only(codes ...Code) (parts []Tally) {
 	for _, code := range codes {
 		n := *c.part(code)
@@ -101,7 +101,7 @@ func (c Count) Only(codes ...Code) (parts []Tally) {
 // Arrived returns how many have come, on time or not.
 func (c Count) Arrived() int { return c.Present + c.Late + c.Visitors }
 
-// Missing returns how many are expected, and have neither come nor leave.
+// Missing returns how many people are expected, have not come, and have no leave.
 func (c Count) Missing() int { return c.Absent + c.Unknown + c.NotYet }
 
 // OnLeave returns how many are away for a reason.

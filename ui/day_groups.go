@@ -20,7 +20,7 @@ type Group struct {
 	IsClass   bool // false for a department
 	IsUntaken bool
 
-	Coming ComingClass // without pupils from the first day on
+	Coming ComingClass // has pupils only before the class's first day
 }
 
 // Roll is a class list: the members of a group with their attendance.
@@ -46,5 +46,5 @@ type Member struct {
 	Contact    *ContactButton // nil for no button
 }
 
-// IsAttending reports whether the code itself states an arrival. After any other code, a time needs a label.
+// IsAttending reports whether the code is Present or Late. Beside any other code, a page must label the time In.
 func (m Member) IsAttending() bool { return m.Code.IsAttending() }

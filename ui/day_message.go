@@ -45,7 +45,8 @@ type DayFigures struct {
 // MessagePart is a state that a DayMessage counts. It is the key of its text.
 type MessagePart string
 
-// The parts that are not attendance codes. They replace Absent and NotYet where those would say too much.
+// The parts that are not attendance codes. They replace Absent and NotYet, so that a message to a chat group does not
+// claim more than the school knows.
 const (
 	NoWord    MessagePart = "daymessage.no_word"   // absent, and nobody has reported why
 	Undecided MessagePart = "daymessage.undecided" // absent, with a request for leave that awaits its decision

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// PastQuestion is the page that asks before a change alters past days.
+// PastQuestion is the page that asks for confirmation before a change alters the attendance of past days, as when a
+// pupil joins a class from an earlier date.
 type PastQuestion struct {
 	Past          PastChanges
 	Entered       Dates // in the form that was sent; zero for none

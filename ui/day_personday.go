@@ -24,7 +24,7 @@ type PersonDay struct {
 	Lessons []PupilLesson
 	Skipped []PupilLesson // in the semester, the latest first
 
-	DaysBack int // that teachers can change, if the day is older and has no forms; otherwise 0
+	DaysBack int // how many days back teachers can edit, if this day is too old for that; otherwise 0
 
 	Sheet *LeaveSheet // nil unless it is open
 
@@ -55,7 +55,7 @@ type Semester struct {
 // Sighting is an observation: a roll call or a lesson has marked the person present or absent.
 type Sighting struct {
 	Seen
-	Afterwards bool // so its time is the end of the lesson or the session
+	Afterwards bool // it was entered later, so its time is the end of the lesson or the session
 }
 
 // Correction is a change of the times or the attendance code of a session.

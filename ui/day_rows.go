@@ -35,7 +35,8 @@ type Pupil struct {
 	ArrivesIn uint64 // the group whose roll call can record the person's arrival; 0 for none
 }
 
-// WithoutButtons returns the row without its buttons. That of a pupil who was sent home keeps the undo and the contact.
+// WithoutButtons returns the row without its buttons. If the pupil was sent home, the buttons for undoing that and for
+// contacting the guardians stay.
 func (p Pupil) WithoutButtons(isSentHome bool) Pupil {
 	p.MayExcuse, p.MayPrintSlip = false, false
 	p.MayReturn, p.OnlyNamesRequest = false, true
@@ -45,8 +46,9 @@ func (p Pupil) WithoutButtons(isSentHome bool) Pupil {
 	return p
 }
 
-// ShowsOnlyTold reports whether the one reason of the row on a phone is whether the parents were told. It is so unless
-// the row has something rarer: a request, a leave, a check-in, or earlier absences while no message needs a person.
+// ShowsOnlyTold reports whether a phone, which has room for one remark in a row, shows whether the parents were
+// notified. A request, leave or a check-in takes precedence. So do earlier absences, unless the message to the parents
+// needs attention.
 func (p Pupil) ShowsOnlyTold() bool {
 	isPlain := p.Request == nil && len(p.Leave) == 0 && p.In.IsZero() && p.Queued.IsZero() && p.NotInClass.IsZero()
 	return p.Told.Status != "" && isPlain && (p.AbsentDays == 0 || p.Told.IsOpen)

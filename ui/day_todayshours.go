@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// TodaysHours is the page that changes today's hours, or closes the school for today. Its values are nil on a day off.
+// TodaysHours is the page that changes today's hours, or closes the school for today. Values is nil on a day off.
 type TodaysHours struct {
 	Inputs
 	Day    HoursOfDay
@@ -18,7 +18,7 @@ func (h TodaysHours) Date() (time.Time, error) {
 type HoursOfDay struct {
 	Special  []SpecialDay
 	Shifts   []SameHoursGroup
-	OwnHours []string // who would keep their hours
+	OwnHours []string // names of the groups and people whose own hours would still apply
 	StayOpen []string // groups whose special hours also apply on a day off
 
 	HasTwoSessions bool // of the school

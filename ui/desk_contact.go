@@ -6,14 +6,14 @@ import "time"
 type Told struct {
 	Status string    // selects the text told.STATUS
 	At     time.Time // when the parents were told; zero if they were not
-	IsOpen bool      // it needs a person
+	IsOpen bool      // a member of staff still has to contact the parents
 
 	IsUnsure       bool // the message has failed, but may have arrived
 	IsOnlyAccepted bool // At is when the Cloud API accepted the message; its delivery is unknown
 	WasEnteredLate bool // the absence was entered too late for a message
 }
 
-// Untold lists the open items: pupils whose parents have not been notified.
+// Untold lists the pupils whose parents have not been notified, and whom a member of staff must follow up.
 type Untold struct {
 	Pupils  int
 	Names   []string // of the first pupils
@@ -21,7 +21,7 @@ type Untold struct {
 	Rows    []UntoldRow
 }
 
-// UntoldRow is one open item, with the actions that the user may take.
+// UntoldRow is one pupil of Untold, with the actions that the user may take.
 type UntoldRow struct {
 	Subject
 	Told

@@ -50,7 +50,7 @@ type DeskList struct {
 	Count   int // of people; may be more than Shown
 	Rows    []Pupil
 	Rest    ByClass    // only in the report
-	Batches []BatchRow // stand for their people
+	Batches []BatchRow // notes for many people; each row replaces the rows of those people
 
 	Key string // begins the ids of its rows
 }
@@ -70,7 +70,7 @@ func (l DeskList) Shown() int {
 	return n
 }
 
-// unfoldedRows is how many of the late and of the actions stay in view.
+// unfoldedRows is how many rows of the late list and of Actions are visible before the user unfolds the rest.
 const unfoldedRows = 3
 
 // Head returns the list with only the rows that stay in view.
@@ -120,5 +120,5 @@ type Sought struct {
 	Name, Class string
 	LastTick    Seen      // zero if a check-in is newer
 	NotInClass  time.Time // when a teacher has marked the person absent; zero for never
-	Remote      Remote    // the check-in on which the place in the list rests
+	Remote      Remote    // the check-in that puts the person on the list, if it may be from elsewhere
 }

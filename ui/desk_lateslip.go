@@ -13,7 +13,7 @@ type LateSlip struct {
 	Class  string
 	Day    time.Time
 	Reason string
-	Nth    int  // late day of the month; 0 if that is unknown
+	Nth    int  // 3 for the pupil's third late day of the month; 0 if that is unknown
 	May    bool // the user may enter a reason
 	Prints bool // the page opens the print dialog
 

@@ -6,7 +6,7 @@ import "time"
 type NoticeCounts struct {
 	Held, Waiting, Sent, Expired int
 
-	Fault string // why the gateway takes none; selects the text gatewayfault.FAULT
+	Fault string // why the gateway accepts no messages; selects the text gatewayfault.FAULT
 
 	IsCloudAPI bool // a sent message is only known to be accepted
 }
@@ -27,8 +27,8 @@ type Notices struct {
 
 	Untold       Untold
 	MoreUntold   ByClass
-	ExpiredItems int    // those of them that have expired
-	ExpiredIDs   string // their messages, separated by spaces
+	ExpiredItems int    // the rows of Untold whose messages have expired
+	ExpiredIDs   string // the ids of those messages, separated by spaces
 
 	All     *HeldNotices // of several classes, with the reasons that they share
 	Classes []HeldNotices
@@ -46,7 +46,8 @@ type PupilsOfClass struct {
 	Pupils []string
 }
 
-// HeldNotices is a set of held messages that one decision sends or discards.
+// HeldNotices is a set of messages that are held back, because the absences may be wrong. One decision by a member of
+// staff sends or discards them all.
 type HeldNotices struct {
 	PupilsOfClass
 	Count   int

@@ -26,10 +26,10 @@ type CardGroup struct {
 	Missing       Lacking
 }
 
-// Badge is a card or a PIN.
+// Badge identifies a person to a device. It is a card, or a PIN: the person's number on an attendance machine.
 type Badge struct {
 	Kind   string
-	Digits string // the last of a card, or a PIN; "" for none
+	Digits string // the last digits of a card, or the whole PIN; "" for none
 }
 
 // CardHolder is a person who has a badge or needs one.

@@ -1,13 +1,13 @@
 package ui
 
-// MachineFile is the preview of a file from a USB stick, or its result.
+// MachineFile is the preview or the result of importing an attendance machine's log, which a USB stick has carried.
 type MachineFile struct {
 	Inputs
 	Href, Machine                               string // addresses of this page, and of the machine's
 	Done, DryRun                                bool
 	Failure                                     string
 	Accepted, Known, Waiting, Older, Unreadable int
-	Unshifted, Ambiguous                        int    // lines that are not stored
+	Unshifted, Ambiguous                        int    // not stored: see the texts usb.unshifted, usb.ambiguous
 	First, Last                                 string // times of the accepted lines
 	PINs                                        []string
 	Faults                                      []FileFault

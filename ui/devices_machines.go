@@ -2,9 +2,10 @@ package ui
 
 import "time"
 
-// Machines lists the attendance machines on the Devices page.
+// Machines lists the attendance machines, such as fingerprint readers, on the Devices page. A machine identifies a
+// person by a number, the PIN, and uploads one line for each check-in.
 type Machines struct {
-	// A hosted school has one of these: the name that its machines call, or whom to ask for that.
+	// A hosted school has either Host, the host name that its machines connect to, or Operator, whom to ask for one.
 	Host, Operator string
 
 	Known      []Machine
@@ -24,9 +25,9 @@ type Machine struct {
 	ID                             uint64
 	Name, Direction                string
 	Revoked, Silent, AccessControl bool
-	Waiting                        uint64 // lines in its bundle
+	Waiting                        uint64 // uploaded lines that wait for a decision
 	Bound                          string // the network outside which it is refused; "" for none
-	Reading                        string // how far the request for its memory has come
+	Reading                        string // the state of the request to resend its whole log
 	Clock                          Offset
 	Stranger                       Contact // a refused request from outside Bound
 	Denied, Table                  string  // an event and a table that hadir does not count; "" for none
@@ -80,9 +81,9 @@ type WrongLine struct {
 
 // Episode is an interval during which a machine's clock was wrong by the same amount.
 type Episode struct {
-	Since, Until string // receipt of its lines, for the form
+	Since, Until string // when its first and last lines were received, for the form
 	Lines        int
 	Newest       WrongLine
 	Offset       Offset
-	Shift        int // minutes that undo Offset
+	Shift        int // the time correction that undoes Offset, in minutes
 }

@@ -20,7 +20,7 @@ type Printout struct {
 	Classless int // pupils whom a page of all groups omits, because they are in no group
 }
 
-// Lacking is a button that creates the cards or guardian links that some people lack.
+// Lacking counts the people who lack a card or a guardian link. It is shown as a button that creates these.
 type Lacking struct {
 	Count  int
 	Action string // "" if none is lacking

@@ -9,7 +9,7 @@ import (
 type Tokens struct {
 	Inputs
 	List
-	Partial bool     // a node that may have heard a device does not answer
+	Partial bool     // a node does not respond, so Heard and Connected may be outdated
 	Name    string   // name in the form for a new device
 	Scope   string   // scope in that form
 	Groups  []Choice // groups in that form
@@ -69,7 +69,7 @@ type Token struct {
 	Revoked   bool
 	Created   time.Time
 	Heard     time.Time // of its last request; zero if no node has one on record
-	Connected bool      // that was just now
+	Connected bool      // Heard is only moments ago
 
 	LacksCertificate bool // its browser does not trust the server's certificate
 }

@@ -10,6 +10,16 @@
 // all pages share, such as the layout, forms, languages and assets. Files without a prefix contain the renderer
 // (ui.go), the menus and the general pages.
 //
+// # Words in the view models
+//
+//   - An attendance code is a person's result for a session, such as present, late or sick; see [Code]. A session is
+//     the part of a day for which a code is given. Most schools have one session a day.
+//   - In a roll call, a teacher marks who is present. A school "with a gate" also records arrivals with cards, kiosks
+//     or attendance machines.
+//   - A note is an entry about leave or sickness; see [Note].
+//   - A comment such as "selects the text told.STATUS" means that the field's value completes that key in package
+//     texts.
+//
 // # Invariants
 //
 //   - All text on a page comes from package texts. A test fails if a key is missing or unused.

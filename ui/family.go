@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// FamilyEntry is the page on which a new device opens a guardian's link. It shows nothing about the child.
+// FamilyEntry is the page on which a new device opens a guardian's link: the secret URL of a pupil's page, which the
+// school prints for the parents. It shows nothing about the child.
 type FamilyEntry struct {
 	Inputs
 	Code      string // of the link

@@ -6,8 +6,8 @@ type Gateway struct {
 	Origin     string // of the stored gateway; "" for none
 	Enabled    bool
 	HasToken   bool
-	NeedsTrial bool   // to learn how the gateway reports a success
-	Sealed     bool   // the settings belong to another cluster key
+	NeedsTrial bool   // a test message must show how the gateway reports a success
+	Sealed     bool   // the settings are encrypted with another cluster key
 	DemoURL    string // of the page with the messages, if the gateway is that of a demo
 
 	HasGate        bool
@@ -19,16 +19,16 @@ type Gateway struct {
 	Placeholders  []string // of the texts
 	SendsTemplate bool     // so the texts are unused
 
-	// The arrivals of one morning: for the numbers that have chosen them, and if all did.
+	// The messages about one morning's arrivals: to the guardians who have chosen them, and if all guardians did.
 	Chosen, All Messages
 
-	// After a trial that has failed:
+	// These describe a test message that has failed.
 	Phone  string
 	Fault  string // selects the text gatewayfault.FAULT
 	Detail string
 
-	Shape  string // of the answer to a trial whose arrival the page asks about
-	IsLost bool   // that trial has not arrived
+	Shape  string // digest of the gateway's response, while the page asks whether the test message has arrived
+	IsLost bool   // the user has answered that the test message has not arrived
 }
 
 // Messages is a number of messages, with the approximate time that sending them takes.

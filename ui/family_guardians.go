@@ -13,7 +13,7 @@ type Guardian struct {
 	Phone    string // as people read it; "" for none
 	Digits   string // of the international number
 	IsMobile bool
-	Text     string // with which a chat opens; "" for none
+	Text     string // the prepared message for a WhatsApp chat; "" for none
 }
 
 // Chat returns the address that opens WhatsApp with the text; "" for a landline.

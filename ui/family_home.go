@@ -17,12 +17,13 @@ type FamilyCard struct {
 
 	Coming []ComingDay // the next school days
 	Chosen int         // the index of the one that a report is most likely about
-	// Continued is the code of the request that ends just before the chosen day. One button then adds that day.
+	// Continued is the attendance code of a request that ends just before the chosen day, or "". For example, a child
+	// was reported sick until Monday. One button then reports the child sick for Tuesday too.
 	Continued Code
 }
 
 // Next returns the chosen day.
 func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
 
-// Near returns the two days that a report offers at once. The chosen one is among them.
+// Near returns the two days that have their own buttons for reporting an absence. The chosen day is one of them.
 func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }

@@ -1,6 +1,7 @@
 package ui
 
-// FamilyAsk is the page for a guardian's phone that is not yet linked to a child.
+// FamilyAsk is the page for a guardian's phone that is not yet linked to a child. The guardian can request a key there:
+// a one-time link that the school sends to the guardian's phone number.
 type FamilyAsk struct {
 	Inputs
 	OffersKey  bool   // the school sends a link to a guardian's number

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// BatchRow is the row that represents one note for many people in a list.
+// BatchRow is the row of a batch in a list. A batch is one entry of leave for many people, such as a school trip.
 type BatchRow struct {
 	Note
 	People int
@@ -15,7 +15,7 @@ type NewBatch struct {
 	Class     Choice // zero on the page of all groups
 	Groups    []BatchGroup
 	OnlyToday bool // the user acts as the front desk
-	MayYield  bool // the cluster has the command level for it
+	MayYield  bool // all servers are upgraded, so people who already have leave can be picked too
 	HasOthers bool // the user has more groups than Class
 }
 

@@ -23,7 +23,8 @@ type LeaveField struct {
 // Leave returns the only form about leave on a page.
 func (in Inputs) Leave() LeaveForm { return LeaveForm{Inputs: in, ID: "leave"} }
 
-// NoteEnd is the form that shortens or extends a note. It has the field last or until, or both and continuous.
+// NoteEnd is the form that shortens or extends a leave. It sets the last day (the field last), the end time (until), or
+// both. With both, it also has the field continuous.
 type NoteEnd struct {
 	LeaveForm
 	Action string

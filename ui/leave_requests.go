@@ -16,7 +16,8 @@ type LeaveRequest struct {
 // OwnLeave lists the notes about a teacher or an administrator, newest first.
 type OwnLeave struct{ Requests []LeaveRequest }
 
-// Answer returns the code of the text that follows a request. It names who decides the newest one, while that is open.
+// Answer returns the code of the confirmation after the user has sent a request, which names who will decide it. It
+// returns "" unless the newest request is open.
 func (l OwnLeave) Answer() string {
 	if len(l.Requests) == 0 || l.Requests[0].Decider == "" {
 		return ""

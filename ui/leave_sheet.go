@@ -8,8 +8,8 @@ import (
 // LeaveSheetID is the value of the field "form" that a LeaveSheet sends.
 const LeaveSheetID = "leave"
 
-// LeaveSheet is the form for one person's sickness or leave. It lies over the page that has opened it. Teachers enter
-// approved notes with it, and guardians, pupils and staff send requests.
+// LeaveSheet is the form for one person's sickness or leave, shown as a dialog over a page. Teachers enter approved
+// leave with it, and guardians, pupils and staff send requests. It offers the nearest days as tiles.
 type LeaveSheet struct {
 	LeaveForm
 	Action string // path to which the form is sent
@@ -60,7 +60,7 @@ type LeaveDay struct {
 	IsGuess  bool // it is preselected, so JavaScript clears it when the user first picks another day
 }
 
-// OverruledSession is a session whose H or T the note would replace. JavaScript reads it.
+// OverruledSession is a session whose code Present or Late the leave would replace. JavaScript reads it.
 type OverruledSession struct {
 	Day    string `json:"day"`
 	Number uint8  `json:"number"`

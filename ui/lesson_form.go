@@ -19,12 +19,12 @@ type Lesson struct {
 	ChoosesTeacher bool // the user may enter the lesson of another teacher
 
 	RollForm
-	LeftOut int      // the rows that are not part
+	LeftOut int      // the number of pupils whom the lesson leaves out; see NotPart
 	Inside  []uint64 // the pupils who are marked present if "whole class" brings them back
 	IsEarly bool     // the lesson was refused because it has not begun
 
 	Existing    uint64 // the teacher's lesson with the group at that time; 0 for none
-	HasMet      bool   // the form has met a stored lesson that it had not shown, and the next save changes that one
+	HasMet      bool   // saving found a stored lesson that the form had not shown; the next save changes it
 	StoredTopic string // of that lesson
 }
 

@@ -16,6 +16,6 @@ type MenuGroup struct {
 type HubItem struct {
 	Key, Href, Icon string
 	Condition       Condition
-	Count           uint64 // of what waits there
+	Count           uint64 // how many items on that page need attention
 	More            bool   // the search for Count stopped at its limit
 }

@@ -23,7 +23,7 @@ var assetTypes = map[string]string{
 	".wasm": "application/wasm",
 }
 
-// mainScript is the JavaScript bundle that every page loads.
+// mainScript is a JavaScript bundle that every build contains. Its presence shows that the JavaScript is built.
 const mainScript = "app.js"
 
 // loadAssets reads the assets. If built is nil, it reads the sources of all style sheets instead of the bundles.

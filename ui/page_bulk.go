@@ -16,7 +16,7 @@ type BulkJob struct {
 type PrintParts struct {
 	All        []PrintPart
 	Number     int  // of the part that is shown, from 1
-	HasChanged bool // the division differs from that of the link which led here
+	HasChanged bool // the parts have changed since the user's link was created
 }
 
 // PrintPart links to one part of a printout.

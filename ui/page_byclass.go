@@ -1,7 +1,7 @@
 package ui
 
-// ByClass is the part of a long list that has no rows. It names every entry, on one line for each class, so its
-// elements grow only with the number of classes. The zero value shows nothing.
+// ByClass is the rest of a list that is too long for a row for each entry. It shows only the names, on one line for
+// each class, so the page grows by one element per class. The zero value shows nothing.
 type ByClass struct {
 	Lines      []ClassLine
 	IsExpanded bool // the rows of the list are those of a line that the user has opened
@@ -23,5 +23,5 @@ func (b ByClass) Len() (n int) {
 	return n
 }
 
-// With returns the length of the whole list, which also has some rows.
+// With returns the length of the whole list: the given number of rows, plus the entries of b.
 func (b ByClass) With(rows int) int { return rows + b.Len() }

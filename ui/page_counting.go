@@ -2,7 +2,9 @@ package ui
 
 import "time"
 
-// Counting reports whether the school has started to count attendance.
+// Counting reports whether the school has started to count attendance. Before its first counted day, no person is
+// absent. In a field named Coverage, From is the day on which a report's numbers begin, and the zero value means that
+// they cover the whole period.
 type Counting struct {
 	NotYet bool
 	From   time.Time // the first day that counts; zero unless it is chosen and still to come

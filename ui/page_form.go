@@ -34,7 +34,7 @@ func (f Form) IfEditWrong(field string) string {
 	return f.IfWrong(field)
 }
 
-// Choice is a checkbox.
+// Choice is a checkbox, or an option of a select.
 type Choice struct {
 	ID     uint64
 	Name   string

@@ -21,14 +21,14 @@ type Frame struct {
 	Operator      string    // whom a hosted school calls
 	IsOffline     bool      // browsers cache the page, and show it when no server responds
 	IsOutside     bool      // the page has come through a tunnel
-	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
+	OnlyGuardians bool      // as IsOutside, and the home page and the guide are closed to such requests
 	IsAudience    bool      // the page is for a phone of a demo's audience, which can open only the check-in page
 	IsCopy        bool      // the school is a restored copy, which sends nothing
 	IsSinglePC    bool      // the school has one server, and is no demo
 	HasOneServer  bool      // the pages omit the names of nodes and their latency
 	NoGate        bool      // pupils do not check in at a gate, so no page offers cards
 	Warnings      []Warning // for an administrator
-	Snapshot      bool      // the page shows codes or records, does not refresh them, and may be loaded again
+	Snapshot      bool      // the page shows attendance without refreshing it, and is safe to reload
 
 	// HasShiftedDays reports whether a pending time correction affects a day on the page, and Pulse has no warning.
 	HasShiftedDays bool
@@ -82,7 +82,8 @@ type Pulse struct {
 	IsRestored bool // whether the school has had an earlier epoch
 	// Time is the server's time. JavaScript compares it with the browser's time, unless TimeIsChecked is set.
 	Time time.Time
-	// TimeIsChecked reports whether a time source vouches for the time, or whether it is in doubt anyway.
+	// TimeIsChecked turns that comparison off. It is set if a time source has confirmed the time, or if the time is
+	// already known to be in doubt.
 	TimeIsChecked bool
 	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
 	Incomplete string

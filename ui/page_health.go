@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Warning is one finding of the health status. Its key selects two texts: warning.KEY states the fact, and remedy.KEY
-// is the link.
+// Warning is one finding of the health status. Its key selects two texts: warning.KEY states the problem, and
+// remedy.KEY labels the link to the page that fixes it.
 type Warning struct {
 	Key    string
 	Href   string // "" on the page of the remedy itself
@@ -16,13 +16,13 @@ type Warning struct {
 	Grave  bool   // red instead of amber
 	Step   string // key of the setup step that fixes it; "" for none
 
-	NamesCards bool // in a further sentence, after a restore in a school with a gate
+	NamesCards bool // adds a sentence about cards, after a restore in a school with a gate
 }
 
-// Text returns the fact.
+// Text returns the description of the problem.
 func (w Warning) Text(lang Lang) string { return w.textOf(lang, w.textKey()) }
 
-// HostedText returns the fact as the administrator of a hosted school reads it.
+// HostedText is like Text, but prefers the wording for the administrator of a hosted school.
 func (w Warning) HostedText(lang Lang) string {
 	if key := hostedPrefix + w.textKey(); lang.Text(key) != "" {
 		return w.textOf(lang, key)
@@ -32,12 +32,12 @@ func (w Warning) HostedText(lang Lang) string {
 
 func (w Warning) textKey() string { return "warning." + w.Key }
 
-// textOf returns the fact in the words of a key, which differs from textKey at a hosted school.
+// textOf returns the text with a key, filled with the warning's values.
 func (w Warning) textOf(lang Lang, key string) string {
 	return texts.Fill(w.pattern(lang, key), w.written(lang))
 }
 
-// pattern returns the fact without its values.
+// pattern returns the text with a key, with its placeholders unfilled.
 func (w Warning) pattern(lang Lang, key string) string {
 	if w.NamesCards {
 		return lang.Text(key) + " " + lang.Text("restored.cards")
@@ -56,7 +56,7 @@ func (w Warning) written(lang Lang) []any {
 	return values
 }
 
-// Line returns the fact and its remedy, for a terminal.
+// Line returns the problem and its remedy, for a terminal.
 func (w Warning) Line(lang Lang) string {
 	level := "warning: "
 	if w.Grave {

@@ -1,6 +1,6 @@
 package ui
 
-// looks are the states of a receipt. Each has an icon of its name.
+// looks lists the states of a check-in's receipt. Each has an icon with the same name.
 var looks = []string{
 	"sending", "accepted", "late", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded",
 	"unknown",

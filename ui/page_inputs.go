@@ -10,7 +10,7 @@ import (
 type Inputs struct {
 	Form   Form
 	Values url.Values
-	Stale  bool
+	Stale  bool   // the node could not confirm that its data is up to date
 	Return string // path of the page that has led here, to which a saved form returns; "" for none
 }
 

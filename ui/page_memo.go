@@ -14,9 +14,11 @@ import (
 // memoSize bounds each of the two generations of a memo, in bytes. It holds the rows of about 3,000 people.
 const memoSize = 4 << 20
 
-// memo keeps the HTML of the rows, cards, cells and charts that pages request again and again. Its key is the name of a
-// template with all of its data, and a template reads nothing else. So an entry is never out of date, and it serves
-// only callers who have that data.
+// memo caches the HTML of the rows, cards, cells and charts that pages render repeatedly. The key is the name of a
+// template plus all of its data, and a template reads nothing else. So an entry is never outdated, and only a caller
+// who already has the data can get it.
+//
+// New and recently used entries are in young. When young is full, it replaces old, whose entries are dropped.
 type memo struct {
 	templates *template.Template
 
@@ -25,7 +27,8 @@ type memo struct {
 	size       int // of young
 }
 
-// render is the function memo or chart: {{memo "card" .}} equals {{template "card" .}} in an element's content.
+// render implements the template functions memo and chart. In an element's content, {{memo "card" .}} has the same
+// result as {{template "card" .}}.
 func (m *memo) render(name string, data any) (template.HTML, error) {
 	var buffer [1024]byte
 	key, err := appendValue(append(buffer[:0], name...), reflect.ValueOf(&data).Elem())
@@ -46,8 +49,8 @@ func (m *memo) render(name string, data any) (template.HTML, error) {
 	return html, nil
 }
 
-// renderEach is the function each: render for each item of a slice. The cells of a table, or the options of many
-// selects, are too many for a call from the template for each.
+// renderEach implements the template function each, which calls render for each item of a slice. A loop in the template
+// would be too slow for the cells of a large table, or the options of many selects.
 func (m *memo) renderEach(name string, slice any) (template.HTML, error) {
 	var b strings.Builder
 	for _, item := range reflect.ValueOf(slice).Seq2() {

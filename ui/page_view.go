@@ -5,9 +5,9 @@ type view struct {
 	Frame
 	Page   any
 	Title  string // "" for a part of a page
-	Desk   bool
-	Office bool
-	Lean   bool
+	Desk   bool   // the page loads the style sheet of the staff's live lists
+	Office bool   // the page loads the administrator's style sheet
+	Lean   bool   // the page loads only the basic style sheet and JavaScript, for a weak signal
 	Help   string // address of the page's section in the guide
 
 	Heading    string // stands in the header instead of Title; "" for none
@@ -30,17 +30,15 @@ var viewFuncs = map[string]any{
 		v.Title = title
 		return v
 	},
-	// desk is titled for a page with the style sheet of the desks.
+	// desk, office and lean are like titled, and also set the field with their name.
 	"desk": func(v view, title string) view {
 		v.Title, v.Desk = title, true
 		return v
 	},
-	// office is titled for a page with the administrator's style sheet.
 	"office": func(v view, title string) view {
 		v.Title, v.Office = title, true
 		return v
 	},
-	// lean is titled for a page that needs only the first style sheet.
 	"lean": func(v view, title string) view {
 		v.Title, v.Lean = title, true
 		return v

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// EarlierTotals is the form with which a teacher copies the totals of a class from the paper register.
+// EarlierTotals is the form with which a teacher copies the totals of a class from the paper register. A school that
+// starts to use hadir in mid-semester needs them for its report cards.
 type EarlierTotals struct {
 	Inputs
 	Class          string

@@ -44,7 +44,8 @@ type MonthHint struct {
 	Absent   Miss
 }
 
-// MonthEnd shows what is open in a month, and closes all its groups.
+// MonthEnd is the page that lists what is unresolved in a month, and closes the month for all groups. Closing stores a
+// revision: a fixed copy of each group's attendance sheet.
 type MonthEnd struct {
 	Inputs
 	Month       time.Time
@@ -54,7 +55,7 @@ type MonthEnd struct {
 	Departments int  // with a timesheet
 	LastMonth   Link // zero once Month is over
 
-	Count        int // of the open things
+	Count        int // of the unresolved items below
 	Questions    []SchoolQuestion
 	Rolls, Gaps  []OpenThing
 	Requests     []LeaveRequest
@@ -66,13 +67,13 @@ type MonthEnd struct {
 	MaxPeople       int    // 0 unless a group has more, and so stays open
 	AwaitsUpgrade   bool   // MaxPeople applies only until all nodes are upgraded
 
-	Unfinished   bool
+	Unfinished   bool   // the month's last school day has not ended
 	NeedsReason  bool   // the form also stores revisions of Changed
-	StoresAbsent bool   // the cluster is being upgraded, and would store each "?" as A
-	HasMoreOpen  bool   // than the form has shown, so nothing was closed
+	StoresAbsent bool   // the cluster is being upgraded, and would store each Unknown as Absent
+	HasMoreOpen  bool   // more is unresolved than the form has shown, so nothing was closed
 	Seq          uint64 // the last event that the page includes
 	Asks         bool   // the form was sent without the confirmation that it needs, and nothing was closed
-	TooLarge     bool   // for one file
+	TooLarge     bool   // the month is too large to download as one file
 }
 
 // Groups returns the number of groups that are closed, or can be.
@@ -100,5 +101,5 @@ type MonthPapers struct {
 	Prints           bool // the page opens the browser's dialog
 }
 
-// HasDigest reports false: a phone shows the sheets themselves.
+// HasDigest returns false, so that a phone shows the sheets themselves; see [Recap.HasDigest].
 func (MonthPapers) HasDigest() bool { return false }

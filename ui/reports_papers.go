@@ -20,5 +20,5 @@ type SingleSheet struct {
 	Parts       PrintParts
 }
 
-// HasDigest reports false: a phone shows the sheet itself.
+// HasDigest returns false, so that a phone shows the sheet itself; see [Recap.HasDigest].
 func (SingleSheet) HasDigest() bool { return false }

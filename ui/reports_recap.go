@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Recap shows sheets or, in their place, a list of them.
+// Recap is the attendance report for a period. It has one sheet for each group: a table with a row for each member. The
+// page shows either the sheets, or a list that links to them. Some fields are set only if it shows a single sheet.
 type Recap struct {
 	Inputs
 	Downloads
@@ -16,7 +17,7 @@ type Recap struct {
 	GroupID   uint64 // 0 for all
 	Period    string // in words
 	Coverage  Counting
-	Warning   string // that check-ins may be missing from the attendance codes, or ""
+	Warning   string // warns that the attendance codes may not include all check-ins; "" for no warning
 
 	// URLs; "" for none.
 	Previous, Next, Index, All string
@@ -24,14 +25,14 @@ type Recap struct {
 	Notes                      string // the file with the notes of the only sheet
 
 	NoClass  bool // the user sees no group on these days
-	TooLarge bool // for one file
+	TooLarge bool // the sheets are too large to download as one file
 
 	List      []SheetSummary
 	School    SchoolRecap // of the list; zero unless the list has the numbers of all classes
 	Sheets    []Paper
 	Parts     PrintParts
 	Digest    *Digest // of the only sheet; nil if there are more
-	Present   string  // URL of the current attendance codes, while a revision is selected
+	Present   string  // URL of the up-to-date sheet, while a revision is shown
 	Revisions []Revision
 	Earlier   EarlierNotice // of the only sheet
 	Close     Close         // of the only sheet
@@ -44,7 +45,7 @@ func (r Recap) HasDigest() bool { return r.Digest != nil }
 // Paper is a table that gets a page of its own in print.
 type Paper struct {
 	sheet.Table
-	Class string // of its style
+	Class string // CSS class
 }
 
 // SchoolRecap is the sum of all classes.
@@ -61,7 +62,7 @@ type SheetSummary struct {
 	People    int
 	IsClass   bool   // false for a group of staff
 	NotTaken  string // the days that the totals leave out; "" for none
-	Lacking   string // the sentence that a report card lacks earlier days; "" for none
+	Lacking   string // a sentence that warns of earlier days that a report card omits; "" for none
 	Figures   string // URL of a list with the totals of this row, if it has none
 	Revisions int
 	Changed   bool // since the last revision
@@ -71,14 +72,14 @@ type SheetSummary struct {
 type Attendance struct {
 	Link
 	Percent string // of the school days that were not missed; "" without one
-	Totals  []Miss // H, T, S, I and A; only the last three on a report card
+	Totals  []Miss // Present, Late, Sick, Excused and Absent; only the last three on a report card
 }
 
 // Digest is the summary of a sheet. A phone shows its rows instead of the sheet.
 type Digest struct {
 	SheetSummary
 	Status string
-	Later  string // the sentences with the people for whom fewer days count, or ""
+	Later  string // sentences that name the people whose attendance counts from a later day, or ""
 	Roll   string // URL of the latest roll call that is not taken; "" unless the user may enter it
 
 	Rows    []Attendance
@@ -94,17 +95,17 @@ type Revision struct {
 	Current                   bool
 }
 
-// Close is the form that closes the month of a group. The zero value shows nothing.
+// Close is the form that closes the month of a group, which stores a Revision. The zero value shows nothing.
 type Close struct {
 	Action        string // URL; "" if there is nothing to close
-	Unfinished    bool
-	NeedsReason   bool
-	Asks          bool // the form was sent without the confirmation that it needs, and nothing was closed
-	MaxPeople     int  // 0 unless the group has more
-	AwaitsUpgrade bool // MaxPeople applies only until all nodes are upgraded
+	Unfinished    bool   // the month's last school day has not ended
+	NeedsReason   bool   // the closed month has changed, so the form stores a further revision
+	Asks          bool   // the form was sent without the confirmation that it needs, and nothing was closed
+	MaxPeople     int    // the largest group that can be closed; 0 unless this group exceeds it
+	AwaitsUpgrade bool   // MaxPeople applies only until all nodes are upgraded
 
 	NotTaken     []OpenRoll
-	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
+	StoresAbsent bool // the cluster is being upgraded, and would store each Unknown as Absent
 }
 
 // OpenRoll is a session whose roll call is not taken.

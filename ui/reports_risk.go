@@ -24,7 +24,7 @@ type ReportProgress struct {
 	IsWeeks bool
 }
 
-// AtRisk lists the pupils who have reached a limit.
+// AtRisk lists the pupils who need attention, because their absences or late arrivals have reached a limit.
 type AtRisk struct {
 	Survey
 	Downloads

@@ -17,10 +17,10 @@ type Timesheets struct {
 	IsPaused  bool   // the school has kept no attendance of its staff on some of the days
 	Tabs      []TimesheetTab
 	Today     StaffToday // zero unless the page is a summary that includes today
-	Untaken   []Untaken  // the roll calls that the user can take to resolve a "?"
+	Untaken   []Untaken  // the roll calls that the user can take to resolve an Unknown code
 	Sheets    []Timesheet
 	Parts     PrintParts
-	TooLarge  bool // for one file
+	TooLarge  bool // the sheets are too large to download as one file
 
 	// The form for other dates keeps these.
 	UserID, GroupID uint64

@@ -16,7 +16,7 @@ type RollCall struct {
 	Date, Today string
 	Session     uint8
 	Sessions    []SessionLink // none on a day with one session
-	Nights      []Night       // has the session if it is a running night
+	Nights      []Night       // contains the session if it is a night session in progress
 	IsTaken     bool
 
 	Obstacle string // why the form cannot be saved; "" for none
@@ -34,7 +34,7 @@ type RollCall struct {
 
 // RollForm contains the rows and the confirmation questions that the forms of a roll call and of a lesson share.
 type RollForm struct {
-	Title     string // heads the rows until the form is started; "" for the instruction
+	Title     string // shown above the rows until the form is started; "" shows the instruction
 	Seats     []Seat
 	IsStarted bool // all unchecked rows show their reasons
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
@@ -44,12 +44,12 @@ type RollForm struct {
 
 	Skipped SkippedRows
 
-	// The form has come back for one of these reasons, and the next save stores it.
+	// The server returns the form unsaved, with a question, for one of these reasons. The next save stores it.
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
-	MissesMany   bool
-	HasMoved     bool     // the checkboxes of a lesson have changed with its periods
-	Outside      *Outside // the periods of a lesson are not during school
-	AgainstLeave []string // the names of the members with leave who are marked present
+	MissesMany   bool      // saving would newly mark more than a quarter of the members absent
+	HasMoved     bool      // the checkboxes of a lesson have changed with its periods
+	Outside      *Outside  // the periods of a lesson are not during school
+	AgainstLeave []string  // the names of the members with leave who are marked present
 }
 
 // SkippedRows lists the people whose rows the last save has skipped, because they are no longer in the group.
@@ -63,14 +63,14 @@ func (r RollForm) Asks() bool {
 	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || r.Outside != nil || len(r.AgainstLeave) > 0
 }
 
-// IsUntouched reports whether the teacher's first step is "all are present".
+// IsUntouched reports whether the form is still empty, so that "all are present" is its main button.
 func (r RollForm) IsUntouched() bool {
 	hasTick := slices.ContainsFunc(r.Seats, func(s Seat) bool { return s.IsTicked })
 	return r.OffersAll && !r.IsStarted && !r.Asks() && !hasTick
 }
 
-// BlankRoll returns the form that a phone fills with a class that it has kept. It has one row, for the member 0,
-// whose name is @.
+// BlankRoll returns the form for an offline roll call. It has one row, with the id 0 and the name "@". JavaScript
+// copies that row for each pupil of a class that the phone has stored.
 func BlankRoll() RollCall {
 	row := Seat{IsUnknown: true, ByAll: true, Why: string(Absent)}
 	row.Name = "@"
@@ -135,7 +135,8 @@ type Why struct {
 	Code   Code // that the answer leads to; "" if it leads to no attendance code
 }
 
-// Reasons returns Whys with their codes. A pupil who is missing here and present in another lesson is only away.
+// Reasons returns Whys with the codes that they lead to. In a lesson, the answer "absent" gets no code if the pupil
+// would still count as attending, for example because of another lesson.
 func (s Seat) Reasons() (all []Why) {
 	for _, answer := range s.Whys {
 		code := Code(answer)

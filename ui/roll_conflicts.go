@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// Conflict is a member for whom a roll call has kept another entry instead of the teacher's answer.
+// Conflict is a member for whom a roll call has kept another entry instead of the teacher's answer. For example, a
+// colleague has entered the pupil as sick while the teacher's form was open.
 type Conflict struct {
 	ID         uint64
 	Name       string

@@ -18,7 +18,7 @@ type StandIn struct {
 	Approves   bool   // the form also approves that leave
 
 	Named              []Duty
-	Open               Dates       // the days of a new stand-in; zero if all have one
+	Open               Dates       // the days that still need a stand-in; zero if all have one
 	Candidates, Others []Candidate // the first few, and the rest
 	OffersRunning      bool        // see Duties
 }

@@ -9,8 +9,8 @@ type Untaken struct {
 	IsToday bool
 	Session uint8  // counted from 1
 	Href    string // of its roll call; "" if the user may not enter it
-	HasRoll bool   // but that lacks a pupil
-	IsMain  bool   // its button is the filled one of the page
+	HasRoll bool   // a roll call is stored, but it lacks a pupil
+	IsMain  bool   // its button is the highlighted one on the page
 }
 
 // countDays returns the number of different days among the sessions.

@@ -14,7 +14,7 @@ type Rolls struct {
 
 	IsPartial bool // the user sees only some classes of the school
 
-	StartLater int       // classes
+	StartLater int       // the number of classes whose session has yet to open
 	Start      time.Time // of the first of them
 }
 
@@ -46,7 +46,7 @@ func (r Rolls) Taken() (n int) {
 	return n
 }
 
-// IsOpen reports whether a class is not taken. No page shows a percentage until then.
+// IsOpen reports whether a class still lacks its roll call. While one does, no page shows a percentage.
 func (r Rolls) IsOpen() bool { return r.Taken() < len(r.Classes) }
 
 // Longest returns the number of characters of the longest label, which sets the width of all chips.
@@ -73,7 +73,7 @@ type UntakenClass struct {
 	MayTake     bool
 	MayRemind   bool   // another person is expected to take the roll call
 	StandInHref string // "" unless the user may name a stand-in
-	IsMain      bool   // its first button is the filled one of the page
+	IsMain      bool   // its first button is the highlighted one on the page
 }
 
 // OffersStandIn reports whether the class has no teacher to take its roll call, and the user may name a stand-in.

@@ -15,14 +15,14 @@ type Server struct {
 	ID, Name string
 	URL      string // empty if the answering node has never heard from it
 	Here     bool   // it has sent this page
-	Alone    bool   // the school has no other
+	Alone    bool   // the school has no other server
 	Leads    bool
 	Voter    bool
 	Replica  bool // it never gets a vote
 	Out      bool // down or stuck
 	Down     bool
 	Blocked  bool // it runs, but connections to it fail
-	Full     bool // its disk is
+	Full     bool // its disk is full
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead  time.Duration
 	HeldByClock bool // it gets no vote until its clock is set
@@ -31,7 +31,7 @@ type Server struct {
 	SlowRoundTrip time.Duration // round trip from the answering node; 0 unless the link is slow
 }
 
-// Role returns the last part of the key of its text serverrole.KEY.
+// Role returns the server's role, which selects the text serverrole.ROLE.
 func (s Server) Role() string {
 	switch {
 	case s.Blocked:
@@ -82,7 +82,7 @@ func (s Servers) Tone() string {
 // Out returns the names of the voters that are down or stuck.
 func (s Servers) Out() []string { return s.names(func(r Server) bool { return r.Out && r.Voter }) }
 
-// ToStart returns the names of the voters that a start may bring back.
+// ToStart returns the names of the voters that are down or stuck, except those whose connections are only blocked.
 func (s Servers) ToStart() []string {
 	return s.names(func(r Server) bool { return r.Out && r.Voter && !r.Blocked })
 }
@@ -119,5 +119,5 @@ type AddServer struct {
 type RemoveServer struct {
 	Inputs
 	Server    Server
-	LeavesTwo bool // two voters would remain, and no copy to take its place
+	LeavesTwo bool // two voters would remain, and no other server could become a voter
 }

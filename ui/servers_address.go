@@ -11,7 +11,8 @@ type Address struct {
 	Managed bool // the node gets its certificates itself
 	Secure  bool // the page has come over HTTPS
 	URL     string
-	// IsProxied means that URL is that of a proxy. The page then has only a domain that was stored earlier.
+	// IsProxied reports whether URL is the address of a proxy. The page then shows a domain only if one was stored
+	// earlier.
 	IsProxied bool
 
 	Domain    string    // of the settings
@@ -19,7 +20,7 @@ type Address struct {
 	Until     time.Time // end of that certificate, or of the one from a file
 	Expired   bool
 	Ordering  bool
-	Sealed    bool // the settings belong to another cluster key
+	Sealed    bool // the settings are encrypted with another cluster key
 	IsCopy    bool // a restored copy leaves the domain alone
 	Failure   *OrderFailure
 	Astray    *Astray
@@ -37,7 +38,7 @@ type Astray struct {
 	Found []string
 	Want  string
 
-	IsDeliberate bool
+	IsDeliberate bool // the domain was pointed elsewhere, and hadir leaves it unchanged
 }
 
 // PortFault is a port that the node cannot open.

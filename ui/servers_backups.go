@@ -12,9 +12,9 @@ type Backups struct {
 	Nightly  bool
 	Overdue  []string // servers
 	OneDisk  bool     // the only recent backup is on the disk of the data
-	Keyless  bool
-	Sheet    bool // the recovery sheet was shown
-	OldSheet bool // only with a former key
+	Keyless  bool     // the server has no backup key
+	Sheet    bool     // the recovery sheet, which contains the backup key, has been shown
+	OldSheet bool     // the sheet that was shown has only a former key
 	Servers  []BackupServer
 }
 

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// MomentLayout is that of a field of the type datetime-local.
+// MomentLayout is the time layout of an HTML input of the type datetime-local.
 const MomentLayout = "2006-01-02T15:04"
 
 // ClockPage is the page about the cluster time.
@@ -33,7 +33,8 @@ func (p ClockPage) DaysOff() int {
 	return int(p.Given.Sub(p.Now).Abs().Round(day) / day)
 }
 
-// ShiftOffer is a proposed time correction. It describes the data that a wrong clock may have dated.
+// ShiftOffer is a proposed time correction. It describes the data that a wrong clock may have dated. For example,
+// check-ins are dated from 13:45 on (Earliest), but the first was probably made at 06:45 (Really).
 type ShiftOffer struct {
 	ID                string
 	CheckIns, Changes int

@@ -6,7 +6,7 @@ import "time"
 type Cluster struct {
 	Now       time.Time
 	Node      string
-	ID        string // epoch of the stream, too
+	ID        string // of the cluster; it is also the epoch of the stream
 	Seq       uint64 // last event of the node
 	Leader    string
 	Term      uint64

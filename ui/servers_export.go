@@ -27,7 +27,7 @@ func (e Export) DifferentDays() (dates []string) {
 // Target is one SQL export, as the node that serves the page sees it.
 type Target struct {
 	report.Status
-	// IsWorking is whether this node writes to the copy, or sees that another node keeps it up to date.
+	// IsWorking reports whether this node writes to the export, or sees that another node keeps it up to date.
 	IsWorking bool
 	Since     time.Time     // start of the outage, in the site's time zone
 	Outage    time.Duration // its length so far

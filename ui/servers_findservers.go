@@ -4,6 +4,6 @@ package ui
 type FindServers struct {
 	Servers Servers
 	Found   string // name of the server that was just found; empty for none
-	Typed   string // the address that led to none
+	Typed   string // the entered address, if no server was found there
 	Miss    string // selects the text findmiss.KEY; empty for none
 }

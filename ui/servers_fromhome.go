@@ -10,8 +10,8 @@ type FromHome struct {
 	Local       string // the URL at which a tunnel points
 	IsPortTaken bool
 
-	Origin string // the address that new slips carry; "" if there is none
-	Last   string // the address that has passed a check last, and that printed slips may carry
+	Origin string // the public address that is printed on new password slips and guardian links; "" for none
+	Last   string // the last address that has passed a check; it may already be printed
 
 	// These select the text homefault.KEY.
 	Fault   string // of Origin

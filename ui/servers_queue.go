@@ -14,7 +14,7 @@ type Queue struct {
 	Redis   *QueueRedis // nil if Redis is not configured
 	Jobs    []Jobs
 	Hooks   []Webhook
-	Removed []string // databases and webhooks for which old school years stay
+	Removed []string // removed SQL exports and webhooks that still block deleting old school years
 	Totals  QueueTotals
 	// The failures.
 	Reason, Where   string // filter; "" for all

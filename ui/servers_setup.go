@@ -10,7 +10,7 @@ type Setup struct {
 
 // SetupLocked is the page that the setup shows to a browser without the setup link.
 type SetupLocked struct {
-	Wrong bool // the browser has a link, but another one
+	Wrong bool // the browser has opened a setup link with the wrong code
 }
 
 // Starting is the page that a node shows for every URL while it opens its files.
@@ -47,7 +47,7 @@ type SetupDone struct {
 	URL     string // of the node, without a path
 	Late    bool   // another browser has ended the setup
 	Joined  bool   // the node was added to a school
-	Warning bool   // the next page is the first over HTTPS
+	Warning bool   // the next page is the first over HTTPS, so the browser may warn of the certificate
 
 	Restored time.Time // of the last change in the restored backup; zero without one
 	NewKey   bool      // that backup had another key, or none

@@ -38,7 +38,8 @@ func (p SinglePC) IsToday(t time.Time) bool {
 // Sentences is a text whose first sentence serves as a heading.
 type Sentences struct{ First, Rest string }
 
-// Sentences returns the fact in two parts. A full stop within a value, as in "Gate no. 2", ends no sentence.
+// Sentences splits the warning's text after its first sentence. A full stop within a value, as in "Gate no. 2", ends no
+// sentence.
 func (w Warning) Sentences(lang Lang) Sentences {
 	first, rest, _ := strings.Cut(w.pattern(lang, w.textKey()), ". ")
 	values := w.written(lang)

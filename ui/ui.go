@@ -121,7 +121,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text(key, written...)
 		},
-		// figure returns the title of a number in a Count, or of another filter of members.
+		// figure returns the label of a number in a Count, or of another filter of members.
 		"figure": func(name string) (string, error) {
 			if name == string(Present) {
 				return text("board.on_time")
@@ -192,8 +192,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 	}
 }
 
-// scriptTexts returns the function texts of the templates, which returns the texts whose keys have one of some
-// prefixes, as JSON for JavaScript. It keeps each result, because finding them reads all texts of the language.
+// scriptTexts returns the template function "texts". That function returns, as JSON for JavaScript, all texts whose
+// keys begin with one of the prefixes. It caches each result, because it has to read all texts of the language.
 func scriptTexts(lang Lang) func(prefixes ...string) (string, error) {
 	var kept sync.Map // by the prefixes, which are constants of the templates
 	return func(prefixes ...string) (string, error) {
@@ -265,7 +265,8 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 	if p.isScripted() || polledPart.Match(page) {
 		return page, nil
 	}
-	// The notice precedes the content, and only the content shows whether the page should be live.
+	// Without JavaScript, the frame warns that the page is not live. Only the rendered content shows whether the page
+	// has any live part, so the notice is removed afterwards.
 	return notLiveNotice.ReplaceAll(page, nil), nil
 }
 
