@@ -99,15 +99,17 @@ func (p Photo) IsFrom(principal Principal, s Sender) bool {
 //
 // That is PhotoDays after the note's decision or its last day, whichever is later. For example, the photo of a note for
 // 21 January that is approved on that day is deleted on 20 February. A withdrawal counts as a decision. While the note
-// is undecided, the photo is kept for UndecidedPhotoDays after it was sent.
+// is undecided, the photo is kept for UndecidedPhotoDays after it was sent, or after a decision was undone.
+//
+// A last day counts as at most MaxDates after the decision, so that a mistyped year cannot keep a photo for decades.
 func (p Photo) Expiry(n Note) Day {
 	switch {
 	case p.State == PhotoArriving:
 		return p.AddedOn + arrivingPhotoDays
 	case n.State == Requested:
-		return p.AddedOn + UndecidedPhotoDays
+		return max(p.AddedOn, p.DecidedOn) + UndecidedPhotoDays
 	}
-	return max(p.DecidedOn, n.Last) + PhotoDays
+	return max(p.DecidedOn, min(n.Last, p.DecidedOn+MaxDates)) + PhotoDays
 }
 
 // Removed returns what remains of a photo that a person removes on a day.

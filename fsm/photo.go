@@ -169,7 +169,7 @@ func (a *applier) redatePhotos() error {
 			return err
 		}
 	}
-	return nil
+	return a.ReschedulePurges(a.today())
 }
 
 // CheckPhoto returns the reason to refuse a new photo of size bytes for a note, or NoReason. A node calls it, too, to

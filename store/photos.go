@@ -136,6 +136,22 @@ func (t *Tx) schedulePurge(day attendance.Day) error {
 	return t.put(bucketPhotoDays, keyPhotoDay(day, 0), []byte{})
 }
 
+// ReschedulePurges moves the purges that are planned after tomorrow to tomorrow. Only a clock that was ahead plans them.
+func (t *Tx) ReschedulePurges(today attendance.Day) error {
+	var late [][]byte
+	for k := range t.rows(bucketPhotoDays, nil, 0) {
+		if seqOf(k[dayLen:]) == 0 && dayOf(k) > today+1 {
+			late = append(late, bytes.Clone(k))
+		}
+	}
+	for _, k := range late {
+		if err := errors.Join(t.delete(bucketPhotoDays, k), t.schedulePurge(today+1)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // ForgetPhoto deletes the photo of a deleted note, including its description. The purge follows as for PutPhoto.
 func (t *Tx) ForgetPhoto(note uint64, today attendance.Day) error {
 	p, err := t.Photo(note)

@@ -11,7 +11,8 @@
 //   - The photo of a note about a member of the staff is for that person, the principal and administrators.
 //   - A guardian adds a photo to a request of the child's guardians, and a user to their own note. A teacher adds one
 //     to a pupil's note on the days that the teacher may change.
-//   - Its sender can remove a photo, and so can a caller who may both open it and add one.
+//   - A caller who may both open a photo and add one can remove it. Any other sender can do so only while the note
+//     awaits a decision, so that the letter behind a decision cannot be exchanged.
 //
 // # Memory
 //

@@ -47,7 +47,8 @@ func checkOffered(tx *store.ReadTx) error {
 	return nil
 }
 
-// Of returns the letter of a note that the caller may see.
+// Of returns the letter of a note that the caller may see. s must be the scope of the request, and not one that
+// [access.Scope.ToView] has widened.
 func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 	p, errPhoto := s.Photo(note.ID)
 	may, errRights := rightsTo(s, note)
@@ -61,7 +62,8 @@ func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 	case attendance.PhotoStored:
 		isSender := may.openOwn && s.HasSent(p)
 		l.State, l.DeleteOn = p.State, p.DeleteOn
-		l.MayOpen, l.MayRemove = isSender || may.openAny, isSender || may.openAny && may.add
+		l.MayOpen = isSender || may.openAny
+		l.MayRemove = isSender && l.Note.State == attendance.Requested || may.openAny && may.add
 	case attendance.PhotoDeleted:
 		l.State, l.DeleteOn = p.State, p.DeleteOn
 	default:

@@ -20,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
 )
 
 // school has a class with Ani and Budi. Its homeroom teacher also heads the department of the clerk.
@@ -312,4 +313,82 @@ func TestNoteRemembersAnExpiredPhoto(t *testing.T) {
 	if err != nil || l.State != attendance.PhotoDeleted || l.DeleteOn != s.Today() || l.MayOpen || l.MayAdd {
 		t.Errorf("%+v, %v", l, err)
 	}
+}
+
+// setState decides a note, or undoes its decision.
+func (s school) setState(id uint64, state attendance.NoteState) {
+	var f attendance.Fact
+	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
+		f, err = tx.Fact(attendance.NoteFact, id)
+		return err
+	}))
+	n, _ := f.Content.(attendance.Note)
+	n.State = state
+	s.Do(attendance.PutFact{ID: id, Seq: f.Seq, Content: n.Entered()})
+}
+
+// requestWithPhoto stores Ani's request for some days, with a photo.
+func (s school) requestWithPhoto(first, last attendance.Day) uint64 {
+	id := s.Put(attendance.Note{
+		UserID: s.ids["ani"], Dates: attendance.Dates{First: first, Last: last},
+		Code: attendance.Sick, State: attendance.Requested,
+	}).ID
+	s.Must(s.add("ani", id, s.letter(8)))
+	return id
+}
+
+func (s school) wantDeleteOn(id uint64, want attendance.Day) {
+	s.T.Helper()
+	l, err := schooltest.Read(s.School, s.ids["admin"], func(scope *access.Scope) (photos.Letter, error) {
+		return photos.Find(scope, id)
+	})
+	if err != nil || l.State != attendance.PhotoStored || l.DeleteOn != want {
+		s.T.Errorf("state %d, to be deleted on %s, want stored until %s: %v", l.State, l.DeleteOn, want, err)
+	}
+}
+
+func TestUndoOfALateDecisionKeepsThePhoto(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	id := s.requestWithPhoto(schooltest.Monday+60, schooltest.Monday+150)
+	s.setState(id, attendance.Approved)
+
+	s.At(schooltest.Monday+95, "09:00")
+	s.setState(id, attendance.Requested)
+	s.Do(attendance.Prune{})
+	s.setState(id, attendance.Approved)
+	s.wantDeleteOn(id, schooltest.Monday+150+attendance.PhotoDays)
+}
+
+func TestMistypedYearKeepsAPhotoForAboutOneYear(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	id := s.requestWithPhoto(schooltest.Monday+16000, schooltest.Monday+16000)
+	s.setState(id, attendance.Withdrawn)
+	s.wantDeleteOn(id, schooltest.Monday+attendance.MaxDates+attendance.PhotoDays)
+}
+
+func TestPupilCannotExchangeThePhotoOfADecidedNote(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	id := s.requestWithPhoto(schooltest.Monday, schooltest.Monday)
+	s.setState(id, attendance.Approved)
+	s.want(photos.Remove(t.Context(), s.callers["ani"], s.key(), id), problem.CodeForbidden)
+	s.Must(photos.Remove(t.Context(), s.callers["homeroom"], s.key(), id))
+}
+
+func TestPurgeOfARemovedPhotoFollowsAClockThatIsSetBack(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	id, right := s.requestWithPhoto(schooltest.Monday, schooltest.Monday), s.Now()
+	s.At(schooltest.Monday+365, "09:00")
+	s.Do(attendance.PutPhoto{NoteID: id, Remove: true})
+	s.Do(attendance.SetClock{Clock: right})
+
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
+		if tx.PhotosDue(schooltest.Monday) || !tx.PhotosDue(schooltest.Monday+1) {
+			t.Error("the purge is not due on Tuesday")
+		}
+		return nil
+	}))
 }

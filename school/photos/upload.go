@@ -56,7 +56,7 @@ func NewUploads() *Uploads {
 }
 
 // Add stores a JPEG or PNG file as the photo of a note. It checks the permissions and the limits before it reads the
-// file. Sending the same file again has no effect, under any key. A sender has one upload at a time.
+// file. Sending the same file again stores no second photo, under any key. A sender has one upload at a time.
 //
 // After an error, the note is unchanged.
 func (u *Uploads) Add(ctx context.Context, c *access.Caller, key string, note uint64, f File) error {
