@@ -54,7 +54,7 @@ func (a *applier) setClock(b attendance.SetClock) (attendance.Outcome, error) {
 	return a.decide(attendance.ClockSet, attendance.ClockChange{From: from, To: b.Clock})
 }
 
-// quiet returns the outcome of an operation that leaves no event.
+// quiet returns the outcome of an operation that has no decision event. The operation may append other events.
 func (a *applier) quiet(reason attendance.Reason, err error) (attendance.Outcome, error) {
 	out := attendance.Outcome{Status: attendance.DoneStatus, Reason: reason, DecidedAt: a.Meta().Clock}
 	if reason != attendance.NoReason {

@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// unseenFacts are the kinds that no desk shows. Guardians and the sender of messages change them by the thousand.
+// unseenFacts are the kinds of facts that no live page shows. Guardians and the message sender change thousands of
+// them, and each reported change would refresh the open pages.
 var unseenFacts = []attendance.FactKind{attendance.GuardianFact, attendance.NoticeFact, attendance.LinkFact}
 
 // factChange returns what the topic facts reports of an event. Open pages refresh after its frames.

@@ -161,7 +161,8 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	return note, err
 }
 
-// listedNote is like uiNote, for a list that may have notes of any day. It adds from when the note counts.
+// listedNote is like uiNote, for a list that may contain notes of any day. If the note begins before attendance is
+// counted, it also states the first day that counts.
 func listedNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	note, err := uiNote(tx, f, back)
 	if err != nil {
@@ -172,7 +173,8 @@ func listedNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, erro
 	return note, err
 }
 
-// isOfPresent reports whether a time is of today, or of the day on which the running night of a user began.
+// isOfPresent reports whether a time lies on today's date, or on the date on which the user's current night session
+// began.
 func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, error) {
 	day, _ := tx.Params().Zone.Day(at)
 	if day == tx.Today()-1 {

@@ -19,11 +19,11 @@ var (
 	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: attendance.NoStaffItem}
 
 	// WiderRights lets the principal take any roll call, name stand-ins and close a month. It also lets homeroom
-	// teachers repair this month and the last. A new school starts with it.
+	// teachers correct days of this month and the previous one. A new school starts with it.
 	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
 
-	// GuardPasswords lets a password of the person's or the school's own names count as wrong from the internet. It
-	// turns on when a school opens its way from home.
+	// GuardPasswords refuses a sign-in from the internet if the password consists of the person's or the school's
+	// names, and so is easy to guess. It is turned on when a school enables remote access.
 	GuardPasswords = Switch{Name: "guard_passwords", item: "guard-passwords"}
 
 	// GuardianKeys lets guardians request a link by message, so that they need no slip. A new school starts with it.
@@ -33,7 +33,8 @@ var (
 	Photos = Switch{Name: "photos", Default: true, item: "no-photos"}
 )
 
-// Switch is a setting that is on or off. Its item exists while it differs from its default.
+// Switch is a setting that is on or off. It is stored as a replicated item, which exists only while the setting
+// differs from its default.
 type Switch struct {
 	Name    string // of its field in a form, and in the keys of its texts
 	Default bool   // the behaviour of a school that has never chosen
