@@ -130,9 +130,12 @@ const maxResponseBytes = 16 << 20
 // read reads a response and closes its body.
 func (c Client) read(resp *http.Response) (*Response, error) {
 	defer resp.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes+1))
 	if err != nil {
 		return nil, c.unreachable(err)
+	}
+	if len(body) > maxResponseBytes {
+		return nil, fmt.Errorf("response with status %d is larger than %d MiB", resp.StatusCode, maxResponseBytes>>20)
 	}
 	return &Response{Status: resp.StatusCode, Header: resp.Header, Body: body}, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 )
 
@@ -65,5 +66,14 @@ func TestClientErrorsNameTheirCause(t *testing.T) {
 		if _, err := New(address); err == nil {
 			t.Errorf("%q was accepted as an address", address)
 		}
+	}
+}
+
+func TestOversizedResponseIsAnError(t *testing.T) {
+	c := newServer(t, func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, strings.Repeat("x", maxResponseBytes+1))
+	})
+	if _, err := c.Do(t.Context(), http.MethodGet, "/", "", nil); err == nil {
+		t.Error("the response was cut off silently")
 	}
 }
