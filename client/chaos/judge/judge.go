@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -87,7 +88,8 @@ func (v *Verdict) checkWindow(name string, records map[uint64]api.Attendance, wi
 		slices.SortFunc(as, func(a, b api.Attendance) int { return a.Timestamp.Compare(b.Timestamp) })
 		for i := 1; i < len(as); i++ {
 			if d := as[i].Timestamp.Sub(as[i-1].Timestamp); d < window {
-				v.double("record "+as[i].Timestamp.String()+k.kind, "%s: user %d has two check-ins of type %q within %s: records %d and %d",
+				record := fmt.Sprint("record ", k.user, k.kind, as[i].Timestamp)
+				v.double(record, "%s: user %d has two check-ins of type %q within %s: records %d and %d",
 					name, k.user, k.kind, d, as[i-1].ID, as[i].ID)
 			}
 		}
