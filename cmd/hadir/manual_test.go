@@ -87,9 +87,11 @@ func flagsPage(root *kong.Node) string {
 }
 
 // commandPages returns the reference pages for the other commands, by file name: cluster operations, hosting, and test
-// tools. The shared sign-in flags are listed once.
+// tools. The sign-in flags and the usual --url are listed once.
 func commandPages(root *kong.Node) map[string]string {
-	_, signIn := splitAccess(child(root, "backup"))
+	own, signIn := splitAccess(child(root, "backup"))
+	url := own[slices.IndexFunc(own, func(f *kong.Flag) bool { return f.Name == "url" })]
+	signIn = slices.Insert(signIn, 0, url)
 	pages := map[string]string{
 		"commands.md": "\n## Signing in\n\nEvery command that signs in has these flags.\n" + table(nil, signIn),
 	}
@@ -97,22 +99,25 @@ func commandPages(root *kong.Node) map[string]string {
 		switch strings.Fields(c.Path())[0] {
 		case "serve":
 		case "demo", "compose-demo", "chaos", "bench":
-			pages["tools.md"] += section(c)
+			pages["tools.md"] += section(c, url)
 		case "host":
-			pages["host-commands.md"] += section(c)
+			pages["host-commands.md"] += section(c, url)
 		default:
-			pages["commands.md"] += section(c)
+			pages["commands.md"] += section(c, url)
 		}
 	}
 	return pages
 }
 
-// section returns the reference of one command.
-func section(c *kong.Node) string {
+// section returns the reference of one command. It omits --url if that flag is the same as usualURL.
+func section(c *kong.Node, usualURL *kong.Flag) string {
 	help := cell(c.Help)
 	own, signIn := splitAccess(c)
 	if len(signIn) > 0 {
 		help += " It [signs in](commands.md#signing-in)."
+		own = slices.DeleteFunc(own, func(f *kong.Flag) bool {
+			return f.Name == usualURL.Name && f.Help == usualURL.Help && f.Default == usualURL.Default
+		})
 	}
 	return fmt.Sprintf("\n## %s\n\n%s\n%s", c.FullPath(), help, table(c.Positional, own))
 }
