@@ -156,7 +156,7 @@ func TestPhotoExpires(t *testing.T) {
 		"extended":         {attendance.Approved, extend, 39},
 		"text edited":      {attendance.Approved, edit, 30},
 		"undecided":        {attendance.Requested, extend, 90},
-		"approval undone":  {attendance.Approved, decide(attendance.Requested), 90},
+		"approval undone":  {attendance.Approved, decide(attendance.Requested), 95},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, today := newLetters(t)

@@ -358,8 +358,8 @@ func ofServers(s *source) map[string]values {
 		"resending.*":      s.from("school/resend", "Progress"),
 		"restorestop.*":    s.from("node/setup", "refusalOf"),
 		"setupstop.*":      s.from("node/setup", "SetupObstacle.Kind"),
-		"setupway.*":       s.from("node/setup", "ways"),
-		"setupway.*.about": s.from("node/setup", "ways"),
+		"setupway.*":       s.from("node/setup", "modes"),
+		"setupway.*.about": s.from("node/setup", "modes"),
 		"setupzone.*":      s.from("ui", "Zones"),
 	}
 }
