@@ -136,7 +136,8 @@ func (t *Tx) schedulePurge(day attendance.Day) error {
 	return t.put(bucketPhotoDays, keyPhotoDay(day, 0), []byte{})
 }
 
-// ReschedulePurges moves the purges that are planned after tomorrow to tomorrow. Only a clock that was ahead plans them.
+// ReschedulePurges moves the purges that are planned after tomorrow to tomorrow. Only a clock that was ahead plans
+// such purges.
 func (t *Tx) ReschedulePurges(today attendance.Day) error {
 	var late [][]byte
 	for k := range t.rows(bucketPhotoDays, nil, 0) {

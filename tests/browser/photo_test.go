@@ -244,7 +244,8 @@ func TestLetterOutlivesTheLeaderAndThenLeavesEveryFile(t *testing.T) {
 
 	// The mother sends the note and the photo with one press, through the outside listener.
 	mother := newTab(t, newDevice(t, b, chromium.Phone), s.outside[0])
-	mother.open(link.URL[strings.Index(link.URL, "/family"):] + "&lang=en")
+	_, query, _ := strings.Cut(link.URL, "/family")
+	mother.open("/family" + query + "&lang=en")
 	must(t, mother.Type("#digits", "7890"))
 	mother.click("form button")
 	mother.click(`a[href$="code=sick"]`)

@@ -40,7 +40,7 @@ type Settings struct {
 	Algorithm string `json:"algorithm,omitempty"`
 
 	Directory string `json:"directory,omitempty"` // URL of an ACME CA; "" for Let's Encrypt
-	Root      string `json:"root,omitempty"`      // CA certificates in PEM for the TLS of Directory; "" for the system's
+	Root      string `json:"root,omitempty"`      // PEM CA certificates for the TLS of Directory; "" for the system's
 
 	// KeepsPort means that the domain's URL includes the node's own port, so that the ports 80 and 443 stay free for
 	// another program.
