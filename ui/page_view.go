@@ -12,6 +12,7 @@ type view struct {
 
 	Heading    string // stands in the header instead of Title; "" for none
 	Above      string // the line above the heading; "" for the name of the back link, or else the date
+	IsDated    bool   // on screen, that line has the date even if there is a back link, because the forms save for today
 	Back       Link   // replaces the back link to the page's tab; zero for none
 	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
@@ -45,6 +46,10 @@ var viewFuncs = map[string]any{
 	},
 	"headed": func(heading string, v view) view {
 		v.Heading = heading
+		return v
+	},
+	"dated": func(v view) view {
+		v.IsDated = true
 		return v
 	},
 	"above": func(line string, v view) view {
