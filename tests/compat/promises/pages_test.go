@@ -119,6 +119,9 @@ func (s *site) settings() object {
 			all[name] = values[0]
 		}
 	}
+	if _, ok := all["counts_from"]; !ok { // From 0.8.0 on, the first day that counts has a form of its own.
+		all["counts_from"] = s.settingsForm("/admin/first-day", cookie).Get("counts_from")
+	}
 	return without(all, "key", "seen")
 }
 
