@@ -20,17 +20,38 @@ type search struct {
 	folded string // case-folded query, for email addresses and identifiers
 	key    string // query normalized by [names.Key], for names
 
+	// name and label are the parts of a query such as "Budi (4711)", which is how lists show a namesake. name is
+	// normalized like key.
+	name, label string
+
 	byWords bool // names match as in [names.FindWords]
 }
 
 func newSearch(text string) search {
-	return search{folded: attendance.Fold(strings.TrimSpace(text)), key: names.Key(text)}
+	text = strings.TrimSpace(text)
+	q := search{folded: attendance.Fold(text), key: names.Key(text)}
+	if i := strings.LastIndex(text, "("); i > 0 && strings.HasSuffix(text, ")") {
+		q.name, q.label = names.Key(text[:i]), text[i+1:len(text)-1]
+	}
+	return q
+}
+
+// isLabelOf reports whether the query is a user's name followed by their nickname, pupil number or #id in brackets.
+func (q search) isLabelOf(u attendance.User, name string) bool {
+	if q.label == "" || q.name != name {
+		return false
+	}
+	labels := []string{u.Nickname, u.NIS, u.NISN, "#" + strconv.FormatUint(u.ID, 10)}
+	return slices.ContainsFunc(labels, func(label string) bool { return strings.EqualFold(label, q.label) })
 }
 
 // fit returns how well the query matches a user. It tries the name, then a whole identifier, then a part of the email
 // address, and finally, if byWords is set, the separate words of the name. name must be the user's name as normalized
 // by [names.Key].
 func (q search) fit(u attendance.User, name string) names.Fit {
+	if q.isLabelOf(u, name) {
+		return names.Whole
+	}
 	if fit := names.Find(q.key, name); fit != names.None || q.folded == "" {
 		return fit
 	}

@@ -1,6 +1,8 @@
 package http_test
 
 import (
+	"net/http"
+	"net/url"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -67,4 +69,24 @@ func TestNamesakesDifferInTheJournalOfLessons(t *testing.T) {
 	for _, query := range []string{"?group_id=1", "?group_id=1&view=pupils&subject=Matematika"} {
 		s.wantWords(teacherID, journalPath+query, "Ani (#3)", "Ani (#4)")
 	}
+}
+
+func TestNamesakeIsFoundByTheNameThatListsShow(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithNamesakes(t)
+	nis := []attendance.Identifier{{Kind: attendance.NIS, Value: "4711"}}
+	s.node.setUp(t, attendance.PutUser{UserID: aniID, Identifiers: nis})
+	s.node.setUp(t, attendance.PutUser{UserID: budiID, Nickname: new("Nia")})
+	const ani, budi = `name="pick.3"`, `name="pick.4"`
+	for _, c := range []struct{ query, found, other string }{
+		{"Ani (#3)", ani, budi}, {"Ani (4711)", ani, budi}, {"ani (#4)", budi, ani}, {"Ani (nia)", budi, ani},
+	} {
+		page := s.page(adminID, "/admin/people?q="+url.QueryEscape(c.query))
+		wantParts(t, page, c.found)
+		wantAbsent(t, page, c.other)
+	}
+
+	join := func(who string) string { return "as=member&others=leave&who=" + url.QueryEscape(who) }
+	wantParts(t, s.posted("/admin/groups/1/join", join("Citra (#3)"), http.StatusUnprocessableEntity), "Citra (#3)")
+	s.form(adminID, "/admin/groups/1/join", join("Ani (#3)"), http.StatusSeeOther)
 }
