@@ -50,3 +50,15 @@ func TestStillSickNamesTheWeekdayAfterAWeekend(t *testing.T) {
 	page := mother.post(anisPage+"/report", "code=sick&when="+saturday, http.StatusOK, "Still sick on Monday")
 	wantNone(t, page, "Still sick on Monday,")
 }
+
+func TestStillSickIsNotOfferedForAChildWhoHasReturned(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	stillSick := texttest.Phrase(t, "family.also.sick", "Still sick")
+	mother.post(anisPage+"/report", "code=sick&when="+monday, http.StatusOK, stillSick)
+	s.must(adminID, "PATCH /notes/1", `{"state":"approved"}`)
+	mother.open("/family", http.StatusOK, stillSick)
+
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"`+monday+`","code":"present","reason":"Came"}`)
+	wantNone(t, mother.open("/family", http.StatusOK, "Present"), stillSick)
+}
