@@ -87,3 +87,12 @@ func TestStepForTeachersStatesTheirRole(t *testing.T) {
 	page := w.preview("No;Nama;NIP\n1;Wati;198001012005012033\n", "list", "teachers")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Impor 1 guru", `<option value="teacher" selected>`)
 }
+
+func TestPeopleCanBeAddedWithoutAFile(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const pupil, teacher = `href="/admin/people/new"`, `href="/admin/people/new?role=teacher"`
+	wantParts(t, s.page(adminID, "/admin/people/import"), pupil)
+	wantParts(t, s.page(adminID, "/admin/people/import?list=teachers"), teacher)
+	wantParts(t, s.posted("/admin/groups/1/join", "as=member&who=Zahra", http.StatusUnprocessableEntity), pupil)
+}
