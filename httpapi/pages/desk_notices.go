@@ -91,7 +91,8 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 		switch {
 		case n.Shown == notices.Held:
 			c.Held++
-		case n.State == attendance.NoticeFailed: // The page lists it among the open items instead.
+		case n.State == attendance.NoticeFailed:
+			continue // The page lists it among the open items instead.
 		case n.State.IsOpen():
 			c.Waiting++
 		case n.State == attendance.NoticeSent:
