@@ -6,6 +6,9 @@ import (
 )
 
 // Corrections is the combined effect of all corrections of one session.
+//
+// exists is set if the session has any correction. in and out are the corrected arrival and departure. For the
+// difference between a partial and a whole correction, see [Correction].
 type Corrections struct {
 	Code     Code // with 0, the code is computed from the times
 	Discards []Discard
@@ -40,6 +43,8 @@ func (f *JudgeInput) Corrections(day Day, session uint8) (s Corrections) {
 		case c.IsPartial():
 			partial = append(partial, c)
 		default:
+			// A whole correction replaces the earlier whole corrections. The partial corrections are applied to it
+			// below.
 			in, out := correctedTime{c.In, fact.Seq, true}, correctedTime{c.Out, fact.Seq, true}
 			s = Corrections{Code: c.Code, exists: true, in: in, out: out, codeAfter: fact.Seq}
 		}
@@ -69,11 +74,14 @@ func (s *Corrections) apply(c Correction) {
 	s.out.apply(c.Out, c.After, c.Clears&OutPart != 0)
 }
 
+// apply updates t for a partial correction. o is the correction's value for this time, and clears reports whether the
+// correction reverts an earlier corrected time.
 func (t *correctedTime) apply(o Override, after uint64, clears bool) {
 	switch {
 	case o.isTime():
 		*t = correctedTime{Override: o, after: after}
 	case clears, o.Set && t.isTime():
+		// If o is set here, it is NoTime. That value also removes an earlier corrected time.
 		*t = correctedTime{}
 	}
 }

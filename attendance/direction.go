@@ -61,9 +61,12 @@ func (f *JudgeInput) gateSessions(day Day) (all []gateSession) {
 // the usual margins, a morning until 12:00 and an afternoon from 13:00, that is 12:30.
 func (s gateSession) turn(next gateSession) Millis {
 	halfway := (s.ends + next.starts) / 2
+	// Arrivals begin halfway through the gap, but not before dawn, unless next opens earlier.
 	earliest := min(next.opens, max(halfway, next.dawn))
 	switch {
 	case s.dayOff && !next.dayOff:
+		// Between a day off and a school day, the school day gets as much of the gap as possible. The next case does
+		// the same in the opposite order.
 		return earliest
 	case next.dayOff && !s.dayOff:
 		return max(earliest, s.closes)

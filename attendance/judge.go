@@ -48,6 +48,8 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	var near [maxNear]session // This stays on the stack, because one report may evaluate 100 000 days.
 	j := newJudge(&f, day, asOf, near[:0])
 	var records [usualSteps]Sighting
+	// seen contains the check-ins that count. doubted contains the claims, or offline check-ins, that await a review.
+	// Each of those is tried out, to flag the sessions whose code it would change.
 	seen, doubted := j.admitClaims(records[:0])
 	v := Verdict{Marks: j.marks(seen)}
 	for _, c := range doubted {
@@ -58,6 +60,7 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 			}
 		}
 	}
+	// The first session that is NotYet becomes Absent at its deadline, even if no data changes.
 	if i := slices.IndexFunc(v.Marks, func(m Mark) bool { return m.Code == NotYet }); i >= 0 {
 		leave := j.leave(i)
 		v.NextChange = f.Zone.At(day, leave.AbsentFrom())
@@ -135,6 +138,9 @@ func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Clo
 
 // judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day,
 // so they are negative on the day before. In its methods, "session i" means near[i].
+//
+// It also contains the sessions of the adjacent days, because a stay may cross midnight. With a morning and an
+// afternoon on each day, near has six sessions, first is 2, and today contains the hours of near[2] and near[3].
 type judge struct {
 	*JudgeInput
 	day   Day
@@ -153,6 +159,8 @@ type session struct {
 	fix      Corrections
 }
 
+// These methods return the session's times in the judge's minutes. With the usual margins, a session that starts at
+// 07:00 and ends at 14:15 opens for arrivals at 05:30, and closes for departures at 18:15.
 func (s *session) starts() Minute { return s.midnight + s.Start }
 func (s *session) opens() Minute  { return s.starts() + s.Opens }
 func (s *session) ends() Minute   { return s.midnight + s.End }
@@ -161,6 +169,7 @@ func (s *session) closes() Minute { return s.ends() + s.Closes }
 // maxNear is the number of sessions in three days.
 const maxNear = 3 * MaxSessions
 
+// newJudge returns the judge for a day. near is an empty buffer for the sessions, and may be nil.
 func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
 	j := judge{JudgeInput: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
 	for d := day - 1; d <= day+1; d++ {
@@ -171,6 +180,7 @@ func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
 		for i, h := range sessions {
 			fix := f.Corrections(d, uint8(i+1))
 			near = append(near, session{h, Minute(d-day) * DayMinutes, uint8(i + 1), fix})
+			// Extend j.reach for a night session or a corrected departure, as [JudgeInput.Reach] explains.
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
 			} else if fix.out.Set {

@@ -8,6 +8,9 @@ import (
 // This file computes how leave notes ([Note]) affect a session. A note without hours covers the whole session, and a
 // note with hours covers a part, such as a visit to the doctor until 09:00. Where notes overlap, the note with the
 // higher rank, normally the one changed last, takes precedence; see byPrecedence.
+//
+// A rank is a seq: that of the event that entered or changed the note; see [Note.RankAfter]. It can therefore be
+// compared with the seq of a check-in or a correction, to find which was stored first.
 
 // interval is the half-open range of minutes [from, until).
 type interval struct{ from, until Minute }
@@ -35,6 +38,8 @@ func (n *Note) isOnNextMorning(sessions []Hours) bool {
 	}
 	first, last := sessions[0], sessions[len(sessions)-1]
 	earliest := cmp.Or(n.From, n.Until).At
+	// Taken literally, the hours begin before the first session opens, and end by its start. Moved by one day, they
+	// begin by the end of the last session.
 	return earliest < first.Start+first.Opens && earliest+DayMinutes <= last.End && n.Until.At <= first.Start
 }
 
@@ -52,6 +57,7 @@ func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 	}
 	part, ok := n.In(s)
 	switch {
+	// A part without hours needs no adjustment.
 	case !ok || !part.HasHours():
 	case !hasSession:
 		return Note{}, false
@@ -161,12 +167,16 @@ func (f *JudgeInput) Leave(s DatedSession) Leave {
 	l.parts = merged(l.parts)
 
 	switch {
+	// If the leave does not fill the session, a person who stays away is absent, so Excuse remains zero. With
+	// f.settles, an older rule applies: the strongest note supplies the code, and leave excuses only its own hours; see
+	// [JudgeInput.Settle].
 	case !l.fillsSession():
 	case f.settles:
 		l.Excuse = all[0].Note
 	default:
 		l.Excuse, l.excusesAll = longest(all, s.Hours), true
 	}
+	// A sent-home note with [Note.Yields] is dropped if another note supplies the code.
 	if l.home.yields && l.Excuse.Code != 0 && l.Excuse.Rank != l.home.rank {
 		l.home = sentHome{}
 	}
@@ -295,8 +305,11 @@ func (j *judge) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
 	case home.code == 0:
 		return false
 	case home.at < l.session.Start && (arrived == 0 || j.minute(arrived) > home.at):
+		// The person was sent home before this session started, for example at 10:00 with an afternoon from 13:00.
+		// Without an arrival, the note counts as ordinary leave. An arrival at 12:55 shows that the person is back.
 		return false
 	}
+	// A corrected code takes precedence, unless it is Present or Late and was entered before the note.
 	return fix.Code == 0 || (fix.Code <= Late && l.home.rank > fix.codeAfter)
 }
 
@@ -338,6 +351,7 @@ const wayOut Minute = 10
 func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 	s := &j.near[i]
 	day, number := j.dated(i).Day, s.number
+	// now and seen, the time of the last step, count from the midnight of the session's day, as a note's hours do.
 	now, seen := j.minute(j.asOf)-s.midnight, last.minute-s.midnight
 	for _, fact := range j.Entered {
 		n, ok := fact.Content.(Note)
@@ -362,12 +376,18 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 		}
 
 		isDeparture, rank := n.Reason.IsDeparture(), n.rank(fact.Seq)
+		// isBack means that the person has arrived since the note's start. In the note's first minute, an arrival
+		// counts unless the note both records a departure and was stored after that arrival.
 		isBack := last.Kind == In && (seen > hours.from || seen == hours.from && (!isDeparture || last.Seq > rank))
+		// For a pupil who was sent home at 10:00, an arrival until 10:10 may be a scan on the way out.
 		mayBeLeaving := running && isDeparture && seen <= hours.from+wayOut
+		// The note changes nothing if the person is certainly back, or if it has ended and records no departure.
 		if (isBack && !mayBeLeaving) || (!running && !isDeparture) {
 			continue
 		}
-		wasFound := s.fix.Code != 0 && s.fix.Code <= Late && s.fix.codeAfter >= rank // as by a roll call
+		// wasFound means that staff corrected the code to Present or Late after the note, for example in a roll call.
+		wasFound := s.fix.Code != 0 && s.fix.Code <= Late && s.fix.codeAfter >= rank
+		// The person is certainly away only during a note that records a departure, with no evidence against it.
 		p.AtSchool, p.MayHaveLeft = false, isBack || wasFound || !running || !isDeparture
 		p.OnLeave, p.Since = p.OnLeave || running, max(p.Since, j.Zone.At(day, hours.from))
 	}

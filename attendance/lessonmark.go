@@ -91,6 +91,8 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 	}
 
 	m, leave := j.mark(i, j.sequence(seen, nil)), j.Leave(s)
+	// first is when the pupil was first seen, at the gate or by a teacher. inRoom is when the pupil could have been in
+	// the classroom: a pupil who checks in at 08:40 may need until 08:50.
 	first := j.firstSeen(i, &leave, m.ArrivedAt)
 	inRoom := first
 	if first != 0 && first == m.ArrivedAt {
@@ -103,9 +105,12 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 
 	switch {
 	case isDuring && wasThere && fix.Code <= Late:
+		// The pupil was at school, and the code is not corrected to Absent. Skipping is certain only with a check-in,
+		// or with "present" or "late" in two forms, and only if no request for leave awaits a decision.
 		isSure := m.ArrivedAt != 0 || j.countTicks(i, x) > 1
 		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.JudgeInput, s, Requested) != 0}
 	case Sick <= m.Code && m.Code <= OnDuty:
+		// The session's code is Sick, Excused or OnDuty.
 		return LessonMark{Code: m.Code}
 	}
 	return LessonMark{Code: Absent}

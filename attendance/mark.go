@@ -5,16 +5,30 @@ import (
 	"slices"
 )
 
-// This file computes the [Mark] of a session from the person's steps (see sequence.go), corrections, leave and
-// teachers' marks. The switch in judge.mark is the order of precedence among them.
+// This file computes a [Mark]: the result for one person in one session, such as "late by 20 minutes". In this file,
+// "mark" always means that result. The switch in judge.mark is the order of precedence among its four inputs:
+//
+//   - steps are the person's arrivals and departures, in order; see sequence.go. For a step x, x.of is the set of
+//     sessions for which x counts. x.corrected is non-zero if x comes from a correction instead of a check-in.
+//   - fix contains the corrections that staff have entered for the session: a code, an arrival (fix.in) or a departure
+//     (fix.out).
+//   - leave is the person's approved leave, such as a sick note; see leave.go.
+//   - A tick is a teacher's answer "present" or "late" in a roll call or a lesson; see seen.go.
+//
+// The examples have a session from 07:00 to 14:15. An arrival is late from 07:11, a person who has not come is absent
+// from 08:00, and the session closes at 18:15, when a check-out is overdue.
 
 // stay summarizes a person's steps in one session. A Sighting is zero if there is no such step.
+//
+// out is the departure that reports show, and gone decides whether the person left early. For a person who leaves at
+// 11:00, returns at 15:00 and leaves again at 16:00, out is 16:00 and gone is 11:00.
 type stay struct {
 	in, out  Sighting // the first arrival, and the departure unless the person has returned
 	gone     Sighting // like out, but a return after the session's end does not clear it
 	firstSeq uint64   // lowest seq among the arrivals
 }
 
+// mark returns a Mark with the given code and the times of the stay.
 func (s stay) mark(code Code) Mark {
 	m := Mark{Code: code, ArrivedAt: s.in.At, LeftAt: s.out.At}
 	m.Remote = RemoteTimes{In: s.in.Remoteness, Out: s.out.Remoteness}
@@ -29,6 +43,8 @@ func (j *judge) marks(seen []Sighting) []Mark {
 	var buffer [usualSteps]step
 	steps := j.sequence(seen, buffer[:0])
 	if len(j.today) == 0 {
+		// A day without school has a single mark. A remote arrival, such as one over the internet, stays unconfirmed
+		// unless a later step of that day proves that the person was at school.
 		m := visit(steps).mark(NoSchool)
 		m.Remote.IsUnconfirmed = m.Remote.In != 0 && !slices.ContainsFunc(steps, func(x step) bool {
 			return x.Refutes(m.Remote.In) && x.At > m.ArrivedAt && x.minute < DayMinutes
@@ -42,14 +58,18 @@ func (j *judge) marks(seen []Sighting) []Mark {
 	return marks
 }
 
-// visit returns the stay on a day without school.
+// visit returns the stay on a day without school: the first arrival, and the last departure unless an arrival follows
+// it.
 func visit(steps []step) (s stay) {
 	for _, x := range steps {
 		switch {
+		// Skip the steps of the day before or after. These include every corrected time, because this day has no
+		// session to correct.
 		case x.minute < 0 || x.minute >= DayMinutes || x.corrected != 0:
 		case x.Kind == Out:
 			s.out = x.Sighting
 		default:
+			// An arrival clears the departure. Only the first arrival is kept.
 			s = stay{in: cmp.Or(s.in, x.Sighting)}
 		}
 	}
@@ -58,27 +78,39 @@ func visit(steps []step) (s stay) {
 
 // stay returns the stay for session i, with the corrected times applied.
 func (j *judge) stay(i int, steps []step) (s stay) {
+	// returned is set once the person has come back after the session's end. A further departure then changes only
+	// s.out, so that s.gone keeps the time at which the person left the session.
 	returned := false
 	for _, x := range steps {
 		switch {
+		// Skip a step that counts only for other sessions, or for no session.
 		case !x.of.has(i):
 		case x.Kind == Out && returned:
 			s.out = x.Sighting
 		case x.Kind == Out:
+			// This is an ordinary departure. It replaces any earlier departure.
 			s.out, s.gone = x.Sighting, x.Sighting
 		case !j.arrives(x, i):
+			// The person checks in at 15:00, after the session's end. That is a return to school, but too late to be an
+			// arrival for the session, or to undo an early departure.
 			s.out, returned = Sighting{}, true
 		case s.in.At == 0:
+			// This is the first arrival. Any departure before it is dropped.
 			s, returned = stay{in: x.Sighting, firstSeq: x.Seq}, false
 		default:
+			// The person checks in again during the session, for example at 10:00 after leaving at 09:00. The first
+			// arrival is kept, and the departure is dropped.
 			s, returned = stay{in: s.in, firstSeq: min(s.firstSeq, x.Seq)}, false
 		}
 	}
 
 	fix := &j.near[i].fix
+	// A corrected arrival takes precedence over all check-ins. A correction to "no arrival" clears s.in.
 	if fix.in.Set {
 		s.in = j.correctedSighting(i, In, fix.in)
 	}
+	// A corrected departure is normally just one of the steps, so a later return can clear it. A final departure comes
+	// from the older, whole form of a [Correction], and holds regardless of later check-ins.
 	if fix.out.Set && fix.out.final {
 		s.out = j.correctedSighting(i, Out, fix.out)
 		s.gone = s.out
@@ -86,6 +118,8 @@ func (j *judge) stay(i int, steps []step) (s stay) {
 	return s
 }
 
+// correctedSighting returns a corrected time of session i as a Sighting. It returns zero for a correction to "no
+// arrival" or "no departure".
 func (j *judge) correctedSighting(i int, kind Kind, t correctedTime) Sighting {
 	if !t.isTime() {
 		return Sighting{}
@@ -105,8 +139,9 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Flags |= OnLeave
 	}
 
-	// The first sighting decides between present and late. A teacher's mark yields no minutes of lateness, because the
-	// person may have arrived long before it.
+	// The earlier of the tick and the arrival decides between present and late. A pupil who is ticked present at 07:20
+	// and checks in at 09:00 is present. A tick yields no minutes of lateness, because the person may have arrived long
+	// before it. So if a correction sets the code Late, the arrival is used to count those minutes.
 	var late Minute
 	var isLate bool
 	tick := j.firstTick(i, &leave)
@@ -121,18 +156,25 @@ func (j *judge) mark(i int, steps []step) Mark {
 	travels := leave.excusesAll && leave.Excuse.Reason == OfficialTravel
 	switch {
 	case j.isSentHome(&leave, fix, m.ArrivedAt):
+		// The person was sent home, for example ill at 10:00. That note sets the code, despite an arrival at 06:55.
 		m.Code, m.Flags = leave.home.code, m.Flags&^OnLeave|WasSentHome
 	case fix.Code != 0:
+		// Staff have corrected the code.
 		m.Code = fix.Code
 	case isLate:
 		m.Code = Late
 	case (m.ArrivedAt != 0 || tick.At != 0) && !travels:
+		// The person came, and is not late. A check-in takes precedence over leave: a pupil with a sick note for the
+		// day who checks in is present.
 		m.Code = Present
 	case leave.Excuse.Code != 0:
+		// The person stayed away, or is on official travel, and leave excuses the session.
 		m.Code = leave.Excuse.Code
 	case j.Classless.Overlaps(j.day.Only()):
+		// The pupil is in no class on this day, only in clubs, and need not attend.
 		m.Code = NoSchool
 	case j.asOf < j.Zone.At(j.day, leave.AbsentFrom()):
+		// It is not yet 08:00, or the later deadline that leave has set.
 		m.Code = NotYet
 	default:
 		m.Code = Absent
@@ -144,8 +186,12 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Flags |= Corrected
 	}
 
-	// CameAlthoughExcused flags a person who arrived despite a note for the whole session. There is no conflict if the
-	// note was entered after the arrival, or if the person left early: the note then explains the rest of the session.
+	// CameAlthoughExcused flags a person who arrived despite a note for the whole session (leave.hasWhole). There is no
+	// conflict if the note was entered after the arrival, or if the person left early: the note then explains the rest
+	// of the session.
+	//
+	// A note's rank is the seq of the event that entered or changed it. So wholeRank <= firstSeq means that the note
+	// was stored before the arrival.
 	early := j.minutesEarly(&leave, s)
 	cameAnyway := fix.Code == 0 && m.ArrivedAt != 0 && m.Flags&WasSentHome == 0
 	if cameAnyway && leave.hasWhole && leave.wholeRank <= s.firstSeq && early == 0 {
@@ -155,6 +201,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 		return m
 	}
 
+	// The remaining flags apply only to a person who is present or late. A person who is excused from the whole session
+	// may leave at any time.
 	if early != 0 && !leave.excusesAll {
 		m.LeftEarly, m.Flags = early, m.Flags|LeftEarly
 	}
@@ -162,6 +210,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 	if m.NotInClassAt != 0 {
 		m.Flags |= NotInClass
 	}
+	// A person who arrived and has not checked out by 18:15 gets NoCheckOut, unless staff have corrected the code, or
+	// leave covers the end of the session.
 	isStillIn := fix.Code == 0 && m.ArrivedAt != 0 && m.LeftAt == 0
 	if isStillIn && !leave.reachesEnd() && j.minute(j.asOf) > h.End+h.Closes {
 		m.Flags |= NoCheckOut

@@ -40,6 +40,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	if len(steps) > 0 {
 		last = steps[len(steps)-1]
 	}
+	// A tick is a teacher's answer "present" or "late". If it is newer than all steps, it counts as an arrival.
 	ticked, tick := j.lastTick()
 	if ticked.At > last.At {
 		last = ticked
@@ -47,16 +48,21 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 		tick = Observed{}
 	}
 	today, _ := f.Zone.Day(now)
+	// midnight is the start of the current calendar day, in the judge's minutes. It is 0 unless day is another day, as
+	// during a night session that began yesterday.
 	midnight := Minute(today-day) * DayMinutes
 
 	// A session matters now if it belongs to the calendar day, or has not closed yet.
 	lasts := func(i int) bool { return i >= 0 && (j.near[i].midnight == midnight || at <= j.near[i].closes()) }
+	// The person is at school if the last step is an arrival, either from today or for a session that still matters.
 	p := Presence{AtSchool: last.Kind == In && (last.minute >= midnight || lasts(last.of.last())), Since: last.At}
 
 	for i := range j.near {
 		s := &j.near[i]
 		// A step outdates a corrected code if it was recorded later, follows the session, or is for a later session.
 		isNewer := last.At != 0 && (last.Seq > s.fix.codeAfter || last.minute > s.ends() || last.of.last() > i)
+		// A corrected code applies once its session has opened, or earlier if the last step already counts for that
+		// session.
 		if s.fix.Code != 0 && !isNewer && lasts(i) && (s.opens() <= at || last.of.has(i)) {
 			p = j.presenceByLetter(p, i, last, j.arrivedFor(steps))
 		}
@@ -83,6 +89,7 @@ func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) 
 	s := &j.near[i]
 	switch code := s.fix.Code; {
 	case code.IsAttending():
+		// A departure counts if the person had come for this session, or left after its start.
 		left := last.Kind == Out && (came.has(i) || last.minute >= s.starts())
 		return Presence{AtSchool: !left, Since: p.Since}
 	case code == Absent && (last.of.has(i) || last.Kind != In):

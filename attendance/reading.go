@@ -23,6 +23,7 @@ func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 
 	own := slices.DeleteFunc(r.lines(), r.isTaken)
 	for _, x := range r.steps {
+		// A check-in is left over if it was made on this day, but counts for no session of this day or the next.
 		isLeft := x.corrected == 0 && x.of.last() < r.first && 0 <= x.minute && x.minute < DayMinutes
 		if isLeft && !r.isTaken(x.Sighting) && !slices.Contains(own, x.Sighting) {
 			r.left = append(r.left, x.Sighting)
@@ -54,7 +55,7 @@ func readSteps(f *JudgeInput, day Day, asOf Millis) reading {
 	return r
 }
 
-// lines returns the check-ins that count for the day.
+// lines returns the check-ins that count for the day. Each is a line of that day's timesheet.
 func (r *reading) lines() (all []Sighting) {
 	if len(r.today) == 0 {
 		return linesOfDayOff(r.steps)
@@ -94,10 +95,13 @@ func (r *reading) addDoubts(all []Work, stays []Span) {
 		i := r.sessionOf(x)
 		covers := func(s Span) bool { return s.From <= x.At && x.At < s.Until+minuteMillis }
 		switch {
+		// Skip corrected times, and steps that count for no session of this day. Any other step that differs from its
+		// stored check-in has an inferred direction.
 		case i < 0 || x.corrected != 0:
 		case !slices.Contains(r.stored, x.Sighting):
 			all[i].Inferred = append(all[i].Inferred, x.Sighting)
 		case !r.isTaken(x.Sighting) && !slices.ContainsFunc(stays, covers):
+			// The check-in lies outside all stays, and the previous day does not show it either.
 			all[i].Uncounted = append(all[i].Uncounted, x.Sighting)
 		}
 	}

@@ -27,6 +27,8 @@ func (j *judge) rereadDepartures(steps []step) {
 			steps[k].Kind = Out
 			came, changed = step{}, true
 		case !x.of.has(came.of.last()):
+			// No stay is open, or x is for another session, so x begins a stay. A repeated arrival leaves came
+			// unchanged.
 			came = x
 		}
 	}
@@ -48,6 +50,8 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 		return false
 	}
 
+	// x must be the last step of session i. It is not if the next step is an arrival that would end the same session,
+	// counts for that session, or is a departure that ends a stay begun by x.
 	if k+1 < len(steps) {
 		next := steps[k+1]
 		goesOn := next.Kind == In && j.sessionEndedBy(i, x, next) == i
@@ -60,6 +64,7 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay { // This is the real, belated check-in.
 		return false
 	}
+	// The guess needs a session that has ended and has no corrected departure, and a stay of at least MinStay.
 	return !s.fix.out.Set && j.minute(j.asOf) >= s.ends() && x.minute >= max(came.minute, s.starts())+MinStay
 }
 
@@ -108,6 +113,8 @@ func (r *reading) rereadArrivals() {
 // that follow them until LastDeparture. After an arrival at 22:00, that includes a departure at 06:00, even if the
 // session of the next day has opened.
 func linesOfDayOff(steps []step) (lines []Sighting) {
+	// last is the latest minute in which a departure still belongs to this day. inside is set if the latest arrival
+	// belongs to this day.
 	last, inside := LastDeparture(0), false
 	for _, x := range steps {
 		switch {
@@ -115,6 +122,7 @@ func linesOfDayOff(steps []step) (lines []Sighting) {
 		case x.Kind == In && x.minute >= DayMinutes:
 			return lines
 		case x.Kind == In && x.of != 0:
+			// The arrival counts for a session of an adjacent day.
 			inside = false
 		case x.Kind == In:
 			last, inside = LastDeparture(x.minute), true

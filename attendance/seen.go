@@ -58,6 +58,7 @@ func (j *judge) isMiss(o Observed, leave *Leave) bool {
 	if leave.covers(at) || (o.Afterwards && leave.covers(at-1)) {
 		return false
 	}
+	// Only a lesson's observation has the hours From and Until. leave.parts is empty without notes that have hours.
 	if o.Until == 0 || len(leave.parts) == 0 {
 		return true
 	}
@@ -100,6 +101,7 @@ func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Mill
 		// arrived after the roll call.
 		seen := j.firstSeen(i, leave, m.ArrivedAt)
 		atSchool := seen <= o.At && (seen != 0 || m.Code == Present)
+		// A person whose last step before the roll call is a departure was not at school.
 		for _, x := range slices.Backward(steps) {
 			if x.of.has(i) && x.At <= o.At {
 				atSchool = atSchool && x.Kind == In

@@ -9,6 +9,10 @@ import (
 // This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A stay lasts
 // from an arrival to the next departure.
 //
+// Throughout the file, x is a step: an arrival (Kind In) or a departure (Kind Out). i is the index of a session in
+// j.near, and j.near[i].fix contains the corrections that staff have entered for that session. A "whole" correction
+// is the older of the two forms of a [Correction].
+//
 // Unless an example names other hours, its day has a morning from 08:00 to 12:00 and an afternoon from 13:00 to 17:00.
 // A session opens 90 minutes before its start, tolerates 10 minutes of lateness, and closes 4 hours after its end.
 // TestStepsCountForTheirSessions runs the examples.
@@ -103,10 +107,12 @@ func (j *judge) isDiscarded(x step) bool {
 func (j *judge) isBorrowed(x step, i int) bool {
 	switch {
 	case x.corrected != 0:
+		// A corrected time belongs to the session that its correction names.
 		return !x.corrected.has(i)
 	case x.Kind == In:
 		return i > 0 && j.sessionOfArrival(x.minute) == i-1
 	}
+	// A departure belongs to the next session if it follows that session's tolerance, that is, from 13:11 on.
 	return i+1 < len(j.near) && j.near[i+1].starts()+j.near[i+1].Tolerance < x.minute
 }
 
@@ -130,6 +136,7 @@ func (j *judge) discardBorrowed(steps []step) {
 func (j *judge) isReplacedArrival(x step) bool {
 	for i := range j.near {
 		if in := j.near[i].fix.in; in.Set && x.Kind == In && j.sessionOfArrival(x.minute) == i {
+			// in.after is the seq of the newest event at the time of the correction.
 			return in.isTime() && x.minute <= j.near[i].midnight+in.At || !in.isTime() && x.Seq <= in.after
 		}
 	}
@@ -152,6 +159,8 @@ func (j *judge) correctDeparture(steps []step, i int, out correctedTime) []step 
 		return slices.DeleteFunc(steps, func(x step) bool { return isCheckOut(x) && x.Seq <= out.after })
 	}
 	fixed := j.correctedStep(i, Out, out)
+	// Widen steps[first:end] to the unbroken run of departures around the corrected time. Then delete the session's
+	// check-outs from that run. The caller sorts the steps again.
 	first, _ := slices.BinarySearchFunc(steps, fixed, step.compare)
 	end := first
 	for first > 0 && steps[first-1].Kind == Out {
@@ -221,6 +230,7 @@ func (j *judge) sessionsOfDeparture(x step, before []step) sessionSet {
 	of := j.endStay(x, before)
 	switch {
 	case x.corrected != 0 && of&x.corrected == 0:
+		// The corrected departure ends no stay of the session that its correction names.
 		return x.corrected
 	case of != 0:
 		return of
@@ -242,12 +252,14 @@ func (j *judge) endStay(out step, before []step) sessionSet {
 	i := in.of.last()
 	switch {
 	case in.Kind != In || i < 0:
+		// The previous step is a departure, or an arrival that counts for no session.
 		return 0
 	case j.lastsIntoNext(i, in.minute, out.minute):
 		in.of |= only(i + 1)
 	case out.minute > j.lastDeparture(i):
 		return 0
 	case out.minute < j.near[i].starts() && i > 0:
+		// The stay ends before its session starts, as from 11:40 to 12:05, so it may belong to the previous session.
 		j.moveStayToPrevious(i, out, before)
 	}
 	return in.of

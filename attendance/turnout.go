@@ -2,26 +2,38 @@ package attendance
 
 import "slices"
 
+// A missing check-in does not prove an absence: the card reader may have been broken. This file collects the evidence
+// with which a caller decides between [Absent] and [Unknown]. There are three kinds:
+//
+//   - A statement comes from staff, and says that the person was absent. It is a correction, a teacher's answer
+//     "absent" (a miss), or a roll call of the person's whole group.
+//   - A trace comes from the person, and suggests that the person was at school after all. An example is a check-out
+//     without an arrival.
+//   - The turnout is the share of the person's group that checked in. It shows whether the gate worked.
+
 // Absence contains the evidence about a session for which [Judge] returned Absent. It determines whether the person is
 // reported as [Absent] or as [Unknown].
 //
-// The person is Absent if staff have recorded the absence. Otherwise, the person is Absent only if the gate worked (see
-// [Turnout.GateWorked]), there is no trace of the person, and the session overlaps none of the [LostIntervals]. For
-// example, if the card reader is broken and no roll call is taken, the whole class is Unknown.
+// A statement takes precedence over a trace: if IsStated is set, the person is Absent, except as described at
+// DoubtedAt. Without a statement, the person is Absent only if the gate worked (see [Turnout.GateWorked]), there is no
+// trace, and the session overlaps none of the [LostIntervals], in which check-ins may have been lost. For example, if
+// the card reader is broken and no roll call is taken, the whole class is Unknown. In a closed month, the code in the
+// closing applies instead, unless IsCorrected is set.
 type Absence struct {
 	Session DatedSession
 	Groups  []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]
 	InClass bool     // Groups are classes; otherwise, the turnout of any class also counts
 
 	IsCorrected bool // a correction sets Absent, or discards the arrival
-	IsStated    bool // recorded by a correction, an absent mark, or a roll call of the whole group
-	IsConfirmed bool // corrected, or marked absent from AbsentFrom on; delayed check-ins cannot disprove it
-	IsUnlisted  bool // stated only by a roll call of the whole group that does not list the person as missing
-	HasTrace    bool // a lone check-out, a pending claim, an unfinished morning stay, or a saved roll call
+	IsStated    bool // there is a statement: a correction, a miss, or a roll call of the person's whole group
+	IsConfirmed bool // corrected, or missed at AbsentFrom or later; delayed check-ins cannot disprove it
+	IsUnlisted  bool // not confirmed, and the last statement is a roll call that does not list the person
+	HasTrace    bool // the person used the gate (see hasTrace), or is a teacher and saved a form (see hasSaved)
 
-	// DoubtedAt is the time of a restore that has lost a part of the session, if all observations of the absence are
-	// older. Otherwise it is 0. A pupil who was marked absent at 07:20 may have come at 08:00, or been reported sick.
-	// If a restore at 10:00 has lost those hours, the pupil is Unknown until a person records the absence again.
+	// DoubtedAt is the time at which a backup was restored, if that lost a part of the session's data, and all
+	// observations of the absence are older. Otherwise it is 0. A pupil who was marked absent at 07:20 may have come at
+	// 08:00, or been reported sick. If a restore at 10:00 has lost those hours, the pupil is Unknown until staff record
+	// the absence again.
 	DoubtedAt Millis
 }
 
@@ -38,14 +50,20 @@ func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	a.IsConfirmed = a.IsCorrected
 	for _, o := range j.observed(i) {
 		isMiss := j.isMiss(o, &leave)
+		// Two kinds of observation state an absence. The first is a miss. The second has Saw == 0: a roll call of the
+		// whole group was taken, and does not list the person as missing; see [RollCall.Observation]. All others are
+		// skipped, such as "present", or "absent" during leave.
 		if !isMiss && o.Saw != 0 {
 			continue
 		}
+		// The first statement sets DoubtedAt, and any statement that is not in doubt clears it.
 		if !a.IsStated || o.DoubtedAt == 0 {
 			a.DoubtedAt = o.DoubtedAt
 		}
 		a.IsStated, a.IsUnlisted = true, !isMiss
 		if isMiss {
+			// With AbsentFrom at 08:00, a miss at 08:05 confirms the absence. A miss at 07:20 does not, because the
+			// person may have checked in at 07:30 on a device that is still offline.
 			a.IsConfirmed = a.IsConfirmed || j.minute(o.At) >= leave.AbsentFrom()
 		}
 	}
@@ -72,24 +90,31 @@ func (s Corrections) statesAbsence() bool {
 //   - A second check-out at 12:50 is a trace for the afternoon: the person may have returned and pressed the wrong
 //     button.
 //   - An arrival at 12:50, and any step after it, is not a trace for the morning.
+//   - An offline arrival at 06:55 that still awaits a review (a [Claim]) is a trace for the morning.
 func (j *judge) hasTrace(i int, steps []step) bool {
 	s := &j.near[i]
+	// Find the last step that could concern session i, and the step before it. The search ends when the session closes,
+	// or at an arrival after its end.
 	var before, last step
 	for _, x := range steps {
 		if x.minute > s.closes() || (x.Kind == In && x.minute > s.ends()) {
 			break
 		}
+		// Ignore a step that counts only for the previous day, or for no session.
 		if x.of.last() >= j.first {
 			before, last = last, x
 		}
 	}
 
+	// For the first session of the day (i == j.first), any step is a trace. For the afternoon, the last step must be an
+	// arrival, or suggest that the person came back (isBack). That is a step after 13:10, when the afternoon's
+	// tolerance ends, or a step that follows a check-out, from 11:30 on, when the afternoon opens.
 	isBack := last.minute > s.starts()+s.Tolerance || (before.Kind == Out && last.minute >= s.opens())
 	return last.At != 0 && (i == j.first || last.Kind == In || isBack)
 }
 
-// Turnout counts how many of a group's members checked in for a session. Members with a different AbsentFrom are
-// counted separately.
+// Turnout counts how many of a group's members checked in for a session. AbsentFrom is the time from which a member who
+// has not come is absent, such as 08:00. Members with a different AbsentFrom are counted separately.
 //
 // It uses only the check-ins as they were recorded, and members on leave count as not checked in. A note, an
 // observation, a correction or an arrival after AbsentFrom therefore never changes a classmate's attendance code.
@@ -119,6 +144,7 @@ func (f *JudgeInput) OwnTurnouts(day Day) OwnTurnouts {
 	}
 	var near [maxNear]session
 	j := newJudge(f, day, 0, near[:0])
+	// A turnout ignores corrections and claims; see [Turnout].
 	for i := range j.near {
 		j.near[i].fix = Corrections{}
 	}
@@ -138,6 +164,7 @@ func (j *judge) turnouts(steps []step) (own OwnTurnouts) {
 		if first < 0 {
 			continue
 		}
+		// With AbsentFrom at 08:00, an arrival counts up to exactly 08:00:00.
 		if x := steps[first]; x.minute < h.AbsentFrom || x.At == j.Zone.At(j.day, h.AbsentFrom) {
 			own[i].CheckedIn = 1
 		}

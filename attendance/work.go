@@ -79,6 +79,7 @@ func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
 	var all []Work
 	var stays []Span
 	var counted Millis // the end of the last stay
+	// The loop includes the sessions of the previous day, so that the hours of a night session are not counted again.
 	for i := range r.first + len(r.today) {
 		w := r.workFor(i, r.steps, counted)
 		if n := len(w.Stays); n > 0 {
@@ -90,6 +91,7 @@ func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
 	all = all[r.first:]
 	r.addDoubts(all, stays)
 	if !f.Counts(day) {
+		// Attendance does not count yet on this day, so the result has times, but no hours.
 		return []Work{{In: all[0].In, Out: all[0].Out, Uncounted: all[0].Uncounted}}
 	}
 	for i := range all {
@@ -164,22 +166,31 @@ func (s *stopwatch) result(isOver bool) Work {
 
 // workFor returns the work for session i. Time before counted is excluded, because earlier sessions have counted it. A
 // stay that spans two sessions is divided at the start of the second. A corrected time after j.asOf is ignored.
+//
+// For a step x, x.of is the set of sessions for which x counts, and x.corrected is the session whose correction
+// supplies the time. fix contains the corrections of session i.
 func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 	session := &j.near[i]
 	fix := &session.fix
 	if fix.Code == Absent || (fix.in.Set && !fix.in.isTime()) {
+		// Staff have corrected the session to Absent, or to "no arrival".
 		return Work{}
 	}
 	var watch stopwatch
 	for _, x := range steps {
 		switch {
+		// Staff may enter a corrected time in advance. At 09:00, a departure that is corrected to 11:00 is ignored.
 		case x.At > j.asOf && x.corrected != 0: // announced, and yet to come
 		case !x.of.has(i):
 			watch.interrupt()
 		case x.Kind == In && j.isBorrowed(x, i):
+			// The stay began in the previous session. A stay from 07:55 to 17:05 counts for an afternoon from its start
+			// at 13:00.
 			watch.arrive(x.At, max(x.At, counted, j.Zone.At(j.day, session.starts())))
 		case x.Kind == In:
 			watch.arrive(x.At, max(x.At, counted))
+		// The remaining cases are departures. If a whole [Correction] has made the session's departure final, any other
+		// departure is ignored, and the final departure ends the loop.
 		case fix.out.final && fix.out.Set && !x.corrected.has(i): // no check-in changes a whole correction
 		case fix.out.final && fix.out.Set:
 			watch.leave(x.At, j.endFor(i, x))
@@ -188,6 +199,7 @@ func (j *judge) workFor(i int, steps []step, counted Millis) Work {
 			watch.leave(x.At, j.endFor(i, x))
 		}
 	}
+	// The last stay has no departure. Leave can end it only in the sessions of j.day, which begin at j.first.
 	if watch.inside && i >= j.first {
 		j.endByLeave(&watch, i-j.first)
 	}
