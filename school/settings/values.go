@@ -36,7 +36,8 @@ type Values struct {
 	now attendance.Millis
 }
 
-// Read returns the settings in a state. A new time zone gets its offsets for the years around now.
+// Read returns the stored settings. now matters only if [Values.With] later changes the time zone: the new zone stores
+// its UTC offsets for a range of years around now; see [attendance.SiteZone].
 func Read(tx *store.ReadTx, now attendance.Millis) (Values, error) {
 	isHeld, err := AwaitsChoice(tx)
 	if err != nil {

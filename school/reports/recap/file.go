@@ -38,8 +38,12 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 }
 
 // csvColumns returns the columns of t, followed by columns for the information that a page shows above and below the
-// table, such as the group and the revision. API clients read the file, so a column keeps its name and its place, and a
-// new column comes last. hasUnknown reports whether any sheet of the file has a session whose attendance was not taken.
+// table, such as the group and the revision. hasUnknown reports whether any sheet of the file has a session whose
+// attendance was not taken.
+//
+// API clients read the file, so the titles and the order of the columns must not change, and a new column comes last.
+// Some columns, such as not_taken and warning, appear only when they apply, so the position of a later column can
+// differ between files.
 func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sheet.Column {
 	all := slices.DeleteFunc(t.Columns, func(c sheet.Column) bool { return c.Class == unknownClass })
 	add := func(key string, cell func(row int) sheet.Cell) {
