@@ -10,6 +10,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// A leave note can have one photo of the letter behind it, such as a doctor's certificate. In this file, "letter" means
+// that paper, and not an attendance code. A [Photo] is the description, and the image is the JPEG file.
+//
+// The image is replicated through the Raft log in small parts, so that it does not delay check-ins. An image of 100,000
+// bytes takes 13 [PutPhotoPart] commands, and then one [PutPhoto] that makes it visible.
+
 // Limits of photos. The state machine enforces them, so a change needs a new command level.
 const (
 	MaxPhotoBytes       = 120 << 10 // of one stored photo
@@ -61,8 +67,8 @@ const (
 	PhotoDeleted  PhotoState = 4 // it has expired, or its person was erased; the note still counts as having a letter
 )
 
-// Photo describes the photo of the letter that belongs to a note. It does not contain the image, and no event contains
-// either.
+// Photo describes the photo of the letter that belongs to a note. It does not contain the image. Events contain neither
+// the image nor this description, so both can be deleted without changing the history.
 type Photo struct {
 	NoteID, UserID uint64 // the note and its person
 	State          PhotoState
@@ -101,7 +107,8 @@ func (p Photo) IsFrom(principal Principal, s Sender) bool {
 // 21 January that is approved on that day is deleted on 20 February. A withdrawal counts as a decision. While the note
 // is undecided, the photo is kept for UndecidedPhotoDays after it was sent, or after a decision was undone.
 //
-// A last day counts as at most MaxDates after the decision, so that a mistyped year cannot keep a photo for decades.
+// The note's last day counts only up to MaxDates days after the decision, so that a mistyped year cannot keep a photo
+// for decades.
 func (p Photo) Expiry(n Note) Day {
 	switch {
 	case p.State == PhotoArriving:
@@ -117,7 +124,8 @@ func (p Photo) Removed(today Day) Photo {
 	return Photo{NoteID: p.NoteID, UserID: p.UserID, State: PhotoRemoved, Uploads: p.Uploads, DeleteOn: today}
 }
 
-// Deleted returns what remains of a photo that expires or is erased on a day.
+// Deleted returns what remains of a photo that expires or is erased on a day. An unfinished upload becomes PhotoRemoved
+// instead of PhotoDeleted, so that another photo may be sent.
 func (p Photo) Deleted(today Day) Photo {
 	rest := p.Removed(today)
 	if p.State == PhotoStored {
@@ -159,6 +167,7 @@ func (PutPhotoPart) Op() Op { return OpPutPhotoPart }
 func (PutPhoto) Op() Op     { return OpPutPhoto }
 
 func (b PutPhotoPart) check() error {
+	// rest is the number of bytes from the start of this part to the end of the image.
 	rest := int64(b.Size) - int64(b.Part)*PhotoPartBytes
 	switch {
 	case b.Size > MaxPhotoBytes:

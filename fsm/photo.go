@@ -9,7 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// photosPerStep bounds one step of the daily Prune.
+// This file applies the commands that add or remove the photo of a leave note's letter, such as a doctor's certificate.
+// An upload is a series of PutPhotoPart commands, during which the photo is PhotoArriving, and then one PutPhoto, which
+// verifies the checksum and makes it PhotoStored. The variable p is always the photo's description, without the image.
+
+// photosPerStep is the maximum number of expired photos that one step of the daily Prune deletes.
 const photosPerStep = 50
 
 // putPhotoPart stores a part of a photo, and begins the upload if it is the first part.
@@ -19,9 +23,11 @@ func (a *applier) putPhotoPart(b attendance.PutPhotoPart) (attendance.Reason, er
 		return reason, err
 	}
 
+	// isKnown means that the part belongs to the note's current photo: the same image, from the same sender.
 	isKnown := p.Sum == b.Sum && p.Size == b.Size && p.IsFrom(a.Principal, a.Sender)
 	switch {
 	case isKnown && p.State == attendance.PhotoStored:
+		// The part is a retry, and the photo is already complete.
 		return attendance.NoReason, nil
 	case !isKnown && b.Part > 0: // Another upload has replaced this one.
 		return attendance.FactChanged, nil
@@ -98,7 +104,7 @@ func (a *applier) decidePhoto(action string, note uint64) (attendance.Outcome, e
 }
 
 // changeablePhoto returns a note and its photo, or the reason to refuse every change of the photo. A guardian can
-// change only the photos of the requests of the own child's guardians.
+// change a photo only if the note is about the guardian's own child, and a guardian has requested it.
 func (a *applier) changeablePhoto(id uint64) (f attendance.Fact, p attendance.Photo, _ attendance.Reason, _ error) {
 	f, exists, err := found(a.Fact(attendance.NoteFact, id))
 	if err != nil || !exists {
@@ -213,6 +219,7 @@ func checkPhotoRoom(tx *store.ReadTx, note uint64, sender attendance.Principal, 
 		return attendance.NoReason, err
 	}
 
+	// room counts down the photos that the sender may still store, and size adds up the bytes of the whole school.
 	room := attendance.MaxStaffPhotos
 	if u.Role == attendance.Student {
 		room = attendance.MaxFamilyPhotos
@@ -237,7 +244,8 @@ func checkPhotoRoom(tx *store.ReadTx, note uint64, sender attendance.Principal, 
 }
 
 // decisionDay returns the day of a note's last change, or 0 if that event was deleted. An edit of only the text or the
-// end of an approved note does not count; see [attendance.Note.RankAfter].
+// end of an approved note does not count. After such an edit, Rank is the seq of the earlier change; see
+// [attendance.Note.RankAfter].
 func decisionDay(tx *store.ReadTx, note attendance.Fact) (attendance.Day, error) {
 	n, _ := note.Content.(attendance.Note)
 	e, exists, err := found(tx.Event(cmp.Or(n.Rank, note.Seq)))

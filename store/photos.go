@@ -10,6 +10,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file stores the photos of the letters behind leave notes, in three buckets:
+//
+//   - photo_notes contains the description of each photo, an [attendance.Photo], by note.
+//   - photos contains the images, in parts.
+//   - photo_days is an index by day of deletion, from which the daily Prune command finds the expired images.
+//
+// A deleted image remains in each node's Raft log and snapshots. A purge removes those copies. Raising
+// Retention.PurgeIndex makes every node run a purge.
+
 // photos: note(8) part(1)
 func keyPhotoPart(note uint64, part uint32) []byte { return append(keySeq(note), byte(part)) }
 
@@ -18,7 +27,8 @@ func keyPhotoDay(day attendance.Day, note uint64) []byte {
 	return binary.BigEndian.AppendUint64(appendDay(nil, day), note)
 }
 
-// withChecksum returns the value of a row about a photo. It has a checksum, because no event can prove its content.
+// withChecksum returns the value to store: a CRC-32 of the key and the content, followed by the content. Rows about
+// photos need a checksum, because no event contains their data, so they cannot be verified against the history.
 func withChecksum(key, content []byte) []byte {
 	sum := crc32.Update(crc32.ChecksumIEEE(key), crc32.IEEETable, content)
 	return append(binary.BigEndian.AppendUint32(make([]byte, 0, crc32.Size+len(content)), sum), content...)
@@ -162,8 +172,8 @@ func (t *Tx) ForgetPhoto(note uint64, today attendance.Day) error {
 	return errors.Join(t.PutPhoto(p.Removed(today), today), t.delete(bucketPhotoNotes, keySeq(note)))
 }
 
-// ExpirePhotos deletes the images of at most limit photos that are due today. After the last one, the nodes purge the
-// images from their files.
+// ExpirePhotos deletes the images of at most limit photos that are due by today. Once no more are due, it makes the
+// nodes start a purge.
 func (t *Tx) ExpirePhotos(today attendance.Day, limit int) error {
 	var due [][]byte
 	for k := range t.rows(bucketPhotoDays, nil, 0) {

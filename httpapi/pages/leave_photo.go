@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Each note has a page that shows the photo of its letter, or takes one. A guardian's page is below that of the child.
-// The nginx files in deploy name these paths.
+// Each leave note has a page that shows the photo of its letter, such as a doctor's certificate, or accepts an upload.
+// For a guardian, the path of that page begins with the child's path. The nginx files in deploy name these paths.
 const (
 	photoPath      = "/notes/{id}/photo"
 	childPhotoPath = childPath + "/notes/{note}/photo"
@@ -26,8 +26,13 @@ const (
 // the handler reads and discards a file of up to this size when it refuses it.
 const maxPhotoForm = 5 * photos.MaxUpload
 
-// photoParam is a parameter of the success message of a leave sheet. It contains the path of the note's photo page.
-// leave.js uploads to that path with the value photoFromSheet, and then opens the message with photoAdded.
+// photoParam is a query parameter that links the steps of sending a note with a photo. The leave sheet is the form in
+// which a user enters the note.
+//
+//   - The server saves the note, and redirects to a success message. There, photoParam is the path of the note's photo
+//     page.
+//   - leave.js uploads the photo to that path, with photoParam set to photoFromSheet.
+//   - leave.js opens the success message, with photoParam set to photoAdded.
 const (
 	photoParam     = "photo"
 	photoAdded     = "added"
@@ -121,6 +126,7 @@ func readNotePhoto(r *request, d *ui.NotePhoto) error {
 			return nil
 		}
 
+		// The note has no photo. If an upload would be refused, the page says why before the user chooses a file.
 		if err := photos.CheckAdd(tx, id); err != nil {
 			p := problem.Of(err)
 			if !p.IsRefusal() && p.Code != problem.CodeUpgrading {
@@ -221,14 +227,15 @@ func removePhoto[T any](r *request, in *form, _ *T) (next, error) {
 	return namingNote(then, id), photos.Remove(r.Context(), r.Caller, in.key, id)
 }
 
-// offerPhoto lets a sheet about a user take the photo of a letter, if the caller may add one.
+// offerPhoto adds the photo field to a leave sheet about a user, if the caller may add a photo.
 func offerPhoto(tx *access.Scope, user uint64, sheet *ui.LeaveSheet) (err error) {
 	sheet.TakesPhoto, err = photos.MayAddFor(tx, user)
 	return err
 }
 
-// offerPhotoAfter makes the success message offer the upload of a photo for the notes of a sheet. The photo belongs to
-// the last note, so that it is kept for all of their days. The notes are stored, so an error only omits the offer.
+// offerPhotoAfter makes the success message offer the upload of a photo for the notes that a leave sheet has just
+// saved. The photo belongs to the last note, so that it is kept for all of their days. The notes are already stored, so
+// an error only omits the offer.
 func (r *request) offerPhotoAfter(notes []attendance.Note) {
 	var id uint64
 	_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
@@ -244,7 +251,8 @@ func (r *request) offerPhotoAfter(notes []attendance.Note) {
 	}
 }
 
-// readPhotoOffer adds the parameter photoParam to a success message.
+// readPhotoOffer copies photoParam from the request to the success message in f. The message then offers an upload, or
+// says that the photo was added.
 func (r *request) readPhotoOffer(f *ui.Form) {
 	value := r.query.Text(photoParam)
 	f.HasPhoto = value == photoAdded

@@ -21,7 +21,7 @@ func readPNGHeader(file []byte) header {
 	if file[depthAt] == 16 {
 		h.bytesPerPixel *= 2
 	}
-	if file[interlaceAt] != 0 { // Each pass gets a picture of its own.
+	if file[interlaceAt] != 0 { // For an interlaced file, the decoder also allocates a picture for each pass.
 		h.bytesPerPixel *= 2
 	}
 	return h
@@ -72,6 +72,8 @@ func segments(file []byte) iter.Seq2[byte, []byte] {
 	return func(yield func(byte, []byte) bool) {
 		for at := 2; at+4 <= len(file); {
 			marker := file[at+1]
+			// A segment begins with 0xff and a marker. Skip pixel data, in which 0xff may be followed by 0 or a restart
+			// marker, and skip fill bytes of 0xff.
 			if file[at] != 0xff || marker == 0 || marker == 0xff || marker >= firstRestart && marker <= lastRestart {
 				at++
 				continue
@@ -89,6 +91,7 @@ func segments(file []byte) iter.Seq2[byte, []byte] {
 // colour components have half the width and half the height of the first.
 func samplesPerPixel(frame []byte) (n float64) {
 	const firstFactorsAt, componentLen = 7, 3
+	// A component's byte at this offset contains its horizontal and its vertical sampling factor, four bits each.
 	blocks := func(at int) float64 { return float64(max(1, (frame[at]>>4)*(frame[at]&0x0f))) }
 	for at := firstFactorsAt; at < len(frame); at += componentLen {
 		n += blocks(at) / blocks(firstFactorsAt)

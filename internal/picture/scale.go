@@ -5,13 +5,14 @@ import (
 	"image/draw"
 )
 
-// Shrink returns a picture whose longer side has at most side pixels. Each is the mean of those that it covers. Colours
-// are weighted by their opacity, so that transparent pixels leave no fringe.
+// Shrink returns a copy of a picture whose longer side has at most side pixels. Each new pixel is the mean of the
+// source pixels that it covers. Colours are weighted by their opacity, so that transparent pixels leave no fringe.
 func Shrink(src image.Image, side int) *image.RGBA {
 	from := src.Bounds()
 	longer := max(from.Dx(), from.Dy(), side)
 	width, height := max(from.Dx()*side/longer, 1), max(from.Dy()*side/longer, 1)
 	dst := image.NewRGBA(image.Rect(0, 0, width, height))
+	// row holds one line of src, converted to RGBA. sums adds up the four channels of each pixel in one line of dst.
 	row := image.NewRGBA(image.Rect(0, 0, from.Dx(), 1))
 	sums := make([]int, 4*width)
 
@@ -42,6 +43,8 @@ func upright(src *image.RGBA, orientation uint16) *image.RGBA {
 	if orientation < 2 || orientation > 8 {
 		return src
 	}
+	// Each orientation combines three operations: swapping x and y, mirroring left and right, and flipping top and
+	// bottom.
 	transposed := orientation >= 5
 	mirrored := orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7
 	flipped := orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8

@@ -14,12 +14,13 @@ import (
 // ten-point text is 21 pixels high.
 const Side = 1600
 
-// maxDecodingBytes holds the pixels of a camera's JPEG of 12 megapixels at any subsampling, or of 24 megapixels at the
-// usual one. It holds a progressive JPEG of 4.8 megapixels, and a PNG of 9.
+// maxDecodingBytes limits the memory for decoding one file. It is enough for a camera's JPEG of 12 megapixels at any
+// chroma subsampling, or of 24 megapixels at the usual 4:2:0. It is also enough for a progressive JPEG of 4.8
+// megapixels, and a PNG of 9 megapixels.
 const maxDecodingBytes = 36 << 20
 
-// encodings are tried in order, until the result fits. Text suffers less from a lower quality than from fewer pixels.
-// Any picture fits with the last one.
+// encodings are tried in order, until the JPEG has at most attendance.MaxPhotoBytes. The quality is lowered before the
+// size, because that keeps text more legible. Any picture fits with the last encoding.
 var encodings = []struct{ side, quality int }{
 	{Side, 75}, {Side, 55}, {Side, 40}, {Side, 28}, {Side, 20}, {1280, 28}, {1280, 20}, {1000, 20}, {500, 20},
 }
@@ -51,6 +52,7 @@ func convert(file []byte) ([]byte, error) {
 // flatten puts a picture on white paper. JPEG has no transparency, and would show black text on black.
 func flatten(m *image.RGBA) {
 	for i := 0; i < len(m.Pix); i += 4 {
+		// The colours are premultiplied by alpha, so adding the missing opacity to each channel blends in white.
 		paper := 255 - m.Pix[i+3]
 		for channel := range 4 {
 			m.Pix[i+channel] += paper

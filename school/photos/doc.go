@@ -1,4 +1,5 @@
-// Package photos adds the photo of a letter to a sick or leave note, and decides who may open it.
+// Package photos adds the photo of a letter to a sick or leave note, and decides who may open it. A letter is the paper
+// behind the note, such as a doctor's certificate.
 //
 // A photo is health data, often of a child. The note is always saved first, by another request, so a photo can neither
 // delay nor lose it. An uploaded file is never stored or served as received. It is decoded, turned upright, scaled down
@@ -7,10 +8,10 @@
 //
 // # Permissions
 //
-//   - The photo of a pupil's note is for its sender, and for the staff who may read the note.
-//   - The photo of a note about a member of the staff is for that person, the principal and administrators.
-//   - A guardian adds a photo to a request of the child's guardians, and a user to their own note. A teacher adds one
-//     to a pupil's note on the days that the teacher may change.
+//   - The photo of a pupil's note can be opened by its sender, and by the staff who may read the note.
+//   - The photo of a staff member's note can be opened by that person, the principal and administrators.
+//   - A guardian can add a photo to a note that any guardian of the child has requested. Users can add a photo to their
+//     own notes. A teacher can add a photo to a pupil's note if the teacher may change all days of that note.
 //   - A caller who may both open a photo and add one can remove it. Any other sender can do so only while the note
 //     awaits a decision, so that the letter behind a decision cannot be exchanged.
 //

@@ -24,7 +24,7 @@ var (
 	errNoLeave = problem.New(problem.CodeNotNow, "A withdrawn note and a note about lateness take no photo.")
 )
 
-// Letter describes the photo of a note to one caller.
+// Letter describes the photo of a note, and what one caller may do with it.
 type Letter struct {
 	Note     attendance.Note
 	State    attendance.PhotoState // PhotoStored, PhotoDeleted, or 0 if the note has no letter
@@ -34,7 +34,8 @@ type Letter struct {
 	MayAdd             bool // a limit may still refuse the photo; see [CheckAdd]
 }
 
-// AreOffered reports whether the school accepts photos now. During an upgrade, they wait for all nodes.
+// AreOffered reports whether the school accepts photos now: the setting is on, and all nodes run a version that
+// supports photos.
 func AreOffered(tx *store.ReadTx) bool { return checkOffered(tx) == nil }
 
 func checkOffered(tx *store.ReadTx) error {
@@ -88,8 +89,9 @@ func MayAddFor(s *access.Scope, user uint64) (bool, error) {
 	return may.add && AreOffered(s.ReadTx), nil
 }
 
-// NoteFor returns the id of the note that the caller has just entered, so that a photo can follow. That is the newest
-// one with the person, the days and the code of entered. It returns 0 if the caller may not add a photo to it.
+// NoteFor returns the id of the note that the caller has just entered, so that a photo can follow. It looks for the
+// newest stored note with the same person, days and code as entered. It returns 0 if there is no such note, or if the
+// caller may not add a photo to it.
 func NoteFor(s *access.Scope, entered attendance.Note) (uint64, error) {
 	all, err := s.FactsAbout(entered.UserID, entered.Days())
 	if err != nil || !AreOffered(s.ReadTx) {
@@ -132,7 +134,8 @@ func Find(s *access.Scope, id uint64) (Letter, error) {
 	return l, nil
 }
 
-// checkView returns an error unless the caller may see a note. A guardian sees only the requests of the guardians.
+// checkView returns an error unless the caller may see a note. A guardian sees only those notes about the child that a
+// guardian has requested.
 func checkView(s *access.Scope, note attendance.Fact) error {
 	if !isGuardian(s) {
 		_, err := facts.Find(s, facts.Ref{Kind: attendance.NoteFact, ID: note.ID})
@@ -188,7 +191,8 @@ func Remove(ctx context.Context, c *access.Caller, key string, id uint64) error 
 	return err
 }
 
-// isUsed reports whether an idempotency key has a decision. A command under such a key changes nothing.
+// isUsed reports whether the cluster has already decided a command from the caller with this idempotency key. Another
+// command with that key changes nothing, so a retry may skip the checks that the first attempt has passed.
 func isUsed(s *access.Scope, key string) (bool, error) {
 	_, isKnown, err := s.Key(s.Principal(), key)
 	return isKnown, err
@@ -230,6 +234,7 @@ func refusal(reason attendance.Reason) error {
 	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: reason})
 }
 
+// takesPhoto reports whether a note is of a kind that can have a photo.
 func takesPhoto(n attendance.Note) bool {
 	return n.Code != attendance.Late && n.State != attendance.Withdrawn
 }
@@ -250,19 +255,25 @@ func rightsTo(s *access.Scope, note attendance.Fact) (rights, error) {
 		return rights{}, err
 	}
 
+	// For a guardian, s.Viewer is the child, so isOwn means that the note is about that child.
 	isOwn := person.ID == s.Viewer.ID
 	switch kind := s.Principal().Kind; {
 	case kind == attendance.GuardianPrincipal:
 		return rights{openOwn: isOwn, add: isOwn && n.ByGuardian}, nil
 	case kind != attendance.UserPrincipal:
+		// The caller is not a person, but for example a device.
 		return rights{}, nil
 	case person.Role != attendance.Student:
+		// The note is about a member of the staff.
 		may := isOwn || s.ToOverseeStaff().Everyone()
 		return rights{openAny: may, openOwn: may, add: may}, nil
 	case s.Viewer.Role == attendance.Student:
+		// The caller is a pupil. NoRequests is the setting that stops pupils from requesting leave themselves.
 		return rights{openOwn: isOwn, add: isOwn && !n.ByGuardian && !s.Params().NoRequests}, nil
 	}
 
+	// The caller is a member of the staff, and the note is about a pupil. Adding a photo requires the permission to
+	// change all days of the note.
 	changer, err := s.ToChangeFor(n.Days(), n.UserID)
 	if err != nil {
 		return rights{}, err

@@ -16,13 +16,17 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// An upload passes four stages: admit checks the permissions and limits, the file is read into memory, convert makes a
+// small JPEG of it, and storeImage proposes that image in parts. Each of the last three stages waits for a semaphore of
+// [Uploads], which bounds the load on the node.
+
 // Limits of uploads.
 const (
 	MaxUpload  = 8 << 20         // bytes of one file
 	UploadTime = 2 * time.Minute // in which a file must arrive
 
 	maxHeldBytes = 12 << 20         // of all files that are arriving or waiting
-	maxWait      = 20 * time.Second // for each turn
+	maxWait      = 20 * time.Second // for each semaphore; see inTurn
 )
 
 var (
@@ -47,7 +51,7 @@ type Uploads struct {
 	storing    *semaphore.Weighted // one image at a time, so that its parts never queue up on a slow link
 }
 
-// NewUploads returns the receiver of a node.
+// NewUploads returns an Uploads. A node needs exactly one, because the limits apply to the node as a whole.
 func NewUploads() *Uploads {
 	return &Uploads{
 		held: semaphore.NewWeighted(maxHeldBytes), converting: semaphore.NewWeighted(1),
@@ -56,7 +60,8 @@ func NewUploads() *Uploads {
 }
 
 // Add stores a JPEG or PNG file as the photo of a note. It checks the permissions and the limits before it reads the
-// file. Sending the same file again stores no second photo, under any key. A sender has one upload at a time.
+// file. Sending the same file again stores no second photo, even with a new idempotency key. A sender can run only one
+// upload at a time.
 //
 // After an error, the note is unchanged.
 func (u *Uploads) Add(ctx context.Context, c *access.Caller, key string, note uint64, f File) error {
@@ -88,11 +93,15 @@ func (u *Uploads) add(ctx context.Context, c *access.Caller, key string, note ui
 	}
 	parts, finish := attendance.SplitPhoto(note, image)
 	switch {
-	case earlier.isRetry: // The state machine repeats its decision, or refuses another file.
+	case earlier.isRetry:
+		// Propose only the last command, which carries the key. The state machine returns its earlier outcome, or
+		// refuses the command if the file differs.
 		parts = nil
 	case earlier.sent == finish.Sum:
+		// The caller has already stored this image, with another key.
 		return nil
 	case earlier.sent != attendance.Hash{}:
+		// The caller has already stored a different image, and must remove it first.
 		return refusal(attendance.PhotoExists)
 	}
 	return inTurn(ctx, u.storing, 1, func() error {
@@ -101,10 +110,11 @@ func (u *Uploads) add(ctx context.Context, c *access.Caller, key string, note ui
 	})
 }
 
-// admission describes what an upload may repeat.
+// admission is the result of admit. It shows whether the upload may be a repeat, as when a phone sends its file again
+// because the response was lost. It is zero for a first upload.
 type admission struct {
-	isRetry bool            // its key has a decision
-	sent    attendance.Hash // of the note's photo, if the caller has sent it
+	isRetry bool            // the cluster has already decided a command with this idempotency key
+	sent    attendance.Hash // checksum of the note's stored photo, if this caller sent it; otherwise zero
 }
 
 // admit returns an error unless the caller may send a file for a note.
@@ -120,6 +130,7 @@ func admit(s *access.Scope, key string, note uint64) (admission, error) {
 		return admission{}, err
 	}
 	err = CheckAdd(s, note)
+	// The sender of the stored photo is admitted, because only the new file can show whether it is the same image.
 	if problem.IsCode(err, problem.CodePhotoExists) && s.HasSent(p) {
 		return admission{sent: p.Sum}, nil
 	}
@@ -144,7 +155,8 @@ func (u *Uploads) receive(ctx context.Context, f File) (image []byte, err error)
 	return image, err
 }
 
-// read returns the content in a buffer of the announced size, which is never copied to a larger one.
+// read returns the content of the file. It allocates a single buffer, so that it uses only the memory reserved for
+// f.Size. The buffer has one extra byte, to detect a file that is larger than announced.
 func (f File) read() ([]byte, error) {
 	content, err := f.Open()
 	if err != nil {

@@ -1,4 +1,5 @@
-// The field for the photo of a letter. It scales the photo down, and keeps it only in memory.
+// The form field for the photo of a letter, such as a doctor's certificate. It scales the photo down before the upload,
+// and keeps it only in memory.
 import { takeOrientation, uprightMatrix } from "./exif";
 import { Texts } from "./texts";
 import { asViewer } from "./viewer";
@@ -49,7 +50,7 @@ async function scale(file: File, canvas: HTMLCanvasElement): Promise<Blob> {
   return blob;
 }
 
-/** Picker drives the template photopicker. */
+/** Picker controls the photo field, whose HTML is the template photopicker: its buttons, preview and messages. */
 export class Picker {
   readonly texts: Texts;
   /** photo resolves once the chosen file is scaled down. It is undefined while there is none. */
@@ -60,7 +61,7 @@ export class Picker {
   private readonly choose: HTMLElement;
   private readonly remove: HTMLElement;
 
-  /** onPhoto is called when the photo appears or goes. */
+  /** onPhoto is called when a photo is chosen or removed. */
   constructor(root: HTMLElement, private readonly onPhoto: () => void = () => undefined) {
     const find = <T extends HTMLElement>(selector: string): T => root.querySelector(selector) as T;
     const input = find<HTMLInputElement>("input");
@@ -70,6 +71,7 @@ export class Picker {
     this.choose = find("[data-choose]");
     this.remove = find("[data-remove]");
 
+    // With JavaScript, the buttons replace the plain file input.
     root.hidden = find(".acts").hidden = input.required = false;
     input.hidden = true;
     this.choose.addEventListener("click", () => input.click());
@@ -99,6 +101,7 @@ export class Picker {
     const reply = await post(path, body);
     if (reply?.isDone) return reply;
 
+    // Show the server's reason only if the reply is the photo page, and not another page such as the sign-in.
     const refusal = reply?.page.querySelector(".photopage") && reply.page.querySelector(".problem")?.textContent?.trim();
     this.say(refusal || this.texts.get("photo.refused", this.texts.get("photo.js.failed")), true);
     return undefined;

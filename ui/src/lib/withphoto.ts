@@ -1,4 +1,8 @@
-// One press of the leave sheet's button sends the note, and then its photo. Without a photo, the browser sends the form.
+// The leave sheet is the form in which a user enters a sick or leave note. With a photo, one press of its button sends
+// two requests: first the note, and then the photo. If the photo fails, the note is already stored, and the button
+// offers to retry or to skip the photo. Without a photo, the browser submits the form as usual.
+//
+// The receipt is the URL of the success page for the stored note. Its parameter "photo" is the path for the upload.
 import { Picker, type Reply, post } from "./photo";
 
 /** sendWithPhoto adds the photo to the form of a sheet. root is the template photopicker. */
@@ -25,6 +29,7 @@ export function sendWithPhoto(form: HTMLFormElement, root: HTMLElement): void {
     const key = page.querySelector<HTMLInputElement>('.leavesheet [name="key"]');
     const reasons = [...page.querySelectorAll(".leavesheet .problem, .leavesheet .wrong")].map((e) => e.textContent?.trim());
     if (!key || reasons.length === 0) return form.submit(); // The server has another page, such as a question or the sign-in.
+    // The next attempt uses the idempotency key from the server's reply.
     (form.elements.namedItem("key") as HTMLInputElement).value = key.value;
     picker.say(reasons.join(" "), true);
   }
@@ -51,10 +56,12 @@ export function sendWithPhoto(form: HTMLFormElement, root: HTMLElement): void {
     location.replace(receipt.href);
   }
 
-  // The listeners of the form describe the note's days on the button, which no longer applies once the note is stored.
+  // Other listeners on the form write the note's days on the button. Once the note is stored, the button is about the
+  // photo, so events from the photo field must not reach them.
   for (const type of ["input", "change"]) root.addEventListener(type, (event) => receipt && event.stopPropagation());
 
-  // This listener runs before those of the form, which would mark it as sent.
+  // This listener captures the event on the parent, so it runs before the form's own listeners, which would mark the
+  // form as sent.
   form.parentElement?.addEventListener("submit", (event) => {
     if (event.target !== form || (!picker.photo && !receipt)) return;
     event.preventDefault();
