@@ -5,11 +5,13 @@ import "time"
 // AccountPage contains the password form and the user's sessions.
 type AccountPage struct {
 	Inputs
-	Person    Person
-	Temporary bool // another user has set the password
+	Person Person
+	// Temporary reports whether another user, such as an administrator, has set the password.
+	Temporary bool
 	Guessable bool // the password is made of the user's or the school's names
 	Sessions  []ListedSignIn
-	Uses      []Use
+	// Uses lists the user's sign-ins and downloads from outside the school.
+	Uses []Use
 
 	OmitsCurrent bool // the user has just typed the current password, so the form omits its field
 }
@@ -19,16 +21,20 @@ func (p AccountPage) MustChange() bool { return p.Temporary || p.Guessable }
 
 // Use is a sign-in or a download that was made from outside the school.
 type Use struct {
-	Action string // of its event
-	What   string // the browser or the file; "" if it is unknown
-	At     time.Time
+	// Action names what was done. It selects the text event.ACTION.
+	Action string
+	// What names the browser that signed in, or the file that was downloaded. It is "" if that is unknown.
+	What string
+	At   time.Time
 }
 
 // ListedSignIn is a browser or an API client that is signed in.
 type ListedSignIn struct {
-	ID       string
-	Device   string // "" if it is unknown
-	Since    time.Time
-	Current  bool
+	ID     string
+	Device string // "" if it is unknown
+	Since  time.Time
+	// Current reports whether this is the browser that shows the page.
+	Current bool
+	// FromHome reports whether the sign-in came from outside the school.
 	FromHome bool
 }

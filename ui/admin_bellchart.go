@@ -9,7 +9,8 @@ import (
 // BellChart shows the periods of each day as bars on one time axis. It has no rows if lesson attendance is off.
 type BellChart struct {
 	Rows []BellRow
-	axis Extent // in whole hours
+	// axis is the time that the chart covers. It begins and ends at a whole hour.
+	axis Extent
 }
 
 // BellRow contains the periods of a weekday, or of the days with special hours.

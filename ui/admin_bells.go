@@ -2,15 +2,19 @@ package ui
 
 import "time"
 
-// Bells is the Bell times page.
+// Bells is the Bell times page. It sets the periods of a day, and which members of staff teach lessons.
 type Bells struct {
 	Inputs
-	IsOn   bool      // lessons are on
+	// IsOn reports whether the school records attendance in lessons.
+	IsOn   bool
 	Breaks int       // the number of breaks in the form
 	Days   []BellDay // Monday to Sunday, and then the days with special hours
 
-	Teachers, NonTeaching []StaffBox // the active users with the role teacher
-	Picked                []uint64   // the people who were selected in a refused form
+	// Teachers and NonTeaching divide the active users with the role teacher into those who teach lessons and those who
+	// do not.
+	Teachers, NonTeaching []StaffBox
+	// Picked contains the ids of the people who were selected in a form that the server has refused.
+	Picked []uint64
 }
 
 // StaffBox is the checkbox of a member of staff.
@@ -21,7 +25,9 @@ type StaffBox struct {
 
 // BellDay sums up the periods of a day.
 type BellDay struct {
-	IsSpecial   bool
+	// IsSpecial marks the row for the days with special hours, as opposed to a weekday.
+	IsSpecial bool
+	// Count is the number of periods.
 	Count       int
 	From, Until time.Time
 }

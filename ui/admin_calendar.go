@@ -6,16 +6,22 @@ import (
 	"time"
 )
 
-// Calendar is the form that adds or edits a special day.
+// Calendar is the form that adds or edits a special day. A special day is an entry of the calendar: a day off, or a day
+// with other hours than usual.
 type Calendar struct {
 	Inputs
-	Action     string
-	Stored     *SpecialDay // nil for a new one
-	Overridden []string    // names of later entries for the same days, which saving would override
+	// Action is the URL to which the form is sent.
+	Action string
+	// Stored is the entry that the form edits. It is nil for a new entry.
+	Stored     *SpecialDay
+	Overridden []string // names of later entries for the same days, which saving would override
 
-	Groups     []Choice
-	OwnHours   []string // names of the groups and people whose own hours would still apply
-	MayReplace bool     // the form offers to replace the week of a class
+	Groups []Choice
+	// OwnHours names the groups and people who have a schedule of their own, which would still apply on these days.
+	OwnHours []string
+	// MayReplace reports whether the form asks if the entry replaces the class's hours for pupils who are also in a
+	// department.
+	MayReplace bool
 	Longer     Longer
 }
 
@@ -44,9 +50,11 @@ type Longer struct {
 
 // LongerDays are adjacent weekdays on which some people would come earlier or stay longer.
 type LongerDays struct {
-	Names         []string // "" stands for all who follow the school's hours
-	First, Last   int      // 0 is Monday
-	Before, After []Extent // the sessions; Before is empty for a day off
+	// Names lists the groups and people concerned. The name "" stands for all who follow the school's hours.
+	Names       []string
+	First, Last int // 0 is Monday
+	// Before and After are the sessions without and with the special hours. Before is empty for a day off.
+	Before, After []Extent
 }
 
 // Extent is the time from the start of a session or a lesson to its end.
@@ -61,17 +69,23 @@ type WeekdayEnd struct {
 // SpecialDay is a row of the calendar.
 type SpecialDay struct {
 	Dates
-	ID     uint64
-	Name   string
-	Hours  []Hours // empty for days off
-	Ends   []WeekdayEnd
+	ID    uint64
+	Name  string
+	Hours []Hours // empty for days off
+	Ends  []WeekdayEnd
+	// ForAll reports whether the entry applies to the whole school. Otherwise it applies to Groups.
 	ForAll bool
 	Groups []string
 
-	KeepsClass, ReplacesClass bool // for the pupils in a department among the groups
+	// KeepsClass and ReplacesClass concern pupils who are in a department among Groups. They report whether the hours
+	// of such a pupil's class still apply, or are replaced by the entry.
+	KeepsClass, ReplacesClass bool
 
-	OwnHours      []string // names of the groups and people whose own hours still apply
-	Author        string   // the entry skips its author's own days up to AuthorThrough; "" if it skips none
+	// OwnHours names the groups and people who have a schedule of their own, which still applies on these days.
+	OwnHours []string
+	// Author names the user who made the entry, if the entry does not apply to that user up to the day AuthorThrough.
+	// Users may not change their own attendance. Author is "" if the entry skips no days.
+	Author        string
 	AuthorThrough time.Time
 	MayDelete     bool
 }

@@ -3,28 +3,35 @@ package ui
 // CalendarPreview shows the entries of a calendar file before they are imported.
 type CalendarPreview struct {
 	Inputs
-	Notes        []Remark   // how the file was read
-	Order        *DateOrder // nil unless the order of day and month is ambiguous
+	Notes []Remark   // how the file was read
+	Order *DateOrder // nil unless the order of day and month is ambiguous
+	// New lists the entries that can be imported, and Skipped those that cannot.
 	New, Skipped []Holiday
-	Unlisted     int  // further skipped lines
-	IsNational   bool // the entries are the national holidays with a fixed date
+	// Unlisted is the number of skipped lines beyond those in Skipped.
+	Unlisted   int
+	IsNational bool // the entries are the national holidays with a fixed date
 }
 
 // DateOrder is the order of day and month in which a file was read.
 type DateOrder struct {
-	Assumed string // day or month
-	Example string // a date of the file
-	IsOpen  bool   // the person has to choose
-	Copy    string // the file's content, so that it can be read again in the other order
+	// Assumed is the part of a date that was read first: "day" or "month".
+	Assumed string
+	// Example is a date from the file that shows the ambiguity.
+	Example string
+	// IsOpen reports whether the user still has to choose the order.
+	IsOpen bool
+	Copy   string // the file's content, so that it can be read again in the other order
 }
 
 // Holiday is one entry of a calendar file.
 type Holiday struct {
 	Dates
-	Name   string
-	Sheet  string
-	Line   int
-	Value  string // of its checkbox
+	Name string
+	// Sheet and Line locate the entry in the file.
+	Sheet string
+	Line  int
+	// Value is what the entry's checkbox sends: the first day, the last day and the name, separated by spaces.
+	Value  string
 	Picked bool
 	Why    Remark // why the entry is skipped or not selected
 }

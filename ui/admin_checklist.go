@@ -10,28 +10,39 @@ type Checklists struct {
 	Inputs
 	Setup, Year Checklist
 
-	HasGate, CountsStaff bool // the answers of the setup
+	// HasGate and CountsStaff are the school's answers to two questions of the setup: whether pupils check in at a
+	// gate, and whether the attendance of staff is recorded.
+	HasGate, CountsStaff bool
 }
 
 // Checklist is a list of steps.
 type Checklist struct {
-	Year     int       // in which the new school year begins; 0 for the setup
-	FirstDay time.Time // zero unless it is chosen, and still to come
+	// Year is the calendar year in which the new school year begins. It is 0 in the checklist of the setup.
+	Year int
+	// FirstDay is the day from which attendance counts. It is zero unless that day is chosen and still to come.
+	FirstDay time.Time
 	Steps    []Step
 }
 
 // Step is one item of a checklist. An administrator can put an optional step aside, which skips it.
 type Step struct {
-	Key      string // selects the texts
-	Name     string // identifies the step when it is put aside
-	Number   int    // counted from 1
-	Href     string
-	Done     bool
-	Optional bool      // it may be put aside
-	CanWait  bool      // it is begun, and the other steps need not wait for its end
-	Aside    bool      // it was put aside
-	Figures  []any     // values of the text sofar.KEY; empty for none
-	From     time.Time // before which it cannot be done; zero if it can be done now
+	// Key is the part of the text keys that selects the step's texts.
+	Key    string
+	Name   string // identifies the step when it is put aside
+	Number int    // counted from 1
+	Href   string
+	Done   bool
+	// Optional reports whether the step may be put aside.
+	Optional bool
+	// CanWait reports whether the step has begun, and the other steps need not wait for its end.
+	CanWait bool
+	// Aside reports whether an administrator has put the step aside.
+	Aside bool
+	// Figures contains the values for the text sofar.KEY, which reports the step's progress. Without values, the text
+	// is omitted.
+	Figures []any
+	// From is the first day on which the step can be done. It is zero if the step can be done now.
+	From time.Time
 }
 
 // Open reports whether the step is still to be done.

@@ -9,9 +9,11 @@ type EarlyCutOffs struct {
 	More int // the number of further hours, which have no row
 }
 
-// EarlyCutOff leads to the form of such hours. Its name is "" for the school's hours.
+// EarlyCutOff is one schedule whose cut-off comes too early. Its link leads to the form that edits the schedule, and
+// has the name "" for the school's hours.
 type EarlyCutOff struct {
 	Link
-	Since time.Time // today or later
+	// Since is the first day on which Hours apply, or today if they apply already.
+	Since time.Time
 	Hours Hours
 }

@@ -6,20 +6,24 @@ import "slices"
 type People struct {
 	Inputs
 	List
-	Query, Role, Active string // filter
+	// Query, Role and Active are the values of the filter form.
+	Query, Role, Active string
 	Classes             []Choice
 	Lacks               []LackFilter
 	Rows                []PersonRow
-	Total               int    // of all pages
-	Action              string // URL of the form with the checkboxes
-	HasGate             bool
+	// Total is the number of matching people on all pages.
+	Total  int
+	Action string // URL of the form with the checkboxes
+	// HasGate reports whether pupils check in at a gate, and therefore need cards.
+	HasGate bool
 
 	IDs string // the ranges of user ids to which the list is limited; "" for everyone
 }
 
 // LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.
 type LackFilter struct {
-	Lack  string // class, phone or card
+	// Lack is what the pupils lack: "class", "phone" or "card".
+	Lack  string
 	Count int
 	Href  string // turns the filter on, or off
 	IsOn  bool
@@ -28,10 +32,13 @@ type LackFilter struct {
 // PersonRow is a person in the list of people.
 type PersonRow struct {
 	Person
-	Number    string
-	Groups    []Membership // the present and planned classes, or else the departments of a member of the staff
-	Today     Member       // zero without an attendance code
-	Guardians []Guardian   // those with a number
+	// Number is the identifier that is shown with the name, such as a pupil's school number (NIS).
+	Number string
+	Groups []Membership // the present and planned classes, or else the departments of a member of the staff
+	// Today is the person's attendance today. It is zero if the person has no attendance code.
+	Today Member
+	// Guardians lists the guardians who have a phone number.
+	Guardians []Guardian
 	IsPicked  bool
 
 	NoClass, NoPhone, NoCard bool

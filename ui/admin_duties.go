@@ -6,41 +6,57 @@ import "time"
 // desk. A stand-in is a teacher who replaces the homeroom teacher of a class.
 type Duties struct {
 	Inputs
-	Teachers     []Choice
-	Classes      []Choice
-	Vacancies    []Vacancy
+	Teachers  []Choice
+	Classes   []Choice
+	Vacancies []Vacancy
+	// Coming lists the duties that are in force or begin later, and Past those that have ended.
 	Coming, Past []Duty
 
-	OffersRunning bool // the form can give a stand-in the homeroom teacher's tasks; false during an upgrade
+	// OffersRunning reports whether the form can let a stand-in run the class; see Duty.RunsClass. It is false during
+	// an upgrade.
+	OffersRunning bool
 }
 
 // Duty is a row of Duties.
 type Duty struct {
 	Dates
-	ID      uint64
-	Name    string
-	Kind    string // front_desk, principal, counsellor or stand_in
-	Class   string // of a stand-in
-	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
-	Lasts   bool   // it has no end
-	MayEnd  bool   // it has begun before today, and goes on
+	ID uint64
+	// Name is the name of the teacher who has the duty.
+	Name string
+	Kind string // front_desk, principal, counsellor or stand_in
+	// Class names the class of a stand-in. It is "" for other duties.
+	Class   string
+	Weekday int // 1 for Monday … 7 for Sunday; 0 for every day
+	// Lasts reports whether the duty has no last day.
+	Lasts bool
+	// MayEnd reports whether the user can end the duty: it began before today, and is still in force.
+	MayEnd bool
 
-	RunsClass bool   // of a stand-in
-	Href      string // of the page that changes RunsClass; "" for none
+	// RunsClass reports whether a stand-in acts as the homeroom teacher. She then also sees the reports and the
+	// parents' numbers, and signs the sheets.
+	RunsClass bool
+	// Href is the URL of the page that changes RunsClass, or "".
+	Href string
 }
 
 // Lapse is a duty that ends without a successor.
 type Lapse struct {
+	// Kind and Weekday are as in [Duty].
 	Kind    string
 	Weekday int
-	Name    string    // of its teacher; "" if the post has had none
-	Last    time.Time // zero if that teacher has left
+	// Name names the teacher who had the duty last. It is "" if no teacher has had it.
+	Name string
+	// Last is the last day of the duty. It is zero if the teacher has left the school.
+	Last time.Time
 }
 
 // Vacancy is the form field that chooses a teacher for an unfilled duty.
 type Vacancy struct {
 	Lapse
-	Key     string // within the names of its inputs
-	From    time.Time
-	Teacher string // id of the chosen one
+	// Key ends the names of the vacancy's form fields, as in teacher.KEY.
+	Key string
+	// From is the first day of the new duty.
+	From time.Time
+	// Teacher is the id of the chosen teacher.
+	Teacher string
 }

@@ -3,5 +3,6 @@ package ui
 // FirstDay is the page that sets the day from which attendance counts.
 type FirstDay struct {
 	Inputs
-	Counting Counting // From is the chosen day, even if it has passed
+	// Counting contains the chosen day in From. On this page, From is set even if that day has passed.
+	Counting Counting
 }

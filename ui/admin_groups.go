@@ -7,29 +7,36 @@ import (
 	"time"
 )
 
-// GroupList is the list of all groups, for admins.
+// GroupList is the list of all groups, for admins. A group is a class or a department.
 type GroupList struct {
 	Inputs
 	List
-	Edit        AdminGroup // values in the form for a new group
-	Open        bool       // the form is open
-	Query, Only string     // filter
+	Edit AdminGroup // values in the form for a new group
+	// Open reports whether the form for a new group is unfolded.
+	Open bool
+	// Query and Only filter the list by name and by kind of group.
+	Query, Only string
 	Table       ClassTable
 	Rows        []AdminGroup // the departments
-	Offers      ReplaceOffers
+	// Offers suggests classes whose guardian links and cards should be replaced.
+	Offers ReplaceOffers
 }
 
 // ClassTable shows what each class still lacks, with the form for the homeroom teachers.
 type ClassTable struct {
-	Key     string // of its forms
-	Rows    []ClassRow
-	Staff   Selects // for the homeroom teacher of each row
+	// Key is the idempotency key of the table's forms.
+	Key  string
+	Rows []ClassRow
+	// Staff contains the selects, one in each row, that choose the homeroom teacher.
+	Staff   Selects
 	HasGate bool
 
 	// These are about the whole school.
 	Classes, Pupils int
 	First           time.Time // the future day whose class lists are shown; zero for today
-	Cards, Links    Lacking
+	// Cards and Links count the people without a card, and the pupils without a guardian link: the secret URL at which
+	// parents see their child's attendance.
+	Cards, Links Lacking
 }
 
 // LacksHeads reports whether a class has no homeroom teacher.
@@ -39,13 +46,17 @@ func (t ClassTable) LacksHeads() bool {
 
 // ClassRow is a class in the table.
 type ClassRow struct {
-	ID           uint64
-	Name         string
-	Heads        []Person // the field of the table changes the first
-	Chosen       string   // id in that field; "" for none
-	Was          string   // id in that field when the form was opened
-	Pupils       int
-	NoPhone      int // pupils without a guardian's number
+	ID   uint64
+	Name string
+	// Heads lists the homeroom teachers. The row's select changes only the first of them.
+	Heads []Person
+	// Chosen is the id of the teacher in that select, or "".
+	Chosen string
+	// Was is the id that the select had when the form was opened.
+	Was     string
+	Pupils  int
+	NoPhone int // pupils without a guardian's number
+	// Cards and Links are as in [ClassTable], for this class.
 	Cards, Links Lacking
 }
 
@@ -60,22 +71,32 @@ type AdminGroup struct {
 // GroupPage shows one group, with the forms that change it.
 type GroupPage struct {
 	Inputs
-	Strays                   []Stray    // of the planned promotion of the class
-	List                                // of the members
-	Group                    AdminGroup // current values
-	Edit                     AdminGroup // values in the edit form
-	Date                     string     // day whose people are shown, without forms; "" for the present ones
-	Members, Teachers        []Person
-	Planned, PlannedTeachers []Person // who join on a later day
-	Staff                    []string // names of the teachers who would become pupils
-	Others                   OtherClasses
-	Who, As, Since           string // values in the form that adds people
-	Today                    time.Time
-	Matches                  []Match
-	Offers                   ReplaceOffers
-	HasGate                  bool
-	HasHistory               bool // the group has had members or lessons
-	Archives                 bool // a deletion keeps the history; not until an upgrade is finished
+	// Strays lists the pupils who have joined or left the class since its promotion was planned; see [Stray].
+	Strays []Stray
+	// List links to the other pages of the member list.
+	List
+	Group AdminGroup // current values
+	Edit  AdminGroup // values in the edit form
+	// Date is set if the page shows the group's people on a chosen day, without forms. It is "" for the present people.
+	Date              string
+	Members, Teachers []Person
+	// Planned and PlannedTeachers list the members and the teachers who join on a later day.
+	Planned, PlannedTeachers []Person
+	// Staff names the teachers whom the form would add as pupils of the class. The user must confirm that.
+	Staff  []string
+	Others OtherClasses
+	// Who, As and Since are the values in the form that adds people: the people, one on each line; "member" or
+	// "teacher"; and their first day in the group.
+	Who, As, Since string
+	Today          time.Time
+	// Matches lists the lines of Who that do not identify exactly one person.
+	Matches []Match
+	// Offers suggests replacing guardian links and cards.
+	Offers     ReplaceOffers
+	HasGate    bool
+	HasHistory bool // the group has had members or lessons
+	// Archives reports whether deleting the group keeps its history. It is false until an upgrade is finished.
+	Archives bool
 }
 
 // Removing returns the list whose removal form was refused: member, teacher or planned. It returns "" for none.
@@ -98,8 +119,10 @@ func (p GroupPage) Ticks(people []Person) []PersonRow {
 
 // OtherClasses asks whether the new pupils of a class should leave their current classes.
 type OtherClasses struct {
-	Field  string // name of the answer
+	// Field is the name of the form field that sends Answer.
+	Field  string
 	Answer string // "leave", "stay", or "" for none
+	// Since is the pupils' first day in the new class.
 	Since  time.Time
 	Pupils []ClassedPupil
 }

@@ -9,13 +9,16 @@ import (
 // Import is the form that imports people from a file.
 type Import struct {
 	Inputs
-	On, Passwords string // values in the form
-	Deactivate    bool
-	IsTeachers    bool // the user has said that the file lists teachers
-	HasGate       bool
-	FileError     Reason // why the file cannot be read
-	Recent        []RecentImport
-	Counting      Counting
+	// On and Passwords are values in the form. On is the pupils' first day in their new classes. Passwords says who
+	// gets a generated password: "missing" for the people without a password, "all", or "" for no person.
+	On, Passwords string
+	// Deactivate reports whether the import deactivates the people who are missing from the file.
+	Deactivate bool
+	IsTeachers bool // the user has said that the file lists teachers
+	HasGate    bool
+	FileError  Reason // why the file cannot be read
+	Recent     []RecentImport
+	Counting   Counting
 }
 
 // RecentImport is a link to the report of an import.
@@ -29,33 +32,50 @@ type ImportJob struct {
 	Inputs
 	Href     string
 	Progress Progress
-	Failure  string  // in English
-	Report   *Report // nil until the import is done
+	// Failure is the error of a failed import, in English.
+	Failure string
+	Report  *Report // nil until the import is done
 }
 
 // Report is the result of an import. With DryRun, it is a preview, and nothing has been stored.
 type Report struct {
-	DryRun, CanApply         bool
-	Role                     string    // student or teacher; "" for a list of both
-	On                       time.Time // first day in the new classes
-	Totals                   []Tally   // by status
+	DryRun, CanApply bool
+	// Role is the role of the people in the file: "student", "teacher", or "" for a list of both.
+	Role string
+	On   time.Time // first day in the new classes
+	// Totals counts the rows by their status, such as "moved".
+	Totals []Tally
+	// KeptActive is the number of people who are missing from the file, but stay active because lines were refused or
+	// sheets were not read. Slips is the number of generated passwords to print.
 	KeptActive, Slips        int
 	NewGroups, IgnoredSheets []string
-	Refused, Changes         []ImportList // by kind of refusal, and by status
+	// Refused lists the refused rows by kind of refusal. Changes lists the rows that change something, by status.
+	Refused, Changes []ImportList
 
-	Count       int    // of the people who change
-	NewRole     string // their role if all are new and have the same, or else ""
-	KeepsPlaces bool   // no existing person changes class or role, or is deactivated
-	Created     int    // people whom CreatedHref lists
+	// Count is the number of people whom the import creates or changes.
+	Count int
+	// NewRole is the role of those people if all are new and have the same role. Otherwise it is "".
+	NewRole string
+	// KeepsPlaces reports whether all existing people keep their class and their role, and stay active.
+	KeepsPlaces bool
+	// Created is the number of new people, and CreatedHref is the URL of their list.
+	Created     int
 	CreatedHref string
 
-	Past              PastChanges
-	Admins            AdminChanges
-	Warnings, Skipped []ImportList     // by kind
-	Many              *ManyDeactivated // nil unless that needs a confirmation
-	Reading           *ImportReading   // nil unless the file can be checked again
-	Whose             *WhosePhone      // nil without such columns
-	Guardians         int              // created or changed
+	// Past lists what the import changes in the attendance of past days.
+	Past PastChanges
+	// Admins lists who gains and who loses the role of administrator.
+	Admins AdminChanges
+	// Warnings and Skipped list the rows with a warning, and the skipped lines. Each has one list for each cause.
+	Warnings, Skipped []ImportList
+	// Many is set if the import deactivates so many people that the user must confirm it.
+	Many *ManyDeactivated
+	// Reading shows how the file was interpreted. It is nil unless the file can be checked again.
+	Reading *ImportReading
+	// Whose is set if the file has phone columns whose titles do not say whose numbers they contain.
+	Whose *WhosePhone
+	// Guardians is the number of guardians who are created or changed.
+	Guardians int
 }
 
 // IsSkippedExpanded reports whether the user has asked for all rows of a list of skipped lines.
@@ -68,10 +88,13 @@ type AdminChanges struct{ Gain, Lose []ImportRow }
 
 // ImportList is the rows of a report that share a status or a kind of refusal.
 type ImportList struct {
-	ID    string    // of its element
-	First ImportRow // It describes the list, whether or not it is among Rows.
+	// ID is the id of the list's HTML element.
+	ID string
+	// First is the first entry, from which the list takes its heading. It need not be among Rows.
+	First ImportRow
 	Rows  []ImportRow
-	Rest  ByClass
+	// Rest names the entries that have no row.
+	Rest ByClass
 }
 
 // Len returns the number of entries.
@@ -82,15 +105,19 @@ func (l ImportList) Others() int { return l.Len() - 1 }
 
 // ImportRow is the result for one person.
 type ImportRow struct {
-	Person                 // with the fields that are known
-	Place           string // in the file; "" for a person whom it lacks
+	// Person contains those of the person's fields that are known.
+	Person
+	// Place is the row's position in the file. It is "" for a person who is missing from the file.
+	Place           string
 	Status          string
 	OldName         string
 	Class, OldClass string
-	Changed         []string // fields
-	Field           string   // invalid column; "" for none
-	Reason          Reason
-	LeftOut         string // the text of a cell that is not imported
+	// Changed names the fields that the import changes.
+	Changed []string
+	// Field names the column with an invalid value, or is "".
+	Field   string
+	Reason  Reason
+	LeftOut string // the text of a cell that is not imported
 }
 
 // ManyDeactivated reports how many people an import deactivates, out of how many.
@@ -98,9 +125,12 @@ type ManyDeactivated struct{ Count, Of int }
 
 // WhosePhone asks whose phone numbers some columns contain, if their titles do not say so.
 type WhosePhone struct {
+	// Columns contains the titles of those columns.
 	Columns []string
-	Owner   string // "" until it is answered
-	Owners  []string
+	// Owner is the answer, such as "mother". It is "" until the user has answered.
+	Owner string
+	// Owners lists the possible answers.
+	Owners []string
 }
 
 // ImportTemplate returns the name of the empty list of people, and the titles of its columns.

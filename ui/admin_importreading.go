@@ -7,11 +7,15 @@ import (
 
 // ImportReading is a form that shows how an imported file was interpreted, and lets the user correct that.
 type ImportReading struct {
-	Fault          Reason // what is wrong with the file's header row; zero for nothing
-	Sheets         []ImportSheet
-	IsOpen         bool // the columns need attention
-	Used, Unused   []ImportColumn
-	Role           string // "" unless it is stated
+	Fault  Reason // what is wrong with the file's header row; zero for nothing
+	Sheets []ImportSheet
+	// IsOpen reports whether the form is unfolded, because the columns need attention.
+	IsOpen bool
+	// Used lists the columns that are imported, and Unused those that are ignored.
+	Used, Unused []ImportColumn
+	// Role is the role that the user has chosen for all people in the file, or "".
+	Role string
+	// IgnoreHeadings makes the import ignore the headings above tables, and the names of sheets.
 	IgnoreHeadings bool
 }
 
@@ -24,20 +28,29 @@ func (r ImportReading) HasChoices() bool {
 
 // ImportSheet is a line in the list of a file's sheets.
 type ImportSheet struct {
-	Input            string // the prefix of the names of its inputs
-	Name             string // "" unless the file is a workbook
+	Input string // the prefix of the names of its inputs
+	Name  string // "" unless the file is a workbook
+	// IsRead reports whether the sheet is imported, and IsHidden whether the workbook hides it.
 	IsRead, IsHidden bool
-	Rows             int
-	FirstPerson      string
+	// Rows is the number of people on the sheet.
+	Rows        int
+	FirstPerson string
 
-	TakesClass           bool   // Class can be edited
-	Class                string // of all its pupils
+	// TakesClass reports whether the user can edit Class.
+	TakesClass bool
+	// Class is the class that all pupils of the sheet join.
+	Class string
+	// Classes lists the classes that the sheet fills. FilledTwice lists those that another sheet fills, too.
 	Classes, FilledTwice ClassNames
 
-	NoHeader      bool
-	UnknownHeader string // the text of a header that may be a person
-	NeedsColumns  bool
+	// NoHeader reports whether the first line is read as a person instead of as column titles.
+	NoHeader bool
+	// UnknownHeader is the text of a first line that was read as column titles, but may be a person.
+	UnknownHeader string
+	// NeedsColumns reports whether the user must choose what the sheet's columns mean.
+	NeedsColumns bool
 
+	// HasTeachers and HasLeavers report whether the sheet lists teachers, and people who have left the school.
 	HasTeachers, HasLeavers bool
 }
 
@@ -55,7 +68,9 @@ func (c ClassNames) Short() string {
 
 // ImportColumn is a column of a file, with its meaning.
 type ImportColumn struct {
+	// Input is the name of the column's select. Title and Example are the column's title and one of its values.
 	Input, Title, Example string
-	Field                 string
-	Choices               []string
+	// Field is the chosen meaning of the column, and Choices lists the possible meanings.
+	Field   string
+	Choices []string
 }

@@ -20,9 +20,11 @@ type FoundOwner struct {
 
 // HoursEntry is a schedule that is assigned to a group or a person.
 type HoursEntry struct {
-	ID            uint64
-	Versions      []Version // latest first
-	Last          time.Time // zero for no end
+	ID       uint64
+	Versions []Version // latest first
+	// Last is the last day on which the schedule applies. It is zero if there is no end.
+	Last time.Time
+	// ReplacesClass reports whether the schedule replaces the hours of a pupil's class.
 	ReplacesClass bool
 }
 
@@ -32,9 +34,12 @@ type OwnHours struct {
 	HoursOwner
 	Entries []HoursEntry // latest first
 
-	MayEnd     bool // some hours apply from today on
-	MayReplace bool // the hours can replace the week of a class
-	NoGroup    bool // the person gets no attendance codes
+	// MayEnd reports whether the owner has hours today or later, which the user can end.
+	MayEnd bool
+	// MayReplace reports whether the form offers to let these hours replace the hours of a pupil's class.
+	MayReplace bool
+	// NoGroup reports whether the person is in no group, and therefore gets no attendance codes.
+	NoGroup    bool
 	Simplifies bool // the stored schedule has details that saving the form would drop
 }
 

@@ -11,32 +11,41 @@ type Params struct {
 	Seen     string    // fingerprint of the parameters that the form was made from
 	Settings []Setting // in display order
 	Zones    []string
-	Units    []string    // of durations
-	Changes  []Change    // changes to confirm; nil for none
-	Past     PastChanges // what the changes alter before today
-	Same     bool        // the form would change nothing
-	Now      time.Time
+	// Units lists the units that the fields for durations offer.
+	Units   []string
+	Changes []Change // changes to confirm; nil for none
+	// Past lists what Changes would alter in the attendance of past days.
+	Past PastChanges
+	Same bool // the form would change nothing
+	Now  time.Time
 
 	FirstKept time.Time // first day of the oldest school year that is kept
-	DeleteOn  time.Time // day on which earlier ones will be deleted; zero for none
-	Oldest    time.Time // day of the oldest event
-	Loss      Loss      // that Changes cause
-	Held      bool      // everything is kept until an administrator chooses the limits
-	Upgrading bool      // the limits cannot be chosen until all servers are upgraded
-	Removed   []string  // removed SQL exports and webhooks that still block deleting old school years
+	// DeleteOn is the day on which the school years before FirstKept will be deleted, or zero.
+	DeleteOn time.Time
+	Oldest   time.Time // day of the oldest event
+	// Loss describes the data that Changes would delete.
+	Loss Loss
+	// Held reports whether all data is kept because no administrator has chosen yet how long to keep it.
+	Held bool
+	// Upgrading reports whether that choice must wait until all servers are upgraded.
+	Upgrading bool
+	Removed   []string // removed SQL exports and webhooks that still block deleting old school years
 }
 
 // Setting is the form field of one setting. Package settings defines the values of Section and Kind.
 type Setting struct {
 	Quantity
-	Name          string // of the field, which also selects its texts
+	// Name is the name of the form field. It also selects the setting's texts.
+	Name          string
 	Section, Kind string
 	Min, Max      uint64
-	IsOn          bool   // the box is checked
-	Was           string // the stored answer of a switch
-	IsRequired    bool
-	IsLocked      bool // until all servers are upgraded
-	IsWrong       bool
+	IsOn          bool // the box is checked
+	// Was is the stored value of an on/off setting. The form sends it back in a hidden field.
+	Was        string
+	IsRequired bool
+	// IsLocked reports whether the setting cannot be changed until all servers are upgraded.
+	IsLocked bool
+	IsWrong  bool
 }
 
 // Section returns the settings of one part of the page.

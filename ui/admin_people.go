@@ -13,19 +13,22 @@ type ClassFields struct {
 // PersonForm contains the form fields that describe a person.
 type PersonForm struct {
 	Inputs
-	Edit    map[string]string // their values
+	// Edit contains the values of the fields, by field name.
+	Edit    map[string]string
 	Was     map[string]string // the values that the form showed first; nil for a new person
 	HasGate bool
 
 	HasNamesake bool // another person has the same name, so the form offers a nickname for a pupil, too
 
-	Owners map[string]*Person // of the identifiers that were refused as taken, by field
+	// Owners contains, by field name, the person who already has an identifier that was refused for that reason.
+	Owners map[string]*Person
 }
 
 // PersonField is a field of a PersonForm.
 type PersonField struct {
 	Input
-	Owner *Person // who already has the typed value; nil for none
+	// Owner is the person who already has the typed value, or nil.
+	Owner *Person
 }
 
 // IsStaff reports whether the form is about a teacher or an administrator.
@@ -82,17 +85,21 @@ type NewPerson struct {
 	PersonForm
 	ClassFields
 	Departments []Choice
-	Partly      *PartlyAdded // takes the place of the form; nil unless a later step has failed
+	// Partly is shown instead of the form if the person was stored, but a later step has failed. Otherwise it is nil.
+	Partly *PartlyAdded
 }
 
 // PartlyAdded is a new person who was stored, but whose class, department or guardian could not be added.
 type PartlyAdded struct {
 	Person
-	Group, Phone string // that were asked for; "" for none
+	// Group and Phone are the group's name and the guardian's number that the form asked for. Each may be "".
+	Group, Phone string
+	// InGroup reports whether the person was added to Group.
 	InGroup      bool
 	IsDepartment bool
-	IsUnsure     bool   // the step that failed may have taken effect
-	Refusal      string // its error code; "" if it can be tried again
+	IsUnsure     bool // the step that failed may have taken effect
+	// Refusal is the error code of the step that failed. It is "" if the step can be tried again.
+	Refusal string
 }
 
 // Person is a user account.
@@ -110,15 +117,22 @@ type Person struct {
 // PersonAccount is the part of a person's page that only administrators see.
 type PersonAccount struct {
 	PersonForm
-	Strays           []Stray // the person, in planned promotions
+	// Strays has an entry for each planned promotion whose class the person has joined or left since it was planned;
+	// see [Stray].
+	Strays           []Stray
 	Created, Updated time.Time
 	Groups           []Membership
-	Offers           ReplaceOffers
-	Classes          []AdminGroup
-	Class, On        string // values in the form that moves a pupil
+	// Offers suggests classes whose guardian links and cards should be replaced.
+	Offers  ReplaceOffers
+	Classes []AdminGroup
+	// Class and On are the values in the form that moves a pupil: the new class, and the first day in it.
+	Class, On string
 
-	Leaving   Leaving
-	Cancelled *Plans // by the move that was just made; nil for none
+	// Leaving is the form that deactivates the person.
+	Leaving Leaving
+	// Cancelled contains the plans that were dropped because the pupil has just been moved to another class. It is nil
+	// if no plans were dropped.
+	Cancelled *Plans
 }
 
 // CurrentClass returns the pupil's present class, or nil.
@@ -139,11 +153,13 @@ type Plans struct {
 
 // Membership is the period during which a person belongs to a group.
 type Membership struct {
-	ID          uint64
-	Name        string
-	Kind        string // class or department
-	As          string // member or teacher
-	Current     bool
-	Archived    bool      // the group was deleted
-	First, Last time.Time // days; Last is zero without an end
+	ID   uint64
+	Name string
+	Kind string // class or department
+	// As is the person's role in the group: "member" or "teacher".
+	As       string
+	Current  bool
+	Archived bool // the group was deleted
+	// First and Last are the first and the last day. Last is zero if the membership has no end.
+	First, Last time.Time
 }

@@ -2,13 +2,15 @@ package ui
 
 import "time"
 
-// Picked contains the people who were selected in the list.
+// Picked contains the people who were selected in the People list, for an action such as a move to another class.
 type Picked struct {
-	IDs     []uint64
-	People  []Person // to whom the action applies
+	IDs []uint64
+	// People lists the selected people to whom the action applies.
+	People  []Person
 	Skipped []SkippedPerson
 	List    string // address of the list, with its filters
-	Action  string // address of a further form about them
+	// Action is the URL of a further form about the same people.
+	Action string
 }
 
 // SkippedPerson is a selected person to whom an action does not apply.
@@ -24,8 +26,10 @@ type MovePage struct {
 	ClassFields
 	Picked Picked
 	Action string
-	Class  string    // to which they were moved; "" before that
-	On     time.Time // from which day
+	// Class names the class to which the pupils were moved. It is "" until they are moved.
+	Class string
+	// On is their first day in that class.
+	On time.Time
 
 	Unplanned []Person // pupils whose planned class or last day the move has cancelled
 }
@@ -37,6 +41,7 @@ type LeaversPage struct {
 	Action  string
 	LastDay string // value in the form
 
-	Saved          time.Time // the last day; zero before it is saved
+	// Saved is the last day that was stored. It is zero until the form is saved.
+	Saved          time.Time
 	AreDeactivated bool
 }

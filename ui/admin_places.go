@@ -9,11 +9,13 @@ type Places struct {
 
 // Place is a circle or a polygon.
 type Place struct {
-	ID      uint64
-	Name    string
-	Points  []string // latitude and longitude
-	Radius  int      // metres; 0 for a polygon
-	Outline string   // corners of a polygon within Box, as SVG has them
+	ID   uint64
+	Name string
+	// Points contains the centre of a circle or the corners of a polygon, each as a latitude and a longitude.
+	Points []string
+	Radius int // metres; 0 for a polygon
+	// Outline contains the corners of a polygon within Box, in the format of SVG.
+	Outline string
 	Box
 }
 

@@ -6,7 +6,8 @@ import "strings"
 type Profile struct {
 	Params Params
 	Places []Place
-	Limits []Tally // by the name of their field; 0 for one that is off
+	// Limits contains the limits at which a pupil counts as at risk, named by their form fields. A limit of 0 is off.
+	Limits []Tally
 
 	Counting Counting // as in [FirstDay]
 }

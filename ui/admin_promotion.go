@@ -2,24 +2,34 @@ package ui
 
 import "time"
 
-// Promotion is the page that promotes classes for a new school year.
+// Promotion is the page that promotes classes for a new school year. A promotion moves the pupils of a class up to the
+// next class on a chosen day, such as from VII A to VIII A.
 type Promotion struct {
 	Inputs
-	Classes    []AdminGroup
-	Targets    map[uint64]string // id of the next class by class; "0" for graduates
-	On, Who    string            // values in the form: the day, and the pupils who stay
-	Again      bool              // also promote the pupils who already move up on another day
-	SomeStayed bool              // the form has left out pupils who move up on another day
-	Matches    []Match
-	Recent     []Promoted
-	Strays     []Stray
+	Classes []AdminGroup
+	// Targets maps the id of each class to the id of its next class. The value "0" means that the pupils graduate.
+	Targets map[uint64]string
+	// On and Who are values in the form: the day of the promotion, and the pupils who stay in their class.
+	On, Who string
+	// Again is the checkbox that also promotes the pupils who already move up on another day.
+	Again bool
+	// SomeStayed reports whether saving has skipped such pupils.
+	SomeStayed bool
+	// Matches lists the lines of Who that do not identify exactly one person.
+	Matches []Match
+	Recent  []Promoted
+	Strays  []Stray
+	// MoreStrays names the strays that have no row in Strays.
 	MoreStrays ByClass
-	Repeaters  []Stray
-	IsDone     bool // no class waits for its promotion, so the form is folded
+	// Repeaters lists the pupils who stay behind on purpose, to repeat the year.
+	Repeaters []Stray
+	IsDone    bool // no class waits for its promotion, so the form is folded
 
-	IsUnfinished bool // the form has the rest of an interrupted promotion
+	// IsUnfinished reports whether a promotion was interrupted, so that the form is filled with the remaining classes.
+	IsUnfinished bool
 
-	Graduates int // number of those who have left, and are still active
+	// Graduates is the number of pupils who have graduated, but whose accounts are still active.
+	Graduates int
 }
 
 // TargetSelects returns the selects for the next class of each class.
@@ -33,16 +43,23 @@ func (p Promotion) TargetSelects() Selects {
 
 // Promoted is a promotion that can be undone.
 type Promoted struct {
-	ID       uint64 // of the old class
-	From, To string // names; To is "" for graduates
+	// ID is the id of the old class.
+	ID uint64
+	// From and To name the old and the new class. To is "" for graduates.
+	From, To string
 	On       time.Time
 	Pupils   int
 }
 
-// Stray is a pupil who stays behind in a promotion, or who is part of it after leaving the class.
+// Stray is a pupil whom a promotion treats differently from the class. A promotion moves the members that a class has
+// when it is planned. For example, a pupil who joins VII A after that stays behind, and a pupil who is taken out of VII
+// A still enters VIII A.
 type Stray struct {
-	ID         uint64
-	Name, From string // From is the name of the old class
-	On         time.Time
-	HasLeft    bool
+	ID uint64
+	// Name is the pupil's name, and From is the name of the class that is promoted.
+	Name, From string
+	// On is the day of the promotion.
+	On time.Time
+	// HasLeft reports whether the pupil has left the class and still moves up. Otherwise the pupil stays behind.
+	HasLeft bool
 }

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// Hours are the times of a session. Their date has no meaning.
+// Hours are the times of a session: the part of a day for which a person gets one attendance code. An arrival is late
+// from LateFrom on, and a person who has not come is absent from AbsentFrom on. The date of the times has no meaning.
 type Hours struct{ Start, LateFrom, AbsentFrom, End time.Time }
 
 // EndsNextDay reports whether the session lasts until midnight or longer.
@@ -25,7 +26,8 @@ func (h Hours) OnTimeUntil() time.Time {
 // Schedule is the page with the school's hours.
 type Schedule struct {
 	Inputs
-	ID         uint64    // 0 if the site has no schedule
+	// ID is 0 if the school has no schedule.
+	ID         uint64
 	Versions   []Version // latest first
 	Simplifies bool      // the stored schedule has details that saving the form would drop
 }
@@ -34,7 +36,8 @@ type Schedule struct {
 type Version struct {
 	Since   time.Time
 	Current bool
-	Spans   []Weekdays
+	// Spans contains the week, with adjacent days that have the same hours in one item.
+	Spans []Weekdays
 }
 
 // Weekdays are adjacent days with the same sessions. Monday is 0.

@@ -18,15 +18,20 @@ type SchoolTime struct {
 
 // SchoolHours is the school's current weekly schedule.
 type SchoolHours struct {
-	IsSet  bool
-	Since  time.Time
-	Usual  []Hours    // the sessions of most days
-	Days   []Weekdays // with school
-	Others []Weekdays // that differ from Usual
-	Later  []WeeklyHours
+	// IsSet reports whether a schedule applies today.
+	IsSet bool
+	Since time.Time
+	Usual []Hours // the sessions of most days
+	// Days lists the weekdays with school.
+	Days []Weekdays
+	// Others lists the weekdays whose hours differ from Usual.
+	Others []Weekdays
+	// Later lists the schedules that begin after today.
+	Later []WeeklyHours
 
-	Today          []Hours
-	IsTodaySpecial bool // the calendar sets Today
+	Today []Hours
+	// IsTodaySpecial reports whether Today comes from an entry of the calendar instead of the weekly schedule.
+	IsTodaySpecial bool
 }
 
 // SessionNumber returns the number of the session at an index of Usual.
@@ -76,8 +81,10 @@ func (h SchoolHours) Line(l Lang, off DayOff) string {
 
 // WeeklyHours is a weekly schedule that applies from a given day on.
 type WeeklyHours struct {
-	Since         time.Time // zero for the present term
-	IsSet         bool      // false if no schedule applies
+	// Since is the first day of the schedule. It is zero for the schedule that applies now.
+	Since time.Time
+	IsSet bool // false if no schedule applies
+	// ReplacesClass reports whether the schedule replaces the hours of a pupil's class.
 	ReplacesClass bool
 	Spans         []Weekdays
 }
@@ -85,8 +92,10 @@ type WeeklyHours struct {
 // OtherHours lists the groups and people who have their own hours, and those who can be given their own hours.
 type OtherHours struct {
 	Shared []SharedHours
-	Usual  []Link // groups that follow the site today
+	// Usual lists the groups that follow the school's hours today.
+	Usual []Link
 
+	// Query is the text of a search for a person, and Found is its result.
 	Query     string
 	Found     []FoundOwner
 	MoreFound bool
@@ -105,7 +114,8 @@ func (o *OtherHours) Add(owner HoursOwner, terms []WeeklyHours) {
 // SharedHours are the groups and people who have the same hours from today on.
 type SharedHours struct {
 	Owners []HoursOwner // groups, and then people
-	Terms  []WeeklyHours
+	// Terms lists their schedules, one for each period of time from today on.
+	Terms []WeeklyHours
 }
 
 // maxOwnerNames is how many names the title of a row has.
@@ -125,11 +135,13 @@ func (s SharedHours) MoreNames() int { return max(0, len(s.Owners)-maxOwnerNames
 // SchoolMonth is a month of the calendar, with all entries.
 type SchoolMonth struct {
 	First          time.Time
-	Previous, Next string          // values of the parameter month; "" at the ends of the calendar
-	Weeks          [][7]*SchoolDay // from Monday on; nil outside the month
+	Previous, Next string // values of the parameter month; "" at the ends of the calendar
+	// Weeks has a cell for each day from Monday to Sunday. The cells outside the month are nil.
+	Weeks [][7]*SchoolDay
 
-	Entries, Earlier, Later []SpecialDay // within the month, and nearest first
-	HasComing               bool         // an entry lasts until today or longer
+	// Entries lists the calendar's entries within the month. Earlier and Later list the others, nearest first.
+	Entries, Earlier, Later []SpecialDay
+	HasComing               bool // an entry lasts until today or longer
 }
 
 // SchoolDay is a cell of a SchoolMonth.

@@ -3,10 +3,12 @@ package ui
 // Slips is the page of generated passwords, which are printed and cut into slips, after an import or for one person.
 // Each class begins on a new sheet.
 type Slips struct {
-	Back        string // URL of the import's report, or of the person's page
-	Person      string // name of the only person; "" after an import
-	Address     string // at which people sign in
-	Home        string // at which they sign in from home; "" if there is none
+	Back   string // URL of the import's report, or of the person's page
+	Person string // name of the only person; "" after an import
+	// Address is the URL at which people sign in.
+	Address string
+	// Home is the URL at which they sign in from home, or "".
+	Home        string
 	Certificate string // URL of the page that installs the school's certificate; "" if Address needs none
 	Sheets      []CutSheet[Slip]
 	Parts       PrintParts

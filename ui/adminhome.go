@@ -8,32 +8,41 @@ type AdminHome struct {
 
 	HasNewRules bool   // an upgrade has changed the attendance rules, and that is not confirmed yet
 	Offers      []Link // settings that the page suggests turning on, with the URLs of their forms
-	Changed     ChangedMonths
-	MonthEnd    *MonthCard // nil for none
-	Asks        Asks
-	Staff       []Untaken // staff roll calls that are not taken, latest first
-	Reviews     HubItem
-	Untold      Untold
-	WithoutCard int     // number of pupils
-	NeedsTrial  bool    // the gateway for messages to guardians needs a test message
-	Lapses      []Lapse // one for each kind of duty
+	// Changed lists the closed months whose reports have changed since they were closed.
+	Changed  ChangedMonths
+	MonthEnd *MonthCard // nil for none
+	// Asks contains the questions about days without attendance, and about pupils without a class.
+	Asks  Asks
+	Staff []Untaken // staff roll calls that are not taken, latest first
+	// Reviews links to the check-ins and the requests for leave that wait for a decision.
+	Reviews HubItem
+	// Untold lists the missing pupils whose parents have not been notified.
+	Untold Untold
+	// WithoutCard is the number of pupils without a card.
+	WithoutCard int
+	NeedsTrial  bool // the gateway for messages to guardians needs a test message
+	// Lapses lists the duties that end without a successor, one for each kind of duty.
+	Lapses []Lapse
 
 	EarlyCutOffs EarlyCutOffs
 
-	AsksAboutCheckIns bool // members can check in from home, and no administrator has chosen that
+	// AsksAboutCheckIns reports whether people can check in from home, although no administrator has chosen that.
+	AsksAboutCheckIns bool
 
 	Checklist   Checklist  // empty unless one is due
 	EarliestDay time.Time  // offered as the first day on which attendance counts; zero once that is chosen
 	Classes     ClassTable // empty unless a checklist is due
 
-	Live  Live // of Today
+	// Live describes how recent the counts in Today are.
+	Live  Live
 	Today Summary
 	Menu  []MenuGroup
 
 	Calendar CalendarToday
 	IsClosed bool // the calendar's day off applies to all classes, and replaces Today
 
-	Decisions []LeaveRequest // on the user's own requests
+	// Decisions lists the user's own requests for leave that were decided recently.
+	Decisions []LeaveRequest
 }
 
 // HasWaiting reports whether the page lists something that needs the administrator's attention.

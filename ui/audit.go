@@ -6,15 +6,19 @@ import "time"
 type Audit struct {
 	Inputs
 	List
-	Who, Kind  string // filter
-	Period     uint64 // days up to today; 0 for all
-	Type, Node string // filters that only an address sets
-	Kinds      []string
-	Periods    []uint64
-	Days       LogDays[Act]
-	StoppedAt  time.Time // how far back the search got; zero if it is complete or has filled the page
-	Seq        uint64    // last event on this node
-	Chain      string    // hash over all events up to Seq
+	// Who and Kind filter the log by person and by kind of activity.
+	Who, Kind string
+	// Period limits the log to that many days up to today. It is 0 for all days.
+	Period uint64
+	// Type and Node filter by event type and by node. The form has no fields for them; only the URL sets them.
+	Type, Node string
+	// Kinds and Periods are the choices for Kind and Period.
+	Kinds     []string
+	Periods   []uint64
+	Days      LogDays[Act]
+	StoppedAt time.Time // how far back the search got; zero if it is complete or has filled the page
+	Seq       uint64    // last event on this node
+	Chain     string    // hash over all events up to Seq
 }
 
 // LogDays contains the rows of a log, grouped by day.
@@ -37,29 +41,40 @@ func (all *LogDays[T]) Add(row T, at, now time.Time) {
 	day.Rows = append(day.Rows, row)
 }
 
-// Act is a row of the activity log.
+// Act is a row of the activity log. It describes one action, which may have caused several events.
 type Act struct {
+	// Deed describes the action's main event.
 	Deed
-	At            time.Time
-	Actor         Avatar
-	Tile          Tile // in place of Actor
-	Before, After Code // "" for none
+	At    time.Time
+	Actor Avatar
+	// Tile is an icon that replaces Actor if the actor is not a person.
+	Tile Tile
+	// Before and After are the attendance codes before and after the action. Each may be "".
+	Before, After Code
 	Warning       string
-	FromHome      bool
-	IsOpen        bool
+	// FromHome reports whether the action came from outside the school.
+	FromHome bool
+	// IsOpen reports whether the row is unfolded, because the URL asks for one of its events.
+	IsOpen bool
 
-	Node        string
-	Via         string // name of the API token that acted for the actor; "" for none
-	User, Group uint64 // whom it is about; 0 for none
+	Node string
+	Via  string // name of the API token that acted for the actor; "" for none
+	// User and Group are the ids of the person and the group that the action concerns, or 0.
+	User, Group uint64
 	Day         string // URL of that user's day; "" for none
-	Parts       []Deed
-	MoreParts   int
-	NextPart    uint64 // seq of the first of those
-	Raw         string // JSON of the event Seq
+	// Parts describes the events of an action that has several.
+	Parts []Deed
+	// MoreParts is the number of events that Parts omits.
+	MoreParts int
+	// NextPart is the sequence number of the first omitted event.
+	NextPart uint64
+	// Raw is the JSON of the event with the number Seq.
+	Raw string
 }
 
-// Deed describes an event in words.
+// Deed describes one event of the log in a sentence that says who did what.
 type Deed struct {
+	// Seq is the event's sequence number.
 	Seq      uint64
 	Sentence []Piece
 	Details  []string
@@ -71,10 +86,12 @@ type Piece struct {
 	IsName bool
 }
 
-// Journal lists the requests that one node refused, or answered with a replayed decision.
+// Journal lists the requests that one node has refused, and the repeated requests that it has answered with their
+// earlier result.
 type Journal struct {
-	Node          string
-	Days          LogDays[JournalRow]
+	Node string
+	Days LogDays[JournalRow]
+	// Newest and Older are as in [List].
 	Newest, Older string
 	Others        []Link // journals of the other nodes
 }
@@ -83,13 +100,16 @@ type Journal struct {
 type JournalRow struct {
 	First, Last time.Time
 	Count       uint64
-	Why         string // error code, sign_in_failed or replayed
-	Status      uint64
-	From        string // network address
-	Who         string // caller, such as user:7; "" if not signed in
-	Name        string // name of the caller; "" if the caller is not a person
-	Tried       string // login of a failed sign-in
-	Action      string // method and path
-	Key         string
-	Request     string
+	// Why is an error code, "sign_in_failed", or "replayed" for a repeated request.
+	Why string
+	// Status is the HTTP status of the response.
+	Status uint64
+	From   string // network address
+	Who    string // caller, such as user:7; "" if not signed in
+	Name   string // name of the caller; "" if the caller is not a person
+	Tried  string // login of a failed sign-in
+	Action string // method and path
+	// Key is the request's idempotency key, and Request is its id.
+	Key     string
+	Request string
 }

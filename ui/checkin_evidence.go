@@ -28,7 +28,7 @@ func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels
 
 // Remote is a check-in that may have been made away from school. The zero value shows nothing.
 type Remote struct {
-	Kind string // in or out
+	Kind string // "in" or "out"
 	At   time.Time
 	Why  Label // remote or outside
 }
@@ -36,6 +36,7 @@ type Remote struct {
 // Doubts is the page that lists today's signs of cheating.
 type Doubts struct {
 	Live
+	// Admin reports whether the viewer is an administrator, and HasPlaces whether the school has drawn its area.
 	Admin, HasPlaces bool
 	Lists            []DoubtList
 	Expanded         uint64 // the line of a long list that a refresh keeps open; 0 for none
@@ -58,8 +59,10 @@ func (l DoubtList) HasPeople() bool { return len(l.People) > 0 || len(l.More.Lin
 type Doubt struct {
 	User        uint64
 	Name, Class string
-	Date        string // of the session, as in the API
-	Rows        []Row  // oldest first
-	With        string // name of another user of the phone; "" if the viewer may not see one
-	Mark        *Member
+	// Date is the day of the session, such as 2026-11-23.
+	Date string
+	Rows []Row  // oldest first
+	With string // name of another user of the phone; "" if the viewer may not see one
+	// Mark is the person's attendance in that session, if the attendance has raised the doubt.
+	Mark *Member
 }

@@ -7,14 +7,18 @@ import (
 
 // History shows the user's own month, notes and records.
 type History struct {
-	Inputs              // of a request for leave
-	Month      *Month   // nil for a person without a group
-	Semester   Semester // of that month; only for a pupil
+	// Inputs contains the form of a request for leave.
+	Inputs
+	Month *Month // nil for a person without a group
+	// Semester summarizes the semester that contains Month. It is set only for a pupil.
+	Semester   Semester
 	Notes      []Note
 	MayRequest bool
-	Sheet      *LeaveSheet // nil unless it is open
+	// Sheet is the dialog for a request for leave. It is nil while the dialog is closed.
+	Sheet *LeaveSheet
 
-	Staff *OwnLeave // in place of Notes; nil for a pupil
+	// Staff lists the leave of a member of staff, and is shown instead of Notes. It is nil for a pupil.
+	Staff *OwnLeave
 
 	Days  []Day  // newest first
 	Older string // cursor of the next page; "" if there is none
@@ -30,18 +34,23 @@ type Day struct{ Rows []Row }
 // Month is a calendar with one person's attendance codes.
 type Month struct {
 	First          time.Time
-	Previous, Next string         // URLs
-	Weeks          [][7]*MonthDay // from Monday on; nil outside the month
-	Totals         []Total
-	Late           int // minutes
-	Coverage       Counting
+	Previous, Next string // URLs
+	// Weeks has a cell for each day from Monday to Sunday. The cells outside the month are nil.
+	Weeks  [][7]*MonthDay
+	Totals []Total
+	// Late is the sum of the minutes by which the person was late.
+	Late int
+	// Coverage says from which day the totals count, if they do not cover the whole month.
+	Coverage Counting
 }
 
 // MonthDay is a cell of a Month.
 type MonthDay struct {
-	Date    time.Time
-	Marks   []Member // empty without a group, or for a day that is yet to come
-	Href    string   // "" for no link
+	Date time.Time
+	// Marks has the person's attendance in each session. It is empty for a person without a group, and for a future
+	// day.
+	Marks   []Member
+	Href    string // "" for no link
 	Current bool
 }
 

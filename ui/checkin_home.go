@@ -7,8 +7,10 @@ import (
 
 // Home is the check-in page.
 type Home struct {
-	Classes []string // of the user
-	Taps    []Tap    // in and out, the one that is probably needed first
+	// Classes names the user's classes.
+	Classes []string
+	// Taps contains the buttons for checking in and out. The one that the user probably needs comes first.
+	Taps    []Tap
 	Today   Today
 	HasArea bool // the school has drawn its area, so the page asks for the location
 
@@ -24,7 +26,8 @@ type Home struct {
 	Node  string
 	Nodes []string
 
-	Decisions []LeaveRequest // on the user's own requests
+	// Decisions lists the user's own requests for leave that were decided recently.
+	Decisions []LeaveRequest
 }
 
 // Prefix returns the beginning of the paths that the page requests.
@@ -37,23 +40,26 @@ func (h Home) Prefix() string {
 
 // Tap is a button that checks in or out.
 type Tap struct {
-	Kind string // in or out
+	Kind string // "in" or "out"
 	Key  string // idempotency key
 }
 
 // Today shows the user's own attendance code and records for today.
 type Today struct {
 	Live
-	Next string // in or out: what the user probably does next
+	Next string // "in" or "out": what the user probably does next
 	Rows []Row  // newest first
 
 	Calendar CalendarToday
 
 	NoCheckOut bool // the user is a pupil, and pupils do not check out
 
-	Mark     *Member   // of the present session; nil without a group or a schedule
-	Hours    []Hours   // that session; empty on a day off
-	LateFrom time.Time // zero after the arrival, and after the session
+	// Mark is the user's attendance in the present session. It is nil for a user without a group or a schedule.
+	Mark *Member
+	// Hours contains the times of that session. It is empty on a day off.
+	Hours []Hours
+	// LateFrom is the time from which an arrival is late. It is zero once the user has arrived, and after the session.
+	LateFrom time.Time
 }
 
 // HasMoreThanMark reports whether Rows contains information that Mark, the session's summary, does not show.
@@ -66,10 +72,11 @@ func (t Today) HasMoreThanMark() bool {
 
 // Row is one attendance record, or a check-in that a phone has made offline and that awaits a decision (a claim).
 type Row struct {
-	Name    string
-	Kind    string    // in or out
-	At      time.Time // in the site's time zone, as all times here
-	Seen    time.Time // time when the person was first seen; zero if it is not earlier than At
+	Name string
+	Kind string    // "in" or "out"
+	At   time.Time // in the site's time zone, as all times here
+	Seen time.Time // time when the person was first seen; zero if it is not earlier than At
+	// Node names the node that has received the check-in.
 	Node    string
 	ID      uint64
 	User    uint64
@@ -80,17 +87,25 @@ type Row struct {
 
 // Result is the receipt of a check-in from a browser without JavaScript.
 type Result struct {
-	Look   string // accepted, late, duplicate, review, rejected, recorded, unrecorded or unknown
-	Kind   string // in or out
-	Reason string // code of the state machine; "" for none
+	// Look selects the receipt's icon and text: accepted, late, duplicate, review, rejected, recorded, unrecorded or
+	// unknown.
+	Look string
+	Kind string // "in" or "out"
+	// Reason is the state machine's code for why it decided so, or "".
+	Reason string
 	At     time.Time
-	Key    string
-	Seq    uint64 // number of the decision; 0 for none
-	Mark   Member // zero unless this check-in is the arrival
+	// Key is the check-in's idempotency key.
+	Key string
+	Seq uint64 // number of the decision; 0 for none
+	// Mark is the user's attendance in the session. It is zero unless this check-in is the arrival.
+	Mark Member
 
-	Node      string // that has received the check-in; "" until it is decided
-	FirstNode string // that has received the record of a duplicate; "" for other decisions
-	LatencyMS int64  // from the request to the decision
+	// Node names the node that has received the check-in. It is "" until the check-in is decided.
+	Node string
+	// FirstNode is set for a duplicate. It names the node that has received the earlier check-in.
+	FirstNode string
+	// LatencyMS is the time from the request to the decision, in milliseconds.
+	LatencyMS int64
 }
 
 // Again reports whether the user should send the same check-in again.

@@ -8,10 +8,12 @@ type OwnDay struct {
 
 	In, Out time.Time // zero for none
 
-	Roll         *Seen // the roll call that made her present, or nil; without a time if saved after hours
-	WasElsewhere bool  // she has saved a roll call from outside, and has not come since
+	// Roll is the roll call that made her present, or nil. It has no time if she saved it after school hours.
+	Roll         *Seen
+	WasElsewhere bool // she has saved a roll call from outside, and has not come since
 
-	Offer         string // in or out: the check-in that the line offers; "" for none
-	Key           string // of its form
-	NeedsEvidence bool   // the button opens the check-in page, whose JavaScript adds a place or a gate code
+	Offer string // "in" or "out": the check-in that the line offers; "" for none
+	// Key is the idempotency key of the form for that check-in.
+	Key           string
+	NeedsEvidence bool // the button opens the check-in page, whose JavaScript adds a place or a gate code
 }

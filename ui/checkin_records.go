@@ -9,7 +9,8 @@ import (
 type Records struct {
 	Inputs
 	List
-	Downloads // of the whole list
+	// Downloads offers the whole list, and not only this page.
+	Downloads
 
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
@@ -43,13 +44,18 @@ type CheckInRow struct {
 	// for them all, and its other fields are zero.
 	Known string
 
-	Class    string // "" for a person without a class
-	Role     Person // with only the fields of the role; shown for a person without a class
-	HasLinks bool   // to the person and the activity log
+	Class string // "" for a person without a class
+	// Role is shown for a person without a class. Only the fields that describe the role are set.
+	Role Person
+	// HasLinks reports whether the row links to the person and to the activity log.
+	HasLinks bool
 
-	Place    string // inside, outside, uncertain, recorded, denied, none or gate
-	Device   string // the name of the gate; "" if the viewer may not see it
-	Distance Metres // from the school's area; 0 unless the viewer may read the coordinates
+	// Place is where the check-in was made: inside, outside, uncertain, recorded, denied, none or gate. It selects the
+	// text where.PLACE.
+	Place  string
+	Device string // the name of the gate; "" if the viewer may not see it
+	// Distance is the distance from the school's area. It is 0 unless the viewer may read the coordinates.
+	Distance Metres
 	Accuracy Metres // 0 unless the viewer may read the coordinates
 	Means    string // phone, card, machine or device; "" for a check-in by another user without a location
 

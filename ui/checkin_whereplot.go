@@ -43,12 +43,15 @@ type Spot struct {
 type WherePlot struct {
 	Areas                      string
 	Inside, Outside, Uncertain string
-	Farthest                   *PlotLabel // of the check-ins outside; nil for none
+	// Farthest labels the farthest check-in outside the area. It is nil if no check-in is outside.
+	Farthest *PlotLabel
 
 	Scale      Metres // the distance that the scale bar shows
 	ScaleWidth int
 
-	AtSchool, Away, Unsure, AtGate int // all records of today, also those beyond the positions in the plot
+	// AtSchool, Away, Unsure and AtGate count today's records by place: inside, outside, uncertain, and at a gate. They
+	// include the records that the plot does not draw.
+	AtSchool, Away, Unsure, AtGate int
 }
 
 // PlotLabel is a distance beside a position.

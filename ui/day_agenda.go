@@ -11,23 +11,33 @@ type Agenda struct {
 
 	// Roll is a roll call that is not yet taken in a school without a gate, and fills the whole page. Otherwise it is
 	// nil.
-	Roll    *RollCall
-	StandIn *Covering // of that roll call
+	Roll *RollCall
+	// StandIn names the stand-in for the class of Roll, or is nil. A stand-in replaces an absent homeroom teacher.
+	StandIn *Covering
 
+	// Own is the teacher's own attendance today.
 	Own   OwnDay
 	Board AgendaBoard
 
-	Teaching Teaching // if Board.Teaches
+	// Teaching lists her lessons. It is set only if Board.Teaches is true.
+	Teaching Teaching
 
+	// MonthHints reminds a homeroom teacher to check last month's attendance while it can still be corrected.
 	MonthHints []MonthHint
 
-	Reviews, Doubts int // check-ins that wait for a decision, and people with a doubtful one
+	// Reviews is the number of check-ins that wait for a decision. Doubts is the number of people whose check-in
+	// suggests cheating.
+	Reviews, Doubts int
 
-	Truants      []Truant    // of the last seven days, for a counsellor
-	AtRisk       []RiskPupil // the first ones, for a counsellor
+	// Truants lists, for a counsellor, the pupils who have skipped lessons in the last seven days.
+	Truants []Truant
+	// AtRisk lists, for a counsellor, the first few pupils whose absences or late arrivals have reached a limit.
+	AtRisk []RiskPupil
+	// AllAtRisk is the number of all such pupils.
 	AllAtRisk    int
 	RiskProgress *Progress // nil once the pupils at risk are known
-	Counsels     bool
+	// Counsels reports whether the teacher is a counsellor.
+	Counsels bool
 }
 
 // Greeting returns the key of the text that greets the user at this time of day.
@@ -46,21 +56,27 @@ func (a Agenda) Greeting() string {
 // AgendaBoard is the live part of an Agenda.
 type AgendaBoard struct {
 	Live
-	Calendar  CalendarToday
-	Decisions []LeaveRequest // on the teacher's own requests
+	Calendar CalendarToday
+	// Decisions lists the teacher's own requests for leave that were decided recently.
+	Decisions []LeaveRequest
 
-	Untaken      []Untaken // the latest first
+	// Untaken lists the sessions whose attendance is not taken, the latest first.
+	Untaken      []Untaken
 	Requests     []LeaveRequest
 	MoreRequests ByClass
 	Doubtful     []Link // pupils who were seen at school, and then marked absent twice
-	Untold       Untold
-	Classes      []OwnClass
-	Teaches      bool // lessons are on
+	// Untold lists the missing pupils whose parents have not been notified.
+	Untold  Untold
+	Classes []OwnClass
+	// Teaches reports whether the teacher records attendance in lessons.
+	Teaches bool
 
-	School *Count  // of all classes; nil without a duty
+	// School counts the pupils of all classes. It is nil unless the teacher has a duty, such as the front desk.
+	School *Count
 	IsDesk bool    // the teacher has the front desk
 	AtDesk []Pupil // the first few pupils who need the front desk's attention
 
+	// Coming lists the teacher's classes whose first day is still to come.
 	Coming []ComingClass
 }
 
@@ -89,14 +105,17 @@ func (b AgendaBoard) NeedsDialog() bool {
 // OwnClass is a group of the teacher, with the members who are missing.
 type OwnClass struct {
 	Card
-	Rows    []Pupil
-	More    int // missing members without a row
+	Rows []Pupil
+	More int // missing members without a row
+	// MayCall reports whether the teacher may take the roll call.
 	MayCall bool
-	StandIn *Covering // nil without one
+	// StandIn is nil unless another teacher replaces the homeroom teacher.
+	StandIn *Covering
 
 	ByRoll   bool // the session has opened, and only the roll call can show who has come
 	IsWanted bool // the roll call is due
-	TakenAt  time.Time
+	// TakenAt is the time of the roll call.
+	TakenAt time.Time
 
 	IsOff bool         // no member has school
 	Came  []EarlyComer // members who have come although IsOff is set; More counts those without a row
@@ -110,8 +129,10 @@ type EarlyComer struct {
 
 // Covering names a stand-in, the absent teacher, and the person who has assigned the stand-in.
 type Covering struct {
-	Teacher, For, By string // the last two are "" if unknown
-	IsOwn            bool   // the user is the stand-in
+	// Teacher is the stand-in, For is the absent teacher, and By has assigned the stand-in. For and By are "" if they
+	// are unknown.
+	Teacher, For, By string
+	IsOwn            bool // the user is the stand-in
 }
 
 // Expected returns how many members have school, or have come anyway.

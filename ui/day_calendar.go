@@ -10,9 +10,10 @@ type CalendarToday struct {
 
 // NamedDayOff is a day off from the calendar.
 type NamedDayOff struct {
-	Name      string
-	NextDay   time.Time // the next school day; zero if it is not known
-	NextStart time.Time // its date has no meaning
+	Name    string
+	NextDay time.Time // the next school day; zero if it is not known
+	// NextStart is the time at which that school day starts. Its date has no meaning.
+	NextStart time.Time
 }
 
 // CalendarLine is an entry with special hours, or a day off for some groups.

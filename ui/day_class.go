@@ -8,34 +8,50 @@ type Class struct {
 	Inputs
 	Live
 	Count
-	ID       uint64
-	Name     string
-	Others   []Link // the teacher's other groups
-	ToDecide int    // all requests that await the user; 0 unless they exceed the group's for today
-	Own      bool   // the user is responsible for the group, or runs it as a stand-in
-	Hours    *Hours // of the present session; nil without one
-	Show     string // filter of Open; "" for none
+	ID     uint64
+	Name   string
+	Others []Link // the teacher's other groups
+	// ToDecide is the number of all requests for leave that wait for the user's decision. It is 0 unless there are more
+	// than this group's requests for today.
+	ToDecide int
+	Own      bool // the user is responsible for the group, or runs it as a stand-in
+	// Hours contains the times of the present session, or is nil.
+	Hours *Hours
+	// Show is the filter that the user has chosen for Open, or "".
+	Show     string
 	Open     []Pupil
 	Arrivals []Pupil   // the members who are not in Open
 	Called   time.Time // time of the session's roll call; zero for none
-	MayCall  bool
+	// MayCall reports whether the user may take the roll call.
+	MayCall bool
 
-	Batches       []BatchRow // of today and later
-	InBatch       []Pupil    // the members who are away with one of them
-	IsUntaken     bool       // in a school without a gate
-	NotYetOnLeave int        // members who become absent later than Hours says
-	Truants       int        // rows of Open who have come, and skip class
-	MayExcuse     bool
-	IsClass       bool   // false for a department
-	StandInHref   string // "" unless the user may name a stand-in
+	// Batches lists the entries of leave for many people, such as a school trip, for today and later.
+	Batches []BatchRow
+	// InBatch lists the members who are away because of such an entry.
+	InBatch []Pupil
+	// IsUntaken reports whether the roll call is still missing, in a school without a gate.
+	IsUntaken bool
+	// NotYetOnLeave counts the members who have not come yet and have leave for some hours. They become absent later
+	// than Hours says.
+	NotYetOnLeave int
+	// Truants is the number of rows in Open whose pupils have come to school, but skip class.
+	Truants     int
+	MayExcuse   bool
+	IsClass     bool   // false for a department
+	StandInHref string // "" unless the user may name a stand-in
 
-	Lost     []LostInterval // times whose data a restore has lost, if they explain unknown attendance
-	Untaken  []Untaken      // the latest first
-	Doubtful []Link         // see AgendaBoard
+	Lost []LostInterval // times whose data a restore has lost, if they explain unknown attendance
+	// Untaken lists the sessions whose attendance is not taken, the latest first.
+	Untaken []Untaken
+	// Doubtful lists the pupils who were seen at school, and then marked absent twice.
+	Doubtful []Link
+	// Untold lists the missing pupils whose parents have not been notified.
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
 
-	SeesGuardians bool // of the pupils; a stand-in does only if she runs the class
+	// SeesGuardians reports whether the user may see the pupils' guardians. A stand-in may only if she acts as the
+	// homeroom teacher.
+	SeesGuardians bool
 
 	Coming ComingClass // has pupils only before the class's first day
 }

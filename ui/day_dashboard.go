@@ -19,7 +19,8 @@ type Card struct {
 	ID    uint64
 	Name  string
 	Cells []Code
-	Start time.Time // of the session; zero unless members come later
+	// Start is the start of the session. It is zero unless some members' session has yet to open.
+	Start time.Time
 	// IsClass is false for a department.
 	IsClass bool
 	// IsUntaken shows "not taken" instead of the counts.
@@ -44,25 +45,34 @@ type Dashboard struct {
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
-	ToDecide     []LeaveRequest
-	WithTeachers []LeaveRequest // of pupils, which wait for others than the user
+	// ToDecide lists the requests for leave that wait for the user's decision.
+	ToDecide []LeaveRequest
+	// WithTeachers lists the pupils' requests that wait for the decision of another user.
+	WithTeachers []LeaveRequest
 	Untaken      UntakenClasses
 
+	// MoreToDecide and MoreWithTeachers name the people whose requests have no row in those lists.
 	MoreToDecide, MoreWithTeachers ByClass
 
-	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
+	// AtRisk is the number of pupils whose absences or late arrivals have reached a limit, and Trend is the attendance
+	// by week. They are set only for a user who sees all pupils on any day, and a live refresh omits them.
 	AtRisk int
 	Trend  WeekChart
-	Own    OwnDay // of the principal, whose first page this is
+	// Own is the principal's own attendance. The dashboard is the principal's first page.
+	Own OwnDay
 
-	Decisions []LeaveRequest // on the principal's own requests
+	// Decisions lists the principal's own requests for leave that were decided recently.
+	Decisions []LeaveRequest
 
 	RiskProgress *Progress // nil once AtRisk and Trend are known
 
-	MonthEnd *MonthCard    // only the whole page has it; nil for none
-	Changed  ChangedMonths // only the whole page has them
+	// MonthEnd links to the page that closes a month. It may be nil, and a live refresh omits it.
+	MonthEnd *MonthCard
+	// Changed lists the closed months that have changed after closing. A live refresh omits them.
+	Changed ChangedMonths
 
-	UntakenStaff []Untaken // of the last days, the latest first
+	// UntakenStaff lists the staff roll calls of the last days that are not taken, the latest first.
+	UntakenStaff []Untaken
 
 	Calendar  CalendarToday
 	IsClosed  bool // the calendar's day off applies to all classes, and replaces the summary
@@ -70,7 +80,8 @@ type Dashboard struct {
 
 	OmitsCells bool // the school is too large for a cell for each person
 	OnDuty     bool // the user sees the whole school because of a duty
-	Scheduled  bool // the site has a schedule
+	// Scheduled reports whether the school has a schedule.
+	Scheduled bool
 }
 
 // Legend returns the optional codes of the legend: NotYet and Unknown, each only if a cell can have it.
@@ -88,8 +99,9 @@ func (d Dashboard) Legend() (codes []Code) {
 type Summary struct {
 	Count
 	Share Share
-	Rolls *Rolls // nil in a school with a gate
-	IsOff bool   // the day has no school
+	// Rolls shows the progress of the roll calls. It is nil in a school with a gate.
+	Rolls *Rolls
+	IsOff bool // the day has no school
 }
 
 // Chips returns the non-zero counts that link to a list of people.
@@ -102,20 +114,25 @@ func (s Summary) Chips() []Tally {
 type StaffToday struct {
 	Count
 	Share
-	Notable []StaffMember // those who have school, and are not present on time; the most urgent first
-	More    ByClass       // those without a row
+	// Notable lists the people who are expected today and are not present on time, the most urgent first.
+	Notable []StaffMember
+	// More names those of them who have no row.
+	More ByClass
 }
 
 // StaffMember is a row of StaffToday.
 type StaffMember struct {
 	Member
-	Href   string // of the person's day
-	Reason string // of the leave, as in the API; "" for none
+	// Href is the URL of the person's day.
+	Href string
+	// Reason is the reason for the person's leave, as the API names it, or "".
+	Reason string
 }
 
 // Chart shows the number of arrivals in each minute.
 type Chart struct {
-	Bars     []uint64 // from From to To
+	// Bars contains the number of arrivals in each minute from From to To.
+	Bars     []uint64
 	From, To time.Time
 	Peak     time.Time // first minute with the most arrivals
 	Max      uint64    // arrivals at Peak

@@ -43,12 +43,15 @@ func (c Code) IsLeave() bool { return c == Sick || c == Excused || c == OnDuty }
 type Count struct {
 	People int
 
-	Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, Later, NoSchool int // the parts
+	// Present and the other fields on this line are the parts: each counts one [Code], and their sum is People.
+	Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, Later, NoSchool int
 
-	// These people are in one of the parts, too.
-	Left     int
-	Requests int // with a request for leave that waits for a decision
-	Visitors int // have come although they have no school
+	// Left counts the people who have left. Like Requests and Visitors, it counts people who are in a part, too.
+	Left int
+	// Requests counts the people with a request for leave that waits for a decision.
+	Requests int
+	// Visitors counts the people who have come although they have no school.
+	Visitors int
 
 	IsUncounted bool // the school does not count attendance yet
 }

@@ -8,8 +8,9 @@ type Groups struct {
 	Show  string // the name of a number in Count, or all, arrived, missing, away or leave
 	Rolls []Roll
 
-	Part        string // the address from which the page refreshes
-	Start, More string // of the first and of the next page; "" for none
+	Part string // the address from which the page refreshes
+	// Start and More are the URLs of the first and of the next page. Each may be "".
+	Start, More string
 }
 
 // Group shows today's attendance of one group.
@@ -36,14 +37,19 @@ type Member struct {
 	Code    Code
 	In, Out time.Time // zero if there is none yet
 	Late    int       // minutes
-	Flags   []string  // as in the API
+	// Flags contains remarks on the attendance, as the API names them, such as "left_early".
+	Flags []string
 
-	RemoteIn, RemoteOut Label // what suggests that In or Out was away from school; "" for nothing
-	IsUnconfirmed       bool  // only remote check-ins show that the person has come
+	// RemoteIn and RemoteOut are the evidence that the arrival or the departure was recorded away from school, or "".
+	RemoteIn, RemoteOut Label
+	IsUnconfirmed       bool // only remote check-ins show that the person has come
 
-	NotInClass time.Time      // of the roll call; zero without that flag
-	Evidence   Evidence       // of the arrival; zero hides it
-	Contact    *ContactButton // nil for no button
+	// NotInClass is the time of a roll call that missed the person in class. It is zero unless Flags has
+	// "not_in_class".
+	NotInClass time.Time
+	// Evidence shows how well the arrival is proven. The zero value shows nothing.
+	Evidence Evidence
+	Contact  *ContactButton // nil for no button
 }
 
 // IsAttending reports whether the code is Present or Late. Beside any other code, a page must label the time In.

@@ -15,12 +15,15 @@ type DayMessage struct {
 	Inputs
 	Live
 	Lang Lang
-	Path string // of the page; its sheet is below that
+	// Path is the path of the page. The part that a dialog shows is at Path + "/sheet".
+	Path string
 
 	School string
-	Of     string    // names the classes; "" for the whole school
-	Day    time.Time // of the attendance
-	Off    *NamedDayOff
+	Of     string // names the classes; "" for the whole school
+	// Day is the day whose attendance the message reports.
+	Day time.Time
+	// Off is set if that day is a day off.
+	Off *NamedDayOff
 
 	Total   DayFigures
 	Classes []DayFigures // empty for the message of one class
@@ -33,7 +36,8 @@ type DayMessage struct {
 
 // DayFigures is the attendance of a class, or of several classes, in a DayMessage.
 type DayFigures struct {
-	Name      string
+	Name string
+	// Came is the number of people who have come, and Due the number who are expected.
 	Came, Due int
 	Counts    map[MessagePart]int
 	Names     map[MessagePart][]string // empty unless the user has chosen names
@@ -226,9 +230,12 @@ func chatURL(digits, text string) string {
 
 // shareButton is the link that opens a DayMessage.
 type shareButton struct {
-	Path   string // of the DayMessage
+	// Path is the path of the DayMessage.
+	Path   string
 	Return string // path of the page with the button
-	Title  string // of the dialog
+	// Title is the title of the dialog.
+	Title string
+	// IsMain makes it the highlighted button of the page.
 	IsMain bool
 }
 

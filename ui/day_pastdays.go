@@ -8,19 +8,25 @@ import (
 // PastQuestion is the page that asks for confirmation before a change alters the attendance of past days, as when a
 // pupil joins a class from an earlier date.
 type PastQuestion struct {
-	Past          PastChanges
-	Entered       Dates // in the form that was sent; zero for none
-	Action, Back  string
-	Fields        url.Values // of the form that was sent, without its password
-	NeedsPassword bool       // the form contained a password, which must be typed again
+	Past PastChanges
+	// Entered contains the dates that the user entered in the form. It is zero if the form had none.
+	Entered Dates
+	// Action is the URL to which the confirmed form is sent, and Back is the URL for cancelling.
+	Action, Back string
+	// Fields contains the values of the form that was sent, without its password.
+	Fields        url.Values
+	NeedsPassword bool // the form contained a password, which must be typed again
 }
 
 // PastChanges lists what a change alters before today.
 type PastChanges struct {
-	People    []PastDays     // for a change of membership
-	More      ByClass        // the people without a row
-	School    PastSchoolDays // for any other change
-	Since     string         // date of the first day that changes
+	// People is set for a change of group membership. It has a row for each person.
+	People []PastDays
+	More   ByClass // the people without a row
+	// School is set for any other change.
+	School PastSchoolDays
+	Since  string // date of the first day that changes
+	// Closed lists the months whose reports are already final, and would change.
 	Closed    []ChangedMonth
 	FirstOpen time.Time // the day after the last of the closed months
 }
@@ -28,15 +34,19 @@ type PastChanges struct {
 // PastSchoolDays counts the school days on which attendance codes or minutes change.
 type PastSchoolDays struct {
 	Dates
+	// Days is the number of those days, and Recorded is how many of them have recorded attendance. People is the number
+	// of people concerned.
 	Days, Recorded, People int
 }
 
 // PastDays counts the school days of one person that change.
 type PastDays struct {
 	Dates
-	Name, Login           string
+	Name, Login string
+	// Added, Removed and Moved count the school days that the person gains, loses, or spends in another group.
 	Added, Removed, Moved int
-	Leaves, Joins         []string // names of groups
+	// Leaves and Joins name the groups that the person leaves and joins.
+	Leaves, Joins []string
 }
 
 // ChangedMonth is a closed month whose reports would change.

@@ -10,28 +10,35 @@ import (
 type PersonDay struct {
 	Inputs
 	Subject
-	Name, Class  string
-	Day          time.Time
-	Marks        []Member   // one for each session, named by its number
+	Name, Class string
+	Day         time.Time
+	// Marks has the person's attendance in each session. The Name of each is the session's number.
+	Marks        []Member
 	IsHomeUntold bool       // the message that the pupil was sent home ill has failed
 	Sightings    []Sighting // in the order of the day
 	Notes        []Note
 	Corrections  []Correction // latest first
-	Fixes        []FixForm    // one for each session; none if the user may not correct
-	Month        *Month       // nil if the user may see only this day
-	Semester     Semester     // zero if Month is nil
+	// Fixes has a correction form for each session. It is empty if the user may not correct the day.
+	Fixes    []FixForm
+	Month    *Month   // nil if the user may see only this day
+	Semester Semester // zero if Month is nil
 
 	Lessons []PupilLesson
-	Skipped []PupilLesson // in the semester, the latest first
+	// Skipped lists the lessons that the pupil has skipped in the semester, the latest first.
+	Skipped []PupilLesson
 
 	DaysBack int // how many days back teachers can edit, if this day is too old for that; otherwise 0
 
-	Sheet *LeaveSheet // nil unless it is open
+	// Sheet is the dialog that enters leave. It is nil while the dialog is closed.
+	Sheet *LeaveSheet
 
-	MayExcuse, IsLate   bool
-	IsToday             bool
-	IsRunning           bool // the day is in progress, and the user may check the person in
-	MayArrive, MayLeave bool // the check-in or the check-out fits the person's day
+	// MayExcuse reports whether the user may enter leave. IsLate reports whether the person was late, so that the page
+	// offers a late slip.
+	MayExcuse, IsLate bool
+	IsToday           bool
+	IsRunning         bool // the day is in progress, and the user may check the person in
+	// MayArrive and MayLeave report whether the page offers to check the person in, and to check the person out.
+	MayArrive, MayLeave bool
 }
 
 // IsFixOpen reports whether a correction was sent and refused.
@@ -45,7 +52,9 @@ func (d PersonDay) LeaveButtons() LeaveButtons { return LeaveButtons{Path: d.Bac
 // Semester summarizes a person's attendance in a semester.
 type Semester struct {
 	Dates
-	Totals    []Total // without the codes that no day has
+	// Totals counts the days by attendance code. It omits the codes that no day has.
+	Totals []Total
+	// Coverage says from which day the totals count, if they do not cover the whole semester.
 	Coverage  Counting
 	IsCurrent bool
 	IsExtract bool   // the user may see only some of the days
@@ -55,18 +64,22 @@ type Semester struct {
 // Sighting is an observation: a roll call or a lesson has marked the person present or absent.
 type Sighting struct {
 	Seen
-	Afterwards bool // it was entered later, so its time is the end of the lesson or the session
+	// Afterwards reports whether the observation was entered later. Its time is then the end of the lesson or the
+	// session.
+	Afterwards bool
 }
 
 // Correction is a change of the times or the attendance code of a session.
 type Correction struct {
-	ID       uint64
-	Session  uint8
-	In, Out  Override
-	Code     Code // "" lets the times determine the code
+	ID      uint64
+	Session uint8
+	In, Out Override
+	Code    Code // "" lets the times determine the code
+	// Discards lists the check-ins that no longer count.
 	Discards []Discard
-	Clears   []string // the parts that it takes back
-	Reason   string
+	// Clears names the parts of earlier corrections that this one undoes: "in", "out", "code" or "discards".
+	Clears []string
+	Reason string
 
 	MayDelete bool
 }
@@ -74,10 +87,13 @@ type Correction struct {
 // FixForm is the form that corrects one session.
 type FixForm struct {
 	Inputs
-	Session   uint8
-	Open      bool      // it was sent and refused
-	TimesOnly bool      // the day has no attendance code
-	CheckIns  []Discard // in order
+	Session uint8
+	// Open reports whether the form is unfolded, because it was sent and refused.
+	Open bool
+	// TimesOnly reports whether only the times can be corrected, because the day has no attendance code.
+	TimesOnly bool
+	// CheckIns lists the session's check-ins, which the correction may discard.
+	CheckIns []Discard
 }
 
 // FixField is a field on a person's day, with an id that is unique among the page's forms.
@@ -93,6 +109,7 @@ func (f FixForm) Field(name, inputType string) FixField {
 
 // Discard is a check-in that a correction may discard.
 type Discard struct {
+	// Name identifies the checkbox, as in pick.NAME. Kind is "in" or "out".
 	Name, Kind string
 	At         time.Time // zero for all check-ins of the kind
 	Picked     bool
@@ -100,6 +117,7 @@ type Discard struct {
 
 // Override is a corrected time. The zero value keeps the recorded one.
 type Override struct {
+	// Discards reports whether the correction removes the recorded time, so that the session has none.
 	Discards bool
 	At       *time.Time
 }

@@ -4,8 +4,9 @@ import "time"
 
 // Subject identifies the person and the session that the buttons of a row act on.
 type Subject struct {
-	User    uint64
-	Date    string // as in the API
+	User uint64
+	// Date is the day, such as 2026-11-23.
+	Date    string
 	Session uint8
 	Back    string // path of the page to which a browser without JavaScript returns
 }
@@ -14,23 +15,31 @@ type Subject struct {
 type Pupil struct {
 	Member
 	Subject
-	IsHomeUntold bool      // the message that the pupil was sent home ill has failed
-	Class        string    // set only in lists of several classes
-	Request      *Note     // waits for a decision
-	Excuse       *Note     // was approved today, and can be undone
-	Reason       string    // of a late arrival
-	AbsentDays   int       // in a row, before today
-	Queued       time.Time // of a check-in that waits for its decision; zero for none
-	Told         Told
+	IsHomeUntold bool   // the message that the pupil was sent home ill has failed
+	Class        string // set only in lists of several classes
+	// Request is a request for leave that waits for a decision, or nil.
+	Request *Note
+	// Excuse is a leave that was approved today and can be undone, or nil.
+	Excuse *Note
+	// Reason is the reason for a late arrival.
+	Reason string
+	// AbsentDays is the number of consecutive days of absence before today.
+	AbsentDays int
+	// Queued is the time of a check-in that waits for its decision, or zero.
+	Queued time.Time
+	Told   Told
 
-	Leave []Note // approved, for some hours of the session
+	// Leave lists the approved leave for some hours of the session.
+	Leave []Note
 
 	MayExcuse, MayCheckIn, MayPrintSlip bool
 	MaySendHome                         bool
 	MayArrive                           bool // the row opens the form for an arrival
-	IsTruant                            bool // the row shows that first, and no attendance code
-	OnlyNamesRequest                    bool // the row has no buttons for Request
-	MayReturn                           bool // a permit expects the person back
+	// IsTruant reports whether the pupil skips class. The row then shows that first, and omits the attendance code.
+	IsTruant         bool
+	OnlyNamesRequest bool // the row has no buttons for Request
+	// MayReturn reports whether the person has left with a permit, and is expected back.
+	MayReturn bool
 
 	ArrivesIn uint64 // the group whose roll call can record the person's arrival; 0 for none
 }
@@ -57,27 +66,37 @@ func (p Pupil) ShowsOnlyTold() bool {
 // Note is a request for leave, a leave, or the reason for a late arrival.
 type Note struct {
 	Dates
+	// Seq is the sequence number of the event that last changed the note.
 	ID, Seq uint64
 	Code    Code
+	// State is the note's state as the API names it, such as "requested" or "approved".
 	State   string
 	Text    string
-	Session uint8     // 0 for all
-	Changed time.Time // zero unless the last change was today
+	Session uint8 // 0 for all
+	// Changed is the time of the last change, if that was today. Otherwise it is zero.
+	Changed time.Time
 	Acts    []NoteAct
 	Back    string // see Subject
 	StandIn string // URL at which the user names a stand-in, and approves the note if it is a request; "" for none
 
-	From, Until *time.Time // nil for an open side
-	Reason      string     // as in the API
+	// From and Until are the times at which the leave begins and ends. Nil means the start or the end of the day.
+	From, Until *time.Time
+	// Reason is the reason for the leave, as the API names it.
+	Reason string
+	// Batch identifies the entry for many people, such as a school trip, that the note is part of. It is 0 for a single
+	// note.
 	Batch       uint64
 	ByGuardian  bool
 	Unconfirmed bool // the message that confirms a guardian's request has failed
 	IsOneSpan   bool // From is on the first day and Until on the last; otherwise both apply on each day
 
-	Letter   Letter
-	Counting Counting // NotYet if the note begins before the person's attendance counts
+	// Letter describes the photo of a letter, such as a doctor's, that supports the note.
+	Letter Letter
+	// Counting has NotYet set if the note begins before the person's attendance counts.
+	Counting Counting
 
-	End                    *NoteEnd // nil unless the user may move it
+	// End is the form that shortens or extends the leave. It is nil unless the user may do so.
+	End                    *NoteEnd
 	MayPrint, MayOpenBatch bool
 }
 

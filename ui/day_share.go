@@ -4,7 +4,10 @@ package ui
 // excludes pupils whose attendance is not taken, and pupils whose session has not opened. For example, pupils who start
 // at 13:00 count from 11:30 on.
 type Share struct {
+	// Came is the number of pupils who have come, and Due the number who are expected.
 	Came, Due int
-	OnDuty    int // on school duty elsewhere
-	Percent   int // as in the reports, where school duty counts as attended
+	// OnDuty counts the pupils who are on school duty elsewhere.
+	OnDuty int
+	// Percent is the rate as the reports compute it, where school duty counts as attended.
+	Percent int
 }

@@ -16,12 +16,14 @@ func (h TodaysHours) Date() (time.Time, error) {
 
 // HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day.
 type HoursOfDay struct {
-	Special  []SpecialDay
+	Special []SpecialDay
+	// Shifts lists the groups and people whose hours differ from the school's.
 	Shifts   []SameHoursGroup
 	OwnHours []string // names of the groups and people whose own hours would still apply
 	StayOpen []string // groups whose special hours also apply on a day off
 
-	HasTwoSessions bool // of the school
+	// HasTwoSessions reports whether the school's day has two sessions.
+	HasTwoSessions bool
 }
 
 // SameHoursGroup lists the groups and people who share the same hours on a day, where these differ from the school's

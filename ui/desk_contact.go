@@ -4,20 +4,25 @@ import "time"
 
 // Told reports whether the parents of a missing pupil were notified. The zero value shows nothing.
 type Told struct {
-	Status string    // selects the text told.STATUS
+	// Status is the state of the notification, such as "sent", "held" or "failed". It selects the text told.STATUS.
+	Status string
 	At     time.Time // when the parents were told; zero if they were not
 	IsOpen bool      // a member of staff still has to contact the parents
 
-	IsUnsure       bool // the message has failed, but may have arrived
-	IsOnlyAccepted bool // At is when the Cloud API accepted the message; its delivery is unknown
+	IsUnsure bool // the message has failed, but may have arrived
+	// IsOnlyAccepted reports whether At is only the time at which WhatsApp's Cloud API accepted the message. Its
+	// delivery is then unknown.
+	IsOnlyAccepted bool
 	WasEnteredLate bool // the absence was entered too late for a message
 }
 
 // Untold lists the pupils whose parents have not been notified, and whom a member of staff must follow up.
 type Untold struct {
-	Pupils  int
-	Names   []string // of the first pupils
-	Unnamed int      // the other pupils
+	// Pupils is the number of those pupils.
+	Pupils int
+	// Names names the first few of them, and Unnamed counts the rest.
+	Names   []string
+	Unnamed int // the other pupils
 	Rows    []UntoldRow
 }
 
@@ -26,16 +31,22 @@ type UntoldRow struct {
 	Subject
 	Told
 	Name, Class string
-	OtherDay    time.Time // zero for today
-	DayPath     string    // "" if the caller may not open the day
+	// OtherDay is the day that the message is about. It is zero for today.
+	OtherDay time.Time
+	// DayPath is the path of the pupil's day. It is "" if the user may not open that page.
+	DayPath string
 
-	Type, Fault string // of the message
-	Unsure      bool   // it may have arrived
-	Holds       []NoticeHold
+	// Type is the kind of message: "absent", "late" or "retraction". Fault is why sending it failed, or "".
+	Type, Fault string
+	// Unsure reports whether the message may have arrived nevertheless.
+	Unsure bool
+	// Holds lists the reasons why the message is held back.
+	Holds []NoticeHold
 
 	Contact *ContactButton // nil unless the user may see the guardians
 
 	MaySend bool
 	Numbers string // path of the pupil's guardians; "" unless a number is missing or may be wrong
-	MayFix  bool   // the user may change them there
+	// MayFix reports whether the user may change the phone numbers on that page.
+	MayFix bool
 }

@@ -4,8 +4,9 @@ import "time"
 
 // FrontDesk is the page of the teacher on front desk duty.
 type FrontDesk struct {
-	Inputs // of today's hours
-	Board  DeskBoard
+	// Inputs contains the forms that change today's hours.
+	Inputs
+	Board DeskBoard
 }
 
 // TodaysHours returns the forms about today's hours.
@@ -15,44 +16,61 @@ func (d FrontDesk) TodaysHours() TodaysHours { return TodaysHours{Inputs: d.Inpu
 type DeskBoard struct {
 	Live
 	Count
+	// Query is the text of a search for a pupil, and Found is its result.
 	Query     string
 	Found     []Pupil
 	MoreFound bool
-	Cards     []UnknownCard // the latest first
-	AllCards  int           // may be more than Cards
-	Uncalled  []Choice      // classes without a roll call
-	Untaken   []Untaken     // classes in their running session
-	Gaps      []LessonGap
-	MoreGaps  ByClass
-	NoGate    bool
-	IsOff     bool       // the site has no session
-	Day       HoursOfDay // zero in the live part
-	Calendar  CalendarToday
-	Messages  NoticeLine
+	// Cards lists the check-ins with a card or a PIN that belongs to no person, the latest first.
+	Cards []UnknownCard
+	// AllCards is the number of such check-ins. Cards may omit some.
+	AllCards int
+	Uncalled []Choice // classes without a roll call
+	// Untaken lists the classes whose session is running, and whose attendance is not taken.
+	Untaken []Untaken
+	// Gaps lists the classes for which no lesson is entered in the running period.
+	Gaps     []LessonGap
+	MoreGaps ByClass
+	NoGate   bool
+	// IsOff reports whether the school has no session today.
+	IsOff bool
+	// Day describes today's hours. A live refresh omits it.
+	Day      HoursOfDay
+	Calendar CalendarToday
+	Messages NoticeLine
 
-	Actions     []DeskAction
-	MoreActions ByClass // only in the report
-	AllActions  int     // may be more than Actions
+	Actions []DeskAction
+	// MoreActions names the people who have no row in Actions. Only the printed report has it.
+	MoreActions ByClass
+	// AllActions is the number of people who need attention. Actions may omit some.
+	AllActions int
 
 	LateList, AbsentList, NotYetList, LeaveList, EarlyList, TeacherList DeskList
 
-	NotesList      DeskList // leave for some hours, and refused requests
-	OtherList      DeskList // people outside the classes who are late or have leave
-	AbsentTold     int      // the absent pupils whose parents were told
-	AbsentAccepted int      // those whose message the Cloud API has accepted
+	NotesList  DeskList // leave for some hours, and refused requests
+	OtherList  DeskList // people outside the classes who are late or have leave
+	AbsentTold int      // the absent pupils whose parents were told
+	// AbsentAccepted counts the absent pupils whose message WhatsApp's Cloud API has accepted, but may not have
+	// delivered.
+	AbsentAccepted int
 
-	IsOutside bool // the page has come through a tunnel, where cards cannot be linked
-	IsWhole   bool // the lists name everybody
+	// IsOutside reports whether the request came from outside the school, through a tunnel. Such a request cannot
+	// assign an unknown card to a person.
+	IsOutside bool
+	// IsWhole reports whether the lists are complete instead of shortened.
+	IsWhole bool
 }
 
 // DeskList is a list of the front desk.
 type DeskList struct {
-	Count   int // of people; may be more than Shown
-	Rows    []Pupil
-	Rest    ByClass    // only in the report
+	// Count is the number of people who belong on the list. It may be greater than Shown.
+	Count int
+	Rows  []Pupil
+	// Rest names the people who have no row. Only the printed report has it.
+	Rest    ByClass
 	Batches []BatchRow // notes for many people; each row replaces the rows of those people
 
-	Key string // begins the ids of its rows
+	// Key is the prefix of the HTML ids of the rows.
+	Key string
 }
 
 // Keyed returns the list with a key.
@@ -88,10 +106,11 @@ func (l DeskList) Tail() DeskList {
 
 // DeskAction is a person who needs the front desk's attention. Pupil, Untold, or both are set.
 type DeskAction struct {
-	User    uint64
-	Pupil   *Pupil
-	Untold  *UntoldRow     // the latest open message to the parents
-	Contact *ContactButton // for a row without Pupil; nil for none
+	User   uint64
+	Pupil  *Pupil
+	Untold *UntoldRow // the latest open message to the parents
+	// Contact is the button for contacting the guardians in a row without Pupil. It may be nil.
+	Contact *ContactButton
 }
 
 // FirstActions returns the actions that stay in view.
@@ -100,13 +119,15 @@ func (d DeskBoard) FirstActions() []DeskAction { return d.Actions[:min(len(d.Act
 // FoldedActions returns how many actions follow FirstActions.
 func (d DeskBoard) FoldedActions() int { return d.AllActions - len(d.FirstActions()) }
 
-// Inside is the evacuation list.
+// Inside is the evacuation list: the people who are at school now.
 type Inside struct {
 	Live
-	People  int
-	Rooms   []Room
-	Unsure  []Sought // who may have left without a check-out; People omits them
-	Unknown []Sought // attendance is not taken; People omits them
+	People int
+	Rooms  []Room
+	// Unsure lists the people who may have left without a check-out. People does not count them.
+	Unsure []Sought
+	// Unknown lists the people whose attendance is not taken. People does not count them.
+	Unknown []Sought
 }
 
 // Room lists the members of a group who are at school.
@@ -118,7 +139,8 @@ type Room struct {
 // Sought is a person on the evacuation list.
 type Sought struct {
 	Name, Class string
-	LastTick    Seen      // zero if a check-in is newer
-	NotInClass  time.Time // when a teacher has marked the person absent; zero for never
-	Remote      Remote    // the check-in that puts the person on the list, if it may be from elsewhere
+	// LastTick is the last time that a teacher marked the person present. It is zero if a check-in is newer.
+	LastTick   Seen
+	NotInClass time.Time // when a teacher has marked the person absent; zero for never
+	Remote     Remote    // the check-in that puts the person on the list, if it may be from elsewhere
 }

@@ -9,7 +9,8 @@ import (
 type LateSlip struct {
 	Inputs
 	Subject
-	Member // without a code if the person was not late
+	// Member is the pupil's attendance. It has no code if the pupil was not late.
+	Member
 	Class  string
 	Day    time.Time
 	Reason string
@@ -17,10 +18,13 @@ type LateSlip struct {
 	May    bool // the user may enter a reason
 	Prints bool // the page opens the print dialog
 
-	Arrives bool   // the pupil is missing, and the form records an arrival at about Member.In
-	Missing *Pupil // the row of that pupil
+	Arrives bool // the pupil is missing, and the form records an arrival at about Member.In
+	// Missing is the pupil's row on the front desk page, if Arrives is set.
+	Missing *Pupil
 
-	IsCorrected bool // the pupil's attendance code stays after the arrival
+	// IsCorrected reports whether a correction has set the pupil's attendance code, so that the arrival will not change
+	// it.
+	IsCorrected bool
 }
 
 // Reasons returns the usual reasons. Each selects the text latereason.REASON.

@@ -8,7 +8,9 @@ type NoticeCounts struct {
 
 	Fault string // why the gateway accepts no messages; selects the text gatewayfault.FAULT
 
-	IsCloudAPI bool // a sent message is only known to be accepted
+	// IsCloudAPI reports whether the messages go through WhatsApp's Cloud API. A sent message is then only known to be
+	// accepted, and not to be delivered.
+	IsCloudAPI bool
 }
 
 // NoticeLine is the line on the front desk page that summarizes today's messages to guardians.
@@ -21,7 +23,8 @@ type NoticeLine struct {
 type Notices struct {
 	Inputs
 	NoticeCounts
-	Now             time.Time
+	Now time.Time
+	// Enabled reports whether messages are switched on, and MaySet whether the user may change their settings.
 	Enabled, MaySet bool
 	Class           string // path of the class of a homeroom teacher; "" for the front desk
 
@@ -30,11 +33,16 @@ type Notices struct {
 	ExpiredItems int    // the rows of Untold whose messages have expired
 	ExpiredIDs   string // the ids of those messages, separated by spaces
 
-	All     *HeldNotices // of several classes, with the reasons that they share
+	// All combines the held messages of several classes, with the reasons that they share. It may be nil.
+	All *HeldNotices
+	// Classes contains the held messages of each class.
 	Classes []HeldNotices
-	Rows    []NoticeRow // all others
-	More    ByClass     // those without a row
+	// Rows lists the remaining messages.
+	Rows []NoticeRow
+	// More names the pupils whose messages have no row.
+	More ByClass
 
+	// NoNumber lists, by class, the pupils without a guardian's phone number. WithoutNumber counts them.
 	NoNumber      []PupilsOfClass
 	WithoutNumber int
 }
@@ -50,27 +58,35 @@ type PupilsOfClass struct {
 // staff sends or discards them all.
 type HeldNotices struct {
 	PupilsOfClass
-	Count   int
-	IDs     string // separated by spaces
+	Count int
+	// IDs contains the ids of the messages, separated by spaces.
+	IDs     string
 	Reasons []NoticeHold
 }
 
 // NoticeHold is a reason why messages are held. It selects the text hold.REASON.
 type NoticeHold struct {
+	// Reason is a code such as "gate_silent". Name names the device, server or pupil that the reason is about.
 	Reason, Name string
-	Since        time.Time
-	Count, Of    int
+	// Since is the time that the reason mentions, such as when a device went offline.
+	Since time.Time
+	// Count and Of are the numbers of a reason such as "20 of the 32 expected pupils are missing".
+	Count, Of int
 }
 
 // NoticeRow is one message.
 type NoticeRow struct {
 	ID, User              uint64
 	Name, Class, Guardian string
-	DayPath               string    // "" if the caller may not open the day
-	OtherDay              time.Time // zero for today
-	Session               int
-	Type, Code            string
-	State                 string
-	Unsure                bool // the gateway may have taken it in an attempt without a response
-	At                    time.Time
+	// DayPath and OtherDay are as in [UntoldRow].
+	DayPath  string
+	OtherDay time.Time // zero for today
+	Session  int
+	// Type is "absent", "late" or "retraction". A retraction takes back an earlier message, and Code is then the
+	// pupil's attendance code.
+	Type, Code string
+	State      string
+	// Unsure reports whether the gateway may have accepted the message in an attempt that got no response.
+	Unsure bool
+	At     time.Time
 }

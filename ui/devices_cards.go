@@ -2,18 +2,20 @@ package ui
 
 import "time"
 
-// ReaderTest is the form from which a browser learns the format of its reader.
+// ReaderTest is the form from which a browser learns the format in which its card reader types a card's number.
 type ReaderTest struct {
 	Inputs
 	Path, Back string
 }
 
-// Cards lists the groups whose cards can be printed or enrolled.
+// Cards lists the groups whose cards can be printed or enrolled. To enrol a card is to store its number for a person.
 type Cards struct {
 	Inputs
+	// Missing counts the people without a card.
 	Missing Lacking
-	Format  string // of this browser's reader
-	Groups  []CardGroup
+	// Format is the format in which this browser's card reader types numbers, such as "hex", or "untested".
+	Format string
+	Groups []CardGroup
 
 	Counting Counting
 }
@@ -28,6 +30,7 @@ type CardGroup struct {
 
 // Badge identifies a person to a device. It is a card, or a PIN: the person's number on an attendance machine.
 type Badge struct {
+	// Kind is the kind of badge, such as "card" or "machine_pin". It selects the text badge.KIND.
 	Kind   string
 	Digits string // the last digits of a card, or the whole PIN; "" for none
 }
@@ -38,27 +41,32 @@ type CardHolder struct {
 	Name, Class string
 	Badge
 	IsPrinted bool // the person has a printed card
-	HasCard   bool // of any kind
+	// HasCard reports whether the person has a card of any kind.
+	HasCard bool
 }
 
 // Enrolment is the page that enrols the cards of a group, one by one.
 type Enrolment struct {
 	Inputs
 	CardGroup
-	Format  string // of this browser's reader
-	Prints  bool   // the school prints its cards, so the page asks for none
+	// Format is the format in which this browser's card reader types numbers, such as "hex".
+	Format  string
+	Prints  bool // the school prints its cards, so the page asks for none
 	Members []CardHolder
-	Turn    CardHolder // whose card is next; zero at the end of the list
-	Saved   string     // name of the member whose card was just saved
+	// Turn is the member whose card is enrolled next. It is zero at the end of the list.
+	Turn  CardHolder
+	Saved string // name of the member whose card was just saved
 }
 
-// UnknownCard is the check-in of a badge without a holder.
+// UnknownCard is a check-in with a badge that belongs to no person.
 type UnknownCard struct {
 	Seq uint64
 	Badge
 	Device string
 	At     time.Time
-	ByHand string // the day to correct, if the badge cannot be linked
+	// ByHand is set if the badge cannot be assigned to a person. It is the day on which the user must then enter the
+	// arrival as a correction.
+	ByHand string
 }
 
 // CardOwner is the search for the owner of an unknown badge.

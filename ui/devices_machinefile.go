@@ -3,14 +3,25 @@ package ui
 // MachineFile is the preview or the result of importing an attendance machine's log, which a USB stick has carried.
 type MachineFile struct {
 	Inputs
-	Href, Machine                               string // addresses of this page, and of the machine's
-	Done, DryRun                                bool
-	Failure                                     string
+	// Href is the URL of this page, and Machine is the URL of the machine's page.
+	Href, Machine string
+	// Done reports whether the file has been processed. With DryRun, the page is a preview, and nothing is stored.
+	Done, DryRun bool
+	// Failure is the error of a failed import, in English.
+	Failure string
+	// Accepted, Known, Waiting and Unreadable count the file's lines: those that count as check-ins, that were stored
+	// before, that wait for a decision, and that cannot be read. Older counts the lines that an earlier start date
+	// would accept.
 	Accepted, Known, Waiting, Older, Unreadable int
-	Unshifted, Ambiguous                        int    // not stored: see the texts usb.unshifted, usb.ambiguous
-	First, Last                                 string // times of the accepted lines
-	PINs                                        []string
-	Faults                                      []FileFault
+	// Unshifted and Ambiguous count lines that are not stored. An import with a time correction stores only the lines
+	// that it accepts, and Unshifted counts the others. Ambiguous counts the lines whose PIN matches several people,
+	// because their PINs differ only by zeros.
+	Unshifted, Ambiguous int
+	// First and Last are the times of the first and the last accepted line.
+	First, Last string
+	// PINs lists the PINs in the file that belong to no person. A PIN is a person's number on the machine.
+	PINs   []string
+	Faults []FileFault
 }
 
 // FileFault is an unreadable line of a file.

@@ -6,15 +6,19 @@ import (
 	"unicode/utf8"
 )
 
-// Printout contains the fields that the pages for printing cards and guardian links share.
+// Printout contains the fields that the pages for printing cards and guardian links share. A guardian link is the
+// secret URL at which parents see their child's attendance.
 type Printout struct {
-	ID      uint64 // of the group; 0 for all groups
-	Name    string
-	Path    string  // of the page, without a query
-	Only    uint64  // the user who is shown alone; 0 for a list
-	IsPart  bool    // the list is narrowed to some users
-	Omitted int     // people whom the narrowed list leaves out
-	Missing Lacking // in all parts
+	// ID is the id of the group, or 0 for all groups.
+	ID   uint64
+	Name string
+	// Path is the path of the page, without a query.
+	Path    string
+	Only    uint64 // the user who is shown alone; 0 for a list
+	IsPart  bool   // the list is narrowed to some users
+	Omitted int    // people whom the narrowed list leaves out
+	// Missing counts the people without a card or a link in the whole printout, and not only in the part that is shown.
+	Missing Lacking
 	Parts   PrintParts
 
 	Classless int // pupils whom a page of all groups omits, because they are in no group
@@ -22,15 +26,17 @@ type Printout struct {
 
 // Lacking counts the people who lack a card or a guardian link. It is shown as a button that creates these.
 type Lacking struct {
-	Count  int
-	Action string // "" if none is lacking
+	Count int
+	// Action is the URL to which the button posts. It is "" if Count is 0.
+	Action string
 }
 
 // CutSheet is a sheet of A4 with cards or slips of one group.
 type CutSheet[T any] struct {
-	Group      uint64
-	Name       string
-	Number, Of int // among the sheets of the group
+	Group uint64
+	Name  string
+	// Number and Of give the sheet's position among the sheets of its group, as in "2 of 3".
+	Number, Of int
 	Items      []T
 }
 
@@ -46,10 +52,12 @@ type PrintedCards struct {
 
 // PrintedCard is one card on a sheet.
 type PrintedCard struct {
-	User         uint64
-	Name         string
-	IsPupil      bool
-	Kind, Number string // of an identifier, such as nis; Number is "" for none
+	User    uint64
+	Name    string
+	IsPupil bool
+	// Kind and Number are the identifier that is printed on the card. Kind is, for example, "nis" for a pupil's school
+	// number. Number is "" if the person has no identifier.
+	Kind, Number string
 	Class, Year  string // "" unless they are printed
 	Code         QR
 }
@@ -74,7 +82,8 @@ type CardFace struct {
 // From returns the card as the school of a page issues it.
 func (c PrintedCard) From(f Frame) CardFace { return CardFace{c, f.School, f.Letterhead} }
 
-// Barcodes is the page that sets whether cards with a NIS or a NISN are accepted.
+// Barcodes is the page that sets whether a card is accepted whose barcode is a pupil's school number (NIS) or national
+// number (NISN).
 type Barcodes struct {
 	Inputs
 	Admitted bool

@@ -9,21 +9,27 @@ import (
 type Tokens struct {
 	Inputs
 	List
-	Partial bool     // a node does not respond, so Heard and Connected may be outdated
-	Name    string   // name in the form for a new device
-	Scope   string   // scope in that form
-	Groups  []Choice // groups in that form
-	Secret  string   // token that was just created; "" for none
-	PairAt  string   // address at which Secret is typed in, if it is a pairing code
-	Made    string   // name of its device
-	Lost    bool     // an earlier request created the token, so its secret cannot be shown
-	Rows    []Token
-	Open    bool // the form is open
+	// Partial reports whether a node does not respond, so that Token.Heard and Token.Connected may be outdated.
+	Partial bool
+	// Name, Scope and Groups are the values in the form for a new device. The scope is the kind of device, such as
+	// "kiosk".
+	Name   string
+	Scope  string   // scope in that form
+	Groups []Choice // groups in that form
+	Secret string   // token that was just created; "" for none
+	PairAt string   // address at which Secret is typed in, if it is a pairing code
+	// Made is the name of the device for which Secret was created.
+	Made string
+	Lost bool // an earlier request created the token, so its secret cannot be shown
+	Rows []Token
+	Open bool // the form is open
 
-	ForScript bool // Secret is that of an API token
+	// ForScript reports whether Secret is a token for an API client.
+	ForScript bool
 
-	Machines Machines // Rows lacks these
-	UsesGate bool     // pupils check in at a gate, or a device takes check-ins anyway
+	// Machines lists the attendance machines, which Rows omits.
+	Machines Machines
+	UsesGate bool // pupils check in at a gate, or a device takes check-ins anyway
 }
 
 // AddsMachine reports whether the form is that of a machine. The page has one form at a time.
@@ -58,18 +64,22 @@ func (t Tokens) Revoke(id uint64) Revocation { return Revocation{id, t.Form.Key}
 
 // Token is a device with its access token.
 type Token struct {
-	ID        uint64
-	Name      string
-	Groups    []string // names
-	Owner     string   // name of the administrator for whom an API token acts
-	Everybody bool     // the device may act for all people
-	Scope     string   // name of an attendance.TokenScope
-	Unpaired  bool     // its pairing code is unused
-	Expired   bool     // that code has expired
-	Revoked   bool
-	Created   time.Time
-	Heard     time.Time // of its last request; zero if no node has one on record
-	Connected bool      // Heard is only moments ago
+	ID   uint64
+	Name string
+	// Groups names the groups for whose members the device may act.
+	Groups    []string
+	Owner     string // name of the administrator for whom an API token acts
+	Everybody bool   // the device may act for all people
+	Scope     string // name of an attendance.TokenScope
+	// Unpaired reports whether the device has yet to use its pairing code: the short code that is typed into its
+	// browser.
+	Unpaired bool
+	Expired  bool // that code has expired
+	Revoked  bool
+	Created  time.Time
+	// Heard is the time of the device's last request. It is zero if no node has recorded a request.
+	Heard     time.Time
+	Connected bool // Heard is only moments ago
 
 	LacksCertificate bool // its browser does not trust the server's certificate
 }

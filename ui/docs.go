@@ -7,7 +7,8 @@ type Docs struct {
 	Document string   // URL of the OpenAPI document
 	Intro    []string // paragraphs
 	Areas    []DocArea
-	Shapes   []DocShape
+	// Shapes lists the object types that several bodies use.
+	Shapes []DocShape
 
 	// Shown is the id of the area that the page describes. With "", the page is an index, in which each operation and
 	// each shape has the same id as in its area.
@@ -42,8 +43,9 @@ type DocOperation struct {
 
 // DocAccess is the access of one kind of caller.
 type DocAccess struct {
-	Kind  string // student, teacher, admin or device
-	Reach string // own, group or all; "" for a route that concerns no person
+	Kind string // student, teacher, admin or device
+	// Reach is whose data the caller may access: "own", "group" or "all". It is "" for a route that concerns no person.
+	Reach string
 }
 
 // DocField is a parameter or a field of a body.

@@ -9,9 +9,13 @@ import (
 // school prints for the parents. It shows nothing about the child.
 type FamilyEntry struct {
 	Inputs
-	Code      string // of the link
+	// Code is the secret part of the link.
+	Code string
+	// TriesLeft is how many more times the guardian may enter wrong digits of their phone number.
 	TriesLeft int
 
+	// Locked reports whether the link is locked after too many wrong tries. NoPhone reports whether the school has no
+	// phone number to compare the digits with.
 	Locked, NoPhone bool
 	OffersKey       bool // see FamilyAsk
 }
@@ -38,12 +42,14 @@ type FamilyToday struct {
 	Path        string
 	Name, Class string
 	Teachers    []string
-	Acting      []string // the stand-ins who run the class
+	// Acting names the teachers who act as the homeroom teacher in her absence.
+	Acting []string
 
-	Day      time.Time
-	Marks    []Member  // one for each session of that day
-	Unsure   bool      // check-ins may be missing, so a mark is NotYet instead of Absent
-	Reported Code      // of a request for the whole day that awaits a decision
+	Day    time.Time
+	Marks  []Member // one for each session of that day
+	Unsure bool     // check-ins may be missing, so a mark is NotYet instead of Absent
+	// Reported is the attendance code of a request for leave that covers the whole day and awaits a decision, or "".
+	Reported Code
 	SentHome time.Time // when the child was sent home ill; zero for never
 }
 
@@ -70,8 +76,9 @@ type FamilyDay struct {
 
 // ComingDay is a school day for which an absence can be reported.
 type ComingDay struct {
-	Date      time.Time
-	FromToday int // in days
+	Date time.Time
+	// FromToday is the number of days from today: 0 for today, and 1 for tomorrow.
+	FromToday int
 }
 
 // Value returns the day as a form sends it.
@@ -80,7 +87,8 @@ func (d ComingDay) Value() string { return d.Date.Format(time.DateOnly) }
 // FamilyRequest is a guardian's request for leave.
 type FamilyRequest struct {
 	Note
-	SentAt time.Time // of an open one; zero if that is unknown
+	// SentAt is when a request that still awaits its decision was sent. It is zero if that is unknown.
+	SentAt time.Time
 }
 
 // FamilyChild is the page of a guardian with the history of one child.
@@ -90,16 +98,21 @@ type FamilyChild struct {
 	FamilyToday
 	Siblings []Link // the other children that the phone knows
 
-	Month          *Month
-	Semester       Dates
-	Coverage       Counting // of the semester
+	Month    *Month
+	Semester Dates
+	// Coverage says from which day the totals count, if they do not cover the whole semester.
+	Coverage       Counting
 	SemesterTotals []SemesterTotal
-	Unknown        Total         // the days of the semester that are not taken; the totals leave them out
-	Skipped        []PupilLesson // on the days of the semester that have ended, the latest first
+	// Unknown counts the days of the semester whose attendance is not taken. The totals leave them out.
+	Unknown Total
+	// Skipped lists the lessons that the child has skipped on the finished days of the semester, the latest first.
+	Skipped []PupilLesson
 
 	Requests []Note
 
-	OffersArrivals, GetsArrivals bool // a message at each arrival and departure
+	// OffersArrivals reports whether the school offers a message at each arrival and departure. GetsArrivals reports
+	// whether the guardian has chosen these messages.
+	OffersArrivals, GetsArrivals bool
 }
 
 // HasReachedLimit reports whether a total of the semester has reached the school's limit.

@@ -1,25 +1,33 @@
 package ui
 
-// Gateway is the page that configures the gateway for messages to guardians.
+// Gateway is the page that configures the gateway for messages to guardians. The gateway is an external service that
+// delivers the messages, such as WhatsApp's Cloud API.
 type Gateway struct {
 	Inputs
-	Origin     string // of the stored gateway; "" for none
+	// Origin is the scheme and host of the stored gateway's URL. It is "" if no gateway is stored.
+	Origin     string
 	Enabled    bool
 	HasToken   bool
-	NeedsTrial bool   // a test message must show how the gateway reports a success
-	Sealed     bool   // the settings are encrypted with another cluster key
-	DemoURL    string // of the page with the messages, if the gateway is that of a demo
+	NeedsTrial bool // a test message must show how the gateway reports a success
+	Sealed     bool // the settings are encrypted with another cluster key
+	// DemoURL is the URL of the page that shows the sent messages, if the gateway is a demo's simulated one.
+	DemoURL string
 
-	HasGate        bool
-	IsCloudAPI     bool
-	SendsPlainText bool // to the Cloud API, which usually drops it
+	HasGate    bool
+	IsCloudAPI bool
+	// SendsPlainText reports whether the gateway sends plain text to the Cloud API, which usually drops it.
+	SendsPlainText bool
 
-	Presets       []string // keys
-	Preset        string   // the key that has filled the form, or ""
-	Placeholders  []string // of the texts
-	SendsTemplate bool     // so the texts are unused
+	// Presets contains the keys of the ready-made settings that can fill the form.
+	Presets []string
+	Preset  string // the key that has filled the form, or ""
+	// Placeholders lists what the texts of the messages may contain, such as {name}.
+	Placeholders []string
+	// SendsTemplate reports whether the gateway sends WhatsApp templates, so that the school's own texts are unused.
+	SendsTemplate bool
 
-	// The messages about one morning's arrivals: to the guardians who have chosen them, and if all guardians did.
+	// Chosen counts one morning's arrival messages to the guardians who have chosen them. All counts them as if all
+	// guardians had chosen them.
 	Chosen, All Messages
 
 	// These describe a test message that has failed.
@@ -27,8 +35,10 @@ type Gateway struct {
 	Fault  string // selects the text gatewayfault.FAULT
 	Detail string
 
-	Shape  string // digest of the gateway's response, while the page asks whether the test message has arrived
-	IsLost bool   // the user has answered that the test message has not arrived
+	// Shape is a digest of the gateway's response to a test message. It is set while the page asks whether the message
+	// has arrived.
+	Shape  string
+	IsLost bool // the user has answered that the test message has not arrived
 }
 
 // Messages is a number of messages, with the approximate time that sending them takes.

@@ -7,11 +7,14 @@ import (
 
 // Guardian is a person whom the school contacts about a pupil.
 type Guardian struct {
-	ID       uint64
-	Relation string // as in the API
+	ID uint64
+	// Relation is the relation to the pupil as the API names it, such as "mother".
+	Relation string
 	Name     string
-	Phone    string // as people read it; "" for none
-	Digits   string // of the international number
+	// Phone is the number as people read it, or "".
+	Phone string
+	// Digits contains the digits of the number in its international form, which begins with the country code.
+	Digits   string
 	IsMobile bool
 	Text     string // the prepared message for a WhatsApp chat; "" for none
 }
@@ -26,11 +29,15 @@ func (g Guardian) Chat() string {
 
 // ContactButton is the button for contacting the guardians of a missing pupil.
 type ContactButton struct {
-	User      uint64
-	Name      string     // of the pupil
-	Guardians []Guardian // those with a number
-	Unread    bool       // the list is too long to read the guardians, so the button leads to their page
-	MayAdd    bool       // the user may enter a number
+	User uint64
+	// Name is the pupil's name.
+	Name string
+	// Guardians lists the guardians who have a phone number.
+	Guardians []Guardian
+	// Unread reports whether Guardians was not loaded, because the page lists too many pupils. The button then leads to
+	// the guardians' page.
+	Unread bool
+	MayAdd bool // the user may enter a number
 }
 
 // GuardiansPage shows the guardians of a pupil, with their forms.
@@ -40,7 +47,8 @@ type GuardiansPage struct {
 	Name      string
 	Classes   []Link
 	Guardians []Guardian
-	Siblings  map[uint64]Siblings // by guardian
+	// Siblings maps the id of a guardian to the other pupils with the same guardian's number.
+	Siblings  map[uint64]Siblings
 	MayChange bool
 	MayAdd    bool
 }
@@ -48,15 +56,18 @@ type GuardiansPage struct {
 // Siblings lists the other pupils who have a guardian with the same phone number.
 type Siblings struct {
 	Rows []Sibling
-	More int // that are not listed
+	// More is the number of such pupils that Rows omits.
+	More int
 }
 
 // Sibling is a row of Siblings.
 type Sibling struct {
-	ID                    uint64 // of the sibling's guardian
+	// ID is the id of the sibling's guardian.
+	ID                    uint64
 	Name, Class, Relation string
-	Teachers              []string // who may change the number
-	MayChange, IsPicked   bool
+	// Teachers names the teachers who may change the number for the sibling.
+	Teachers            []string
+	MayChange, IsPicked bool
 }
 
 // GuardianForm is the form about one guardian; ID is 0 for a new one.
@@ -93,8 +104,10 @@ func (p GuardiansPage) NewForm() GuardianForm {
 // ClassGuardians lists the pupils of a class with their guardians.
 type ClassGuardians struct {
 	Inputs
-	ID      uint64
-	Name    string
-	Pupils  []ContactButton // with all guardians
-	Reached int             // pupils with a number
+	ID   uint64
+	Name string
+	// Pupils has a row for each pupil. Here, a row also lists the guardians without a phone number.
+	Pupils []ContactButton
+	// Reached is the number of pupils who have a guardian with a phone number.
+	Reached int
 }

@@ -4,19 +4,22 @@ package ui
 type FamilyHome struct {
 	Inputs
 	FamilyLive
-	Cards     []FamilyCard
-	Sheet     *LeaveSheet // nil unless it is open
-	OffersKey bool        // see FamilyAsk
+	Cards []FamilyCard
+	// Sheet is the dialog that reports an absence. It is nil while the dialog is closed.
+	Sheet     *LeaveSheet
+	OffersKey bool // see FamilyAsk
 }
 
 // FamilyCard is a child on FamilyHome.
 type FamilyCard struct {
 	FamilyToday
-	Week     []FamilyDay     // the last school days
-	Requests []FamilyRequest // about today or later
+	Week []FamilyDay // the last school days
+	// Requests lists the requests for leave for today or later.
+	Requests []FamilyRequest
 
 	Coming []ComingDay // the next school days
-	Chosen int         // the index of the one that a report is most likely about
+	// Chosen is the index in Coming of the day for which the guardian most likely reports an absence.
+	Chosen int
 	// Continued is the attendance code of a request that ends just before the chosen day, or "". For example, a child
 	// was reported sick until Monday. One button then reports the child sick for Tuesday too.
 	Continued Code

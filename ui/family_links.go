@@ -1,17 +1,20 @@
 package ui
 
-// GuardianLinks is the page from which the links of guardians are printed.
+// GuardianLinks is the page from which the links of guardians are printed. A guardian's link is the secret URL at which
+// parents see their child's attendance.
 type GuardianLinks struct {
 	Inputs
 	Printout
 	Picked Picked // zero unless the people were selected in the list
 	Sheets []CutSheet[LinkSlip]
 
-	NoPhone []string   // names of the pupils without a guardian's number
-	Locked  []LinkSlip // without Address and Code
+	NoPhone []string // names of the pupils without a guardian's number
+	// Locked lists the links that are locked after too many wrong tries. Their Address and Code are empty.
+	Locked []LinkSlip
 
-	Origin  string // of the links
-	IsLocal bool   // the school has no checked address that works from home
+	// Origin is the scheme and host with which the links begin.
+	Origin  string
+	IsLocal bool // the school has no checked address that works from home
 }
 
 // LinkSlip is the link of one pupil on a sheet.

@@ -2,13 +2,15 @@ package ui
 
 import "slices"
 
-// ReplaceAll is the page that asks before it replaces the links or the printed cards of a group.
+// ReplaceAll is the page that asks before it replaces the links or the printed cards of a group. A link is the secret
+// URL at which parents see their child's attendance.
 type ReplaceAll struct {
 	Inputs
 	Kind  string // links or cards
 	Group string
-	Names []string // of the people who have one
-	Back  string   // path of the page that prints them
+	// Names lists the people whose link or card would be replaced.
+	Names []string
+	Back  string // path of the page that prints them
 }
 
 // ReplaceOffer suggests replacing the guardian links and cards of a class, because a former teacher may have kept them.

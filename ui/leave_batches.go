@@ -11,11 +11,15 @@ type BatchRow struct {
 // NewBatch is the form for one note for many people.
 type NewBatch struct {
 	Inputs
-	Path      string
-	Class     Choice // zero on the page of all groups
-	Groups    []BatchGroup
-	OnlyToday bool // the user acts as the front desk
-	MayYield  bool // all servers are upgraded, so people who already have leave can be picked too
+	Path string
+	// Class is the group that the form is about. It is zero on the page for all groups.
+	Class  Choice
+	Groups []BatchGroup
+	// OnlyToday reports whether the leave can only be for today, because the user acts as the front desk.
+	OnlyToday bool
+	// MayYield reports whether people who already have leave can be picked, too. That requires all servers to be
+	// upgraded.
+	MayYield  bool
 	HasOthers bool // the user has more groups than Class
 }
 
@@ -31,23 +35,27 @@ func (b NewBatch) FirstDay() time.Time {
 // BatchGroup is a group with its members, each of which can be picked.
 type BatchGroup struct {
 	BatchBox
-	Members  []BatchBox
-	Teachers []BatchBox // The box of the group excludes them.
-	Open     bool       // a member is picked, or the user has asked for the members
-	IsShort  bool       // Members is omitted, and a button requests it
+	Members []BatchBox
+	// Teachers contains the checkboxes of the group's teachers. The group's own checkbox does not pick them.
+	Teachers []BatchBox
+	Open     bool // a member is picked, or the user has asked for the members
+	IsShort  bool // Members is omitted, and a button requests it
 }
 
 // BatchBox is the checkbox of a person or a group.
 type BatchBox struct {
+	// Field is the name of the form field, and Name is its label.
 	Field, Name string
 	Picked      bool
-	Code        Code // of a person who has leave already
+	// Code is the attendance code of the leave that the person already has, or "".
+	Code Code
 }
 
 // Batch is one note for many people.
 type Batch struct {
 	Inputs
-	Note      Note // Seq is that of the batch
+	// Note describes the leave. Its Seq belongs to the batch, and not to one person's note.
+	Note      Note
 	People    []BatchPerson
 	More      ByClass // the people without a row
 	MayChange bool

@@ -5,8 +5,9 @@ import "time"
 // LeaveForm is one of several forms about leave on a page.
 type LeaveForm struct {
 	Inputs
-	ID   string // makes the ids of its fields unique
-	Open bool   // it was sent and refused
+	ID string // makes the ids of its fields unique
+	// Open reports whether the form is unfolded, because it was sent and refused.
+	Open bool
 }
 
 // Field returns a field with an HTML input type. label selects its texts.

@@ -3,14 +3,21 @@ package ui
 // LeaveRequest is a note in a list of requests.
 type LeaveRequest struct {
 	Note
-	Kind string // its attendance code or its reason, as on a timesheet
+	// Kind is the kind of leave as a timesheet shows it: the attendance code or the reason.
+	Kind string
 
-	Decider string // of the user's own open request: principal, admin, head or none
+	// Decider is set for the user's own open request. It says who will decide: "principal", "admin", "head" or "none".
+	Decider string
 
-	Name, Href string // of another person, and of that person's day
-	Class      string // of a pupil
-	IsClosed   bool   // the request is open, and has days of a closed month
-	IsMain     bool   // its approval is the filled button of the page
+	// Name and Href are set for another person's request. They are that person's name, and the URL of that person's
+	// day.
+	Name, Href string
+	// Class is the person's class, if the person is a pupil.
+	Class string
+	// IsClosed reports whether the request is still open, and includes days of a month whose reports are already final.
+	IsClosed bool
+	// IsMain reports whether the button that approves the request is the highlighted one on the page.
+	IsMain bool
 }
 
 // OwnLeave lists the notes about a teacher or an administrator, newest first.

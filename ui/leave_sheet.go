@@ -14,23 +14,29 @@ type LeaveSheet struct {
 	LeaveForm
 	Action string // path to which the form is sent
 	Close  string // URL of the page without the sheet
-	Name   string // of the person; "" for the user's own leave
-	Code   Code   // Sick or Excused
-	Today  time.Time
+	// Name is the person's name. It is "" for the user's own leave.
+	Name  string
+	Code  Code // Sick or Excused
+	Today time.Time
 
+	// IsRequest reports whether the form sends a request, instead of entering approved leave.
 	IsRequest bool
-	Kinds     []string // of the leave, as on a timesheet; the first is the default
+	// Kinds lists the kinds of leave to choose from, as a timesheet names them. The first is the default.
+	Kinds []string
 
+	// Absent and Coming are the tiles: earlier days on which the person was absent, and the next school days.
 	Absent, Coming []LeaveDay
 	Covered        time.Time // the first day that Coming skips because it has leave; zero for none
 
 	HasOtherDates    bool   // the user may enter other days than those of the tiles
 	Earliest, Latest string // limits of the first day; "" for none
-	MaxDays          int    // of a guardian's request; 0 for other users
-	TakesPhoto       bool   // the user may add the photo of a letter
-	HasSessions      bool   // the user may choose one of two sessions
+	// MaxDays is the most days that a guardian's request may cover. It is 0 for other users.
+	MaxDays     int
+	TakesPhoto  bool // the user may add the photo of a letter
+	HasSessions bool // the user may choose one of two sessions
 
-	Overruled map[string][]OverruledSession // by kind
+	// Overruled lists, for each kind of leave, the sessions whose attendance the leave would replace.
+	Overruled map[string][]OverruledSession
 
 	Departure *Departure // nil unless the person may have left during the day of the page
 }
@@ -57,7 +63,9 @@ func (s LeaveSheet) HasHours() bool {
 type LeaveDay struct {
 	ComingDay
 	IsPicked bool
-	IsGuess  bool // it is preselected, so JavaScript clears it when the user first picks another day
+	// IsGuess reports whether the day is only preselected. JavaScript then clears it when the user first picks another
+	// day.
+	IsGuess bool
 }
 
 // OverruledSession is a session whose code Present or Late the leave would replace. JavaScript reads it.
@@ -70,14 +78,16 @@ type OverruledSession struct {
 // Departure is the form for a person who is sent home ill, or leaves with a permit. Its ID is the reason of the note.
 type Departure struct {
 	LeaveForm
-	Action    string
-	Day       time.Time
-	IsRunning bool // so an empty time means now
+	Action string
+	Day    time.Time
+	// IsRunning reports whether the day is in progress, so that an empty time field means now.
+	IsRunning bool
 }
 
 // LeaveButtons are the two links that open a LeaveSheet.
 type LeaveButtons struct {
-	Path   string // of the page
+	// Path is the path of the page over which the sheet opens.
+	Path   string
 	Return string // see Inputs
 }
 

@@ -9,23 +9,29 @@ type Lesson struct {
 	Action    string // the URL of the form
 	GroupName string
 	Day       time.Time
-	Date      string
+	// Date is Day as the form sends it, such as 2026-11-23.
+	Date string
 
-	Periods        []Period
-	Subjects       []string
+	Periods  []Period
+	Subjects []string
+	// LastTopic is the topic of the previous lesson, which the form shows as a reminder.
 	LastTopic      string
 	Teachers       []Choice
 	TeacherName    string
 	ChoosesTeacher bool // the user may enter the lesson of another teacher
 
 	RollForm
-	LeftOut int      // the number of pupils whom the lesson leaves out; see NotPart
-	Inside  []uint64 // the pupils who are marked present if "whole class" brings them back
-	IsEarly bool     // the lesson was refused because it has not begun
+	LeftOut int // the number of pupils whom the lesson leaves out; see NotPart
+	// Inside contains the ids of the pupils who are marked present if the button "whole class" adds them to the lesson
+	// again.
+	Inside  []uint64
+	IsEarly bool // the lesson was refused because it has not begun
 
-	Existing    uint64 // the teacher's lesson with the group at that time; 0 for none
-	HasMet      bool   // saving found a stored lesson that the form had not shown; the next save changes it
-	StoredTopic string // of that lesson
+	// Existing is the id of a lesson that the teacher already has with the group at that time, or 0.
+	Existing uint64
+	HasMet   bool // saving found a stored lesson that the form had not shown; the next save changes it
+	// StoredTopic is the topic of the stored lesson that HasMet reports.
+	StoredTopic string
 }
 
 // IsUnusual reports whether one of the fields has a value that a usual lesson lacks.

@@ -10,13 +10,17 @@ type Teaching struct {
 
 // TeachingRow is a lesson or a suggestion.
 type TeachingRow struct {
-	Href           string // of the form; "" if the user may not change the lesson
+	// Href is the URL of the lesson's form. It is "" if the user may not change the lesson.
+	Href           string
 	Subject, Group string
-	Substitute     string // who has held it for the user; "" for none
-	Periods        string // such as 3–4; "" for an activity
-	From           time.Time
+	// Substitute names the teacher who has held the lesson for the user, or is "".
+	Substitute string
+	Periods    string // such as 3–4; "" for an activity
+	From       time.Time
 
-	State                  string // "" for a suggestion
+	// State is the state of a stored lesson, such as "held". It is "" for a suggestion.
+	State string
+	// Pupils counts the pupils of the lesson, There those who were present or late, and Skipped those who skipped it.
 	Pupils, There, Skipped int
 }
 
@@ -24,8 +28,9 @@ type TeachingRow struct {
 type TeachingPage struct {
 	Inputs
 	Teaching
-	Groups    []Link
-	Electives []Link    // of other teachers, for a substitute
+	Groups []Link
+	// Electives links to other teachers' elective groups, so that a substitute can enter their lessons.
+	Electives []Link
 	Days      []DayLink // today first
 }
 

@@ -2,7 +2,8 @@ package ui
 
 // AdminMenu is one of the administrator's navigation tabs. It lists pages.
 type AdminMenu struct {
-	Key    string // of the tab
+	// Key is the key of the tab's [NavItem].
+	Key    string
 	Groups []MenuGroup
 }
 

@@ -11,10 +11,11 @@ import (
 
 // Asset is a file that pages refer to.
 type Asset struct {
+	// Type is the media type, such as image/svg+xml.
 	Type    string
 	Content []byte
-	Brotli  []byte // the compressed content; nil if there is none
-	Gzip    []byte // likewise
+	Brotli  []byte // the content compressed with Brotli; nil if there is none
+	Gzip    []byte // the content compressed with gzip; nil if there is none
 	hash    string // start of the SHA-256 of Content, in hex
 }
 

@@ -14,8 +14,9 @@ type BulkJob struct {
 
 // PrintParts links to the parts of a long printout or roll call. A single part shows no links.
 type PrintParts struct {
-	All        []PrintPart
-	Number     int  // of the part that is shown, from 1
+	All []PrintPart
+	// Number is the number of the part that is shown, counted from 1.
+	Number     int
 	HasChanged bool // the parts have changed since the user's link was created
 }
 

@@ -4,17 +4,21 @@ import "slices"
 
 // Form is the part that all forms have in common.
 type Form struct {
-	Key     string   // idempotency key: the form takes effect once, however often it is sent
-	Act     string   // form of the page that was sent, such as edit or password; "" for none
+	Key string // idempotency key: the form takes effect once, however often it is sent
+	// Act names which of the page's forms was sent, such as "edit" or "password". It is "" if no form was sent.
+	Act     string
 	Done    string   // code of the action that just succeeded; "" for none
 	Details string   // people, groups and days that the action has saved; "" for none
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
 
-	PhotoPath string // of the page that adds a photo to the note that was just saved; "" for none
-	HasPhoto  bool   // that note was saved with its photo
+	// PhotoPath is the path of the page that adds the photo of a letter to the leave that was just saved, or "".
+	PhotoPath string
+	HasPhoto  bool // that note was saved with its photo
 
-	NextStep *Step // of the checklist, after an action has succeeded; nil for none
+	// NextStep is the next step of the setup checklist, which is suggested after an action has succeeded. It may be
+	// nil.
+	NextStep *Step
 }
 
 // IfWrong returns the name of the field if it is invalid, and "" otherwise.

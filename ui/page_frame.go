@@ -4,24 +4,34 @@ import "time"
 
 // Frame contains the layout that surrounds the content of every page.
 type Frame struct {
-	Lang   Lang
-	User   *User // nil if not signed in
-	Nav    []NavItem
-	Tab    NavItem // to which the page belongs; zero for none
-	Below  bool    // the page is not that of Tab itself, and leads back to it
-	Parent NavItem // of which the page is a part, and to which it leads back; its key selects the text hub.KEY
-	Tabs   Tabs    // in the header; zero for none
-	TabsOf string  // the page that has Tabs, as the end of the key of the text hub.KEY
-	Here   string  // URL for the language links; "" for that of the first page
+	Lang Lang
+	User *User // nil if not signed in
+	Nav  []NavItem
+	// Tab is the navigation tab to which the page belongs. It may be zero.
+	Tab NavItem
+	// Below reports whether the page lies below the main page of Tab, and therefore links back to it.
+	Below bool
+	// Parent is the page of which this page is a part, and to which it links back. Its key selects the text hub.KEY.
+	Parent NavItem
+	// Tabs are the tabs in the header that switch between the views of a page. They may be zero.
+	Tabs Tabs
+	// TabsOf identifies the page to which Tabs belong. It selects the text hub.KEY.
+	TabsOf string
+	// Here is the URL to which the language links lead. With "", they lead to the first page.
+	Here   string
 	Pulse  Pulse
 	School string    // "" if it has no name yet
 	Now    time.Time // in the site's time zone; zero if that is unknown
 
-	Letterhead    Letterhead
-	Operator      string    // whom a hosted school calls
-	IsOffline     bool      // browsers cache the page, and show it when no server responds
-	IsOutside     bool      // the page has come through a tunnel
-	OnlyGuardians bool      // as IsOutside, and the home page and the guide are closed to such requests
+	Letterhead Letterhead
+	// Operator is the contact of the organisation that runs the servers of a hosted school.
+	Operator  string
+	IsOffline bool // browsers cache the page, and show it when no server responds
+	// IsOutside reports whether the request came from outside the school, through a tunnel.
+	IsOutside bool
+	// OnlyGuardians reports whether the request came from outside, and the school admits only guardians from there. The
+	// home page and the guide are then closed.
+	OnlyGuardians bool
 	IsAudience    bool      // the page is for a phone of a demo's audience, which can open only the check-in page
 	IsCopy        bool      // the school is a restored copy, which sends nothing
 	IsSinglePC    bool      // the school has one server, and is no demo
@@ -64,17 +74,21 @@ type User struct {
 	Name string
 	Role string // student, teacher or admin
 
-	CalledName  string // for a greeting
-	Login       string // for signing in again
+	// CalledName is the name by which a greeting addresses the user.
+	CalledName string
+	// Login is the user name that is filled in when the user must sign in again.
+	Login       string
 	NonTeaching bool
 }
 
 // Pulse is the state of the cluster, which every page shows in one line.
 type Pulse struct {
-	Node   string   // node that serves the page
-	Epoch  string   // changes with each restore, after which phones resend their forms
-	Leader string   // "" if there is none
-	Worst  *Warning // health finding, for an administrator; nil if there are at most reminders
+	Node   string // node that serves the page
+	Epoch  string // changes with each restore, after which phones resend their forms
+	Leader string // "" if there is none
+	// Worst is the most serious finding of the health status, for an administrator. It is nil if there are at most
+	// reminders.
+	Worst *Warning
 	// HasReminders reports whether a finding waits for a setup step. No page may then say that all is well.
 	HasReminders bool
 	// School survives restores. Browsers send what they have stored only to the same school.
@@ -85,7 +99,8 @@ type Pulse struct {
 	// TimeIsChecked turns that comparison off. It is set if a time source has confirmed the time, or if the time is
 	// already known to be in doubt.
 	TimeIsChecked bool
-	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
+	// Incomplete is why check-ins may be missing, such as "disk_full". It selects the text incomplete.KEY, and is "" if
+	// all check-ins are there.
 	Incomplete string
 	// OnlyTime leaves out all but the time, for the page that shows the state of the servers itself.
 	OnlyTime bool
@@ -93,14 +108,17 @@ type Pulse struct {
 
 // Live describes the data of a page that a stream updates.
 type Live struct {
-	Now   time.Time // in the site's time zone
-	Next  time.Time // when the data may change without an event
-	Epoch string    // epoch of Seq
-	Seq   uint64    // last event that the data includes
+	Now  time.Time // in the site's time zone
+	Next time.Time // when the data may change without an event
+	// Epoch identifies the history of events in which Seq counts. A restore from a backup begins a new epoch.
+	Epoch string
+	Seq   uint64 // last event that the data includes
+	// Stale reports whether the node could not confirm that its data is up to date.
 	Stale bool
 	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
 
-	Nights []Night // that the data is about
+	// Nights lists the running sessions in the data that belong to another day, such as a night shift.
+	Nights []Night
 
 	Counting Counting
 }

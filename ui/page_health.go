@@ -10,9 +10,11 @@ import (
 // Warning is one finding of the health status. Its key selects two texts: warning.KEY states the problem, and
 // remedy.KEY labels the link to the page that fixes it.
 type Warning struct {
-	Key    string
-	Href   string // "" on the page of the remedy itself
-	Values []any  // of warning.KEY
+	Key string
+	// Href is the URL of the page that fixes the problem. It is "" on that page itself.
+	Href string
+	// Values fills the placeholders of the text warning.KEY.
+	Values []any
 	Grave  bool   // red instead of amber
 	Step   string // key of the setup step that fixes it; "" for none
 

@@ -37,7 +37,8 @@ const clockField = `type="text" inputmode="decimal" autocomplete="off" placehold
 type Input struct {
 	Name, Type, Value string
 	Wrong             string // Name if the value is invalid, else ""
-	IsOptional        bool   // The label says so.
+	// IsOptional makes the label say that the field may stay empty.
+	IsOptional bool
 }
 
 // Input returns a field with an HTML input type.

@@ -19,7 +19,8 @@ const (
 	English    Lang = "en" // for the operator of a hosted school
 )
 
-// formerTags has the present tag for one that Java, and therefore some phones, still send.
+// formerTags maps an obsolete language tag to the present one. Java, and therefore some phones, still send "in" for
+// Indonesian instead of "id".
 var formerTags = map[string]string{"in": "id"}
 
 // ParseLang returns the language of a tag such as "en" or "en-GB", and reports whether the pages have it. Otherwise

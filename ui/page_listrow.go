@@ -10,15 +10,18 @@ import (
 type ListRow struct {
 	Href        string // "" if the row is no link
 	Title, Note string
-	Avatar      Avatar // of a person; zero for a thing
-	Tile        Tile   // of a thing; zero for a person
-	Chips       []Chip
+	// Avatar is the icon of a person. It is zero for a thing.
+	Avatar Avatar
+	// Tile is the icon of a thing. It is zero for a person.
+	Tile  Tile
+	Chips []Chip
 }
 
 // Avatar is the icon of a person: initials on a coloured background.
 type Avatar struct {
 	Initials string
-	Hue      int // one of the colours, which mean nothing
+	// Hue is the number of the background colour. The colours have no meaning.
+	Hue int
 }
 
 // Tile is the icon of a row that is not a person.

@@ -24,7 +24,8 @@ type memo struct {
 
 	mu         sync.Mutex
 	young, old map[string]template.HTML
-	size       int // of young
+	// size is the number of bytes in young.
+	size int
 }
 
 // render implements the template functions memo and chart. In an element's content, {{memo "card" .}} has the same

@@ -30,11 +30,12 @@ func (s Selects) AreShort() bool { return s.count*len(s.Options) > maxOptions }
 
 // Select is one of [Selects].
 type Select struct {
-	Name       string
-	Options    []Choice
-	Except     uint64 // the option that the select never offers; 0 for none
-	IsShort    bool
-	IsExpanded bool // its button has requested the page
+	Name    string
+	Options []Choice
+	Except  uint64 // the option that the select never offers; 0 for none
+	IsShort bool
+	// IsExpanded reports whether the user has pressed the button that requests all options of this select.
+	IsExpanded bool
 }
 
 // Select returns the select with a name. chosen is the submitted or initial value.

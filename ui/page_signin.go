@@ -14,6 +14,7 @@ type Account struct{ Name, Email, Password, Role, Duty string }
 
 // SignInDialog lets the user of an open page sign in again without leaving that page.
 type SignInDialog struct {
-	User  uint64
-	Saves bool // a form is submitted afterwards
+	User uint64
+	// Saves reports whether a form is submitted after the user has signed in.
+	Saves bool
 }

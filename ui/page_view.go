@@ -10,15 +10,17 @@ type view struct {
 	Lean   bool   // the page loads only the basic style sheet and JavaScript, for a weak signal
 	Help   string // address of the page's section in the guide
 
-	Heading    string // stands in the header instead of Title; "" for none
-	Above      string // the line above the heading; "" for the name of the back link, or else the date
+	Heading string // stands in the header instead of Title; "" for none
+	// Above is the line above the heading. With "", that line shows the name of the back link, or else the date.
+	Above      string
 	IsDated    bool   // on screen, that line has the date even if there is a back link, because the forms save for today
 	Back       Link   // replaces the back link to the page's tab; zero for none
 	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
-	Synced     bool   // the sync indicator is shown while all is well, too
-	NoInput    bool   // the page's forms consist only of buttons and filters
+	// Synced keeps the indicator of the connection visible even while all is well.
+	Synced  bool
+	NoInput bool // the page's forms consist only of buttons and filters
 }
 
 // IsGuarded reports whether the page loads the JavaScript that protects the input of its forms.

@@ -3,15 +3,19 @@ package ui
 // PersonPage shows a person with one day of attendance. It contains only what the user may see and do.
 type PersonPage struct {
 	PersonDay
-	Person       Person
-	Kind, Number string // of an identifier, such as nis; Number is "" for none
-	Self         bool   // the person is the user who views the page
-	IsFromList   bool   // the page leads back to the list of people
+	Person Person
+	// Kind and Number are the identifier that is shown with the name. Kind is, for example, "nis" for a pupil's school
+	// number. Number is "" if the person has no identifier.
+	Kind, Number string
+	Self         bool // the person is the user who views the page
+	IsFromList   bool // the page leads back to the list of people
 
 	Guardians     []Guardian
 	SeesGuardians bool
 
-	CardURL, LinkURL string // of the pages that print the card and the parents' slip; "" hides the row
+	// CardURL and LinkURL lead to the pages that print the person's card, and the slip with the parents' link. An empty
+	// URL hides its row.
+	CardURL, LinkURL string
 	NeedsDepartment  bool   // a card can be printed only after this member of staff has joined a department
 	GeneratedLogin   string // the user name from a password slip; "" for none
 	HasCard          bool

@@ -6,12 +6,15 @@ import "time"
 // starts to use hadir in mid-semester needs them for its report cards.
 type EarlierTotals struct {
 	Inputs
-	Class          string
-	First          time.Time // of the semester
-	Last           time.Time // the last day of most rows
+	Class string
+	// First is the first day of the semester.
+	First time.Time
+	// Last is the last day that the totals cover in most rows.
+	Last           time.Time
 	Rows           []EarlierRow
 	Action, Delete string // URLs of the forms; Delete is "" while nothing is stored
-	ReportCard     string // URL
+	// ReportCard is the URL of the totals for the report cards.
+	ReportCard string
 }
 
 // IsFirst reports whether the class has no totals yet. Then the form confirms every row, even an empty one.
@@ -19,22 +22,26 @@ func (e EarlierTotals) IsFirst() bool { return e.Delete == "" }
 
 // EarlierRow is a pupil in that form.
 type EarlierRow struct {
-	ID         uint64
-	Name       string
+	ID   uint64
+	Name string
+	// Last is the last day that the pupil's totals cover.
 	Last       time.Time
 	Fields     []EarlierField
 	SchoolDays int
 	IsWrong    bool
 
-	StoredLast  time.Time // zero without stored totals
-	IsOpen      bool      // the stored totals, if any, end before Last
-	IsConfirmed bool      // in the form that was refused
+	// StoredLast is the last day that the stored totals cover. It is zero if no totals are stored.
+	StoredLast time.Time
+	IsOpen     bool // the stored totals, if any, end before Last
+	// IsConfirmed reports whether the user had confirmed the row in a form that the server has refused.
+	IsConfirmed bool
 }
 
 // EarlierField is the number of days with one attendance code.
 type EarlierField struct {
-	Code         Code
-	Value, Shown string // Shown was stored when the form was opened.
+	Code Code
+	// Value is the number in the field. Shown is the number that was stored when the form was opened.
+	Value, Shown string
 }
 
 // EarlierNotice is the notice above a report card whose period begins before attendance was counted. It links to the

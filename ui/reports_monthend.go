@@ -7,8 +7,9 @@ import (
 
 // MonthCard links from a home page to the month-end page.
 type MonthCard struct {
-	Month          time.Time
-	Href           string
+	Month time.Time
+	Href  string
+	// Closed is the number of groups whose month is closed, and Groups the number of all groups.
 	Closed, Groups int
 }
 
@@ -39,36 +40,49 @@ func (m DraftMonth) FirstGroups() string {
 // MonthHint links a homeroom teacher to her class's recap, while the last month can still be corrected.
 type MonthHint struct {
 	Link
-	Month    time.Time
-	NotTaken string // the days; "" for none
-	Absent   Miss
+	Month time.Time
+	// NotTaken lists the days on which attendance was not taken, or is "".
+	NotTaken string
+	// Absent is the number of days of absence in the class.
+	Absent Miss
 }
 
 // MonthEnd is the page that lists what is unresolved in a month, and closes the month for all groups. Closing stores a
 // revision: a fixed copy of each group's attendance sheet.
 type MonthEnd struct {
 	Inputs
-	Month       time.Time
-	Path, Recap string // URLs of the page, and of the list of its sheets
-	Warning     string // that check-ins may be missing from the attendance codes, or ""
-	School      SchoolRecap
-	Departments int  // with a timesheet
-	LastMonth   Link // zero once Month is over
+	Month time.Time
+	// Path is the URL of this page, and Recap is the URL of the list of the month's sheets.
+	Path, Recap string
+	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
+	Warning string
+	School  SchoolRecap
+	// Departments is the number of departments that have a timesheet.
+	Departments int
+	// LastMonth links to the same page for the previous month. It is zero once Month is over.
+	LastMonth Link
 
-	Count        int // of the unresolved items below
-	Questions    []SchoolQuestion
+	// Count is the number of unresolved items in the following fields.
+	Count     int
+	Questions []SchoolQuestion
+	// Rolls lists the groups with roll calls that are not taken. Gaps lists the members of staff with unexplained days.
 	Rolls, Gaps  []OpenThing
 	Requests     []LeaveRequest
 	MoreRequests ByClass
-	Reviews      int
+	// Reviews is the number of check-ins that wait for a decision.
+	Reviews int
 
-	Closed, Waiting int    // groups
+	// Closed and Waiting count the groups whose month is closed, and those whose month can still be closed.
+	Closed, Waiting int
 	Changed         []Link // closed groups that differ from their revisions
-	MaxPeople       int    // 0 unless a group has more, and so stays open
-	AwaitsUpgrade   bool   // MaxPeople applies only until all nodes are upgraded
+	// MaxPeople is the size of the largest group that can be closed. It is 0 unless a group is larger, and so stays
+	// open.
+	MaxPeople     int
+	AwaitsUpgrade bool // MaxPeople applies only until all nodes are upgraded
 
-	Unfinished   bool   // the month's last school day has not ended
-	NeedsReason  bool   // the form also stores revisions of Changed
+	Unfinished bool // the month's last school day has not ended
+	// NeedsReason reports whether the form asks for a reason, because it also stores new revisions for Changed.
+	NeedsReason  bool
 	StoresAbsent bool   // the cluster is being upgraded, and would store each Unknown as Absent
 	HasMoreOpen  bool   // more is unresolved than the form has shown, so nothing was closed
 	Seq          uint64 // the last event that the page includes
@@ -93,12 +107,14 @@ type OpenThing struct {
 type MonthPapers struct {
 	Inputs
 	Month, Now, AsOf time.Time
-	Path             string // of the month's end
-	Warning          string // that check-ins may be missing from the attendance codes, or ""
-	Sheets           []Paper
-	Parts            PrintParts
-	HasDrafts        bool
-	Prints           bool // the page opens the browser's dialog
+	// Path is the path of the [MonthEnd] page.
+	Path string
+	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
+	Warning   string
+	Sheets    []Paper
+	Parts     PrintParts
+	HasDrafts bool
+	Prints    bool // the page opens the browser's dialog
 }
 
 // HasDigest returns false, so that a phone shows the sheets themselves; see [Recap.HasDigest].

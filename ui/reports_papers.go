@@ -8,14 +8,17 @@ type SingleSheet struct {
 	Inputs
 	Now, AsOf time.Time
 	Title     string
-	Period    string // in words
-	Back      Link
-	Warning   string // that check-ins may be missing from the attendance codes, or ""
+	// Period is the period as the page writes it.
+	Period string
+	Back   Link
+	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
+	Warning string
 
 	// URLs; "" for none.
 	Previous, Next, Excel string
 
-	Date, Today string // for the form that chooses another day; "" unless the sheet is about one day
+	// Date and Today fill the form that chooses another day. They are "" unless the sheet is about one day.
+	Date, Today string
 	Sheets      []Paper
 	Parts       PrintParts
 }

@@ -13,30 +13,40 @@ type Recap struct {
 	Downloads
 	Now, AsOf time.Time
 	View      string // days, totals or report_card
-	Views     []Link // named by view
-	GroupID   uint64 // 0 for all
-	Period    string // in words
-	Coverage  Counting
-	Warning   string // warns that the attendance codes may not include all check-ins; "" for no warning
+	// Views links to each view. The name of a link is a value of View.
+	Views   []Link
+	GroupID uint64 // 0 for all
+	// Period is the period as the page writes it.
+	Period string
+	// Coverage says from which day the numbers count, if they do not cover the whole period.
+	Coverage Counting
+	Warning  string // warns that the attendance codes may not include all check-ins; "" for no warning
 
-	// URLs; "" for none.
+	// These are URLs; "" for none. Previous and Next lead to the adjacent periods, Index to the list of sheets, and All
+	// to the page with all sheets.
 	Previous, Next, Index, All string
-	Summary, Absentees         string // of the whole school
-	Notes                      string // the file with the notes of the only sheet
+	// Summary and Absentees lead to the summary and to the list of absentees of the whole school.
+	Summary, Absentees string
+	// Notes leads to a file with the entries of leave, if the page shows a single sheet.
+	Notes string
 
 	NoClass  bool // the user sees no group on these days
 	TooLarge bool // the sheets are too large to download as one file
 
-	List      []SheetSummary
-	School    SchoolRecap // of the list; zero unless the list has the numbers of all classes
-	Sheets    []Paper
-	Parts     PrintParts
-	Digest    *Digest // of the only sheet; nil if there are more
-	Present   string  // URL of the up-to-date sheet, while a revision is shown
+	List []SheetSummary
+	// School is the sum of List. It is zero unless List has the numbers of all classes.
+	School SchoolRecap
+	Sheets []Paper
+	Parts  PrintParts
+	// Digest summarizes the sheet for a phone. It is nil unless the page shows a single sheet.
+	Digest    *Digest
+	Present   string // URL of the up-to-date sheet, while a revision is shown
 	Revisions []Revision
-	Earlier   EarlierNotice // of the only sheet
-	Close     Close         // of the only sheet
-	MonthEnd  string        // URL of the page that closes all groups; "" unless the user may
+	// Earlier and Close are set only if the page shows a single sheet.
+	Earlier EarlierNotice
+	Close   Close
+	// MonthEnd is the URL of the page that closes the month for all groups. It is "" unless the user may do that.
+	MonthEnd string
 }
 
 // HasDigest reports whether a phone shows the digest in place of the sheets.
@@ -58,32 +68,38 @@ type SchoolRecap struct {
 // SheetSummary is a row of the list of sheets.
 type SheetSummary struct {
 	Attendance
-	ID        uint64
-	People    int
-	IsClass   bool   // false for a group of staff
-	NotTaken  string // the days that the totals leave out; "" for none
-	Lacking   string // a sentence that warns of earlier days that a report card omits; "" for none
-	Figures   string // URL of a list with the totals of this row, if it has none
+	ID       uint64
+	People   int
+	IsClass  bool   // false for a group of staff
+	NotTaken string // the days that the totals leave out; "" for none
+	Lacking  string // a sentence that warns of earlier days that a report card omits; "" for none
+	// Figures is set if the row lacks its totals. It is the URL of a list that has them.
+	Figures string
+	// Revisions is the number of stored copies of the closed month.
 	Revisions int
-	Changed   bool // since the last revision
+	// Changed reports whether the sheet differs from its last revision.
+	Changed bool
 }
 
 // Attendance contains the attendance totals of a person or a group.
 type Attendance struct {
 	Link
-	Percent string // of the school days that were not missed; "" without one
+	// Percent is the share of the school days that were not missed. It is "" if there was no school day.
+	Percent string
 	Totals  []Miss // Present, Late, Sick, Excused and Absent; only the last three on a report card
 }
 
 // Digest is the summary of a sheet. A phone shows its rows instead of the sheet.
 type Digest struct {
 	SheetSummary
+	// Status names the revision of a closed month, or says that the sheet is a draft.
 	Status string
 	Later  string // sentences that name the people whose attendance counts from a later day, or ""
 	Roll   string // URL of the latest roll call that is not taken; "" unless the user may enter it
 
-	Rows    []Attendance
-	ByName  bool   // otherwise those who have missed most come first
+	Rows []Attendance
+	// ByName reports whether Rows is sorted by name. Otherwise the people who have missed most come first.
+	ByName  bool
 	Reorder string // URL of the other order
 }
 
@@ -92,7 +108,8 @@ type Revision struct {
 	Number                    uint32
 	Href, Fingerprint, Reason string
 	At                        time.Time
-	Current                   bool
+	// Current reports whether the page shows this revision.
+	Current bool
 }
 
 // Close is the form that closes the month of a group, which stores a Revision. The zero value shows nothing.
@@ -110,7 +127,9 @@ type Close struct {
 
 // OpenRoll is a session whose roll call is not taken.
 type OpenRoll struct {
-	Day     time.Time
-	Session uint8  // 0 unless it must be named
-	Href    string // of its roll call; "" for none
+	Day time.Time
+	// Session is the number of the session. It is 0 unless the page must name the session.
+	Session uint8
+	// Href is the URL of the roll call, or "".
+	Href string
 }

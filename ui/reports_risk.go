@@ -9,12 +9,14 @@ import (
 type Survey struct {
 	Inputs
 	Dates
-	Tabs     Tabs
-	Classes  []Choice
-	Class    string // name of the selected class, or of the only one; "" for all
-	Warning  string // that check-ins may be missing from the numbers, or ""
+	Tabs    Tabs
+	Classes []Choice
+	Class   string // name of the selected class, or of the only one; "" for all
+	// Warning warns that the numbers may not include all check-ins. It is "" for no warning.
+	Warning  string
 	NotTaken string // the sentence with the days that the numbers leave out, or ""
 	Counting Counting
+	// Coverage says from which day the numbers count, if they do not cover the whole period.
 	Coverage Counting
 }
 
@@ -28,14 +30,18 @@ type ReportProgress struct {
 type AtRisk struct {
 	Survey
 	Downloads
-	Order           string
-	Orders          []string
-	All             bool // the list also has the other pupils
-	Count, Enrolled int  // pupils at risk, of all pupils
-	Limits          []Tally
-	Pupils          []RiskPupil
-	OftenSick       []SickPupil
-	MoreOftenSick   ByClass
+	// Order is the chosen sort order, and Orders lists the possible ones.
+	Order  string
+	Orders []string
+	// All reports whether the list also contains the pupils who are not at risk.
+	All bool
+	// Count is the number of pupils at risk, and Enrolled the number of all pupils.
+	Count, Enrolled int
+	// Limits contains the school's limits, named by their form fields. A limit of 0 is off.
+	Limits        []Tally
+	Pupils        []RiskPupil
+	OftenSick     []SickPupil
+	MoreOftenSick ByClass
 
 	// URLs; "" for none.
 	Start, Next string
@@ -44,10 +50,12 @@ type AtRisk struct {
 // RiskPupil is a row of AtRisk or FindPupil. Its link leads to the pupil's month.
 type RiskPupil struct {
 	Link
-	ID      uint64
-	Class   string
-	Left    bool
-	Summons string // URL; "" for none
+	ID    uint64
+	Class string
+	// Left reports whether the pupil has left.
+	Left bool
+	// Summons is the URL of the letter that calls the guardians to school, or "".
+	Summons string
 	Contact *ContactButton
 	Reasons []RiskReason
 	Totals  []Miss
@@ -68,18 +76,22 @@ type RiskReason struct {
 	Values []any
 }
 
-// Miss is the number of days with one attendance code.
+// Miss is the number of days with one attendance code. Despite its name, it is also used for the code Present.
 type Miss struct {
 	Code Code
+	// Days is the number as the page writes it.
 	Days string
+	// None reports whether the number is 0.
 	None bool
 }
 
 // Week is a bar of a WeekChart.
 type Week struct {
-	Monday   time.Time
-	Attended string // in percent; "" for a week without school
-	PerMille int    // the same share
+	Monday time.Time
+	// Attended is the attendance rate in percent. It is "" for a week without school.
+	Attended string
+	// PerMille is the same rate in thousandths.
+	PerMille int
 	Totals   []Miss
 	// HasUnknown is set if some attendance codes are unknown. If all are, Attended is "".
 	HasUnknown bool
@@ -109,7 +121,8 @@ type Bar struct {
 	Week
 	Left, Middle, Width, Top, Height string
 
-	HasValue, HasDate bool // there is room for that label
+	// HasValue and HasDate report whether there is room to label the bar with its rate, and with its date.
+	HasValue, HasDate bool
 	IsLatest          bool
 }
 
@@ -142,7 +155,8 @@ func (c WeekChart) Bars() []Bar {
 // Weeks shows the attendance of a school and its classes by week.
 type Weeks struct {
 	Survey
-	Attended string // in percent; "" without a school day
+	// Attended is the attendance rate in percent. It is "" if the period has no school day.
+	Attended string
 	Chart    WeekChart
 	ByClass  []ClassWeeks // the lowest share first
 	Partial  bool         // days are missing that the user may not see
@@ -151,8 +165,10 @@ type Weeks struct {
 // ClassWeeks is a row of Weeks.
 type ClassWeeks struct {
 	Link
-	Attended, Latest string // in percent: of all weeks, and of the last one
-	Missed           int    // per mille
+	// Attended and Latest are attendance rates in percent: over all weeks, and in the last week.
+	Attended, Latest string
+	// Missed is the share of missed days, in thousandths.
+	Missed int
 }
 
 // FindPupil is the search for a pupil.
@@ -166,5 +182,6 @@ type FindPupil struct {
 // Limits is the page that sets the limits at which a pupil counts as at risk.
 type Limits struct {
 	Inputs
+	// Fields contains the names of the form fields, one for each limit.
 	Fields []string
 }

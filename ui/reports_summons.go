@@ -9,12 +9,15 @@ var SummonsRounds = []string{"0", "1", "2", "3"}
 // Summons is the letter that calls the guardians of a pupil to school, with the form that changes it.
 type Summons struct {
 	Inputs
-	Dates   // period that Totals covers
+	Dates // period that Totals covers
+	// Rounds is [SummonsRounds].
 	Rounds  []string
 	Warning string // warns that the attendance codes may not include all check-ins; "" for no warning
 	Month   string // URL of the pupil's month
 
-	Pupil                  uint64
+	Pupil uint64
+	// Name, NIS, NISN and Class describe the pupil. NIS is the school's number for the pupil, and NISN the national
+	// one.
 	Name, NIS, NISN, Class string
 	Guardians              []string
 
@@ -39,6 +42,7 @@ type SummonsMonth struct {
 
 // Signer is a signature line. If Name is empty, the name is written by hand.
 type Signer struct {
-	Role      string // teacher, counsellor or principal
+	Role string // teacher, counsellor or principal
+	// Name and NIP are the signer's name and civil servant number.
 	Name, NIP string
 }

@@ -6,27 +6,36 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// TeachingJournal shows the journal of a teacher or a class, the sheet of a subject, or the index of journals.
+// TeachingJournal shows the journal of a teacher or a class, the sheet of a subject, or the index of journals. A
+// journal lists the lessons that were entered in a period.
 type TeachingJournal struct {
 	Inputs
 	Downloads
 	Now, AsOf time.Time
 	Period    string // "" if the selection was refused
-	Coverage  Counting
-	Tabs      []TimesheetTab
-	Kept      []HiddenField // by the form for other dates
+	// Coverage says from which day the numbers count, if they do not cover the whole period.
+	Coverage Counting
+	Tabs     []TimesheetTab
+	// Kept contains the parameters that the form for other dates sends unchanged.
+	Kept []HiddenField
 
 	// URLs; "" for none. Up leads from the sheet of a subject to its journal.
 	Previous, Next, Semester, Up string
 
-	Table    sheet.Table // without columns in the index
-	ByPupil  bool
-	Held     int
-	Entries  []JournalEntry // the latest first; a phone shows them in place of the table
-	Covered  []JournalEntry // held for the teacher, the latest first
-	Subjects []Link         // to their sheets
+	// Table is the journal or the sheet. It has no columns on the index page.
+	Table sheet.Table
+	// ByPupil reports whether Table is the sheet of a subject, which has a row for each pupil.
+	ByPupil bool
+	// Held is the number of periods that were taught.
+	Held    int
+	Entries []JournalEntry // the latest first; a phone shows them in place of the table
+	// Covered lists the lessons that substitutes have held for the teacher, the latest first.
+	Covered []JournalEntry
+	// Subjects links to the sheet of each subject.
+	Subjects []Link
 
-	Teachers, Groups []JournalLink // of the index
+	// Teachers and Groups link to the journals on the index page.
+	Teachers, Groups []JournalLink
 }
 
 // HiddenField is a parameter that a form sends as it is.
@@ -35,14 +44,16 @@ type HiddenField struct{ Name, Value string }
 // JournalLink leads to a journal.
 type JournalLink struct {
 	Link
+	// Lessons is the number of entries in the journal, and Held the number of periods that were taught.
 	Lessons, Held int
 }
 
 // JournalEntry is a lesson in a journal.
 type JournalEntry struct {
 	LessonLine
-	Href, Topic, Remarks   string
-	Missing                string // the pupils with their attendance codes, for an entry that the table lacks
+	Href, Topic, Remarks string
+	Missing              string // the pupils with their attendance codes, for an entry that the table lacks
+	// Pupils counts the pupils of the lesson, There those who were present or late, and Skipped those who skipped it.
 	Pupils, There, Skipped int
 }
 
@@ -56,7 +67,8 @@ type LessonLine struct {
 // PupilLesson is a lesson with the mark of one pupil.
 type PupilLesson struct {
 	LessonLine
-	Code   Code
+	Code Code
+	// Unsure reports whether it is uncertain that the pupil was at school.
 	Unsure bool
 }
 
@@ -69,8 +81,11 @@ type Truant struct {
 
 // LessonGap is a class whose pupils lack an entry for the running period.
 type LessonGap struct {
-	LessonLine        // with the class; the subject is the usual one, or ""
-	Href       string // of the form; "" if the user may not enter the lesson
-	Waiting    int    // the pupils without a lesson; 0 for the whole class
-	Teacher    Member // the usual one; zero for none
+	// LessonLine names the class in With. Its subject is the one that is usually taught then, or "".
+	LessonLine
+	// Href is the URL of the lesson's form. It is "" if the user may not enter the lesson.
+	Href    string
+	Waiting int // the pupils without a lesson; 0 for the whole class
+	// Teacher is the teacher who usually teaches then, with her attendance. It may be zero.
+	Teacher Member
 }

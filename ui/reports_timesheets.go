@@ -12,15 +12,17 @@ type Timesheets struct {
 	Downloads
 	Now, AsOf time.Time
 	Period    string // "" if the selection was refused
-	Coverage  Counting
-	Warning   string // that check-ins may be missing, or ""
-	IsPaused  bool   // the school has kept no attendance of its staff on some of the days
-	Tabs      []TimesheetTab
-	Today     StaffToday // zero unless the page is a summary that includes today
-	Untaken   []Untaken  // the roll calls that the user can take to resolve an Unknown code
-	Sheets    []Timesheet
-	Parts     PrintParts
-	TooLarge  bool // the sheets are too large to download as one file
+	// Coverage says from which day the numbers count, if they do not cover the whole period.
+	Coverage Counting
+	// Warning warns that check-ins may be missing. It is "" for no warning.
+	Warning  string
+	IsPaused bool // the school has kept no attendance of its staff on some of the days
+	Tabs     []TimesheetTab
+	Today    StaffToday // zero unless the page is a summary that includes today
+	Untaken  []Untaken  // the roll calls that the user can take to resolve an Unknown code
+	Sheets   []Timesheet
+	Parts    PrintParts
+	TooLarge bool // the sheets are too large to download as one file
 
 	// The form for other dates keeps these.
 	UserID, GroupID uint64
@@ -32,7 +34,9 @@ type Timesheets struct {
 
 // TimesheetTab selects whose timesheets are shown.
 type TimesheetTab struct {
-	Link         // without a name for the user's own sheet, and for all of the staff
+	// Link has no name in the tab for the user's own sheet, and in the tab for all staff.
+	Link
+	// Own marks the tab for the user's own sheet, and Current the tab that is shown.
 	Own, Current bool
 }
 
@@ -44,14 +48,16 @@ type Timesheet struct {
 
 	// A phone shows these in place of the table.
 	Totals []Chip
-	Doubts []string // the notes that a phone shows, too: on days that are not taken, and on minutes
+	// Doubts contains the table's footnotes about days whose attendance is not taken, and about minutes.
+	Doubts []string
 	List   []TimesheetRow
 }
 
 // TimesheetRow is a person of a summary, or a day of a person.
 type TimesheetRow struct {
 	Link
-	Code    Code   // of a day; "" for a person
+	// Code is the attendance code in the row of a day. It is "" in the row of a person.
+	Code    Code
 	Note    string // times and hours
 	Remarks string
 	Chips   []Chip

@@ -19,24 +19,28 @@ type RollCall struct {
 	Nights      []Night       // contains the session if it is a night session in progress
 	IsTaken     bool
 
-	Obstacle string // why the form cannot be saved; "" for none
-	DaysBack int    // how many days before today a teacher may save
+	// Obstacle is why the form cannot be saved, such as "too_old", or "".
+	Obstacle string
+	DaysBack int // how many days before today a teacher may save
 
 	// FirstDay is the later day on which roll calls begin. It is zero until the school has chosen that day.
 	FirstDay          time.Time
 	IsSchoolsFirstDay bool // the whole school begins then, and not only this class
 
 	Conflicts []Conflict
-	Parts     PrintParts // of a group that is too large for one form
+	// Parts divides a group that is too large for one form.
+	Parts PrintParts
 
 	RollForm
 }
 
 // RollForm contains the rows and the confirmation questions that the forms of a roll call and of a lesson share.
 type RollForm struct {
-	Title     string // shown above the rows until the form is started; "" shows the instruction
-	Seats     []Seat
-	IsStarted bool // all unchecked rows show their reasons
+	Title string // shown above the rows until the form is started; "" shows the instruction
+	// Seats has a row for each member.
+	Seats []Seat
+	// IsStarted reports whether the form is stored or partly filled in. All unchecked rows then show their reasons.
+	IsStarted bool
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
 	IsToday   bool // the form was opened for the day or the night that was running
 
@@ -86,24 +90,32 @@ type SessionLink struct {
 	Href   string
 }
 
-// Seat is one member's row in a roll call. Package register defines the answers.
+// Seat is one member's row in a roll call. Package register defines the answers. An answer is what the teacher says
+// about a member, such as "present" or "sick".
 type Seat struct {
 	Member
-	ID        uint64
-	Was       string // the stored answer when the form was read
-	Evidence  string // what showed then that the member had come; "" in a row without an answer
-	IsTicked  bool
-	IsUnknown bool     // "all are present" marks the member present
-	Seen      Seen     // by another teacher
-	ByAll     bool     // "all are present" has checked the box, or the teacher has unchecked it
-	Whys      []string // the answers for a member who is not marked present
-	Why       string   // the one that is chosen
-	AbsentAs  Code     // in a lesson, the mark that the answer "absent" leads to
+	ID  uint64
+	Was string // the stored answer when the form was read
+	// Evidence is what showed that the member had come, at the time when the form was read. It is "" in a row without
+	// an answer.
+	Evidence string
+	// IsTicked reports whether the member is marked present.
+	IsTicked bool
+	// IsUnknown reports whether nothing is known about the member, so that "all are present" marks the member present.
+	IsUnknown bool
+	// Seen is another teacher's observation of the member.
+	Seen  Seen
+	ByAll bool     // "all are present" has checked the box, or the teacher has unchecked it
+	Whys  []string // the answers for a member who is not marked present
+	// Why is the chosen item of Whys.
+	Why      string
+	AbsentAs Code // in a lesson, the mark that the answer "absent" leads to
 
 	HasEvidence bool   // the mark says more than the answer, such as the time of a check-in
 	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
 
-	Report *Note // of a guardian; saving the row with its attendance code approves it
+	// Report is a guardian's request for leave, or nil. Saving the row with the request's attendance code approves it.
+	Report *Note
 
 	Other AnswerSource // the stored answer of a lesson, if saving would replace it
 }
@@ -132,7 +144,8 @@ const NotPart = "not_part"
 // Why is an answer for a member who is not marked present.
 type Why struct {
 	Answer string
-	Code   Code // that the answer leads to; "" if it leads to no attendance code
+	// Code is the attendance code that the answer leads to, or "".
+	Code Code
 }
 
 // Reasons returns Whys with the codes that they lead to. In a lesson, the answer "absent" gets no code if the pupil

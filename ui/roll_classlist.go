@@ -5,7 +5,8 @@ import "github.com/hadir-school/hadir/school/reports/sheet"
 // ClassLists are blank lists for a roll call on paper.
 type ClassLists struct {
 	Inputs
-	ID          uint64 // of the group; 0 for all classes
+	// ID is the id of the group, or 0 for all classes.
+	ID          uint64
 	Lists       []sheet.Table
 	Parts       PrintParts
 	MayPrintAll bool

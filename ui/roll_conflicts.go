@@ -8,9 +8,10 @@ import (
 // Conflict is a member for whom a roll call has kept another entry instead of the teacher's answer. For example, a
 // colleague has entered the pupil as sick while the teacher's form was open.
 type Conflict struct {
-	ID         uint64
-	Name       string
-	Stored     string // the answer that counts now
+	ID     uint64
+	Name   string
+	Stored string // the answer that counts now
+	// Other is the entry that was kept, and Own is the teacher's answer.
 	Other, Own AnswerSource
 	KeepHref   string // the same page without this conflict
 
@@ -22,11 +23,15 @@ type Conflict struct {
 
 // AnswerSource is an answer with its author and time. It is unknown if Kind is empty.
 type AnswerSource struct {
-	Kind, Answer      string // values of package register
-	By                string // the author's name; "" unless a user is the author
+	// Kind is where the answer came from, such as "recorded". Answer is, for example, "sick". Package register defines
+	// both.
+	Kind, Answer string
+	By           string // the author's name; "" unless a user is the author
+	// IsOwn reports whether the user is the author, and ByGuardian whether a guardian is.
 	IsOwn, ByGuardian bool
 	At                time.Time
-	IsSameDay         bool // it was saved on the day that it is about
+	// IsSameDay reports whether the answer was saved on the day that it is about.
+	IsSameDay bool
 }
 
 // ConflictsAreWithColleagues reports whether other staff have recorded all conflicting answers.

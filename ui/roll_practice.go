@@ -4,10 +4,11 @@ import "time"
 
 // ComingClass is a class before its first day.
 type ComingClass struct {
-	ID     uint64
-	Name   string
-	First  time.Time // zero while the school has yet to choose it
-	Pupils []string  // names
+	ID   uint64
+	Name string
+	// First is the class's first day. It is zero while the school has yet to choose it.
+	First  time.Time
+	Pupils []string // names
 
 	MayPractise bool
 }

@@ -8,19 +8,27 @@ import (
 // StandIn is the page that chooses who takes the roll call of a class in place of its teacher.
 type StandIn struct {
 	Inputs
-	Dates       // on which the teacher is away
-	Class       string
-	Path, Query string // of the page; Query begins with "?"
-	Back        Link   // the page that has led here
+	// Dates are the days on which the teacher is away.
+	Dates
+	Class string
+	// Path and Query make up the URL of this page. Query begins with "?".
+	Path, Query string
+	Back        Link // the page that has led here
 
-	Away, Kind string // the teacher with leave, and its kind as on a timesheet; "" without leave
-	Note, Seq  uint64 // of the leave with which a new stand-in ends; 0 for none
-	Approves   bool   // the form also approves that leave
+	// Away names the teacher with leave, and Kind is the kind of leave as a timesheet names it. Both are "" without
+	// leave.
+	Away, Kind string
+	// Note and Seq identify the entry of leave with which a new stand-in's duty ends. They are 0 if there is no such
+	// leave.
+	Note, Seq uint64
+	Approves  bool // the form also approves that leave
 
-	Named              []Duty
-	Open               Dates       // the days that still need a stand-in; zero if all have one
-	Candidates, Others []Candidate // the first few, and the rest
-	OffersRunning      bool        // see Duties
+	// Named lists the stand-ins who are already assigned.
+	Named []Duty
+	Open  Dates // the days that still need a stand-in; zero if all have one
+	// Candidates lists the first few teachers who could stand in, and Others the rest.
+	Candidates, Others []Candidate
+	OffersRunning      bool // see Duties
 }
 
 // IsOtherPicked reports whether the chosen teacher is among Others, which the page then unfolds.
@@ -31,9 +39,14 @@ func (s StandIn) IsOtherPicked() bool {
 // Candidate is a teacher who could stand in.
 type Candidate struct {
 	Choice
-	Letter           string // present, sick, excused or on_duty; "" if nothing is known
-	IsThere          bool
-	IsAwaited        bool      // today, and not seen yet
-	ArrivedAt        time.Time // zero if it is not known
-	Classes, Covered []string  // as a homeroom teacher, and as a stand-in
+	// Letter is the teacher's attendance code: present, sick, excused or on_duty. It is "" if nothing is known.
+	Letter string
+	// IsThere reports whether the teacher has come, on time or late.
+	IsThere bool
+	// IsAwaited reports whether the day is today, and the teacher has not been seen yet.
+	IsAwaited bool
+	ArrivedAt time.Time // zero if it is not known
+	// Classes names the classes of which the candidate is the homeroom teacher. Covered names those in which she is a
+	// stand-in.
+	Classes, Covered []string
 }

@@ -7,10 +7,11 @@ type Untaken struct {
 	Class   string
 	Day     time.Time
 	IsToday bool
-	Session uint8  // counted from 1
-	Href    string // of its roll call; "" if the user may not enter it
-	HasRoll bool   // a roll call is stored, but it lacks a pupil
-	IsMain  bool   // its button is the highlighted one on the page
+	Session uint8 // counted from 1
+	// Href is the URL of the session's roll call. It is "" if the user may not enter it.
+	Href    string
+	HasRoll bool // a roll call is stored, but it lacks a pupil
+	IsMain  bool // its button is the highlighted one on the page
 }
 
 // countDays returns the number of different days among the sessions.
@@ -32,12 +33,14 @@ type SchoolQuestion struct {
 
 // Asks contains the questions for an administrator about sessions that are not taken, and about pupils without a class.
 type Asks struct {
-	Question  *SchoolQuestion // the latest one
-	HasMore   bool            // the administrator's list has further questions, or days with classes that are not taken
-	Unchecked int             // classes that a later request will check; until then, the fields above are zero
+	// Question is the latest open question, or nil.
+	Question  *SchoolQuestion
+	HasMore   bool // the administrator's list has further questions, or days with classes that are not taken
+	Unchecked int  // classes that a later request will check; until then, the fields above are zero
 
-	Classless      int      // number of pupils without a class
-	ClasslessNames []string // of the first ones
+	Classless int // number of pupils without a class
+	// ClasslessNames names the first few of those pupils.
+	ClasslessNames []string
 }
 
 // UntakenDays is the administrator's list of the sessions that are not taken.

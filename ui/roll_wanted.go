@@ -9,13 +9,16 @@ import (
 
 // Rolls shows the progress of today's roll calls in a school without a gate.
 type Rolls struct {
-	Classes []RollMark // those whose session has opened, in the order of a school
-	Count              // of those that are taken
+	// Classes lists the classes whose session has opened, in the order in which a school lists its classes.
+	Classes []RollMark
+	// Count counts the pupils of the classes whose roll call is taken.
+	Count
 
 	IsPartial bool // the user sees only some classes of the school
 
-	StartLater int       // the number of classes whose session has yet to open
-	Start      time.Time // of the first of them
+	StartLater int // the number of classes whose session has yet to open
+	// Start is when the first of those later sessions starts.
+	Start time.Time
 }
 
 // RollMark is the chip that shows whether a class's roll call is taken.
@@ -62,12 +65,16 @@ func (r Rolls) NotInSchool() int { return r.Away() - r.Unknown }
 
 // UntakenClass is a class whose roll call is due.
 type UntakenClass struct {
-	Link              // to the roll call, or to the class if the user may not take the roll call
-	ID       uint64   // of the group
-	Teachers []string // those in charge who are not on leave
+	// Link leads to the roll call, or to the class if the user may not take the roll call.
+	Link
+	// ID is the id of the class.
+	ID uint64
+	// Teachers names the teachers in charge of the class who are not on leave.
+	Teachers []string
 	Leave    TeacherLeave
 
-	StandIns     []string // those who are not on leave
+	// StandIns names the assigned substitutes who are not on leave.
+	StandIns     []string
 	StandInLeave TeacherLeave
 
 	MayTake     bool

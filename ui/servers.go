@@ -4,7 +4,10 @@ import "time"
 
 // Servers lists the servers for an administrator, and shows what the failure of a server would mean now.
 type Servers struct {
-	Outlook   string // selects the texts outlook.KEY and meaning.KEY
+	// Outlook summarizes how well the school would survive a failure, such as "safe" or "stopped". It selects the texts
+	// outlook.KEY and meaning.KEY.
+	Outlook string
+	// CanLose is the number of servers that may fail while check-ins still work.
 	CanLose   int
 	Rows      []Server
 	IsProxied bool // the browser reaches the nodes through a load balancer
@@ -14,15 +17,18 @@ type Servers struct {
 type Server struct {
 	ID, Name string
 	URL      string // empty if the answering node has never heard from it
-	Here     bool   // it has sent this page
-	Alone    bool   // the school has no other server
-	Leads    bool
-	Voter    bool
-	Replica  bool // it never gets a vote
-	Out      bool // down or stuck
-	Down     bool
-	Blocked  bool // it runs, but connections to it fail
-	Full     bool // its disk is full
+	// Here reports whether this server has sent the page.
+	Here  bool
+	Alone bool // the school has no other server
+	Leads bool
+	Voter bool
+	// Replica reports whether the server only keeps a copy of the data, and never gets a vote in Raft.
+	Replica bool
+	// Out reports whether the server is down or stuck.
+	Out     bool
+	Down    bool
+	Blocked bool // it runs, but connections to it fail
+	Full    bool // its disk is full
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead  time.Duration
 	HeldByClock bool // it gets no vote until its clock is set
@@ -54,7 +60,8 @@ func (s Server) Role() string {
 	return "copy"
 }
 
-// ClockOff returns the size of ClockAhead, as a number and the last part of the key of its unit.
+// ClockOff returns the absolute value of ClockAhead as a number with a unit, such as 5 "minutes". The unit selects a
+// text.
 func (s Server) ClockOff() Tally {
 	switch off := s.ClockAhead.Abs(); {
 	case off < 2*time.Minute:
@@ -105,12 +112,15 @@ func (s Servers) names(matches func(Server) bool) (names []string) {
 // AddServer is the page that creates the token for a new server.
 type AddServer struct {
 	Inputs
-	Servers  Servers
-	Minutes  int    // for which a token works
-	Open     int    // tokens that could still be used
+	Servers Servers
+	// Minutes is how long a token is valid.
+	Minutes int
+	// Open is the number of tokens that could still be used.
+	Open     int
 	Obstacle string // selects the text addserver.KEY; empty for none
 
-	Token   string // just created; else empty, as are the fields below
+	// Token is the token that was just created. Otherwise it is empty, and so are the fields below.
+	Token   string
 	Expires time.Time
 	Local   bool // the token has only loopback addresses
 }

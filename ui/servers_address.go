@@ -15,35 +15,42 @@ type Address struct {
 	// earlier.
 	IsProxied bool
 
-	Domain    string    // of the settings
+	// Domain is the domain in the school's settings.
+	Domain    string
 	DomainURL string    // "" until a certificate has come
 	Until     time.Time // end of that certificate, or of the one from a file
 	Expired   bool
-	Ordering  bool
-	Sealed    bool // the settings are encrypted with another cluster key
-	IsCopy    bool // a restored copy leaves the domain alone
-	Failure   *OrderFailure
-	Astray    *Astray
-	Ports     []PortFault
+	// Ordering reports whether a certificate is being ordered.
+	Ordering bool
+	Sealed   bool // the settings are encrypted with another cluster key
+	// IsCopy reports whether the school is a restored copy, which does not manage the domain.
+	IsCopy  bool
+	Failure *OrderFailure
+	Astray  *Astray
+	Ports   []PortFault
 }
 
 // OrderFailure is a failed order of a certificate. Its key selects the text orderfault.KEY.
 type OrderFailure struct {
 	Key, Detail, Node string
-	Next              time.Time
+	// Next is the time of the next attempt.
+	Next time.Time
 }
 
 // Astray describes a domain that resolves to none of the school's servers.
 type Astray struct {
+	// Found lists the addresses to which the domain resolves.
 	Found []string
-	Want  string
+	// Want is the address to which it should resolve.
+	Want string
 
 	IsDeliberate bool // the domain was pointed elsewhere, and hadir leaves it unchanged
 }
 
 // PortFault is a port that the node cannot open.
 type PortFault struct {
-	Port   int
+	Port int
+	// Denied reports whether the process lacks the permission. Otherwise another process uses the port.
 	Denied bool
 	Grave  bool
 }

@@ -8,36 +8,46 @@ import (
 // Backups is the page with the backups of all servers.
 type Backups struct {
 	Inputs
-	Refused  string // the error of a folder or a file that a form has named
-	Nightly  bool
-	Overdue  []string // servers
-	OneDisk  bool     // the only recent backup is on the disk of the data
-	Keyless  bool     // the server has no backup key
-	Sheet    bool     // the recovery sheet, which contains the backup key, has been shown
-	OldSheet bool     // the sheet that was shown has only a former key
+	Refused string // the error of a folder or a file that a form has named
+	// Nightly reports whether nightly backups are on.
+	Nightly bool
+	// Overdue names the servers whose backup is overdue.
+	Overdue  []string
+	OneDisk  bool // the only recent backup is on the disk of the data
+	Keyless  bool // the server has no backup key
+	Sheet    bool // the recovery sheet, which contains the backup key, has been shown
+	OldSheet bool // the sheet that was shown has only a former key
 	Servers  []BackupServer
 }
 
 // BackupServer shows a server's backup folder and its last result.
 type BackupServer struct {
-	Name            string
+	Name string
+	// Silent reports whether the server does not answer, and Running whether it is making a backup.
 	Silent, Running bool
-	Good            time.Time // zero without a backup
+	// Good is the time of the last successful backup, or zero.
+	Good time.Time
+	// SameDisk reports whether the backup is on the same disk as the data. Alone reports whether it was made without
+	// the other servers, so that it may lack the newest check-ins.
 	SameDisk, Alone bool
-	Fault, Detail   string
-	Dir             string
-	Default         bool
-	Files           []BackupFile
-	Disks           []BackupDisk
+	// Fault is why the last backup failed, and selects the text backupfault.FAULT. Detail is the error.
+	Fault, Detail string
+	Dir           string
+	// Default reports whether Dir is the default folder.
+	Default bool
+	Files   []BackupFile
+	Disks   []BackupDisk
 }
 
 // BackupFile is a stored backup.
 type BackupFile struct {
-	Name   string
-	At     time.Time
-	Size   Bytes
-	OldKey string // the id of its key, unless the server still uses that
+	Name string
+	At   time.Time
+	Size Bytes
+	// OldKey is the id of the backup's key if the server no longer uses that key. Otherwise it is "".
+	OldKey string
 
+	// Damaged reports whether the file is damaged, and Future whether it is dated in the future.
 	Damaged, Future bool
 }
 

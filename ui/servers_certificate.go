@@ -2,14 +2,21 @@ package ui
 
 // Certificate is the page that installs the school's own certificate authority (CA) on a phone.
 type Certificate struct {
-	Fingerprint  string // "" if the node has no such CA
-	Name         string // under which phones list it
-	HasRootKey   bool   // Android lets its key sign any site
+	Fingerprint string // "" if the node has no such CA
+	// Name is the name under which phones list the CA.
+	Name string
+	// HasRootKey reports whether the CA signs with its root key, which Android trusts for any site.
+	HasRootKey bool
+	// URL is the school's HTTPS address. PageURL is the address of this page, over plain HTTP.
 	URL, PageURL string
 	SignInURL    string // URL with the user name of a password slip; "" unless a slip has led here
-	DomainURL    string // needs no installation; "" without a domain
-	Code         QR     // of PageURL
-	System       string // of the browser: android, iphone or windows; "" if it is unknown
+	// DomainURL is the school's address under its own domain, which works without installing the CA. It is "" without a
+	// domain.
+	DomainURL string
+	// Code is the QR code of PageURL.
+	Code QR
+	// System is the browser's operating system: "android", "iphone" or "windows". It is "" if that is unknown.
+	System string
 }
 
 // IsOnPhone reports whether the page is open on a phone or a tablet. On a PC it is also the sheet that a school prints.

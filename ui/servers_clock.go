@@ -8,14 +8,19 @@ const MomentLayout = "2006-01-02T15:04"
 // ClockPage is the page about the cluster time.
 type ClockPage struct {
 	Inputs
-	Doubt       string // selects the text clock.KEY; empty while the time is known
+	// Doubt is why the time may be wrong, and selects the text clock.KEY. It is "" while the time is known.
+	Doubt string
+	// Now is the cluster's time, and Stored is the time of the last stored data.
 	Now, Stored time.Time
-	Machine     time.Time     // what the clock of the server shows; zero if that is about Now
-	Servers     []ServerClock // in place of Machine, if their clocks differ so much that a person has to choose
-	Given       time.Time     // a time that is far off, and waits for a confirmation
-	Offers      []ShiftOffer
-	Previews    map[string]*ShiftPreview // by the ID of the proposed correction
-	Running     bool                     // check-ins are being moved
+	Machine     time.Time // what the clock of the server shows; zero if that is about Now
+	// Servers is shown instead of Machine if the servers' clocks differ so much that a person has to choose.
+	Servers []ServerClock
+	// Given is a time that the user has entered, and must confirm because it is far from Now.
+	Given    time.Time
+	Offers   []ShiftOffer
+	Previews map[string]*ShiftPreview // by the ID of the proposed correction
+	// Running reports whether a time correction is being applied.
+	Running bool
 }
 
 // ServerClock is the time on one server's system clock.
@@ -36,13 +41,18 @@ func (p ClockPage) DaysOff() int {
 // ShiftOffer is a proposed time correction. It describes the data that a wrong clock may have dated. For example,
 // check-ins are dated from 13:45 on (Earliest), but the first was probably made at 06:45 (Really).
 type ShiftOffer struct {
-	ID                string
+	ID string
+	// CheckIns counts the check-ins that the correction would move. Changes counts the notes, corrections and changes
+	// of class lists that move, too.
 	CheckIns, Changes int
 	Earliest, Latest  time.Time
 	Really            time.Time // the suggestion for Earliest
-	Rolls, Lessons    []string
-	BeforeRestart     bool
-	IsUnknown         bool // there is no suggestion, so Really is Earliest
+	// Rolls and Lessons name the roll calls and the lessons concerned.
+	Rolls, Lessons []string
+	// BeforeRestart reports whether the servers have restarted since, so that the clock may now be wrong by another
+	// amount.
+	BeforeRestart bool
+	IsUnknown     bool // there is no suggestion, so Really is Earliest
 }
 
 // ShiftPreview counts the attendance codes that accepting a proposed correction would change.

@@ -4,16 +4,19 @@ import "time"
 
 // Cluster is the page about the cluster.
 type Cluster struct {
-	Now       time.Time
-	Node      string
-	ID        string // of the cluster; it is also the epoch of the stream
-	Seq       uint64 // last event of the node
-	Leader    string
-	Term      uint64
-	Quorum    int
+	Now  time.Time
+	Node string
+	// ID is the cluster's id. The event stream uses it as its epoch, which changes with a restore.
+	ID     string
+	Seq    uint64 // last event of the node
+	Leader string
+	Term   uint64
+	Quorum int
+	// CanLose is the number of nodes that may fail while a quorum remains.
 	CanLose   int
-	IsProxied bool     // the browser reaches the nodes through a load balancer
-	Decides   bool     // a quorum answers
+	IsProxied bool // the browser reaches the nodes through a load balancer
+	// Decides reports whether a quorum answers, so that check-ins can be decided.
+	Decides   bool
 	Stop      *Warning // why check-ins are refused or queued; nil while they are decided
 	Nodes     []Node
 	Elections []Election
@@ -29,15 +32,18 @@ type Node struct {
 	URL       string
 	State     string
 	Reachable bool
-	Seq       uint64
-	Lag       uint64
-	Version   string
-	Started   time.Time
-	Stall     string // why its work stands still, if it does
-	Damaged   bool
-	LogWrite  time.Duration // 0 if unknown
-	SlowDisk  bool
-	RoundTrip time.Duration // from the answering node; 0 if unknown
+	// Seq is the sequence number of the node's last event.
+	Seq     uint64
+	Lag     uint64
+	Version string
+	Started time.Time
+	// Stall is why the node makes no progress. It is "" while the node works.
+	Stall    string
+	Damaged  bool
+	LogWrite time.Duration // 0 if unknown
+	SlowDisk bool
+	// RoundTrip is the round-trip time from the node that serves the page. It is 0 if that is unknown.
+	RoundTrip time.Duration
 	SlowLink  bool
 }
 
@@ -63,8 +69,9 @@ func (c Cluster) Stalled() (found *Node) {
 
 // Election is a change of leader.
 type Election struct {
-	Term       uint64
-	Leader     string
-	At         time.Time
+	Term   uint64
+	Leader string
+	At     time.Time
+	// Leaderless is how long the cluster had no leader.
 	Leaderless time.Duration
 }

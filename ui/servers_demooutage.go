@@ -2,7 +2,8 @@ package ui
 
 // DemoOutage is the page that a demo shows when no server responds.
 type DemoOutage struct {
-	Address string // of this page
+	// Address is the URL of this page.
+	Address string
 	Form    string // the address of the page whose form got no response, or ""
 	// Dead and Frozen are the servers that the user may start or thaw.
 	Dead, Frozen []string

@@ -9,7 +9,8 @@ import (
 // Export shows the state of the SQL exports.
 type Export struct {
 	Inputs
-	Leader  Link // leader, which knows more than a standby; may be empty
+	// Leader links to the page on the leader, which knows more about the exports than the other nodes. It may be empty.
+	Leader  Link
 	Targets []Target
 	Report  *report.Verification // result of the last action, if it was a comparison
 }

@@ -5,5 +5,7 @@ type FindServers struct {
 	Servers Servers
 	Found   string // name of the server that was just found; empty for none
 	Typed   string // the entered address, if no server was found there
-	Miss    string // selects the text findmiss.KEY; empty for none
+	// Miss is why no server was found at Typed, such as "mistyped" or "silent". It selects the text findmiss.KEY, and
+	// is "" unless a search has failed.
+	Miss string
 }

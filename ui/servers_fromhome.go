@@ -3,9 +3,13 @@ package ui
 // FromHome is the page that configures access to the school from the internet.
 type FromHome struct {
 	Inputs
-	Way           string // selects the text homeway.WAY
+	// Way is how the school is reached from the internet: "closed", "tunnel" or "direct". It selects the text
+	// homeway.WAY.
+	Way string
+	// AdmitsMembers reports whether pupils and staff may sign in from the internet, and not only guardians.
 	AdmitsMembers bool
-	CheckIns      string // selects the text homecheckins.CHOICE; "" hides the choice
+	// CheckIns is where people may check in: "at_school" or "anywhere". With "", the page hides that choice.
+	CheckIns string
 
 	Local       string // the URL at which a tunnel points
 	IsPortTaken bool
@@ -13,9 +17,10 @@ type FromHome struct {
 	Origin string // the public address that is printed on new password slips and guardian links; "" for none
 	Last   string // the last address that has passed a check; it may already be printed
 
-	// These select the text homefault.KEY.
-	Fault   string // of Origin
-	Refused string // of the address that was typed
+	// Fault is why the check of Origin has failed. It selects the text homefault.KEY.
+	Fault string
+	// Refused is why the address that was just typed has failed its check. It selects the text homefault.KEY.
+	Refused string
 }
 
 // TicksMembers reports whether the checkbox for AdmitsMembers is ticked. A refused form keeps the user's choice.

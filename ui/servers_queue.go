@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Queue shows the check-ins that wait for a decision, the jobs, and the failures of both.
+// Queue shows the check-ins that wait for a decision, the jobs, and the failures of both. A check-in that the cluster
+// cannot decide at once waits in the outbox of the node that has received it.
 type Queue struct {
 	Inputs
 	Missing []string // nodes that the last action could not reach
@@ -16,21 +17,25 @@ type Queue struct {
 	Hooks   []Webhook
 	Removed []string // removed SQL exports and webhooks that still block deleting old school years
 	Totals  QueueTotals
-	// The failures.
-	Reason, Where   string // filter; "" for all
+	// Reason and Where filter the failures by cause and by place. "" selects all.
+	Reason, Where   string
 	Reasons, Places []QueueFilter
 	Rows            []SetAside
-	Note            string          // as entered
-	Parked          []report.Status // the targets of the export that refused events
-	Address         string          // URL of the list of failures, with its filter
+	// Note is the remark that the user typed into the form.
+	Note string
+	// Parked lists the SQL exports whose database has refused events.
+	Parked  []report.Status
+	Address string // URL of the list of failures, with its filter
 }
 
 // QueueTotals contains the counts of one outbox, or the sums over all nodes that respond.
 type QueueTotals struct {
 	Waiting, Failed uint64
 	PerMinute       int
-	Oldest          time.Duration
-	EmptyIn         time.Duration // estimate; negative if unknown
+	// Oldest is the age of the oldest waiting check-in.
+	Oldest time.Duration
+	// EmptyIn estimates how long the outbox needs to become empty. It is negative if that is unknown.
+	EmptyIn time.Duration
 }
 
 // QueueNode shows the state of one node's outbox.
@@ -78,8 +83,9 @@ type QueueFilter struct {
 // SetAside is a check-in or a job that failed and waits for a person.
 type SetAside struct {
 	ID, Where, Reason, Key string
-	Kind                   string // in, out or the kind of a job; "" if unknown
-	User                   uint64 // 0 if unknown
-	Person                 string
-	Received, Failed       time.Time
+	// Kind is "in" or "out" for a check-in, and otherwise the kind of the job. It is "" if that is unknown.
+	Kind             string
+	User             uint64 // 0 if unknown
+	Person           string
+	Received, Failed time.Time
 }

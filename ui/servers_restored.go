@@ -8,21 +8,26 @@ import (
 // Restored is the page after a restore.
 type Restored struct {
 	Inputs
-	IsCopy       bool
-	IsOpen       bool // the tasks are not finished
-	NoGate       bool
+	// IsCopy reports whether the school was restored as a copy, which sends nothing.
+	IsCopy bool
+	IsOpen bool // the tasks are not finished
+	NoGate bool
+	// HasAuthority reports whether the school has its own certificate authority (CA).
 	HasAuthority bool
 	IsHosted     bool
-	Until        time.Time // of the backup's last change; zero unless the setup has restored it
-	Kiosks       []RestoredKiosk
+	// Until is the time of the last change in the backup. It is zero unless the setup has restored the backup.
+	Until  time.Time
+	Kiosks []RestoredKiosk
 }
 
-// RestoredKiosk shows how far a kiosk has resent its cards.
+// RestoredKiosk shows how far a kiosk has resent the card scans that the restore has lost.
 type RestoredKiosk struct {
-	Name            string
-	Progress        string // selects the text resending.PROGRESS: not_seen, resending or complete
+	Name     string
+	Progress string // selects the text resending.PROGRESS: not_seen, resending or complete
+	// Unsent counts the scans that the kiosk has yet to send, and Refused those that the server has refused.
 	Unsent, Refused int
-	At              time.Time // of its last report; zero for none
+	// At is the time of the kiosk's last report, or zero.
+	At time.Time
 }
 
 // Tone returns the tone of the kiosk's row.

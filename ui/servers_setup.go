@@ -44,20 +44,24 @@ func (SetupNew) Zones() []SetupZone {
 
 // SetupDone is the last page of the setup.
 type SetupDone struct {
-	URL     string // of the node, without a path
-	Late    bool   // another browser has ended the setup
-	Joined  bool   // the node was added to a school
-	Warning bool   // the next page is the first over HTTPS, so the browser may warn of the certificate
+	// URL is the node's URL, without a path.
+	URL     string
+	Late    bool // another browser has ended the setup
+	Joined  bool // the node was added to a school
+	Warning bool // the next page is the first over HTTPS, so the browser may warn of the certificate
 
-	Restored time.Time // of the last change in the restored backup; zero without one
-	NewKey   bool      // that backup had another key, or none
-	Sheet    bool      // this browser has founded the school, and prints its recovery sheet next
+	// Restored is the time of the last change in the restored backup. It is zero if no backup was restored.
+	Restored time.Time
+	// NewKey reports whether the school has a new backup key, because that backup had another key or no key.
+	NewKey bool
+	Sheet  bool // this browser has founded the school, and prints its recovery sheet next
 }
 
 // SetupJoin is the setup form that joins an existing school with a token.
 type SetupJoin struct {
-	Token    string         // as it was pasted
-	Refusal  string         // selects the text joinstop.KEY; empty for none
-	Addr     string         // that the refusal is about
+	Token   string // as it was pasted
+	Refusal string // selects the text joinstop.KEY; empty for none
+	// Addr is the network address that Refusal is about.
+	Addr     string
 	Obstacle *SetupObstacle // optional
 }

@@ -10,18 +10,21 @@ import (
 // SinglePC is the Servers page of a school with a single server.
 type SinglePC struct {
 	Cluster
-	Findings []Warning // of the health status, the worst first
-	Fault    string    // why backups fail, if that is the worst finding; selects the text backupfault.KEY
+	// Findings lists the findings of the health status, the worst first.
+	Findings []Warning
+	Fault    string // why backups fail, if that is the worst finding; selects the text backupfault.KEY
 
 	CheckIns, Backup, Disk, Clock Check
 
 	LastCheckIn, LastBackup time.Time // zero for none
-	IsBackupApart           bool      // it is on another disk than the data
-	NoGate                  bool      // roll calls record the attendance, so the last check-in says nothing about it
-	IsNightly               bool
-	Free                    Bytes     // on the disk; 0 if that is unknown
-	Machine                 time.Time // what the clock of the PC shows
-	IsTimeKnown             bool      // Now is not in doubt
+	// IsBackupApart reports whether the last backup is on another disk than the data.
+	IsBackupApart bool
+	NoGate        bool // roll calls record the attendance, so the last check-in says nothing about it
+	IsNightly     bool
+	// Free is the free space on the disk. It is 0 if that is unknown.
+	Free        Bytes
+	Machine     time.Time // what the clock of the PC shows
+	IsTimeKnown bool      // Now is not in doubt
 }
 
 // Check is the state of a row of SinglePC.

@@ -27,10 +27,11 @@ var files embed.FS
 type Pages struct {
 	// A language takes 2.5 MB, and most schools use one, so it is parsed at its first use.
 	templates map[Lang]func() (*template.Template, error)
-	assets    map[string]Asset  // by plain name, such as app.css
-	urls      map[string]string // of the assets, by plain name
-	version   string            // see AssetsVersion
-	isHosted  bool
+	assets    map[string]Asset // by plain name, such as app.css
+	// urls maps the plain name of an asset to its URL.
+	urls     map[string]string
+	version  string // see AssetsVersion
+	isHosted bool
 }
 
 // New parses the templates and loads the assets. It fails only if the build is broken.
