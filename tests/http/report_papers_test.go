@@ -50,7 +50,7 @@ func TestAbsenteesOfAPastDayNameNoUnknownPupilAndNoReason(t *testing.T) {
 	s.wantWords(teacherID, path+"2026-11-27", "Your classes", "Ani S", "!Citra")
 	s.wantWords(adminID, path+"2026-11-30", "not taken, so not on this list: X-2 (1)", "!Citra")
 	s.wantWords(adminID, path+"2026-11-29", "No pupil had school")
-	s.wantWords(adminID, path+"2026-12-01", "Not here yet, and not on this list: X-1 (2), X-2 (1)")
+	s.wantWords(adminID, path+"2026-12-01", "No attendance yet, so not on this list: X-1 (2), X-2 (1)")
 	s.want(s.get(adminID, path+"yesterday"), http.StatusBadRequest, "")
 }
 
