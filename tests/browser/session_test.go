@@ -185,10 +185,11 @@ func (s sessionSchool) guardianSignOutClearsTabs(t *testing.T) {
 }
 
 // editForms types into each form with fields, stores those forms in window.edited, and returns their actions. It skips
-// the enrolment of cards, which empties its field for the next card.
+// the enrolment of cards, which empties its field for the next card, and the form for a photo, which sends nothing
+// until a file is chosen.
 const editForms = `(() => {
 	const fields = "textarea, select, input:not([type=hidden])";
-	window.edited = [...document.querySelectorAll('form[method="post"]:not(.turn)')]
+	window.edited = [...document.querySelectorAll('form[method="post"]:not(.turn):not([data-photo-form])')]
 		.filter((form) => form.querySelector(fields) && form.querySelector("button"));
 	for (const form of edited) {
 		form.noValidate = true;

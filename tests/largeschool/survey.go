@@ -3,6 +3,8 @@ package largeschool
 import (
 	"context"
 	"fmt"
+	"image"
+	"image/png"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -134,8 +136,16 @@ func (s *School) answers() map[string]string {
 	return map[string]string{
 		"current_password": harness.AdminPassword, "name": "Baru", "q": "Siswa 1", "who": nisnOf(2),
 		"text": "Demam", "reason": "Keliru", "note": "Keliru", "subject": "IPA", "phone": "081000009999",
-		"first": s.Today.String(), "file": s.MovedRoster(),
+		"first": s.Today.String(), "file": s.MovedRoster(), "photo": blankPhoto(),
+		"on.--":    "", // the first day on the sheet for leave, such as on.2029-06-29
 		"calendar": fmt.Sprintf("date,name\n%s,Libur\n", s.Today+30),
 		"class":    "", "pick": "", "confirmed": "", "confirm": "", "anyway": "", "closed": "",
 	}
+}
+
+// blankPhoto returns a small PNG file.
+func blankPhoto() string {
+	var file strings.Builder
+	_ = png.Encode(&file, image.NewGray(image.Rect(0, 0, 64, 64))) // A Builder never fails.
+	return file.String()
 }
