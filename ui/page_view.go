@@ -13,7 +13,7 @@ type view struct {
 	Heading string // stands in the header instead of Title; "" for none
 	// Above is the line above the heading. With "", that line shows the name of the back link, or else the date.
 	Above      string
-	IsDated    bool   // on screen, that line has the date even if there is a back link, because the forms save for today
+	IsDated    bool   // on screen, that line has the date despite a back link, because the forms save for today
 	Back       Link   // replaces the back link to the page's tab; zero for none
 	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
