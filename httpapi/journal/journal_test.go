@@ -21,12 +21,14 @@ type heldStore struct {
 	keep store.JournalKeep
 	err  error
 	hold chan struct{}
+	held func() // called before each wait for hold
 }
 
 func (s *heldStore) AppendJournal(rows []store.JournalRow, keep store.JournalKeep) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.hold != nil {
+		s.held()
 		<-s.hold
 	}
 	if s.err != nil {
@@ -125,15 +127,17 @@ func TestIPv6NetworkIsOneSource(t *testing.T) {
 func TestFailingDiskLosesDetailsOnly(t *testing.T) {
 	j, to, clock := newTestJournal()
 	// Set err before the first write: the journal's timer may write at any time.
-	release := make(chan struct{})
+	hanging, release := make(chan struct{}), make(chan struct{})
 	to.mu.Lock()
 	to.hold, to.err = release, errors.New("no space left on device")
+	to.held = sync.OnceFunc(func() { close(hanging) })
 	to.mu.Unlock()
 	writing := make(chan struct{})
 	go func() {
 		defer close(writing)
 		j.write()
 	}()
+	<-hanging // A write that began later would take the rows that the test counts.
 	for range 10 * maxWaiting {
 		j.Note(school, store.JournalRow{Why: "x"})
 		clock.Advance(20 * time.Millisecond)
