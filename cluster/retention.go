@@ -50,8 +50,8 @@ func (l *leaderLoop) prune(ctx context.Context) {
 }
 
 // dueStep returns the command that continues a running time correction or a due deletion, or nil if there is no work.
-// While the cluster time is too uncertain to tell what has expired (View.IsSettled), it returns Prune only if a user is
-// being erased.
+// While the cluster time is too uncertain to tell what has expired (View.IsSettled is false), it returns Prune only if
+// a user is being erased.
 func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	shifts, err := tx.Shifts()
 	if err != nil {

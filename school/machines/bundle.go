@@ -207,7 +207,7 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 	return admin.StartJob(ctx, m.Jobs, c, JobKind, d, nil)
 }
 
-// describe returns the note of an acceptance in the audit trail.
+// describe returns the audit trail's note about a decision on a bundle.
 func describe(since attendance.Day, shift attendance.Millis) string {
 	var parts []string
 	if since != 0 {
