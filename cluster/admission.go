@@ -151,7 +151,7 @@ type refusal struct{ reason string }
 
 func (r *refusal) Error() string { return r.reason }
 
-// confirmMember tells the server with the given id whether it is still a member. The verdict "removed" stops that
+// confirmMember reports whether the server with the given id is still a member. The response "removed" stops that
 // server permanently, so it requires a fresh proof of leadership and a committed removal.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
 	if _, err := n.leaderIndex(ctx, false, witness{}); err != nil {

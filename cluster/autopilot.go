@@ -132,7 +132,7 @@ func (v pilotView) RemoveFailedServer(s *autopilot.Server) {
 	v.log.Error("autopilot tried to remove a server, which only people may do", "server", s.ID)
 }
 
-// promoter tells autopilot which non-voters to promote now; see dueVoters.
+// promoter selects the non-voters that autopilot promotes now; see dueVoters.
 type promoter struct {
 	autopilot.StablePromoter
 	leader *leaderLoop

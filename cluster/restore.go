@@ -218,8 +218,8 @@ func (r *restorer) adopt(ctx context.Context, path string, p *prepared, by strin
 	return errors.Join(err, state.Close())
 }
 
-// renew gives a received state this cluster's id and members, a new history epoch, and a Raft index above all that were
-// used so far. It then applies the commands of Config.Renew and the audit event for the restore, and fills in p.
+// renew writes this cluster's id and members into a received state, with a new history epoch and a Raft index above all
+// earlier ones. It then applies the commands of Config.Renew and the audit event for the restore, and fills in p.
 func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	own, err := r.meta()
 	if err != nil {

@@ -37,7 +37,7 @@ func (s *simulatedSchool) runMorning(length time.Duration) {
 		}
 		pause := c.Pause()
 		s.longestGap = max(s.longestGap, pause)
-		time.Sleep(pause)
+		time.Sleep(pause) // This advances the virtual time of synctest, and takes no real time.
 	}
 }
 

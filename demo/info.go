@@ -35,7 +35,7 @@ type InfoNode struct {
 	Faults  string      `json:"faults"` // file with the faults.State of the node
 }
 
-// ServerState says whether the load balancer includes a node. It is independent of the node's faults.
+// ServerState describes whether the load balancer includes a node. It is independent of the node's faults.
 type ServerState string
 
 // The load balancer includes only the nodes that are serving. The others can be reached by name.

@@ -55,7 +55,7 @@ var errNotJoined = fmt.Errorf("%w: it has not joined a cluster", errBehind)
 var errNotMigrated = fmt.Errorf("%w: its tables are not all created yet; the status of the export has the cause",
 	report.ErrTarget)
 
-// class says how a batch reacts to a database error.
+// class determines how a batch reacts to a database error.
 type class uint8
 
 const (

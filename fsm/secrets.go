@@ -2,7 +2,7 @@ package fsm
 
 import "github.com/hadir-school/hadir/attendance"
 
-// replaceSecrets gives each of b.Users a new guardian link or a new printed card, which invalidates the old one. The
+// replaceSecrets stores a new guardian link or printed card for each of b.Users, which invalidates the old one. The
 // only reason for a refusal is an unknown group, so the command is never applied in part.
 func (a *applier) replaceSecrets(b attendance.ReplaceSecrets) (attendance.Outcome, error) {
 	_, ok, err := found(a.Group(b.GroupID))

@@ -24,7 +24,7 @@ const (
 var (
 	good = words(goodWords)
 	bad  = words(badWords)
-	// noError matches a field which says that there is no error, such as error=false.
+	// noError matches a field that reports the absence of an error, such as error=false.
 	noError = words(`(^|\.)error(_?code)?=(false|0|none|null|ok|no error)$`)
 	// goodCode matches a number or a flag that always means success. It omits status=0 and status=1, because each means
 	// success at some gateways and failure at others.

@@ -120,6 +120,7 @@ func (m *morning) load(ctx context.Context, row string, notes []note, atOnce int
 	uploadTimes := make([]time.Duration, len(notes))
 	for i, n := range notes {
 		uploads.Go(func() error {
+			// The uploads follow a fixed schedule, because their rate is the load under measurement.
 			time.Sleep(m.duration * time.Duration(i-i%atOnce) / time.Duration(len(notes)))
 			begun := time.Now()
 			defer func() { uploadTimes[i] = time.Since(begun) }()
@@ -216,7 +217,7 @@ func measureMemory(ctx context.Context, c config, dir string) error {
 			return err
 		}
 		peak = max(peak, own)
-		time.Sleep(2 * time.Millisecond)
+		time.Sleep(2 * time.Millisecond) // the interval between two samples of the memory
 	}
 	fmt.Printf("memory: %d uploads of %.1f MiB at once: %.0f MiB before, at most %.0f MiB, without mapped files\n",
 		c.atOnce, float64(len(file))/mib, idle, peak)
