@@ -111,7 +111,7 @@ type MonthPapers struct {
 	Path string
 	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
 	Warning   string
-	Sheets    []Paper
+	Sheets    Papers
 	Parts     PrintParts
 	HasDrafts bool
 	Prints    bool // the page opens the browser's dialog

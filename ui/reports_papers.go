@@ -19,7 +19,7 @@ type SingleSheet struct {
 
 	// Date and Today fill the form that chooses another day. They are "" unless the sheet is about one day.
 	Date, Today string
-	Sheets      []Paper
+	Sheets      Papers
 	Parts       PrintParts
 }
 

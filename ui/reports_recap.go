@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"time"
 
 	"github.com/hadir-school/hadir/school/reports/sheet"
@@ -36,7 +37,7 @@ type Recap struct {
 	List []SheetSummary
 	// School is the sum of List. It is zero unless List has the numbers of all classes.
 	School SchoolRecap
-	Sheets []Paper
+	Sheets Papers
 	Parts  PrintParts
 	// Digest summarizes the sheet for a phone. It is nil unless the page shows a single sheet.
 	Digest    *Digest
@@ -51,6 +52,17 @@ type Recap struct {
 
 // HasDigest reports whether a phone shows the digest in place of the sheets.
 func (r Recap) HasDigest() bool { return r.Digest != nil }
+
+// Papers contains the tables that a page prints.
+type Papers []Paper
+
+// LackSigner reports whether a table has a place to sign without a name. That happens if, for example, the class had no
+// homeroom teacher on the last day of the period.
+func (all Papers) LackSigner() bool {
+	return slices.ContainsFunc(all, func(p Paper) bool {
+		return slices.ContainsFunc(p.Signatures, func(s sheet.Signature) bool { return s.Name == "" })
+	})
+}
 
 // Paper is a table that gets a page of its own in print.
 type Paper struct {

@@ -109,3 +109,19 @@ func TestPupilSeesHerOwnSemester(t *testing.T) {
 	s.wantWords(aniID, "/history", "This semester 1 sick 24 absent")
 	wantParts(t, s.page(teacherID, "/people/3/days/2026-12-01"), `href="/people/3/semester?date=2026-12-01"`)
 }
+
+func TestAdministratorLearnsWhyASignatureHasNoName(t *testing.T) {
+	t.Parallel()
+	s := newPapersSchool(t)
+	const notice = `id="no-signer"`
+	const sheet, summary = "/recap?group_id=1&month=2026-11", "/recap/summary?month=2026-11"
+	for _, path := range []string{sheet, summary, "/month-end/2026-11/sheets"} {
+		wantParts(t, s.page(adminID, path), notice)
+	}
+	wantAbsent(t, s.page(teacherID, sheet), notice)
+
+	s.form(adminID, "/admin/letterhead", "principal=Sri", http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, sheet), notice)
+	wantAbsent(t, s.page(adminID, summary), notice)
+	wantParts(t, s.page(adminID, "/recap?group_id=2&month=2026-11"), notice) // X-2 has no homeroom teacher.
+}
