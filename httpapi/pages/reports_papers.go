@@ -120,6 +120,10 @@ func readAbsentees(r *request, tx *access.Scope, page *ui.SingleSheet) (singleSh
 	if err != nil {
 		return singleSheet{}, err
 	}
+	if day > tx.Today() { // A future day has no attendance codes, not even for approved leave.
+		r.query.Wrong("date", invalid.OutOfRange)
+		return singleSheet{}, r.query.Done()
+	}
 	list, err := absence.ReadDay(r.Context(), tx, day)
 	if err != nil {
 		return singleSheet{}, err

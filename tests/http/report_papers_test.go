@@ -52,6 +52,7 @@ func TestAbsenteesOfAPastDayNameNoUnknownPupilAndNoReason(t *testing.T) {
 	s.wantWords(adminID, path+"2026-11-29", "No pupil had school")
 	s.wantWords(adminID, path+"2026-12-01", "No attendance yet, so not on this list: X-1 (2), X-2 (1)")
 	s.want(s.get(adminID, path+"yesterday"), http.StatusBadRequest, "")
+	s.want(s.get(adminID, path+"2026-12-02"), http.StatusBadRequest, "")
 }
 
 func TestSummaryHasOneRowForEachClass(t *testing.T) {
