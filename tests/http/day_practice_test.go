@@ -46,5 +46,5 @@ func TestRollCallBeforeCountingNamesTheFirstDay(t *testing.T) {
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	s.node.setUp(t, attendance.SetParams{Params: params})
-	s.wantWords(teacherID, rollOfClass, "Ask the administrator to choose the first day.")
+	s.wantWords(teacherID, rollOfClass, "An administrator must first choose the first day.")
 }
