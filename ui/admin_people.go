@@ -85,6 +85,9 @@ type NewPerson struct {
 	PersonForm
 	ClassFields
 	Departments []Choice
+	// Namesake is a pupil of the chosen class with the typed name, or nil. The form then asks whether the new pupil is
+	// another person.
+	Namesake *Person
 	// Partly is shown instead of the form if the person was stored, but a later step has failed. Otherwise it is nil.
 	Partly *PartlyAdded
 }

@@ -19,7 +19,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const nonTeachingBox = "non_teaching" // name of a checkbox in the form for a person
+// These are names of fields in the form for a person.
+const (
+	nonTeachingBox = "non_teaching"
+	// namesakeField is "ask" until the user has confirmed that a new pupil differs from a classmate with the same name.
+	// A request without the field adds the pupil at once.
+	namesakeField = "namesake"
+)
 
 // peopleRoutes must precede personRoutes, whose {id} would match their paths.
 func (s *Site) peopleRoutes() []auth.Route {
@@ -76,6 +82,7 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	b := in.readUser(0)
 	password, _ := password.ReadNew(in.Body)
 	admission := people.ReadAdmission(in.Body, b, password)
+	in.Drop(namesakeField)
 	if err := in.Done(); err != nil {
 		return nil, err
 	}
@@ -84,6 +91,11 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	}
 	if err := r.readState(func(tx *access.Scope) error { return people.CheckNewcomer(tx.ReadTx, b) }); err != nil {
 		return nil, withOwner(r, &d.PersonForm, err)
+	}
+	if in.text(namesakeField) == "ask" {
+		if err := readNamesake(r, admission, d); err != nil || d.Namesake != nil {
+			return stay(http.StatusConflict), err
+		}
 	}
 
 	// Valid with an error: got has the steps that are stored.
@@ -102,11 +114,23 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	return done(userPath(got.User.ID), "person_added").naming(added), nil
 }
 
+// readNamesake sets d.Namesake if the class of a new pupil already has a pupil with that name.
+func readNamesake(r *request, a people.Admission, d *ui.NewPerson) error {
+	return r.readState(func(tx *access.Scope) error {
+		other, found, err := a.Namesake(tx)
+		if found {
+			d.Namesake = new(uiPerson(other))
+		}
+		return err
+	})
+}
+
 // partlyAdmitted handles a failure after the person was created, for example while adding the person to a class. It
 // shows which steps are stored. The form keeps its idempotency key and its values, so a retry continues with the same
 // person.
 func partlyAdmitted(key string, a people.Admission, got people.Admitted, p *problem.Problem, d *ui.NewPerson) next {
 	d.Form.Key = key
+	d.Values.Del(namesakeField) // A retry would find the new pupil as her own namesake.
 	d.Partly = &ui.PartlyAdded{
 		Person: uiPerson(got.User), Group: got.Group.Name, InGroup: got.InGroup, Phone: a.Guardian.Phone.Display(),
 		IsDepartment: a.Department != 0, IsUnsure: p.Code == problem.CodeUnknownOutcome,

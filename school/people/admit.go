@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/attendance/phonenumber"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
@@ -67,6 +68,33 @@ func ReadAdmission(in *input.Body, user attendance.PutUser, password string) Adm
 		in.Wrong("department", invalid.Unknown)
 	}
 	return a
+}
+
+// Namesake returns a pupil who has the new pupil's name, and is in the chosen class on the first day or later. The two
+// may be one person, who would then be counted twice.
+func (a Admission) Namesake(s *access.Scope) (_ attendance.User, found bool, _ error) {
+	if a.Move.Class == 0 {
+		return attendance.User{}, false, nil
+	}
+	class, firstDay, err := a.Move.check(s)
+	if err != nil {
+		return attendance.User{}, false, err
+	}
+	people, err := s.PeopleDuring(class.ID, firstDay.Onwards())
+	if err != nil {
+		return attendance.User{}, false, err
+	}
+
+	for _, id := range people[store.Member] {
+		u, err := s.User(id)
+		if err != nil {
+			return attendance.User{}, false, err
+		}
+		if names.Key(u.Name) == names.Key(a.User.Name) {
+			return u, true, nil
+		}
+	}
+	return attendance.User{}, false, nil
 }
 
 // Admitted describes which parts of an [Admission] were stored.

@@ -90,3 +90,19 @@ func TestNamesakeIsFoundByTheNameThatListsShow(t *testing.T) {
 	wantParts(t, s.posted("/admin/groups/1/join", join("Citra (#3)"), http.StatusUnprocessableEntity), "Citra (#3)")
 	s.form(adminID, "/admin/groups/1/join", join("Ani (#3)"), http.StatusSeeOther)
 }
+
+func TestPupilWithAClassmatesNameIsAddedOnlyAfterAConfirmation(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const path, list = "/admin/people", "/admin/people?q=ani"
+	wantParts(t, s.page(adminID, path+"/new"), `name="namesake" value="ask"`)
+
+	const ani = "role=student&name=ANI&class=1&namesake="
+	asked := s.posted(path, ani+"ask", http.StatusConflict)
+	wantParts(t, asked, `href="/admin/people/3"`, `name="namesake" value="other"`, `value="ANI"`)
+	wantAbsent(t, s.page(adminID, list), "ANI")
+
+	s.form(adminID, path, ani+"other", http.StatusSeeOther)
+	wantParts(t, s.page(adminID, list), "ANI")
+	s.form(adminID, path, "role=student&name=Budi&class=2&namesake=ask", http.StatusSeeOther)
+}
