@@ -118,10 +118,11 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 func readNamesake(r *request, a people.Admission, d *ui.NewPerson) error {
 	return r.readState(func(tx *access.Scope) error {
 		other, found, err := a.Namesake(tx)
-		if found {
-			d.Namesake = new(uiPerson(other))
+		if err != nil || !found {
+			return err
 		}
-		return err
+		d.Namesake = new(uiPerson(other))
+		return nil
 	})
 }
 
