@@ -13,9 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A gate device, which is a kiosk or an attendance machine, is silent if it has contacted a node in the last week, but
-// not in the last five minutes. That is reported only while people arrive: if school starts at 07:00, from 06:30 to
-// 08:00.
+// This file warns when a device at the school's gate stops working. A gate device is a kiosk (a browser at which people
+// scan their cards) or an attendance machine (such as a fingerprint reader). It is silent if it has contacted a node in
+// the last week, but not in the last five minutes. That is reported only while people arrive: if school starts at
+// 07:00, from 06:30 to 08:00.
 const (
 	beforeStart attendance.Minute = 30
 	afterStart  attendance.Minute = 60
@@ -32,6 +33,7 @@ type Devices interface {
 // heardCache briefly caches the other nodes' responses, because every page that an administrator opens needs them.
 type heardCache struct{ last atomic.Pointer[heardAt] }
 
+// heardAt contains the last contact of each device, by token id, and the time at which the nodes were asked.
 type heardAt struct {
 	heard activity.Heard
 	at    time.Time
@@ -54,8 +56,10 @@ func (c *heardCache) get(ctx context.Context, devices Devices, now time.Time) ac
 
 // addGates adds a warning that names the silent gate devices.
 func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
+	// Collect the names of the silent devices that the school still uses.
 	var silent []string
 	for id, at := range heard {
+		// An id from NextToken on belongs to a token that this node's state does not contain.
 		if age := now - at; age < silentAfter || age > inUseFor || id >= tx.Meta().NextToken {
 			continue
 		}
@@ -75,6 +79,7 @@ func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendanc
 		return nil
 	}
 
+	// Warn only around the start of one of today's sessions, such as the morning or the afternoon session.
 	today := tx.DayAt(now)
 	f, err := tx.SiteFacts(today.Only().Widen(1))
 	if err != nil {

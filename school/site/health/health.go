@@ -38,7 +38,7 @@ const (
 
 // Finding is a condition that needs an administrator's attention.
 type Finding struct {
-	Key    string
+	Key    string // identifies the condition and its text, such as "disk_full"
 	Level  Level
 	Values []any // names, counts and times for its text
 }
@@ -76,7 +76,8 @@ func (v Verdict) sorted() Verdict {
 	return v
 }
 
-// Queue is the part of this node's queue that a Checker uses.
+// Queue is this node's queue of check-ins that wait for the cluster's decision. Usable returns an error if the queue
+// cannot accept another check-in.
 type Queue interface{ Usable() error }
 
 // Checker computes the health status. Its methods may be called concurrently.
@@ -84,10 +85,10 @@ type Checker struct {
 	access.Cluster
 	Queue      Queue
 	Backups    *backups.Backups
-	Address    domain.Service
+	Address    domain.Service // reports the certificates and ports of the school's URL
 	Devices    Devices
-	Outside    home.ListenerFunc
-	SourceDate time.Time // of the binary; zero if it is unknown
+	Outside    home.ListenerFunc // reports the state of the port for requests from the internet
+	SourceDate time.Time         // date of the binary's source code; zero if it is unknown
 
 	heard heardCache
 }
@@ -97,9 +98,9 @@ type Checker struct {
 func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	now := c.Clock.Now()
 	v, heard := c.OfServers(), c.heard.get(ctx, c.Devices, now)
-	shifted := c.Doubts().Shifted
+	shifted := c.Doubts().Shifted // the days that pending time corrections affect
 	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		if tx.IsHeld() {
+		if tx.IsHeld() { // The deletion of old data waits for an administrator's choice.
 			v.add("held", Warning)
 		}
 		at := attendance.MillisOf(now)
@@ -123,8 +124,8 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 }
 
 var (
-	// neverHosted lists the findings that never apply to a hosted school. They concern settings that may come with its
-	// backup, but that hosting ignores.
+	// neverHosted lists the findings that never apply to a hosted school, which an operator runs on a shared machine.
+	// They concern settings that may come with the school's backup, but that hosting ignores.
 	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
 	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/servers"
 )
 
+// This file derives the health findings about the servers: their quorum, disks, clocks and connections. A finding is a
+// key, a severity and the values for its text, such as "disk_full", Stopping and the server's name.
+
 // diskMargin sets the warning threshold for free disk space, as a multiple of Status.MinFree: 1 GiB by default.
 const diskMargin = 4
 
@@ -21,9 +24,10 @@ func (c *Checker) OfServers() Verdict {
 	if c.Queue.Usable() != nil {
 		v.add("queue_broken", Grave)
 	}
-	if reasons&incomplete.SetAside != 0 {
+	if reasons&incomplete.SetAside != 0 { // Check-ins that cannot be decided wait for an administrator.
 		v.add("set_aside", Warning)
 	}
+	// Check-ins wait in a queue. If a finding already stops check-ins, that finding explains the queue.
 	if reasons&incomplete.Queued != 0 && v.Level() < Stopping {
 		v.add("queued", Warning)
 	}
@@ -32,6 +36,7 @@ func (c *Checker) OfServers() Verdict {
 
 // ofStatus returns the findings in the cluster's status. Within one level, a cause comes before its consequences.
 func ofStatus(s cluster.Status) (v Verdict) {
+	// about adds one finding that names all matching nodes, if any node matches.
 	about := func(key string, level Level, matches func(cluster.NodeStatus) bool) {
 		var names []string
 		for _, n := range s.Nodes {
@@ -45,15 +50,17 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	}
 
 	about("disk_full", Stopping, func(n cluster.NodeStatus) bool { return n.Reachable && n.DiskLow })
-	if s.Time.Doubt != "" {
+	if s.Time.Doubt != "" { // The cluster does not know the time, and Doubt is the reason.
 		v.add("time_"+string(s.Time.Doubt), Stopping, s.Time.Machine)
 	}
+	// The clock has jumped, and the leader has yet to store that change. Nodes with an old binary may prevent it.
 	if s.Time.Doubt == "" && s.Time.Jumped {
 		isOld := func(n cluster.NodeStatus) bool { return n.Reachable && n.Level < attendance.ClockLevel }
 		about("time_upgrade", Stopping, isOld)
 		v.add("time_changes", Stopping)
 	}
 	v.addBlocked(s)
+	// Add the most specific reason why this node cannot get decisions. addBlocked has reported the blocked nodes.
 	isOut := func(n cluster.NodeStatus) bool { return servers.IsOut(n) && !n.Blocked }
 	isMissed := func(n cluster.NodeStatus) bool { return n.Voter && isOut(n) }
 	isStopped := len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped
@@ -65,7 +72,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		about("no_quorum", Stopping, isMissed)
 	case slices.ContainsFunc(s.Nodes, isStuck):
 		about("stalled", Stopping, isStuck)
-	case s.Fresh.Lags:
+	case s.Fresh.Lags: // This node's state is a few seconds old, but the leader responds.
 		v.add("lags", Warning)
 		about("server_out", Warning, isOut)
 	case s.Fresh.Stale: // A normal change of leader ends before the state becomes stale.
@@ -75,6 +82,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		about("server_out", Warning, isOut)
 	}
 
+	// The remaining findings do not stop check-ins.
 	about("damaged", Grave, func(n cluster.NodeStatus) bool { return n.Damaged })
 	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
 		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
@@ -89,7 +97,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		v.add("clocks_differ", Warning)
 	} else if s.Time.Doubt == "" {
 		// The cluster's time is right, but after the next start it may come from a server's own, wrong clock.
-		own := (s.Time.Machine - s.Time.Time).Duration()
+		own := (s.Time.Machine - s.Time.Time).Duration() // how far this node's clock is ahead of the cluster's time
 		about("server_clock", Warning, func(n cluster.NodeStatus) bool {
 			return n.Reachable && (own+n.ClockAhead).Abs() > maxClockOff
 		})

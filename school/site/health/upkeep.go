@@ -21,14 +21,15 @@ import (
 // This file adds the findings about maintenance: time corrections, backups, certificates, ports, remote access, the
 // gateway for messages, and the age of the binary.
 
-// The names of the checklist's steps for the backups and the recovery sheet. A school that has skipped a step gets no
-// reminder of it.
+// These are the names of the setup checklist's steps for the backups and the recovery sheet, a printed page with the
+// key that opens the backups. A school that has skipped a step gets no reminder of it.
 const (
 	BackupStep = "backup"
 	SheetStep  = "sheet"
 )
 
-// addShifts reports an unanswered time correction. It is grave only if there are affected days.
+// addShifts reports a proposed time correction that waits for an administrator's answer. Such a correction would move
+// the check-ins that a wrong clock has dated. The finding is grave only if there are affected days.
 func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error {
 	all, err := tx.Shifts()
 	if err != nil {
@@ -46,15 +47,16 @@ func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error 
 	return nil
 }
 
+// addBackups adds the findings about failed or missing backups, and about the recovery sheet.
 func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
 	isCopy, errCopy := backups.IsCopy(tx)
 	sum, errSum := b.Summary(tx, now)
-	aside, err := checklist.Aside(tx)
+	aside, err := checklist.Aside(tx) // the steps that the school has skipped
 	if err := errors.Join(errCopy, errSum, err); err != nil {
 		return err
 	}
 
-	if isCopy {
+	if isCopy { // The cluster may be a copy of the school, so it does not act on external systems.
 		v.add("copy", Grave)
 	}
 	if sum.Overdue != nil {
@@ -67,14 +69,16 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 	wantsBackups := !slices.Contains(aside, BackupStep)
 	hasBackups := sum.Nightly || sum.Recent > 0
 	today := tx.DayAt(attendance.MillisOf(now))
+	// A real school needs backups once it is in use. A demo (IsSample) has nothing to lose.
 	needsBackups := b.ByDefault || hasBackups || !b.IsSample && checklist.HasBegun(tx, today)
 	if wantsBackups && needsBackups && !hasBackups {
 		v.add("no_backup", Warning)
 	}
-	if wantsBackups && sum.Recent > 0 && !sum.Apart {
+	if wantsBackups && sum.Recent > 0 && !sum.Apart { // One failed disk would destroy the data and its backups.
 		v.add("same_disk", Warning)
 	}
 
+	// Report a recovery sheet that lacks the key in use, or that was never shown although the cluster has a key.
 	if sum.OldSheet {
 		v.add("sheet", Warning)
 	} else if needsBackups && len(b.Keys) > 0 && !sum.Sheet && !slices.Contains(aside, SheetStep) {
@@ -83,6 +87,7 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 	return nil
 }
 
+// addRestore warns until an administrator has finished the tasks that follow the restore of a backup.
 func (v *Verdict) addRestore(tx *store.ReadTx) error {
 	isOpen, err := backups.HasOpenTasks(tx)
 	if err != nil {
@@ -94,12 +99,16 @@ func (v *Verdict) addRestore(tx *store.ReadTx) error {
 	return nil
 }
 
+// addCertificate adds the findings about TLS: an outdated certificate authority (CA), and a certificate that expires
+// soon, has expired, or could not be obtained.
 func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
 	served := address.Served()
+	// The school's own CA signs with its root key, and all nodes are new enough to replace that CA.
 	if served.HasRootKey && tx.Meta().Level >= attendance.AuthorityLevel {
 		v.add("old_authority", Warning)
 	}
 
+	// The certificate comes from a file, or was ordered for the school's domain. Report the first that expires soon.
 	for _, valid := range []domain.Validity{served.File, served.Ordered} {
 		switch {
 		case !valid.EndsSoon(now):
@@ -115,6 +124,8 @@ func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now t
 		return nil
 	}
 
+	// The domain gets no certificate if this node cannot decrypt the settings. It also has none if the last order has
+	// failed, and the node does not serve that domain yet.
 	settings, order, err := address.Read(tx)
 	if errors.Is(err, items.ErrSealed) || err == nil && order.Fault != "" && settings.Domain != served.Domain {
 		v.add("no_certificate", Warning)
@@ -123,6 +134,7 @@ func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now t
 	return err
 }
 
+// addPorts reports the ports 80 and 443 if the school's domain needs them and this node cannot open them.
 func (v *Verdict) addPorts(served domain.Served) {
 	for _, p := range served.Ports {
 		switch p.Harm {
@@ -146,6 +158,7 @@ func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
 	}
 }
 
+// addHome reports a failed check of the public URL, at which people reach the school from home.
 func (v *Verdict) addHome(tx *store.ReadTx) error {
 	way, err := home.Stored(tx)
 	if err != nil {
@@ -158,9 +171,9 @@ func (v *Verdict) addHome(tx *store.ReadTx) error {
 	}
 	switch fault {
 	case "":
-	case home.Exposed:
+	case home.Exposed: // All routes are reachable from the internet by mistake.
 		v.add("home_exposed", Grave, way.Address)
-	case home.Unchecked:
+	case home.Unchecked: // The check got no response, perhaps because the school's own link is down.
 		v.add("home_unchecked", Warning, way.Address)
 	default:
 		v.add("home_down", Warning, way.Address)
@@ -168,6 +181,7 @@ func (v *Verdict) addHome(tx *store.ReadTx) error {
 	return nil
 }
 
+// addGateway reports the number of messages to guardians that the message gateway has failed to send.
 func (v *Verdict) addGateway(tx *store.ReadTx, now attendance.Millis) error {
 	stuck, err := notices.Stuck(tx, now)
 	if err != nil {

@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file changes how people reach the school from the internet: not at all (Closed), through a proxy that forwards
+// to a restricted port (Tunnel), or at a public server (Direct). Guardians may always use a tunnel. Teachers and
+// pupils, called members, may use it only if the school allows that.
+
 // Choice contains the remote-access settings that an administrator submits.
 type Choice struct {
 	Way           Way
@@ -32,7 +36,8 @@ func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= attendanc
 
 // Choose saves the remote-access settings. After a change of mode, the public URL must be verified again.
 //
-// During a rolling upgrade, it returns cluster.ErrUpgrading for settings that an older node would mishandle:
+// During a rolling upgrade, the cluster's command level is that of its older nodes. Choose then returns
+// cluster.ErrUpgrading for settings that an older node would mishandle:
 //
 //   - A tunnel needs [attendance.OutsideLevel]. An older node would treat remote check-ins as local, and wrong digits
 //     entered from the internet would lock a guardian's link at school, too.
@@ -67,7 +72,7 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	return Item.Update(ctx, w, func(s *Settings) error {
 		*s = s.with(choice)
 		if !isOffered {
-			s.CheckIns = ""
+			s.CheckIns = "" // The administrator is asked after the upgrade.
 		}
 		return nil
 	})
@@ -84,9 +89,9 @@ func (s Settings) with(c Choice) Settings {
 	switch {
 	case !next.IsOpenToMembers():
 		next.CheckIns = AtSchool
-	case s.IsOpenToMembers():
+	case s.IsOpenToMembers(): // The tunnel stays open to members.
 		next.CheckIns = cmp.Or(c.CheckIns, s.CheckIns)
-	default:
+	default: // The tunnel opens to members.
 		next.CheckIns = cmp.Or(c.CheckIns, AtSchool)
 	}
 	return next
@@ -113,6 +118,7 @@ func (c *Checker) SetAddress(ctx context.Context, caller *access.Caller, typed s
 		return "", errOtherWay
 	}
 
+	// A failure is stored for the health status only if it concerns the URL that is in use.
 	fault, err := c.check(ctx, before.Way(), origin)
 	if err != nil || fault != "" && origin != before.Origin() {
 		return fault, err
@@ -129,7 +135,8 @@ func (c *Checker) SetAddress(ctx context.Context, caller *access.Caller, typed s
 	})
 }
 
-// hostPattern matches an ASCII host name or an IP address. The length limit leaves room for the code on a printed slip.
+// hostPattern matches an ASCII host name or an IP address. The length limit leaves room for the code on a slip, the
+// printed note that hands out a link or a password.
 var hostPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9.:-]{0,99}$`)
 
 // parseOrigin normalizes a URL to "https://host", or to "https://host:port" for a port other than 443. The input may

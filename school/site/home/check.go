@@ -42,7 +42,7 @@ const (
 // Arrival describes how a check's request reached a node.
 type Arrival string
 
-// The arrivals.
+// A request arrives at the ordinary port, or at the outside listener, the restricted port for a tunnel.
 const (
 	AtOrdinaryPort Arrival = "ordinary"
 	FromOutside    Arrival = "outside"

@@ -17,9 +17,12 @@ import (
 // GuardPasswords, such a password still works on the school's network, but counts as wrong for requests from the
 // internet.
 
-// MayBeStranger reports whether a request may come from an untrusted client on the internet. That holds at the outside
-// listener, and for every request to a server that is itself public. The rate limits on wrong passwords and wrong
-// digits depend on this result. Which routes are closed depends only on the listener.
+// MayBeStranger reports whether a request may come from an untrusted client on the internet. That holds for every
+// request to a server that is itself public. It also holds if isOutside is set: a tunnel has forwarded the request to
+// the outside listener, the restricted port for the internet.
+//
+// The rate limits on wrong passwords, and on wrong digits at a guardian's link, depend on this result. Which routes are
+// closed depends only on the listener.
 func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
 	if isOutside {
 		return true, nil
@@ -31,8 +34,8 @@ func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, e
 	return s.IsDirect, nil
 }
 
-// RefusesGuessable reports whether a guessable password counts as wrong for a request. A hosted school cannot turn this
-// off.
+// RefusesGuessable reports whether a guessable password counts as wrong for a request. A hosted school, which an
+// operator runs on a public server, cannot turn this off.
 func RefusesGuessable(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
 	if !h.IsOn() && !settings.GuardPasswords.IsOn(tx) {
 		return false, nil
@@ -91,7 +94,9 @@ func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMember
 	}
 
 	next := Settings{IsOpen: way == Tunnel, IsDirect: way == Direct, AdmitsMembers: admitsMembers}
+	// opens is whether remote access was closed until now, or newly accepts passwords.
 	opens := before.Way() == Closed || next.takesPasswords() && !before.takesPasswords()
+	// At a public server, every request counts as from the internet, including those of the caller.
 	if next.IsDirect && (isOn || opens) && c.MayBeGuessed() {
 		return ErrOwnPassword
 	}

@@ -35,7 +35,8 @@ type Settings struct {
 	NeedsCheck bool `json:"needs_check,omitempty"`
 }
 
-// Read returns the settings in force. A hosted school is always a public server at its URL, whatever is stored.
+// Read returns the settings in force. A hosted school, which an operator runs, is always a public server at its URL,
+// whatever is stored.
 func Read(tx *store.ReadTx, h hosting.Hosting) (Settings, error) {
 	if h.IsOn() {
 		return Settings{IsDirect: true, Address: h.URL}, nil
@@ -54,9 +55,9 @@ type Way string
 
 // The ways.
 const (
-	Closed Way = "closed"
-	Tunnel Way = "tunnel"
-	Direct Way = "direct"
+	Closed Way = "closed" // no access from the internet
+	Tunnel Way = "tunnel" // a proxy forwards requests to the outside listener
+	Direct Way = "direct" // the ordinary port is public
 )
 
 // Way returns the chosen way.
@@ -78,7 +79,7 @@ type CheckIns string
 
 // The choices.
 const (
-	AtSchool CheckIns = "at_school" // with a gate code, or a place inside the school's area
+	AtSchool CheckIns = "at_school" // only with the code shown at the gate, or a location in the school's area
 	Anywhere CheckIns = "anywhere"
 )
 

@@ -2,9 +2,10 @@ package home
 
 import "context"
 
-// Listener is the state of a node's outside listener.
+// Listener is the state of a node's outside listener: a second port with fewer routes, to which a tunnel forwards the
+// requests from the internet.
 type Listener struct {
-	Addr string // at which the tunnel must point, such as "127.0.0.1:8480"
+	Addr string // the address at which the tunnel must point, such as "127.0.0.1:8480"
 	IsUp bool
 	Err  error // why it is down although the tunnel is enabled, such as a port in use
 }

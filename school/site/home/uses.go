@@ -10,10 +10,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file lists a person's recent sign-ins and downloads through the tunnel, so that the person can notice a misuse
-// of the account.
+// This file lists a person's recent sign-ins and downloads through the tunnel, the proxy for requests from the
+// internet, so that the person can notice a misuse of the account.
 
-// A person sees at most maxUses sign-ins and maxUses downloads from the last usesSpan, which is as long as a session.
+// A person sees at most maxUses sign-ins and maxUses downloads from the last usesSpan, which is as long as a login
+// session.
 const (
 	maxUses  = 20
 	usesSpan = 30 * attendance.DayMillis
@@ -24,7 +25,7 @@ type Use struct {
 	attendance.AuditNote
 	At attendance.Millis
 
-	seq uint64
+	seq uint64 // sequence number of the audit event
 }
 
 // Uses is an index of the recent uses of each person. The zero value is ready for use, and its methods may be called
@@ -43,13 +44,14 @@ type useKind struct {
 
 // Own returns the uses of the caller, newest first.
 func (x *Uses) Own(s *access.Scope) ([]Use, error) {
-	if s.ItemVersion(Item.Name()) == 0 { // The school has never been open.
+	if s.ItemVersion(Item.Name()) == 0 { // Remote access was never configured.
 		return nil, nil
 	}
 	since := s.Now() - usesSpan
 
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	// rebuild empties the index, and returns the event before the first recent event. Follow applies all later events.
 	rebuild := func(tx *store.ReadTx) (uint64, error) {
 		x.byKind = make(map[useKind][]Use)
 		first, err := tx.FirstSince(since)
@@ -68,6 +70,7 @@ func (x *Uses) Own(s *access.Scope) ([]Use, error) {
 	return slices.DeleteFunc(all, func(u Use) bool { return u.At < since }), nil
 }
 
+// apply adds e to the index if it records a use, and keeps only the newest maxUses of its kind.
 func (x *Uses) apply(_ *store.ReadTx, e attendance.Event) error {
 	if note, ok := access.UseFromHome(e); ok {
 		kind := useKind{e.Principal.ID, note.Action}

@@ -30,8 +30,8 @@ type Of[T any] struct {
 // Plain returns the item with a name.
 func Plain[T any](name string) Of[T] { return Of[T]{name: name} }
 
-// Secret returns an item whose value is sealed in the log, the state and backups. The nodes purge its former
-// values from their files, as after an erasure.
+// Secret returns an item whose value is encrypted (sealed) in the log, the state and backups. The nodes purge its
+// former values from their files, as they do with the data of an erased user.
 func Secret[T any](name string, keys Keys) Of[T] {
 	return Of[T]{name: attendance.SecretPrefix + name, isSecret: true, keys: keys}
 }

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// An item is a small named value that all nodes share. This file encrypts (seals) the secret items, such as an API key,
+// so that they cannot be read from the Raft log or from state.db without the cluster key.
+
 // ErrSealed means that none of this node's keys opens a secret, as after the restore of another cluster's backup.
 var ErrSealed = errors.New("sealed with another cluster key: add that key as the second line of the key file")
 
@@ -21,7 +24,7 @@ var ErrSealed = errors.New("sealed with another cluster key: add that key as the
 // decrypts. They are independent of the cluster's id, which a restore changes.
 type Keys [][]byte
 
-// nonceSize is that of AES-GCM.
+// nonceSize is the nonce size of AES-GCM, in bytes.
 const nonceSize = 12
 
 // derive returns the cipher of one item, and the key of its nonces.
@@ -83,7 +86,8 @@ func (s *System) Reseal(ctx context.Context) error {
 				return err
 			}
 			plain, position, err := s.Keys.open(item)
-			if errors.Is(err, ErrSealed) || err == nil && position == 0 { // the reader of an item reports ErrSealed
+			// Skip a secret that already uses the first key, or that no key opens. Its reader reports the latter.
+			if errors.Is(err, ErrSealed) || err == nil && position == 0 {
 				continue
 			} else if err != nil {
 				return err

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Writer reads and changes items on behalf of a person or a node.
+// Writer reads and changes items, the small named values that all nodes share, on behalf of a person or a node.
 type Writer interface {
 	// View runs f on a state that contains every change that was decided before the call.
 	View(ctx context.Context, f func(*store.ReadTx) error) error
@@ -24,6 +24,7 @@ type Writer interface {
 // item.
 func For(c *access.Caller) Writer { return person{c} }
 
+// person is the Writer that acts for a signed-in user.
 type person struct{ caller *access.Caller }
 
 func (p person) View(ctx context.Context, f func(*store.ReadTx) error) error {
@@ -35,6 +36,7 @@ func (p person) Write(ctx context.Context, put attendance.PutItem) (uint64, erro
 	return versionOf(p.caller.Step(ctx, put))
 }
 
+// versionOf returns an item's version after a write, which is the sequence number of the write's event.
 func versionOf(result cluster.Result, err error) (uint64, error) {
 	if result.Outcome.Reason == attendance.FactChanged {
 		return 0, ErrChanged
@@ -52,8 +54,8 @@ type Node interface {
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 }
 
-// System is the Writer that acts for a node itself. A restore needs an empty cluster, and changes by a System do not
-// count against that.
+// System is the Writer that acts for a node itself. A backup can be restored only into an empty cluster. A cluster
+// still counts as empty after changes by a System.
 type System struct {
 	Node  Node
 	Clock clock.Clock

@@ -25,12 +25,12 @@ type Letterhead struct {
 	Place   string   `json:"place,omitempty"`   // the town, printed before the date of a signature
 	Phone   string   `json:"phone,omitempty"`   // the school's number, shown to guardians
 	// Principal and NIP, the employee number, are printed below the principal's signature. They replace the name and
-	// the number of the teacher who has that duty.
+	// the number of the teacher who is recorded as the principal.
 	Principal string `json:"principal,omitempty"`
 	NIP       string `json:"nip,omitempty"`
 }
 
-// Limits of a letterhead, so that a recap still fits its page.
+// Limits of a letterhead, so that a printed attendance report still fits its page.
 const (
 	maxLines     = 2
 	maxLineBytes = 100
@@ -61,7 +61,8 @@ func Get(tx *store.ReadTx) (Letterhead, error) {
 	return l, err
 }
 
-// Set replaces the letterhead, or returns an invalid.Field. The caller must be an administrator.
+// Set replaces the letterhead, or returns an invalid.Field. key is the request's idempotency key. The caller must be an
+// administrator.
 func Set(ctx context.Context, c *access.Caller, key string, l Letterhead) error {
 	if err := l.check(); err != nil {
 		return err

@@ -18,18 +18,20 @@ import (
 // MaxUpload bounds the file of a logo, in bytes.
 const MaxUpload = 20 << 20
 
-// maxDecodingBytes bounds the memory for the pixels of an uploaded logo. It holds a photo of 52 megapixels.
+// maxDecodingBytes bounds the memory for the pixels of an uploaded logo. That is enough for a photo of 52 megapixels.
 const maxDecodingBytes = 160 << 20
 
 // maxLogoBytes bounds a stored logo, which every browser loads. A square of the last of logoSides always fits.
 const maxLogoBytes = 160 << 10
 
-// logoSides are the lengths of the longer side, of which the first that fits is used. A print of 25 mm needs 300.
+// logoSides are the lengths in pixels that encode tries for the longer side, until the file fits maxLogoBytes. A
+// printed logo of 25 mm needs 300 pixels.
 var logoSides = []int{384, 256, 192}
 
 var logo = items.Plain[[]byte]("logo")
 
-// LogoTag returns a name that changes with the logo; "" if the school has none. It does not read the picture.
+// LogoTag returns a cache tag that changes with the logo, or "" if the school has no logo. It does not read the
+// picture. The tag depends on the name of the cluster's history, because version numbers can repeat after a restore.
 func LogoTag(tx *store.ReadTx) string {
 	version := tx.ItemVersion(logo.Name())
 	if version == 0 {
@@ -82,7 +84,7 @@ func DeleteLogo(ctx context.Context, c *access.Caller, key string) error {
 	return err
 }
 
-// convert returns a small, upright picture in the format of a file.
+// convert returns the picture in file, scaled down and turned upright. A PNG stays a PNG, and a JPEG stays a JPEG.
 func convert(file []byte) ([]byte, error) {
 	small, err := picture.Read(file, logoSides[0], maxDecodingBytes)
 	if err != nil {
@@ -91,7 +93,7 @@ func convert(file []byte) ([]byte, error) {
 	return encode(small, picture.IsPNG(file))
 }
 
-// encode returns the file of a picture, which it shrinks until that is small enough.
+// encode encodes m as a PNG or a JPEG, at the largest of logoSides that fits maxLogoBytes.
 func encode(m image.Image, asPNG bool) (_ []byte, err error) {
 	var out bytes.Buffer
 	for _, side := range logoSides {

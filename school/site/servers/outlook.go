@@ -22,6 +22,7 @@ const (
 
 // OutlookOf computes the outlook from the cluster's status.
 func OutlookOf(s cluster.Status) Outlook {
+	// copies counts the working non-voters, and waiting counts those among them that may become voters.
 	var voters, working, copies, waiting int
 	for _, n := range s.Nodes {
 		switch {

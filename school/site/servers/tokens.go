@@ -44,15 +44,16 @@ type token struct {
 	Addr  string `json:"addr,omitempty"`
 }
 
+// isOpen reports whether the token is unused and has not expired.
 func (t token) isOpen(now attendance.Millis) bool { return t.Claim == "" && now < t.Expires }
 
 // grant identifies the version of the account and sessions that a token depends on. It changes with the creator's
 // account, such as its password or its role, and when all sessions of the creator or of the school end. Signing out of
 // one browser leaves it unchanged.
 type grant struct {
-	Account attendance.Millis `json:"account"` // time of the last change
-	Epoch   uint64            `json:"epoch"`   // of the creator's sessions
-	Global  uint64            `json:"global"`  // epoch of all sessions
+	Account attendance.Millis `json:"account"` // time of the account's last change
+	Epoch   uint64            `json:"epoch"`   // rises when all of the creator's sessions are ended
+	Global  uint64            `json:"global"`  // rises when all sessions of the school are ended
 	Secret  uint64            `json:"secret"`  // id of the secret that signs sessions
 }
 
@@ -71,7 +72,7 @@ func (t token) isGranted(tx *store.ReadTx) (bool, error) {
 	if err != nil || !creator.Active || creator.Role != attendance.Admin {
 		return false, err
 	}
-	if t.Grant == (grant{}) { // It works only during the upgrade.
+	if t.Grant == (grant{}) { // An older node wrote the token, so it works only until the upgrade ends.
 		return tx.Meta().Level < attendance.JoinGrantLevel, nil
 	}
 
@@ -111,7 +112,8 @@ func (t *Tokens) hash(secret []byte) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// Create returns a new token and the end of its life. Errors: cluster.ErrNoKey, and those of a change.
+// Create returns a new token and the time at which it expires. It fails with cluster.ErrNoKey, or with the error of
+// storing the token.
 func (t *Tokens) Create(ctx context.Context, c *access.Caller) (join.Token, attendance.Millis, error) {
 	made, err := t.node.NewToken()
 	if err != nil {
@@ -132,7 +134,7 @@ func (t *Tokens) Create(ctx context.Context, c *access.Caller) (join.Token, atte
 	}
 
 	err = stored.Update(ctx, items.For(c), func(all *[]token) error {
-		*all = append((*all)[max(0, len(*all)+1-maxTokens):], next)
+		*all = append((*all)[max(0, len(*all)+1-maxTokens):], next) // This drops the oldest tokens.
 		return nil
 	})
 	if err != nil {
@@ -202,7 +204,8 @@ func (t *Tokens) Check(ctx context.Context, r join.Request) error {
 	})
 }
 
-// Use implements join.Ledger.
+// Use implements join.Ledger. It marks the token as used, and returns the name of the new server. A retry by the same
+// server returns the same name.
 func (t *Tokens) Use(ctx context.Context, r join.Request) (name string, err error) {
 	if err := t.Check(ctx, r); err != nil { // The new server can delay the call after the first check.
 		return "", err
