@@ -12,7 +12,7 @@ import (
 // in the user's list of devices, or to reject its token after a sign-out.
 type SignIn struct {
 	attendance.SignIn
-	Ended bool
+	Ended bool // the user has signed out of this session
 }
 
 func (s *SignIn) fields() []any {

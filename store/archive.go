@@ -9,9 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Reports about past days must still show a class that has since been deleted. A deleted group is therefore archived if
-// it has a history: a member or a lesson on a day that is still retained. The archive keeps the group and its past
-// memberships, until those days are deleted too.
+// Reports about past days must still show a class that has since been deleted. A deleted group (a class or a
+// department) is therefore archived if it has a history: a member or a lesson on a day that is still retained. The
+// archive keeps the group and its past memberships, until those days are deleted too.
 
 // ArchivedGroups returns the groups that were deleted and have a history, by id.
 func (r *ReadTx) ArchivedGroups() ([]attendance.Group, error) {
@@ -78,6 +78,7 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 		return true, nil
 	}
 
+	// One lesson is enough.
 	for _, err := range r.LessonsOfGroup(group, first.Onwards()) {
 		return err == nil, err
 	}
@@ -93,7 +94,7 @@ func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	}
 	for _, m := range all {
 		until := today
-		if m.Part == Responsible {
+		if m.Part == Responsible { // The user is a teacher of the group.
 			until++
 		}
 		m.Days = m.Days.Without(until.Onwards())

@@ -45,14 +45,14 @@ const (
 type Header struct {
 	Schema  uint64
 	Cluster attendance.ClusterID
-	Epoch   uint64
-	Level   uint32
-	Index   uint64 // applied raft index
-	Term    uint64 // Raft term of the entry at Index
-	Seq     uint64 // last event
-	Clock   attendance.Millis
-	Chain   attendance.Hash
-	Size    uint64 // bytes of state.db, before compression
+	Epoch   uint64            // rises with each restore or recovery
+	Level   uint32            // command level: the version of the commands that the cluster may use
+	Index   uint64            // applied raft index
+	Term    uint64            // Raft term of the entry at Index
+	Seq     uint64            // sequence number of the last event
+	Clock   attendance.Millis // the replicated clock
+	Chain   attendance.Hash   // hash chain over all events
+	Size    uint64            // bytes of state.db, before compression
 
 	Key Fingerprint // zero for a plain backup; not part of Encode
 }
@@ -150,6 +150,7 @@ func writeBackup(ctx context.Context, w io.Writer, h Header, writeContent func(i
 	return err
 }
 
+// chunkWriter writes a backup's content as chunks, each preceded by its length.
 type chunkWriter struct {
 	ctx context.Context
 	w   io.Writer
@@ -267,7 +268,7 @@ type backupReader struct {
 	r      io.Reader // writes to sum
 	sum    hash.Hash
 	header Header
-	left   int             // bytes of the present chunk
+	left   int             // unread bytes of the current chunk
 	digest attendance.Hash // set after the last chunk
 	end    error           // set after the last chunk
 }
@@ -321,6 +322,7 @@ func (c *backupReader) drain() error {
 	return nil
 }
 
+// checkDigest verifies that the rest of r is exactly the given digest.
 func checkDigest(r io.Reader, digest attendance.Hash) error {
 	want := make([]byte, sha256.Size)
 	if _, err := io.ReadFull(r, want); err != nil {
@@ -337,6 +339,7 @@ func checkDigest(r io.Reader, digest attendance.Hash) error {
 	return nil
 }
 
+// Read returns the bytes of the chunks, without their lengths. After the last chunk, it verifies the digest.
 func (c *backupReader) Read(p []byte) (int, error) {
 	if c.end != nil {
 		return 0, c.end

@@ -10,7 +10,8 @@ import (
 )
 
 // A badge is what a device reads to identify a person: a card, a barcode or an attendance machine's PIN. This file
-// finds the holder of a badge, and indexes the check-ins whose badge has no holder, which wait for a review.
+// finds the holder of a badge, and indexes the check-ins whose badge has no holder, which are "open": they wait for a
+// person's review. A seq is the sequence number of a check-in's event, and an attendance.Tap is that event's detail.
 
 // badgePrefixes contains the letter that precedes a badge's value in a key of the bucket cards. A card number needs no
 // prefix, because it begins with a digit.
@@ -18,7 +19,7 @@ var badgePrefixes = map[attendance.IdentifierKind]string{
 	attendance.MachinePIN: "p", attendance.PrintedCard: "q", attendance.Barcode: "r", attendance.Ambiguous: "s",
 }
 
-// cards: day(4) badge seq(8)
+// keyBadge returns a key of the bucket cards: day(4) badge seq(8).
 func keyBadge(seq uint64, tap attendance.Tap) []byte {
 	return append(badgePrefix(tap.Day, tap.Badge), keySeq(seq)...)
 }
@@ -28,6 +29,7 @@ func badgePrefix(day attendance.Day, badge attendance.Identifier) []byte {
 	return append(b, attendance.Fold(badge.Value)...)
 }
 
+// badgeOf returns the badge in a result of keyBadge.
 func badgeOf(k []byte) attendance.Identifier {
 	text := string(k[dayLen : len(k)-idLen])
 	for kind, prefix := range badgePrefixes {
@@ -52,8 +54,8 @@ func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
 	return r.HolderIDFor(r.meta.Level, badge)
 }
 
-// HolderIDFor is like [ReadTx.HolderID], but applies the rules of the given command level. Below
-// [attendance.MemoryLevel], a PIN must match exactly.
+// HolderIDFor is like [ReadTx.HolderID], but applies the rules of the given command level, the version of the cluster's
+// rules. Below [attendance.MemoryLevel], a PIN must match exactly.
 func (r *ReadTx) HolderIDFor(level uint32, badge attendance.Identifier) (uint64, error) {
 	u, err := r.Holder(badge)
 	if !errors.Is(err, ErrNotFound) {
@@ -80,10 +82,11 @@ func (r *ReadTx) PINHolders(pin string) (users []uint64) {
 
 // SharedPINs returns each set of users whose PINs differ only by leading zeros.
 func (r *ReadTx) SharedPINs() (sets [][]uint64) {
+	// Each such set contains a PIN that begins with 0, so only those PINs are scanned.
 	padded := attendance.Identifier{Kind: attendance.MachinePIN, Value: "0"}.Key()
 	seen := make(map[string]bool)
 	for k := range r.rows(bucketIdentifiers, []byte(padded), len(padded)) {
-		pin := string(k[len(padded)-1:])
+		pin := string(k[len(padded)-1:]) // The last byte of padded is the PIN's first digit.
 		if users := r.PINHolders(pin); len(users) > 1 && !seen[attendance.BarePIN(pin)] {
 			seen[attendance.BarePIN(pin)] = true
 			sets = append(sets, users)
@@ -93,7 +96,7 @@ func (r *ReadTx) SharedPINs() (sets [][]uint64) {
 }
 
 // Direction returns whether a card scan at the given time is an arrival or a departure, according to the user's
-// schedule. For user 0, it uses the site's schedule.
+// schedule. For user 0, it uses the school's default schedule.
 func (r *ReadTx) Direction(user uint64, at attendance.Millis) (_ attendance.Kind, err error) {
 	var u attendance.User
 	if user != 0 {

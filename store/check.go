@@ -24,7 +24,7 @@ const (
 type progress struct {
 	pagesDone bool
 	page      place  // where the check of the pages continues
-	event     uint64 // next seq to check; 0 until the meta row is checked
+	event     uint64 // sequence number of the next event to check; 0 until the meta row is checked
 	eventDone bool
 	check     int    // index of the current entry of rowChecks
 	row       []byte // next key to check in that entry's bucket
@@ -51,6 +51,7 @@ func (p *progress) step(path string, tx *transaction) error {
 	return err
 }
 
+// advance runs one step of the current phase, and moves p past it.
 func (p *progress) advance(tx *transaction) error {
 	r := tx.read()
 	switch {
@@ -208,6 +209,7 @@ func panickedInStore() bool {
 	for {
 		frame, more := frames.Next()
 		in := func(prefix string) bool { return strings.HasPrefix(frame.Function, prefix) }
+		// The first frame outside the runtime and encoding/binary is the code that caused the panic.
 		if !more || !in("runtime.") && !in("encoding/binary.") {
 			return in("go.etcd.io/bbolt") || in(reflect.TypeFor[State]().PkgPath()+".")
 		}

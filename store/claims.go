@@ -12,7 +12,7 @@ import (
 // A claim is a check-in that a user's phone made offline, and delivered later. Only the phone vouches for its time, so
 // it is "open" until a person reviews it. This file indexes the open claims by user and time.
 
-// claims: user(8) time(8) seq(8)
+// keyClaim returns a key of the bucket claims: user(8) time(8) seq(8).
 func keyClaim(user uint64, at attendance.Millis, seq uint64) []byte {
 	return slices.Concat(appendMillis(keySeq(user), at), keySeq(seq))
 }
@@ -33,10 +33,12 @@ func (r *ReadTx) Claims(user uint64, from, until attendance.Millis) (all []atten
 }
 
 // OpenSince yields, in order, the seqs greater than after of the events that wait for a review. It omits claims and
-// check-ins with an unknown badge if their day is before oldest.
+// check-ins with an unknown badge if their day is before oldest. A seq is an event's sequence number, and a badge is a
+// card, a barcode or a PIN.
 func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		for k, v := range r.rows(bucketOpen, keySeq(after+1), 0) {
+			// The value is the day of a claim or of an unknown badge, and is empty for any other review.
 			if (len(v) == 0 || dayOf(v) >= oldest) && !yield(seqOf(k)) {
 				return
 			}

@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// classless returns the days in g's range, widened by a day, on which a pupil is in no class and need not attend the
-// groups that remain. A group that is not a class is a department, and for such a pupil it is only a club. This
-// applies:
+// classless returns the days on which a pupil is in no class, and so is not expected at school. It covers the range of
+// the report that g loads, widened by a day. On those days, the pupil need not attend the groups that remain. A group
+// that is not a class is a department, and for such a pupil it is only a club. This applies:
 //
 //   - after the pupil has left a class, so that a graduate who is still listed in the scouts is not marked absent;
 //   - before the pupil's first class, on days when other people are in a class. In a school that has only departments,
@@ -27,6 +27,7 @@ func (g *Register) classless(u attendance.User, f *attendance.JudgeInput) (days 
 	if err != nil {
 		return nil, err
 	}
+	// Of the days before the pupil's first class, keep those on which the school has classes.
 	before := inClubs.Without(joined.Onwards())
 	if len(before) > 0 {
 		withClasses, err := g.daysWithClasses()
@@ -76,6 +77,7 @@ func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 
 	var days attendance.DaySet
 	for _, group := range groups {
+		// Skip a group that is no class on these days, and all further groups once every day is covered.
 		if len(g.site.DaysAsClass(group.ID, attendance.DaySet{around})) == 0 || slices.Contains(days, around) {
 			continue
 		}
@@ -92,7 +94,7 @@ func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 			}
 		}
 	}
-	g.classDays = append(attendance.DaySet{}, days...)
+	g.classDays = append(attendance.DaySet{}, days...) // An empty result must not be nil, which means unread.
 	return days, nil
 }
 
@@ -105,7 +107,7 @@ func (r *ReadTx) InClasses() ([]bool, error) {
 	}
 
 	isMember, c := make([]bool, r.meta.NextUser), r.tx.Bucket(bucketMembers).Cursor()
-	for k, _ := c.First(); k != nil; k, _ = c.Next() { // The keys are those of keyMember.
+	for k, _ := c.First(); k != nil; k, _ = c.Next() { // A key is group(8) part(1) user(8).
 		if Part(k[8]) == Member && !slices.Contains(site.Departments, binary.BigEndian.Uint64(k)) {
 			isMember[binary.BigEndian.Uint64(k[9:])] = true
 		}

@@ -8,11 +8,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file counts each day's check-ins, so that statistics need not read the events. It counts records (accepted
+// check-ins) by minute and by receiving node, and all decisions by their type, such as accepted or duplicate.
+
 // counter identifies a row of the bucket stats. A transaction sums its increments in memory, and writes each row once.
 type counter struct {
 	day    attendance.Day
-	class  byte   // statMinute, statNode or statType
-	typ    byte   // the event's type for statType, and otherwise the record's attendance.Kind
+	class  byte   // what is counted: statMinute, statNode or statType
+	typ    byte   // the event's type for statType, and otherwise the attendance.Kind: arrival or departure
 	minute uint16 // for statMinute
 	node   string // for statNode
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A correction can discard a check-in, for example if a friend scanned a pupil's card. The record then stays stored,
-// but does not count for attendance.
+// A correction is a manual change of a person's attendance. It can discard a record (an accepted check-in), for example
+// if a friend scanned a pupil's card. The record then stays stored, but does not count for attendance.
 
-// repeatsOfDiscarded returns the duplicates of the discarded records in f that were decided after the discarding
-// correction. They count in place of the record. For example, a scan at 06:50 is discarded at 06:52, and the pupil
-// really arrives at 06:53. The second scan is a duplicate only because of a check-in that does not count.
+// repeatsOfDiscarded returns the duplicates of the discarded records in f, one person's data, that were decided after
+// the discarding correction. They count in place of the record. For example, a scan at 06:50 is discarded at 06:52, and
+// the pupil really arrives at 06:53. The second scan is a duplicate only because of a check-in that does not count.
 func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.Sighting, err error) {
 	for _, fact := range f.Entered {
 		c, _ := fact.Content.(attendance.Correction)
@@ -22,13 +22,14 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 			if i < 0 {
 				continue
 			}
+			// Trail lists the later events about the record. c.After is the newest event before the correction.
 			for _, seq := range r.Trail(f.Records[i].Seq, c.After, MaxPage) {
 				e, err := r.Event(seq)
 				if err != nil {
 					return nil, err
 				}
 				tap, _ := e.Detail.(attendance.Tap)
-				if e.Type.IsDuplicate() && !r.WasShifted(e) {
+				if e.Type.IsDuplicate() && !r.WasShifted(e) { // WasShifted: a time correction has replaced it.
 					x := attendance.Sighting{Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline}
 					all = append(all, x.With(e.Evidence(), tap.UserID))
 				}
@@ -41,8 +42,8 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 // isDiscarded reports whether a correction discards the check-in of e. A duplicate is discarded together with its
 // record, unless it was decided after the correction.
 func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
-	id := cmp.Or(tap.Winner, e.Seq)
-	if r.IsWithdrawn(id) || id < r.meta.FirstSeq {
+	id := cmp.Or(tap.Winner, e.Seq)                // the record that e duplicates, or else e itself
+	if r.IsWithdrawn(id) || id < r.meta.FirstSeq { // A time correction has removed the record, or it has expired.
 		return false, nil
 	}
 	record, err := r.Record(id)
@@ -54,6 +55,7 @@ func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, erro
 		return false, err
 	}
 
+	// Find the last correction that discards the record, unless a later correction has reverted its discards.
 	var by attendance.Correction
 	for _, f := range facts {
 		c, _ := f.Content.(attendance.Correction)

@@ -6,12 +6,12 @@ import "github.com/hadir-school/hadir/attendance"
 // teacher marks a pupil absent at 07:20, and at 10:00 a backup from 07:30 is restored. The pupil may have arrived at
 // 08:00, so the mark is "doubted", and the pupil's attendance is unknown.
 
-// markDoubted sets [attendance.Observed.DoubtedAt] in each absent mark of f that precedes a restore which lost a part
-// of its session.
+// markDoubted sets [attendance.Observed.DoubtedAt] in the absent marks of f, one person's data. It does so if a backup
+// was restored after the mark, and that restore lost a part of the mark's session (such as the school day's morning).
 func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
 	for i := range f.Observations {
 		o := &f.Observations[i]
-		if o.IsTick() || o.IsOwn() {
+		if o.IsTick() || o.IsOwn() { // The mark says present or late, or is about the teacher who saved it.
 			continue
 		}
 		restoredAt, err := r.restoredAt(f, o.Day, o.Session)
@@ -52,6 +52,7 @@ func (r *ReadTx) restoredAt(f *attendance.JudgeInput, day attendance.Day, number
 // Tuesday, that is Tuesday, because the teacher knows the whole session. A lesson that ends at 08:45 says nothing about
 // 09:00, whenever it is entered.
 func (r *ReadTx) statedAt(o attendance.Observed) (attendance.Millis, error) {
+	// Only a roll call that was entered after its session has a later time, and only while its event is still stored.
 	if !o.IsOfRoll() || !o.Afterwards || o.Seq < r.meta.FirstSeq {
 		return o.At, nil
 	}

@@ -11,24 +11,25 @@ import (
 )
 
 // A fact is an entered input of attendance, such as a schedule, a leave note or a roll call. Its key begins with its
-// subject: the id of the user whom it is about, or 0 for the whole site. One scan thus reads a person's facts.
+// subject: the id of the user whom it is about, or 0 for the whole school (the site). One scan thus reads a person's
+// facts.
 //
 // Some kinds of fact are numerous, or irrelevant to that scan. For each of them, one of these bits is set in the
 // subject, which moves the kind to a key range of its own. For example, the roll calls of group 7 are stored under
 // rollCallBit|7, and the guardians of pupil 12 under guardianBit|12. Places are stored under placeBit alone.
 const (
-	rollCallBit = 1 << 63
-	closingBit  = 1 << 62
-	placeBit    = 1 << 61
-	guardianBit = 1 << 60
-	noticeBit   = 1 << 58 // see noticesUnder
-	linkBit     = 1 << 59
-	bulletinBit = 1 << 57 // with the pupil's id
+	rollCallBit = 1 << 63 // with the group's id
+	closingBit  = 1 << 62 // with the group's id; a closing is a finalized monthly report
+	placeBit    = 1 << 61 // a place is an area in which people may check in
+	guardianBit = 1 << 60 // with the pupil's id
+	noticeBit   = 1 << 58 // messages to guardians about an absence or lateness; see noticesUnder
+	linkBit     = 1 << 59 // with the pupil's id; a link is a guardian's secret URL
+	bulletinBit = 1 << 57 // with the pupil's id; other messages to guardians, such as about an arrival
 	lessonBit   = 1 << 56 // see lessonsUnder
 
-	observationBit = 1 << 55 // with the person's id
+	observationBit = 1 << 55 // with the person's id; an observation is a teacher's mark, such as present
 
-	earlierTotalsBit = 1 << 54 // with the pupil's id
+	earlierTotalsBit = 1 << 54 // with the pupil's id; absences from before hadir was used
 )
 
 // factBits contains the bit of each kind that has a key range of its own. Each attendance.GroupContent needs a bit, or
@@ -92,8 +93,8 @@ func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, err
 // FactRow contains the fields of a fact that can be read from the index alone.
 type FactRow struct {
 	ID, Subject uint64
-	Group       uint64 // set only for an attendance.GroupContent
-	Until       attendance.Day
+	Group       uint64         // set only for an attendance.GroupContent
+	Until       attendance.Day // the day after the fact's last day
 }
 
 // FactRows yields the index rows of the facts of a kind, starting at the id from.
@@ -103,6 +104,7 @@ func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRo
 	return func(yield func(FactRow) bool) {
 		for k, v := range r.rows(bucketFactIDs, keyFactID(kind, from), 1) {
 			row := FactRow{ID: seqOf(k[1:]), Subject: seqOf(v) &^ bit, Until: dayOf(v[idLen:])}
+			// The keys of notices and lessons also contain the day, which the masks remove.
 			switch kind {
 			case attendance.NoticeFact:
 				row.Subject &= noticePupil
@@ -133,7 +135,8 @@ func (r *ReadTx) FactsAbout(subject uint64, p attendance.DayRange) (all []attend
 	return all, nil
 }
 
-// Batch returns the notes of a batch, sorted by id. It omits the notes of erased users, whose text has been deleted.
+// Batch returns the leave notes that were entered together for many people, sorted by id. id is the id of the first
+// note. Batch omits the notes of erased users, whose text has been deleted.
 func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 	for row := range r.FactRows(attendance.NoteFact, id) {
 		if id == 0 || row.ID-id >= attendance.MaxBatch {
@@ -162,7 +165,7 @@ func (r *ReadTx) RollCalls(group uint64, p attendance.DayRange) ([]attendance.Fa
 	return r.factsOfDays(rollCallBit|group, p)
 }
 
-// RollCall returns the roll call of a group in a session, or ErrNotFound.
+// RollCall returns the roll call of a group in a session of a day, counted from 1, or ErrNotFound.
 func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (attendance.Fact, error) {
 	all, err := r.RollCalls(group, day.Only())
 	if err != nil {

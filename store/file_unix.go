@@ -8,7 +8,9 @@ import (
 )
 
 const (
-	defaultMmap         = 1 << (30 + 6*(strconv.IntSize/64)) // 64 GiB, or 1 GiB on 32 bits
+	// defaultMmap is the size of state.db's memory map: 64 GiB, or 1 GiB on 32 bits.
+	defaultMmap = 1 << (30 + 6*(strconv.IntSize/64))
+	// replacesMappedFiles is whether a rename can replace a file that is mapped into memory.
 	replacesMappedFiles = true
 )
 

@@ -8,7 +8,10 @@ import (
 )
 
 const (
-	defaultMmap         = 256 << 20 // about a year of a school with 1 000 pupils
+	// defaultMmap is the size of state.db's memory map. Windows makes the file as large as its map, so this covers only
+	// about a year of a school with 1 000 pupils.
+	defaultMmap = 256 << 20
+	// replacesMappedFiles is whether a rename can replace a file that is mapped into memory.
 	replacesMappedFiles = false
 )
 

@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// EventFollower keeps an in-memory index up to date with the events. It is unrelated to a Raft follower. It runs no
-// goroutine: each reader calls Follow with its own transaction before it uses the index. The zero value is ready to
-// use. The caller must guard the follower and the index with the same lock.
+// EventFollower keeps an in-memory index, such as a list of recent sign-ins, up to date with the stored events. It is
+// unrelated to a Raft follower. It runs no goroutine: each reader calls Follow with its own transaction before it uses
+// the index. The zero value is ready to use. The caller must guard the follower and the index with the same lock.
 //
 // Follow passes each new event to the index once, in order. It rebuilds the index instead:
 //
@@ -17,7 +17,7 @@ import (
 //   - if the state belongs to another history, as after a restore or a recovery;
 //   - if events were pruned before the index received them;
 //   - if there are more than [Indexer.MaxLag] new events;
-//   - after a time correction, which moves memberships and inactive days without events.
+//   - after the times of a wrong clock were corrected, which moves memberships and inactive days without events.
 //
 // Within one history, an index never moves backwards. If one reader has advanced it to event 12, Follow does nothing
 // for a reader whose transaction ends at event 10. That reader must either ignore the effects of events 11 and 12, or
@@ -28,7 +28,7 @@ import (
 type EventFollower struct {
 	cluster attendance.ClusterID
 	epoch   uint64 // 0 until the index is built; no state has that epoch
-	seq     uint64
+	seq     uint64 // sequence number of the newest event that the index covers
 }
 
 // Indexer contains the callbacks and limits with which an [EventFollower] maintains one index.
@@ -82,6 +82,7 @@ func (f *EventFollower) advance(tx *ReadTx, x Indexer) error {
 		last = min(last, f.seq+x.MaxStep)
 	}
 	return f.applyThrough(tx, last, func(tx *ReadTx, e attendance.Event) error {
+		// This audit event records a time correction.
 		if note, _ := e.Detail.(attendance.AuditNote); note.Action == attendance.ShiftedAction {
 			return ErrRebuild
 		}

@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A guardian is a pupil's parent or another contact person. Each is stored as a fact, the general form of entered data,
+// under the pupil's id with guardianBit set.
+
 // Guardians returns the guardians of a pupil, by id.
 func (r *ReadTx) Guardians(pupil uint64) ([]attendance.Fact, error) {
 	return r.FactsAbout(guardianBit|pupil, attendance.Always())
@@ -32,7 +35,7 @@ func (r *ReadTx) CountGuardians(pupil uint64) int { return r.CountFacts(guardian
 // how many.
 func (t *Tx) DropGuardians(limit int) (n int, err error) {
 	first, err := t.firstDay()
-	if err != nil || first == 0 {
+	if err != nil || first == 0 { // first is 0 if no old data was ever deleted.
 		return 0, err
 	}
 	var old []attendance.Fact
@@ -41,6 +44,7 @@ func (t *Tx) DropGuardians(limit int) (n int, err error) {
 		if err != nil {
 			return 0, err
 		}
+		// The last change of an inactive account counts as the day on which the pupil left.
 		if left, _ := t.params.Zone.Day(u.UpdatedAt); u.Active || left >= first {
 			continue
 		}

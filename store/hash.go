@@ -30,6 +30,7 @@ func (r *ReadTx) StateHash() (attendance.Hash, error) {
 		}
 		c := r.tx.Bucket(name).Cursor()
 		k, v := c.First()
+		// Some rows of this bucket are still buffered in memory. Merge them with the stored rows in key order.
 		if bytes.Equal(name, bucketTimes) {
 			more := r.unwrittenTimes()
 			for _, next := range slices.Sorted(maps.Keys(more)) {
@@ -40,6 +41,7 @@ func (r *ReadTx) StateHash() (attendance.Hash, error) {
 			}
 		}
 		for ; k != nil; k, v = c.Next() {
+			// Skip the three meta rows that may differ between nodes.
 			if !bytes.Equal(name, bucketMeta) || !bytes.Equal(k, rowConfiguration) && !bytes.Equal(k, rowSchema) && !bytes.Equal(k, rowProgress) {
 				writeRow(h, k, v)
 			}
@@ -60,11 +62,12 @@ func (r *ReadTx) unwrittenTimes() map[string][]byte {
 	return rows
 }
 
-// writeKeys hashes the idempotency keys from the UTC day of Meta.KeyFloor on, each as a row of the bucket keys. It
-// derives the rows from the events, because check-ins have no stored row. It collects one day at a time, because all
-// days together might not fit in memory.
+// writeKeys hashes the idempotency keys from the UTC day of Meta.KeyFloor on, before which all keys have expired, each
+// as a row of the bucket keys. It derives the rows from the events, because check-ins have no stored row. It collects
+// one day at a time, because all days together might not fit in memory.
 func (r *ReadTx) writeKeys(h hash.Hash) error {
 	day := attendance.UTCDay(r.meta.KeyFloor)
+	// Find the first event of that day. An event's Elapsed time never falls, even if the clock was set back.
 	seq := r.meta.FirstSeq
 	seq += uint64(sort.Search(int(r.meta.Seq+1-seq), func(i int) bool {
 		e, err := r.Event(seq + uint64(i))
@@ -99,6 +102,7 @@ func (r *ReadTx) writeKeys(h hash.Hash) error {
 	return nil
 }
 
+// writeRow hashes a key and a value after their lengths, so that different rows never yield the same bytes.
 func writeRow(h hash.Hash, k, v []byte) {
 	var n [8]byte
 	binary.BigEndian.PutUint32(n[:4], uint32(len(k)))

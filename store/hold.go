@@ -6,7 +6,7 @@ import "github.com/hadir-school/hadir/attendance"
 // put on hold: nothing expires until an administrator chooses how long to keep it.
 
 // PredatesRetention reports whether the state contains events from a release that never deleted data, and is still
-// below [attendance.RetentionLevel].
+// below [attendance.RetentionLevel], the version of the cluster's rules that introduced deletion.
 func (r *ReadTx) PredatesRetention() (bool, error) {
 	if r.meta.Level >= attendance.RetentionLevel || r.meta.FirstSeq > r.meta.Seq {
 		return false, nil
@@ -15,13 +15,14 @@ func (r *ReadTx) PredatesRetention() (bool, error) {
 	if err != nil {
 		return false, err
 	}
+	// A new cluster may also start below that level, but its first event then records its founding.
 	note, _ := first.Detail.(attendance.AuditNote)
 	return note.Action != attendance.FoundedAction, nil
 }
 
-// Hold suspends the automatic deletion of coordinates and school years whenever Params.CoordinateDays is unset. The
-// marker is permanent, so that writing back stale parameters cannot replace an administrator's choice with the default
-// retention.
+// Hold suspends the automatic deletion of check-in coordinates and old school years whenever Params.CoordinateDays is
+// unset. The marker is permanent, so that writing back stale parameters cannot replace an administrator's choice with
+// the default retention.
 func (t *Tx) Hold() error { return t.tx.Bucket(bucketMeta).Put(rowHold, attendance.EncodeRow()) }
 
 // IsHeld reports whether the automatic deletion of coordinates and school years is suspended until an administrator

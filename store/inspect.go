@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file reads the data files of a stopped node without changing them, for command-line tools. state.db is the
+// replicated state, and node.db is the node's own data.
+
 // InspectState opens the state.db at path read-only, and runs f on it. It returns ErrLocked while the node is running.
 // It can also return the errors of OpenState, of f, and of the operating system.
 func InspectState(path string, f func(*ReadTx) error) error {
@@ -59,6 +62,7 @@ func inspectChecked(path string, f func(*bbolt.Tx) error) error {
 // result with Receive.
 func InspectSnapshot(path string, f func(*ReadTx, *Snapshot) error) error {
 	return InspectState(path, func(r *ReadTx) error {
+		// The value of checked marks all checks as done.
 		s := &Snapshot{
 			Header: headerOf(r), path: path,
 			tx: &transaction{Tx: r.tx.Tx, file: &file{}}, checked: progress{check: len(rowChecks)},
@@ -92,14 +96,14 @@ func HasEnd(backup io.ReaderAt, size int64) bool {
 	return err == nil && length == [4]byte{}
 }
 
-// NodeInfo is the content of a node.db, without its journal and outbox.
+// NodeInfo is the content of a node.db, without its journal of refused requests and its queue of check-ins.
 type NodeInfo struct {
 	Schema      uint64
-	Incarnation string
+	Incarnation string // random id of the file, which tells a new disk from the old disk
 	Generation  uint64 // number of times the file was opened
 	Cluster     attendance.ClusterID
 	Epoch       uint64            // membership epoch; see [Node.Epoch]
-	Member      bool              // has had a log and may have voted
+	Member      bool              // the node has had a Raft log, and may have voted
 	Seen        map[string]uint64 // highest known generation of other servers, by server id
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // JournalRow records a request that this node refused, or answered from an earlier decision. The journal is not
-// replicated. New decisions are recorded as events instead.
+// replicated. New decisions are recorded as events instead. Under load, one summary row stands for many requests.
 type JournalRow struct {
 	No    uint64            // 1, 2, 3, … in this file; set by AppendJournal
 	First attendance.Millis // time by this node's clock
@@ -59,6 +59,7 @@ func (n *Node) AppendJournal(rows []JournalRow, keep JournalKeep) error {
 	})
 }
 
+// trimJournal deletes at most limit of the oldest rows: those beyond the newest keep.Rows, or from before keep.Since.
 func trimJournal(b *bbolt.Bucket, keep JournalKeep, limit int) error {
 	var damaged error
 	_, err := deleteFirst(b, limit, func(k, v []byte) bool {

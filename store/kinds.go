@@ -31,6 +31,7 @@ func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
 	if err != nil {
 		return err
 	}
+	// The current kind is about to become the other kind. It applied on all days so far, except those in old.
 	days := attendance.DaySet{{Until: today + 1}}
 	for _, p := range old {
 		days = days.Without(p)

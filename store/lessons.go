@@ -7,11 +7,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A lesson is a teacher's record of one taught period with a group, and of who attended. It is stored in the bucket
+// facts with the other entered data. Most keys there begin with the id of a person, the subject. A lesson's key begins
+// with its day and group instead, so one scan reads the lessons of a week.
+
 // lessonGroup is the mask for the group's id in a result of lessonsUnder.
 const lessonGroup = 1<<32 - 1
 
 // lessonsUnder returns the value that replaces the subject in a lesson's key. Lessons are thus stored together by day,
-// apart from the facts that attendance codes need.
+// apart from the facts that determine daily attendance.
 func lessonsUnder(day attendance.Day, group uint64) uint64 {
 	return lessonBit | uint64(day)<<32 | group&lessonGroup
 }
@@ -53,6 +57,7 @@ func (r *ReadTx) LessonsAttended(day attendance.Day, users []uint64) (all []atte
 	return all, nil
 }
 
+// bySlot converts a filter on a lesson's slot (its teacher, group and time) to a filter on stored lessons.
 func bySlot(keep func(attendance.Slot) bool) func([]byte) (bool, error) {
 	return func(stored []byte) (bool, error) {
 		slot, err := attendance.DecodeSlot(stored)
@@ -75,6 +80,7 @@ func (r *ReadTx) lessonRows(p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 // lessonRowsOf yields the keys and the stored lessons of some groups.
 func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 	return func(yield func(k, v []byte) bool) {
+		// Visit only the days that have a lesson, and seek to each group within the day.
 		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {
 			for _, group := range groups {
 				if group > lessonGroup { // No such group exists, and the mask would select another group.
@@ -93,11 +99,12 @@ func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.DayRange) iter.Seq2[
 // firstLessonDay returns the first day of a period that has a lesson, and reports whether there is one.
 func (r *ReadTx) firstLessonDay(p attendance.DayRange) (attendance.Day, bool) {
 	for k := range r.lessonRows(p) {
-		return dayOf(k[idLen:]) - 1, true
+		return dayOf(k[idLen:]) - 1, true // The key contains the day after the lesson.
 	}
 	return 0, false
 }
 
+// decodeLessons yields the decoded lessons of the rows that pass keep. It stops after an error.
 func decodeLessons(rows iter.Seq2[[]byte, []byte], keep func([]byte) (bool, error)) iter.Seq2[attendance.Fact, error] {
 	return func(yield func(attendance.Fact, error) bool) {
 		for _, v := range rows {
@@ -123,6 +130,7 @@ func decodeLessons(rows iter.Seq2[[]byte, []byte], keep func([]byte) (bool, erro
 func (r *ReadTx) expiredFacts(first attendance.Day) iter.Seq[[]byte] {
 	const afterLessons = lessonBit << 1
 	return func(yield func([]byte) bool) {
+		// Scan the facts that sort before the lessons, and the expired lessons.
 		for k, v := range r.rows(bucketFacts, nil, 0) {
 			isKept := dayOf(k[idLen:]) > first
 			if seqOf(k) >= afterLessons || (isKept && seqOf(k) >= lessonBit) {
@@ -133,6 +141,7 @@ func (r *ReadTx) expiredFacts(first attendance.Day) iter.Seq[[]byte] {
 			}
 		}
 
+		// Scan the facts that sort after the lessons.
 		for k, v := range r.rows(bucketFacts, keySeq(afterLessons), 0) {
 			if dayOf(k[idLen:]) <= first && !yield(v) {
 				return

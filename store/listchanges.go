@@ -13,10 +13,11 @@ import (
 // Memberships consist of whole days, but they change in the middle of a day. For example, a pupil attends class 7A in
 // the morning, and is moved to 7B at 11:00. The stored membership then says 7B for that day, although the attendance
 // belongs in 7A's report. A list change (attendance.ListChange) therefore records the person's previous groups, and the
-// notes, corrections and observations at that moment. Readers "settle" the day from these records: they determine which
-// groups it counts for.
+// leave notes, corrections and teachers' marks (observations) at that moment, which are all called facts. Readers
+// "settle" the day from these records: they determine which groups it counts for.
 
-// list_changes: user(8) day(4) seq(8); former_members: group(8) day(4) user(8)
+// keyOnDay returns a key of the bucket list_changes, user(8) day(4) seq(8), or of the bucket former_members, group(8)
+// day(4) user(8). A seq is an event's sequence number.
 func keyOnDay(a uint64, day attendance.Day, b uint64) []byte {
 	return binary.BigEndian.AppendUint64(appendDay(keySeq(a), day), b)
 }
@@ -132,7 +133,7 @@ func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
 
 	row := listChange{ListChange: c}
 	for _, f := range facts {
-		if f.IsAboutLetters() {
+		if f.IsAboutLetters() { // It is a leave note or a correction.
 			row.stood = append(row.stood, f.Seq)
 		}
 	}
@@ -142,6 +143,7 @@ func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
 	return t.putListChange(keyOnDay(user, c.Day, t.meta.Seq+1), row)
 }
 
+// putListChange stores a change, and indexes its user as a former member of each previous group.
 func (t *Tx) putListChange(key []byte, c listChange) error {
 	err := t.put(bucketListChanges, key, attendance.EncodeRow(c.fields()...))
 	for _, group := range c.Before {
@@ -204,7 +206,7 @@ func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 		}
 		settled := around.Settle(changes)
 		f.Groups = attendance.WithGroups(f.Groups, day, settled.Groups)
-		if settled.Sessions > 0 {
+		if settled.Sessions > 0 { // The user left the school between two sessions of the day.
 			f.LastDays = append(f.LastDays, attendance.LastDay{Day: day, Sessions: settled.Sessions})
 		}
 	}
@@ -221,6 +223,7 @@ func (g *Register) factsAround(
 	for _, c := range changes {
 		earlier = attendance.Union(earlier, c.Before)
 	}
+	// Start with the school's shared data. Load the facts as if the user were still in the earlier groups.
 	f = g.site
 	f.Groups = attendance.WithGroups(groups, day, earlier)
 	if err := g.addEntered(u, &f); err != nil {
@@ -228,6 +231,7 @@ func (g *Register) factsAround(
 	}
 	f.Groups = groups
 
+	// Add the check-ins: those from offline phones that await a review (claims), and the accepted check-ins.
 	from, until := f.Zone.Bounds(day.Only().Widen(1))
 	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
 		return f, err
@@ -263,6 +267,7 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendan
 		if !f.IsMember(day) { // A day without an attendance code follows the stored memberships.
 			continue
 		}
+		// Move the day from the stored groups to the groups that it was settled for.
 		for group, listed := range groups {
 			groups[group] = listed.Without(day.Only())
 		}
@@ -275,7 +280,8 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendan
 	return groups, nil
 }
 
-// UsersOf returns x.Users and the members of x.Groups, ascending. It ignores x.Everyone.
+// UsersOf returns the users whom an event affects according to x: x.Users and the members of x.Groups, ascending. It
+// ignores x.Everyone.
 func (r *ReadTx) UsersOf(x attendance.Effect) ([]uint64, error) {
 	users := x.Users
 	for _, group := range x.Groups {

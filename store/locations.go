@@ -7,7 +7,7 @@ import (
 )
 
 // The coordinates of a check-in are kept for a limited number of days. This file erases them from the stored events, in
-// seq order. A row in the meta bucket records how far the erasure has come.
+// the order of their sequence numbers (seqs). A row in the meta bucket records how far the erasure has come.
 
 // locationsChecked returns the seq up to which all events have been examined by EraseLocations, or deleted.
 func (r *ReadTx) locationsChecked() uint64 {
@@ -27,6 +27,7 @@ func (r *ReadTx) LocationsDue(today attendance.Day) (bool, error) {
 // nextExpiredLocation returns the event with the seq after+1. ok reports whether that event exists, and is too old to
 // keep coordinates as of today.
 func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e attendance.Event, ok bool, err error) {
+	// Nothing expires if the cluster's rules predate the erasure, if no event is left, or if deletion is suspended.
 	if r.meta.Level < attendance.PlaceLevel || after >= r.meta.Seq || r.IsHeld() {
 		return e, false, nil
 	}
@@ -42,9 +43,11 @@ func (r *ReadTx) nextExpiredLocation(after uint64, today attendance.Day) (e atte
 // clock was later set back, if that is earlier. For example, if the clock showed 2030 and was set back to 2027, the
 // event counts as from 2027. It would otherwise block the erasure of all later events for three years.
 func (r *ReadTx) latestTimeOf(e attendance.Event) (attendance.Millis, error) {
+	// SetBack is the total by which the clock has been set back. Equal totals mean that it was not set back after e.
 	if r.meta.Level < attendance.ClockLevel || e.SetBack == r.meta.SetBack {
 		return e.Elapsed() - r.meta.SetBack, nil
 	}
+	// Visit the first event after each later setting back of the clock.
 	at := e.At
 	for e.SetBack < r.meta.SetBack {
 		before := e.SetBack
@@ -93,6 +96,7 @@ func (t *Tx) EraseLocations(today attendance.Day, limit int) (erased attendance.
 		erased = attendance.EventRange{First: from + 1, Last: e.Seq}
 	}
 	if erased.Last != 0 {
+		// Make every node purge the coordinates from its Raft log and snapshots.
 		r := t.Retention()
 		r.PurgeIndex = t.meta.Applied
 		err = t.PutRetention(r)

@@ -7,8 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Loss records where a restore or a forced recovery has cut off a history. The state may lack anything that was decided
-// after that point.
+// Loss records where a restore or a forced recovery has cut off a history, the cluster's sequence of events. The state
+// may lack anything that was decided after that point. For example, restoring the backup from 02:00 at 10:00 loses the
+// morning's check-ins.
 //
 // Each loss is a row of the meta bucket, which is written before any node uses the state. So it needs no command,
 // outlives the events, and is part of later backups. Older releases keep the row and ignore it.
@@ -16,8 +17,8 @@ type Loss struct {
 	History    string            // see [Meta.History]
 	Seq        uint64            // the state contains the events of History up to this one
 	Clock      attendance.Millis // the replicated clock of the surviving state
-	SetBack    attendance.Millis // as in the Meta of that state
-	RestoredAt attendance.Millis // by the clock of the restoring machine, which may be wrong
+	SetBack    attendance.Millis // total by which that state's clock had been set back
+	RestoredAt attendance.Millis // time of the restore by the restoring machine's clock, which may be wrong
 }
 
 // LossAfter returns the Loss caused by restoring the state that m describes at restoredAt.
@@ -77,6 +78,7 @@ func (r *ReadTx) LostIntervalsSince(t attendance.Millis) (attendance.LostInterva
 	if err != nil {
 		return nil, err
 	}
+	// If RestoredAt is not after Clock, the restoring machine's clock was wrong, and only events reveal the end.
 	mayEndLater := func(l Loss) bool { return l.RestoredAt >= t || l.RestoredAt <= l.Clock }
 	if !slices.ContainsFunc(losses, mayEndLater) {
 		return nil, nil

@@ -17,12 +17,13 @@ import (
 
 // Machine is the upload state of an attendance machine.
 type Machine struct {
-	Stamp   string // upload cursor; "" before the first upload
-	Waiting uint64 // number of lines that await approval
-	Memory  attendance.Memory
+	Stamp   string            // upload cursor; "" before the first upload
+	Waiting uint64            // number of lines that await approval
+	Memory  attendance.Memory // state of the last request that the machine resend its full log
 }
 
-// fields returns the fields of a row. A row omits Memory if that is zero, as it is below attendance.MemoryLevel.
+// fields returns the fields of a row. A row omits Memory if that is zero, as it always is in the rows of older
+// releases.
 func (m *Machine) fields(withMemory bool) []any {
 	if !withMemory {
 		return []any{&m.Stamp, &m.Waiting}
@@ -42,6 +43,7 @@ func (r *ReadTx) MachineToken(id uint64) (attendance.Token, error) {
 // Machine returns the state of the machine with a token id; zero before its first upload.
 func (r *ReadTx) Machine(id uint64) (m Machine, err error) {
 	v := r.value(bucketMachines, keySeq(id))
+	// Try the short form of the row first, and then the form with Memory.
 	if v == nil || attendance.DecodeRow(v, m.fields(false)...) == nil {
 		return m, nil
 	}
@@ -74,18 +76,19 @@ func (t *Tx) PutStamp(machine uint64, stamp string) error {
 // WaitingLine is an uploaded check-in that awaits approval; see [ReadTx.Bundle].
 type WaitingLine struct {
 	attendance.MachineLine
-	Key      string
-	Received attendance.Millis // replicated clock
+	Key      string            // identifies the line, and begins with its time
+	Received attendance.Millis // time of the upload, by the replicated clock
 }
 
 func (l *WaitingLine) fields() []any { return []any{&l.PIN, &l.Wall, (*uint8)(&l.Kind), &l.Received} }
 
-// CameAhead reports whether the line was dated more than p.Window in the future when it was received.
+// CameAhead reports whether the line was dated more than the duplicate window, p.Window, in the future when it was
+// received.
 func (l WaitingLine) CameAhead(p attendance.Params) bool {
 	return p.Zone.Instant(l.Wall) > l.Received+p.Window
 }
 
-// bundles: machine(8) key
+// keyLine returns a key of the bucket bundles: machine(8), followed by the line's key.
 func keyLine(machine uint64, key string) []byte { return append(keySeq(machine), key...) }
 
 func decodeLine(k, v []byte) (WaitingLine, error) {
@@ -154,6 +157,7 @@ func (r *ReadTx) LineCameAhead(machine uint64, key string) (bool, error) {
 func (r *ReadTx) AsKnown(
 	level uint32, machine attendance.Token, l attendance.MachineLine,
 ) (attendance.MachineLine, error) {
+	// Keep l if the cluster's rules predate this merging, if no stored line has its time, or if l itself is stored.
 	if level < attendance.MemoryLevel || !r.hasLinesAt(machine.ID, l.Wall) || r.KnowsLine(machine.ID, l.Key(machine)) {
 		return l, nil
 	}
@@ -162,6 +166,7 @@ func (r *ReadTx) AsKnown(
 		if !r.KnowsLine(machine.ID, other.Key(machine)) {
 			continue
 		}
+		// Use the stored spelling unless l's PIN belongs to a user who does not hold that spelling.
 		holder, errHolder := r.HolderIDFor(level, l.Badge())
 		otherHolder, err := r.HolderIDFor(level, other.Badge())
 		if err := errors.Join(errHolder, err); err != nil || holder == 0 || holder == otherHolder {
@@ -204,6 +209,7 @@ func (t *Tx) DismissLine(machine uint64, key string) error {
 	return t.closeLine(machine, key, lineDismissed)
 }
 
+// closeLine stores a line's final state in the bucket lines, and removes the line from the bundle if it is there.
 func (t *Tx) closeLine(machine uint64, key string, value []byte) error {
 	if err := t.put(bucketLines, []byte(key), value); err != nil {
 		return err

@@ -6,6 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A session is a continuous period of school or work, such as 07:00 to 14:15. A night session crosses midnight, so
+// "today" is not always the calendar day. This file finds the sessions that are running at a given time. Schedules
+// apply to the whole school (the site), to a group, or to one person.
+
 // Nights is a set of running sessions that belong to a day other than the current calendar day. An example is Monday's
 // session from 22:00 to 06:00, on Tuesday at 01:00.
 type Nights []attendance.DatedSession
@@ -30,11 +34,13 @@ func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedS
 		return nil, err
 	}
 	add := func(f attendance.JudgeInput) {
-		if s := f.Running(now); s.Number != 0 && !slices.Contains(all, s) {
+		if s := f.Running(now); s.Number != 0 && !slices.Contains(all, s) { // Number is 0 on a day without sessions.
 			all = append(all, s)
 		}
 	}
 
+	// Try the site's schedule, then a member of each group that has its own hours, then each person with an own
+	// schedule.
 	add(g.site)
 	var groups []uint64
 	for _, fact := range g.site.Entered {
@@ -74,7 +80,7 @@ func (r *ReadTx) PresentSince(now attendance.Millis) (attendance.Millis, error) 
 		return 0, err
 	}
 	for _, s := range all {
-		since = min(since, zone.At(s.Day, s.Start+s.Opens))
+		since = min(since, zone.At(s.Day, s.Start+s.Opens)) // s.Opens is negative if check-ins may precede the start.
 	}
 	return since, nil
 }

@@ -62,6 +62,7 @@ func OpenNode(path string, rand io.Reader) (*Node, error) {
 	return n, nil
 }
 
+// load initializes an empty file, validates the file's identity, and increments its generation.
 func (n *Node) load(tx *bbolt.Tx, rand io.Reader) error {
 	identity := tx.Bucket(bucketIdentity)
 	if identity == nil {
@@ -89,6 +90,7 @@ func (n *Node) load(tx *bbolt.Tx, rand io.Reader) error {
 	return identity.Put(rowGeneration, binary.AppendUvarint(nil, n.generation))
 }
 
+// create adds the buckets and a random incarnation to an empty file, and returns the bucket identity.
 func (n *Node) create(tx *bbolt.Tx, rand io.Reader) (*bbolt.Bucket, error) {
 	identity, err := tx.CreateBucket(bucketIdentity)
 	if err != nil {
@@ -181,7 +183,8 @@ func (n *Node) SetEpoch(epoch uint64) error {
 	return n.put(rowEpoch, binary.AppendUvarint(nil, epoch))
 }
 
-// Purged returns the last Retention.PurgeIndex for which this node has purged its files; 0 for none.
+// Purged returns the last Retention.PurgeIndex for which this node has purged deleted personal data from its Raft log
+// and snapshots, or 0.
 func (n *Node) Purged() (uint64, error) {
 	index, err := n.get(rowPurged)
 	if err != nil {
@@ -195,7 +198,8 @@ func (n *Node) SetPurged(index uint64) error {
 	return n.put(rowPurged, binary.AppendUvarint(nil, index))
 }
 
-// Founding returns the founders that this node last agreed to, as passed to SetFounding, or nil.
+// Founding returns the founders (the first members of a new cluster) that this node last agreed to, as passed to
+// SetFounding, or nil.
 func (n *Node) Founding() ([]byte, error) { return n.get(rowFounding) }
 
 // SetFounding durably stores the founders that this node is about to agree to. The caller chooses the encoding.

@@ -8,7 +8,8 @@ import (
 )
 
 // Notice is a stored [attendance.Notice]: the state of one message to a guardian's phone. A notice reports an absence
-// or lateness, or is a bulletin, such as a message about an arrival. ID and Seq are those of its fact.
+// or lateness, or is a bulletin, such as a message about an arrival. It is stored as a fact, the general form of
+// entered data. ID is the fact's id, and Seq is the sequence number of its last change.
 type Notice struct {
 	ID, Seq uint64
 	attendance.Notice
@@ -25,8 +26,8 @@ func noticeOf(f attendance.Fact) Notice {
 	return Notice{f.ID, f.Seq, n}
 }
 
-// noticesUnder returns the number that replaces the subject in a notice's key. The day comes before the pupil, so one
-// scan finds all notices of a day, or those of one pupil on that day.
+// noticesUnder returns the number with which a notice's key begins, where other facts have a person's id. The day comes
+// before the pupil, so one scan finds all notices of a day, or those of one pupil on that day.
 func noticesUnder(day attendance.Day, pupil uint64) uint64 {
 	return noticeBit | uint64(day)<<32 | pupil
 }
@@ -84,6 +85,7 @@ func (t *Tx) DropPassages(pupil uint64, before attendance.Day) error {
 	return nil
 }
 
+// notices returns the notices whose result of noticesUnder is in [from, until).
 func (r *ReadTx) notices(from, until uint64) (all []Notice, err error) {
 	for k, v := range r.rows(bucketFacts, keySeq(from), 0) {
 		if seqOf(k) >= until {

@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// An observation is a teacher's mark for one person in one session: present, late or absent. Most observations are
-// stored as facts. A roll call that only lists the missing members stores none, so its observations are derived when
-// they are read.
+// An observation is a teacher's mark for one person in one session of a school day: present, late or absent. Most
+// observations are stored as facts, the general form of entered data. A roll call that only lists the missing members
+// stores none, so its observations are derived when they are read.
 
 // Observations returns a user's stored observations during p.
 func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Observations, error) {
@@ -35,7 +35,8 @@ func (r *ReadTx) factsOfDays(subject uint64, p attendance.DayRange) (all []atten
 	return all, nil
 }
 
-// observations returns the stored observations of a user, and those that follow from the roll calls of some groups.
+// observations returns a user's stored observations, and those that follow from the roll calls of the user's groups.
+// groups contains the days of each membership. The result covers the report's range, widened by a day.
 func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet) (attendance.Observations, error) {
 	all, err := g.tx.Observations(user, g.period.Widen(1))
 	if err != nil {
@@ -102,7 +103,8 @@ func (g *Register) rollCallsOf(group uint64) ([]attendance.RollCall, error) {
 	return calls, nil
 }
 
-// IsClosedFor reports whether the month of day is closed in any group that the user's day counts for.
+// IsClosedFor reports whether the month of day is closed, which means that its report is final, in any group that the
+// user's day counts for.
 func (r *ReadTx) IsClosedFor(user uint64, day attendance.Day) (bool, error) {
 	groups, err := r.DaysIn(user, day.Only())
 	if err != nil {

@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// The outbox is a node's durable queue of check-ins that the cluster has not decided yet. For example, if the node has
+// no leader at 06:55, it stores a pupil's scan here, and the scan is proposed once a leader is back.
+
 // Sentinel errors of the outbox. They all mean that nothing was recorded.
 var (
 	// ErrOutboxFull means that the outbox has reached a limit. Each decision frees space.
@@ -57,14 +60,14 @@ type Receipt struct {
 	Wall   attendance.Millis
 	Boot   attendance.Millis // since the machine started, including sleep
 	BootID string            // identifies the boot that Boot is measured from
-	Origin string            // incarnation of the node that received it
+	Origin string            // incarnation (random disk id) of the node that received it
 }
 
 // OutboxEntry is a check-in that was recorded before its decision.
 type OutboxEntry struct {
 	N       uint64 // position; ascending, never reused
 	State   OutboxState
-	Command attendance.Command // a CheckIn; Receipt has its age
+	Command attendance.Command // its body is an attendance.CheckIn
 	Receipt Receipt
 	Outcome attendance.Outcome // set for a decided entry
 	Reason  string             // cause of the failure
@@ -147,7 +150,7 @@ type Outbox struct {
 
 	mu      sync.Mutex
 	queue   []*outboxWrite
-	running bool // commitAll runs
+	running bool // whether a goroutine runs commitAll
 	broken  error
 }
 
@@ -329,6 +332,7 @@ func (o *Outbox) Forget(state *ReadTx) error {
 	decided = slices.DeleteFunc(decided, func(e OutboxEntry) bool {
 		erased, failed := state.isErasedCheckIn(e.CheckIn(), e.Outcome.Seq)
 		err = cmp.Or(err, failed)
+		// Spare the entry if the state has yet to apply its event, or still keeps the event's personal data.
 		return e.Outcome.Seq > state.meta.Seq || e.Outcome.Seq > expired && !erased
 	})
 	if err != nil {
@@ -422,7 +426,8 @@ func (o *Outbox) Find(p attendance.Principal, key string) (e OutboxEntry, err er
 	return e, err
 }
 
-// Waits reports whether any waiting entry has the given subject; see [attendance.CheckIn.Subject].
+// Waits reports whether any waiting entry has the given subject, a number for its user or card; see
+// [attendance.CheckIn.Subject].
 func (o *Outbox) Waits(subject uint64) (waits bool, err error) {
 	if o.committed.Load().Waiting == 0 {
 		return false, nil
@@ -526,7 +531,7 @@ func ReadOutbox(path string, each func(OutboxEntry) error) (id attendance.Cluste
 		id = clusterID(identity.Get(rowCluster))
 		for state, name := range [][]byte{OutboxWaiting: bucketOutbox, OutboxFailed: bucketOutboxFailed} {
 			if name == nil || tx.Bucket(name) == nil {
-				continue // no outbox was ever opened
+				continue // Index 0 is no state, and the buckets are missing if no outbox was ever opened.
 			}
 			c := tx.Bucket(name).Cursor()
 			for k, v := c.First(); k != nil; k, v = c.Next() {

@@ -10,7 +10,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// outboxTx is one transaction on the outbox.
+// outboxTx is one transaction on the outbox, a node's durable queue of check-ins. Each entry has a position n, and is
+// in the bucket of its state: waiting, failed or decided. Two indexes find entries by idempotency key and by user. The
+// methods keep those indexes and the counters in OutboxDepth up to date.
 type outboxTx struct {
 	tx *bbolt.Tx
 	OutboxDepth
@@ -40,11 +42,13 @@ func decodeOutboxRow(n uint64, state OutboxState, v []byte) OutboxEntry {
 	return e
 }
 
+// byKey returns the entry with a principal's idempotency key, whatever its state.
 func (t *outboxTx) byKey(p attendance.Principal, key string) (e OutboxEntry, found bool) {
 	at := t.tx.Bucket(bucketOutboxKeys).Get(appendKey(nil, p, key))
 	if len(at) != 8 {
 		return e, false
 	}
+	// The buckets are in the order of their states.
 	for i, bucket := range [][]byte{bucketOutbox, bucketOutboxFailed, bucketOutboxDecided} {
 		if v := t.tx.Bucket(bucket).Get(at); v != nil {
 			return decodeOutboxRow(seqOf(at), OutboxWaiting+OutboxState(i), v), true
@@ -53,7 +57,7 @@ func (t *outboxTx) byKey(p attendance.Principal, key string) (e OutboxEntry, fou
 	return e, false
 }
 
-// addWaiting adds a row to the waiting ones.
+// addWaiting stores row as the waiting entry n. subject is a number for the check-in's user or card.
 func (t *outboxTx) addWaiting(n, subject uint64, row []byte) error {
 	t.Waiting++
 	t.Bytes += uint64(len(row))
@@ -81,6 +85,7 @@ func (t *outboxTx) removeWaiting(n uint64) ([]byte, error) {
 	if e.Damaged == nil {
 		return row, t.tx.Bucket(bucketOutboxUsers).Delete(keyPair(e.CheckIn().Subject(), n))
 	}
+	// A damaged entry's subject is unknown, so search the index, whose keys are subject(8) n(8).
 	return row, t.deleteWhere(bucketOutboxUsers, func(k, _ []byte) bool { return len(k) == 16 && seqOf(k[8:]) == n })
 }
 

@@ -26,6 +26,7 @@ const (
 	freelistPage = 0x10
 	bucketFlag   = 0x01
 
+	// These are the offsets of three page ids in a meta page: the root, the freelist, and the end of the data.
 	metaRootAt, metaFreelistAt, metaEndAt = 32, 48, 56
 
 	firstDataPage = 2
@@ -66,6 +67,7 @@ func pagesOf(tx *bbolt.Tx, file io.ReaderAt) (*pages, error) {
 	return newPages(file, meta)
 }
 
+// newPages returns the pages that a meta page describes. It reads and validates their freelist.
 func newPages(file io.ReaderAt, meta []byte) (*pages, error) {
 	p := &pages{file: file, root: native.Uint64(meta[metaRootAt:]), end: native.Uint64(meta[metaEndAt:])}
 	id := native.Uint64(meta[metaFreelistAt:])
@@ -75,7 +77,7 @@ func newPages(file io.ReaderAt, meta []byte) (*pages, error) {
 	}
 
 	count, list := uint64(native.Uint16(page[10:])), page[pageHeader:]
-	if count == math.MaxUint16 {
+	if count == math.MaxUint16 { // The count does not fit the header, so it is the first element of the list.
 		count, list = native.Uint64(list), list[idLen:]
 	}
 	if native.Uint16(page[8:]) != freelistPage || count > uint64(len(list)/idLen) {
@@ -127,6 +129,7 @@ func elements(page []byte) ([]element, error) {
 	}
 	kind, count := native.Uint16(page[8:]), uint64(native.Uint16(page[10:]))
 	next := pageHeader + count*pageElement
+	// A page is a leaf or a non-empty branch, and its element headers fit into it.
 	if kind != leafPage && (kind != branchPage || count == 0) || next > uint64(len(page)) {
 		return nil, errors.New("header is wrong")
 	}
@@ -143,6 +146,7 @@ func elements(page []byte) ([]element, error) {
 			e.flags = uint32(field(0))
 		}
 		end := next + keySize + valueSize
+		// The key must start where the previous element ended, and the element must end within the page.
 		if at+offset != next || keySize == 0 || end > uint64(len(page)) || kind == branchPage && e.child == 0 {
 			return nil, fmt.Errorf("element %d is out of place", i)
 		}
@@ -180,6 +184,7 @@ func (w *treeWalk) page(id uint64, first, limit []byte, depth int) error {
 	switch {
 	case err != nil:
 		return fmt.Errorf("page %d: %w", id, err)
+	// The tree is too deep, as in a cycle, or the page's keys are outside the bounds from its parent.
 	case depth > maxTreeDepth,
 		first != nil && (len(all) == 0 || !bytes.Equal(all[0].key, first)),
 		limit != nil && bytes.Compare(all[len(all)-1].key, limit) >= 0:
@@ -188,6 +193,7 @@ func (w *treeWalk) page(id uint64, first, limit []byte, depth int) error {
 		return w.leaf(all)
 	}
 
+	// The page is a branch. Check the children from w.from on, until the budget is spent.
 	for i, e := range all {
 		end := limit
 		if i+1 < len(all) {
@@ -207,6 +213,7 @@ func (w *treeWalk) page(id uint64, first, limit []byte, depth int) error {
 	return nil
 }
 
+// leaf checks the rows of one leaf, and charges it to the budget.
 func (w *treeWalk) leaf(all []element) error {
 	w.budget--
 	for _, e := range all {

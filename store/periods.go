@@ -10,12 +10,12 @@ import (
 
 // Memberships are stored in two forms. The bucket periods has all days of each membership: past, present and planned.
 // The bucket members lists only the memberships in effect on the current day, so that a permission check needs no
-// clock. A state from below attendance.PeopleLevel has only the second form, and is not "dated".
+// clock. A state whose rules are older than attendance.PeopleLevel has only the second form, and is not "dated".
 
 // Membership contains the days on which a user is a member or a teacher of a group.
 type Membership struct {
 	Group uint64
-	Part  Part
+	Part  Part // Member, or Responsible for a teacher
 	User  uint64
 	Days  attendance.DaySet
 }

@@ -7,6 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file remembers the phones from which each user checks in: the user's own phone, and the last other phone. The
+// bucket phone_users indexes them by phone. That reveals a shared phone, as when a pupil checks in for a friend.
+
 func phoneFields(p *attendance.Phones) []any {
 	return []any{(*uint64)(&p.Own.ID), (*int32)(&p.Own.Day), (*uint64)(&p.Other.ID), (*int32)(&p.Other.Day)}
 }
@@ -23,7 +26,7 @@ func (r *ReadTx) Phones(user uint64) (p attendance.Phones, err error) {
 	return p, nil
 }
 
-// OtherPhoneUser returns the lowest id of another user who holds the phone, or 0; see [attendance.Phones.Holds].
+// OtherPhoneUser returns the lowest id of another user who owns the phone or has used it today, or 0.
 func (r *ReadTx) OtherPhoneUser(id attendance.PhoneID, user uint64, today attendance.Day) (uint64, error) {
 	for k := range r.rows(bucketPhoneUsers, keySeq(uint64(id)), idLen) {
 		other := seqOf(k[idLen:])
@@ -43,6 +46,7 @@ func (t *Tx) PutPhones(user uint64, p attendance.Phones) error {
 	if err != nil || p == old {
 		return err
 	}
+	// Remove the dropped phones from the index, and add the new phones.
 	for _, use := range []attendance.PhoneUse{old.Own, old.Other} {
 		if use.ID != p.Own.ID && use.ID != p.Other.ID {
 			err = errors.Join(err, t.delete(bucketPhoneUsers, keyPair(uint64(use.ID), user)))

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file stores the photos of the letters behind leave notes, in three buckets:
+// This file stores the photos that are attached to leave notes, such as a photo of a doctor's letter, in three buckets:
 //
 //   - photo_notes contains the description of each photo, an [attendance.Photo], by note.
 //   - photos contains the images, in parts.
@@ -19,10 +19,11 @@ import (
 // A deleted image remains in each node's Raft log and snapshots. A purge removes those copies. Raising
 // Retention.PurgeIndex makes every node run a purge.
 
-// photos: note(8) part(1)
+// keyPhotoPart returns a key of the bucket photos: note(8) part(1).
 func keyPhotoPart(note uint64, part uint32) []byte { return append(keySeq(note), byte(part)) }
 
-// photo_days: day of deletion(4) note(8). A row for note 0 has no photo. It makes the daily Prune start a purge.
+// keyPhotoDay returns a key of the bucket photo_days: day of deletion(4) note(8). A row for note 0 has no photo. It
+// makes the daily Prune start a purge.
 func keyPhotoDay(day attendance.Day, note uint64) []byte {
 	return binary.BigEndian.AppendUint64(appendDay(nil, day), note)
 }
@@ -166,7 +167,7 @@ func (t *Tx) ReschedulePurges(today attendance.Day) error {
 // ForgetPhoto deletes the photo of a deleted note, including its description. The purge follows as for PutPhoto.
 func (t *Tx) ForgetPhoto(note uint64, today attendance.Day) error {
 	p, err := t.Photo(note)
-	if err != nil || p.State == 0 {
+	if err != nil || p.State == 0 { // State is 0 if the note never had a photo.
 		return err
 	}
 	return errors.Join(t.PutPhoto(p.Removed(today), today), t.delete(bucketPhotoNotes, keySeq(note)))

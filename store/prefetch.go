@@ -8,6 +8,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A report reads the records (accepted check-ins) of many people over many days through one Register. This file reads
+// their index, the bucket times, in bulk. For a class of 30 pupils with consecutive ids, that takes one seek per day
+// instead of 30.
+
 // maxGap is the largest difference between two ids for which stepping a cursor is cheaper than a new seek.
 const maxGap = 4
 
@@ -31,6 +35,7 @@ func (g *Register) Prefetch(users []uint64) {
 			p.rows[i] = make([]timeRow, 0, p.days.Len()*3/2) // two check-ins on five days of a week
 		}
 	}
+	// Split the users into runs of nearby ids, and read each run with one seek per day.
 	for day := p.days.Since; day < p.days.Until; day++ {
 		for first, end := 0, 1; first < len(users); end++ {
 			if end == len(users) || users[end]-users[end-1] > maxGap {
@@ -91,11 +96,11 @@ func (g *Register) userDays(user uint64, first, last attendance.Day) (all []time
 	return all
 }
 
-// seqRange is the half-open range of seqs [from, until).
+// seqRange is the half-open range [from, until) of event sequence numbers (seqs). A record's id is its seq.
 type seqRange struct{ from, until uint64 }
 
-// hasOverlay reports whether a later event has changed the record seq. Few records are changed, so it remembers the
-// next changed record, and answers for all records before that without another seek.
+// hasOverlay reports whether a later event has changed the record seq, which the bucket overlay then lists. Few records
+// are changed, so it remembers the next changed record, and answers for all records before that without another seek.
 func (g *Register) hasOverlay(seq uint64) bool {
 	if seq < g.overlayGap.from || seq > g.overlayGap.until || g.tx.tx.Writable() {
 		g.overlayGap = seqRange{seq, g.tx.nextOverlay(seq)}

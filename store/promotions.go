@@ -54,6 +54,7 @@ func (r *ReadTx) promotable(b attendance.Promote, earlier []attendance.Promotion
 			users = append(users, m.User)
 		}
 	}
+	// Omit those whom another promotion moves into the class on the same day.
 	for _, e := range earlier {
 		if e.To == class.ID && e.On == b.On {
 			users = attendance.Minus(users, e.Users)
@@ -67,6 +68,7 @@ func (r *ReadTx) promotable(b attendance.Promote, earlier []attendance.Promotion
 func (r *ReadTx) movedUp(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, _ error) {
 	near := b.On.Only().Widen(attendance.NearDays)
 	for _, e := range earlier {
+		// Only a promotion on another day nearby counts, and only if it was between other classes.
 		if !b.Once || e.On == b.On || !near.Has(e.On) || (e.From == b.From && e.To == b.To) {
 			continue
 		}
@@ -81,8 +83,9 @@ func (r *ReadTx) movedUp(b attendance.Promote, earlier []attendance.Promotion) (
 	return users, nil
 }
 
-// ReturningUsers returns the users whom undoing a promotion moves back at the given command level. From
-// [attendance.LeaverLevel] on, it omits those who left the old class before the promotion and do not enter the new one.
+// ReturningUsers returns the users whom undoing a promotion moves back at the given command level, the version of the
+// cluster's rules. From [attendance.LeaverLevel] on, it omits those who left the old class before the promotion and do
+// not enter the new one.
 func (r *ReadTx) ReturningUsers(p attendance.Promotion, level uint32) (users []uint64, _ error) {
 	if level < attendance.LeaverLevel {
 		return p.Users, nil

@@ -22,13 +22,13 @@ const maxDay = 10_000_000
 // rowsPerLookup is about the number of rows that a scan passes in the time needed to look up one user's day.
 const rowsPerLookup = 20
 
-// Query selects attendance records, newest first: by decision time, then by id.
+// Query selects attendance records (accepted check-ins), newest first: by decision time, then by id.
 type Query struct {
 	From, To attendance.Day  // local days, inclusive
 	UserID   uint64          // 0 for all
 	Among    []uint64        // if UserID is 0, limits the query to these users, ascending; nil for all
-	Kind     attendance.Kind // 0 for both
-	Node     string          // "" for all
+	Kind     attendance.Kind // arrivals or departures; 0 for both
+	Node     string          // the node that received the check-in; "" for all
 	Before   Cursor          // cursor of the previous page; zero for the first
 	Limit    int             // 1 … MaxPage
 
@@ -89,11 +89,13 @@ func (r *ReadTx) Attendances(q Query) (page []attendance.Record, next Cursor, er
 	return p.page, next, nil
 }
 
+// pager fills one page of a Query. It walks one of two indexes: the bucket days lists all records by local day, and the
+// bucket times lists each user's accepted times by UTC day.
 type pager struct {
 	tx   *ReadTx
 	q    Query
 	page []attendance.Record
-	last Cursor // of the last row examined
+	last Cursor // position of the last row examined
 
 	events   *bbolt.Cursor
 	eventKey []byte // key at which the cursor events stands; nil for none
@@ -131,6 +133,7 @@ func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
 		return false, fmt.Errorf("%w: index refers to attendance %d: %w", ErrCorrupt, at.Seq, err)
 	}
 	checkIn, ok := e.Detail.(attendance.Tap)
+	// Apply the filters that an index row of the bucket times cannot answer.
 	if ok && (checkIn.Day < p.q.From || checkIn.Day > p.q.To || (p.q.Node != "" && e.ReceivedBy() != p.q.Node)) {
 		return true, nil
 	}
@@ -200,6 +203,7 @@ func (p *pager) count(day attendance.Day) (all, selected uint64) {
 	for k, v := range p.tx.rows(bucketStats, prefix, len(prefix)) {
 		n, _ := binary.Uvarint(v)
 		all += n
+		// The rest of the key is the kind (one byte) and the node's name.
 		if rest := k[len(prefix):]; p.q.selects(attendance.Kind(rest[0]), rest[1:]) {
 			selected += n
 		}
@@ -216,6 +220,7 @@ func (p *pager) scan(day attendance.Day) iter.Seq2[Cursor, []byte] {
 	return func(yield func(Cursor, []byte) bool) {
 		c := p.tx.tx.Bucket(bucketDays).Cursor()
 		for k, v := before(c, bound); k != nil && dayOf(k) == day; k, v = c.Prev() {
+			// The key is day(4) time(8) seq(8).
 			if !yield(Cursor{Day: day, At: millisOf(k[4:]), Seq: seqOf(k[12:])}, v) {
 				return
 			}
@@ -287,8 +292,8 @@ func (c Cursor) compare(d Cursor) int {
 	return cmp.Or(cmp.Compare(c.Day, d.Day), cmp.Compare(c.At, d.At), cmp.Compare(c.Seq, d.Seq))
 }
 
-// userDay returns the accepted times of a user on one UTC day, newest first. They are few: at most
-// one per window and type. The result reuses the memory of buffer.
+// userDay returns the accepted times of a user on one UTC day, newest first. They are few: at most one arrival and one
+// departure per duplicate window. The result reuses the memory of buffer.
 func (r *ReadTx) userDay(day attendance.Day, user uint64, buffer []timeRow) []timeRow {
 	rows := buffer[:0]
 	r.times(timeRow{day: day, user: user}, func(row timeRow) bool {

@@ -11,6 +11,9 @@ import (
 // Register loads what [attendance.Judge] needs to compute people's attendance codes for a range of days: memberships,
 // schedules, notes, teachers' marks and check-ins. It reads the data that people share only once, so use one Register
 // for a whole report. It is valid as long as its transaction.
+//
+// An attendance code, also called a letter, is a result such as present, late or absent. A fact is entered data, such
+// as a schedule or a leave note. The site is the whole school, and a record is an accepted check-in.
 type Register struct {
 	// LettersOnly speeds up reads that need only attendance codes. It reads check-ins from the index instead of their
 	// events, so it cannot tell whether one was made away from school. Codes and minutes late are unaffected.
@@ -18,10 +21,10 @@ type Register struct {
 
 	tx     *ReadTx
 	period attendance.DayRange
-	site   attendance.JudgeInput
-	first  attendance.Day // see firstDay
+	site   attendance.JudgeInput // the data that all people share
+	first  attendance.Day        // first day whose records are all retained; see firstDay
 
-	staffPauses attendance.DaySet
+	staffPauses attendance.DaySet // days on which staff attendance was switched off
 
 	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
 
@@ -158,6 +161,7 @@ func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err erro
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
+	// Decide for which groups a day counts if the user changed groups during that day.
 	if err := g.settle(u, &f); err != nil {
 		return f, err
 	}
@@ -174,6 +178,7 @@ func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err 
 		return err
 	}
 	for _, fact := range g.factsFor(f.Groups) {
+		// A special day, such as a holiday, may have an exception that limits its dates for this user.
 		if s, ok := fact.Content.(attendance.SpecialDay); ok && s.Except.UserID == u.ID {
 			fact.Content = s.For(u.ID)
 		}
@@ -199,6 +204,7 @@ func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fa
 	return g.lastFacts
 }
 
+// bothSet reports whether a and b are both non-nil or both nil.
 func bothSet(a, b attendance.DaySet) bool { return (a != nil) == (b != nil) }
 
 // facts returns the complete input of [attendance.Judge] for a user.
@@ -209,6 +215,7 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	if f.Observations, err = g.observations(u.ID, f.Groups); err != nil {
 		return f, err
 	}
+	// Flag the absent marks that a later restore of a backup has made unreliable.
 	if err := g.tx.markDoubted(&f); err != nil {
 		return f, err
 	}
@@ -220,6 +227,7 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	if f.Records, err = g.sightings(u.ID, from, until); err != nil {
 		return f, err
 	}
+	// If a correction has discarded a record, later duplicates of that record count in its place.
 	repeats, err := g.tx.repeatsOfDiscarded(f)
 	if err != nil {
 		return attendance.JudgeInput{}, err
@@ -258,6 +266,7 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.DaySet, 
 // until), and possibly some later ones.
 func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []attendance.Sighting, err error) {
 	r := g.tx
+	// A record may have been first seen up to one duplicate window before its own time, by which it is indexed.
 	until += r.params.Window
 	rows := g.userDays(user, attendance.UTCDay(from), attendance.UTCDay(until))
 	all = make([]attendance.Sighting, 0, len(rows))
@@ -266,6 +275,7 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		if row.at < from || row.at >= until {
 			continue
 		}
+		// The index row suffices unless a later event has changed the record.
 		if g.LettersOnly && !g.hasOverlay(row.seq) {
 			plain.Seq, plain.Kind = row.seq, row.kind
 			plain.At = row.at
@@ -276,8 +286,8 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		if err != nil {
 			return nil, err
 		}
-		// Below attendance.SchoolDayLevel, an accepted claim could lower FirstSeenAt to any earlier day. Ignore such a
-		// time.
+		// Before attendance.SchoolDayLevel, an accepted offline check-in could lower FirstSeenAt to any earlier day.
+		// Ignore such a time.
 		if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
 			record.FirstSeenAt = record.At
 		}
@@ -286,6 +296,8 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		all = append(all, x.With(record.Evidence, user))
 	}
 
+	// Look for proof of presence if a check-in seems to come from elsewhere (Remoteness). If any does, also look for
+	// proof for the check-ins that have no evidence of their place (IsBare).
 	hasRemote := slices.ContainsFunc(all, func(x attendance.Sighting) bool { return x.Remoteness != 0 })
 	for i, x := range all {
 		if x.Remoteness != 0 || (x.IsBare && hasRemote) {
@@ -313,8 +325,8 @@ func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.
 	return x, nil
 }
 
-// claims returns a user's open claims in [from, until). Unless g.LettersOnly is set, it adds from their events whether
-// each was made away from school.
+// claims returns a user's offline check-ins in [from, until) that await a review. Unless g.LettersOnly is set, it adds
+// from their events whether each was made away from school.
 func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attendance.Claim, error) {
 	all, err := g.tx.Claims(user, from, until)
 	if err != nil || g.LettersOnly {
@@ -331,6 +343,8 @@ func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attenda
 	return all, nil
 }
 
+// record returns the record of an index row. With g.LettersOnly, it does not read the event, and sets only the id, the
+// kind and the times.
 func (g *Register) record(row timeRow) (attendance.Record, error) {
 	if g.LettersOnly {
 		return g.tx.withOverlay(attendance.Record{ID: row.seq, Kind: row.kind, At: row.at, FirstSeenAt: row.at})
@@ -343,7 +357,7 @@ func (r *ReadTx) firstDay() (attendance.Day, error) {
 	if r.meta.FirstSeq == 1 {
 		return 0, nil
 	}
-	floor, _ := r.params.Zone.Day(r.meta.Floor)
+	floor, _ := r.params.Zone.Day(r.meta.Floor) // Records before Meta.Floor may have been deleted.
 	if r.meta.FirstSeq > r.meta.Seq {
 		return floor, nil
 	}
@@ -353,7 +367,7 @@ func (r *ReadTx) firstDay() (attendance.Day, error) {
 		return 0, err
 	}
 	day, _ := r.params.Zone.Day(oldest.At)
-	return min(floor, day+1), nil
+	return min(floor, day+1), nil // The oldest event's own day may be incomplete.
 }
 
 // InactiveDays returns the days at the end of which the user's account was inactive.

@@ -10,7 +10,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Retention is the progress of deletions. It is zero, and has no row, until something is due.
+// Retention is the progress of deletions. The daily command Prune deletes expired school years, and the personal data
+// of erased users, a limited number of events at a time. Events are identified by their sequence number (seq).
+// Retention is zero, and has no row, until something is due.
 type Retention struct {
 	DoneOn attendance.Day // local day on which Prune last found no more work
 
@@ -45,11 +47,12 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 		return due, err
 	}
 	switch p := r.retention; {
-	case len(p.Erasing) > 0 || r.PhotosDue(today):
+	case len(p.Erasing) > 0 || r.PhotosDue(today): // Erased users and expired photos never wait.
 		return true, nil
+	// Today's work is done, or the cluster's rules predate deletion.
 	case p.DoneOn == today || r.meta.Level < attendance.RetentionLevel:
 		return false, nil
-	case p.Before != 0 || p.Dropped < r.meta.PruneThrough:
+	case p.Before != 0 || p.Dropped < r.meta.PruneThrough: // A deletion is announced or unfinished.
 		return true, nil
 	}
 	last, err := r.LastExpired(today)
@@ -60,10 +63,11 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 // FirstSeq − 1 if no event has expired, or if deletion is suspended.
 func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 	floor := r.params.Zone.StartFor(r.meta.Level, r.params.FirstKeptDay(today))
+	// later reports whether the i-th stored event belongs to a retained school year.
 	later := func(i int) bool {
 		e, failed := r.Event(r.meta.FirstSeq + uint64(i))
 		err = cmp.Or(err, failed)
-		if e.At > r.meta.Clock { // by a clock that was set back later
+		if e.At > r.meta.Clock { // The event was dated by a clock that has since been set back.
 			return e.Elapsed()-r.meta.SetBack >= floor
 		}
 		return e.At >= floor
@@ -145,6 +149,7 @@ func (t *Tx) DropEvents(limit int) error {
 	if t.meta.FirstSeq > through {
 		return nil
 	}
+	// A watermark is the last event that an export target has received. Keep ExportMargin events before it, too.
 	for _, mark := range t.Watermarks() {
 		through = min(through, mark-min(mark, t.params.ExportMargin))
 	}
@@ -174,6 +179,7 @@ func (t *Tx) needed(e attendance.Event) (bool, error) {
 	if t.IsOpen(e.Seq) {
 		return true, nil
 	}
+	// The bucket trail lists the later events about e, such as its duplicates.
 	for _, seq := range idsAfter(t.tx, bucketTrail, keySeq(e.Seq), 0, math.MaxInt) {
 		if t.IsOpen(seq) {
 			return true, nil
@@ -189,6 +195,8 @@ func (t *Tx) needed(e attendance.Event) (bool, error) {
 	return last.Elapsed() > t.meta.KeyFloor, nil
 }
 
+// dropEvent deletes an event and its index rows. It also removes the event from the trails of the record and the review
+// that it is about.
 func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 	k := keySeq(e.Seq)
 	errs := []error{

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file reconstructs what was known about a person's attendance at an earlier time. A fact is entered data, such as
+// a leave note or a correction, and an observation is a teacher's mark, such as present. Each version of a fact has the
+// sequence number (seq) of the event that stored it.
+
 // Later contains the facts about a person that were saved after the time passed to [ReadTx.Rewind].
 type Later struct {
 	Entered      []attendance.Fact
@@ -28,9 +32,11 @@ func (r *ReadTx) Rewind(
 		return then, later, err
 	}
 	isLater := func(fact attendance.Fact) (bool, error) {
+		// An edited note keeps the seq of its earlier version in Rank.
 		if n, ok := fact.Content.(attendance.Note); ok {
 			fact.Seq = cmp.Or(n.Rank, fact.Seq)
 		}
+		// A fact that the server stored before the split is never later. Facts about many people are not split.
 		if fact.Seq < first || !fact.Kind().IsPersonal() {
 			return false, nil
 		}
@@ -59,6 +65,7 @@ func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 
 	o, isObservation := f.Content.(attendance.Observation)
 	source, _ := e.Detail.(attendance.Fact)
+	// o.At is 0 unless f is an observation.
 	if call, ok := source.Content.(attendance.RollCall); ok && call.SavedAt != 0 {
 		return max(call.SavedAt, o.At), nil
 	}

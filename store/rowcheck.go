@@ -10,14 +10,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The checks in this file test only invariants that every release has maintained, so that an old file passes. Their
-// errors contain no personal data.
+// This file checks that the rows of state.db can be decoded and agree with each other, for example that each user is in
+// the index of identifiers. A seq is an event's sequence number. The checks test only invariants that every release has
+// maintained, so that an old file passes. Their errors contain no personal data.
 
 // checkEvents checks the events from a given seq up to the next permanent checkpoint, and returns the seq after them.
 // Each event must decode, have its index rows, and continue the hash chain, which also covers its personal data.
 func (r *ReadTx) checkEvents(from uint64) (next uint64, err error) {
 	m := r.meta
 	from = max(from, m.FirstSeq)
+	// Round from up to a multiple of chainEvery, where the hash is stored permanently.
 	last := min(m.Seq, from+chainEvery-1-(from-1)%chainEvery)
 	// The hash is unknown after deleted events, and after one that was erased without a salt.
 	sum, known := r.ChainAt(from - 1)
@@ -34,10 +36,13 @@ func (r *ReadTx) checkEvents(from uint64) (next uint64, err error) {
 		if err != nil || e.Seq != seq {
 			return 0, fmt.Errorf("event %d cannot be decoded", seq)
 		}
+		// A record that a time correction has withdrawn has no index rows.
 		if !r.hasRecordRows(e, days.Seek) && !r.IsWithdrawn(seq) {
 			return 0, fmt.Errorf("event %d does not match the indexes", seq)
 		}
 
+		// Extend the hash, and compare it with each copy that is stored for this event. A stored copy also makes an
+		// unknown hash known again.
 		sum, known = attendance.Chain(sum, v), known && !attendance.Unchained(v)
 		var checkpoints [][]byte
 		if seq%chainEvery == 0 {
@@ -60,7 +65,8 @@ func (r *ReadTx) checkEvents(from uint64) (next uint64, err error) {
 	return last + 1, nil
 }
 
-// hasRecordRows reports whether the buckets days and times have the record of an event, if it makes one.
+// hasRecordRows reports whether the buckets days and times list the check-in that e accepts. It is true for any other
+// event.
 func (r *ReadTx) hasRecordRows(e attendance.Event, seekDay func([]byte) (k, v []byte)) bool {
 	row, ok := timeOf(e)
 	if !ok {
@@ -72,6 +78,7 @@ func (r *ReadTx) hasRecordRows(e attendance.Event, seekDay func([]byte) (k, v []
 	if k, v := seekDay(key); !bytes.Equal(k, key) || !bytes.Equal(v, value) {
 		return false
 	}
+	// The row in times may be missing if it has expired, or is still buffered in memory.
 	if row.at < r.meta.Floor || e.Seq > r.mem.written && (r.mem.active.Has(row) || r.mem.frozen.Has(row)) {
 		return true
 	}
@@ -181,6 +188,7 @@ var rowChecks = []struct {
 	}},
 }
 
+// decodes returns a check that a row's value can be decoded.
 func decodes[T any](decode func([]byte) (T, error)) func(*ReadTx, []byte, []byte) bool {
 	return func(_ *ReadTx, _, v []byte) bool {
 		_, err := decode(v)

@@ -32,7 +32,7 @@ var (
 	ErrBackupKey = errors.New("backup is encrypted with another cluster key")
 )
 
-// Buckets of state.db.
+// These are the buckets of state.db. The package comment describes their keys and values.
 var (
 	bucketMeta        = []byte("meta")
 	bucketEvents      = []byte("events")
@@ -88,13 +88,15 @@ var (
 	bucketPhotoNotes = []byte("photo_notes")
 	bucketPhotoDays  = []byte("photo_days")
 
+	// firstBuckets exist in every state.
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
 		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets, bucketMarks,
 	}
-	// datedBuckets are created by a command of attendance.PeopleLevel. During an upgrade, old and new binaries
-	// therefore have the same state and can read each other's snapshots.
+	// datedBuckets are created by a command of attendance.PeopleLevel. A command level is a version of the cluster's
+	// rules, and is used only once all nodes support it. During an upgrade, old and new binaries therefore have the
+	// same state and can read each other's snapshots.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{
@@ -125,7 +127,8 @@ var (
 // left page nearly full instead of half empty.
 const appendFill = 0.95
 
-// Keys are big-endian and of fixed width up to their last field, so that they sort by value.
+// Keys are big-endian and of fixed width up to their last field, so that they sort by value. The comments below list
+// each bucket's key fields with their sizes in bytes. A seq is an event's sequence number.
 
 func keySeq(seq uint64) []byte { return binary.BigEndian.AppendUint64(nil, seq) }
 
@@ -165,7 +168,7 @@ func keyTime(day attendance.Day, user uint64, kind attendance.Kind, at attendanc
 const (
 	idLen      = 8
 	dayLen     = 4
-	timeKindAt = 12 // position of the type
+	timeKindAt = 12 // offset of the type (arrival or departure) in a key of the bucket times
 	timeKeyLen = 21
 )
 
@@ -204,8 +207,8 @@ const (
 
 // stats: day(4) class(1) …
 const (
-	statMinute = 'm' // type(1) minute(2): accepted
-	statNode   = 'n' // type(1) node: accepted
+	statMinute = 'm' // type(1) minute(2): accepted check-ins by minute of the day
+	statNode   = 'n' // type(1) node: accepted check-ins by receiving node
 	statType   = 't' // event type(1): all events about check-ins
 )
 
@@ -226,11 +229,11 @@ type Meta struct {
 	Clock        attendance.Millis    // highest proposal time so far
 	SetBack      attendance.Millis    // total by which SetClock has set Clock back
 	KeyFloor     attendance.Millis    // idempotency keys decided at or before this Elapsed time have expired
-	Floor        attendance.Millis    // accepted times below it may be deleted
-	PruneThrough uint64               // events up to it may be deleted
+	Floor        attendance.Millis    // accepted check-ins from before this time may be deleted
+	PruneThrough uint64               // events up to this seq may be deleted
 	FirstSeq     uint64               // oldest stored event; Seq + 1 if there is none
 	Seq          uint64               // newest event
-	Chain        attendance.Hash      // over all events, deleted ones included
+	Chain        attendance.Hash      // running hash over all events, deleted ones included
 	NextUser     uint64
 	NextGroup    uint64
 	NextToken    uint64
@@ -241,7 +244,7 @@ type Meta struct {
 	SessionEpoch uint64 // login sessions with a lower epoch are invalid
 }
 
-// History returns the name of the history that the state belongs to.
+// History returns the name of the state's history, the sequence of events since the last restore or recovery.
 func (m Meta) History() string { return m.Cluster.History(m.Epoch) }
 
 // Elapsed returns the clock as if SetClock had never set it back, so it never falls. Retention uses

@@ -15,6 +15,9 @@ import (
 // if the clock showed 13:40 at 06:40. This file stores time corrections and their results, and finds the events that a
 // correction affects. Package fsm applies it. A clock run is a period in which the clock ran without a restart or a
 // jump (a step).
+//
+// A seq is an event's sequence number. A record is an accepted check-in, and a fact is entered data, such as a roll
+// call. A time correction withdraws a misdated record, and decides its check-in again at the right time.
 
 // Shifts returns the proposed and running time corrections, oldest first.
 func (r *ReadTx) Shifts() ([]attendance.Shift, error) {
@@ -181,6 +184,7 @@ func (r *ReadTx) Covers(s attendance.Shift, e attendance.Event) (bool, error) {
 	if tap, _ := e.Detail.(attendance.Tap); e.Type.AcceptsReview() {
 		received = tap.ReviewOf
 	}
+	// Find the clock run in which the check-in was received. It must have begun with a step after s's interval.
 	run := slices.DeleteFunc(runs, func(x attendance.ClockRun) bool { return x.First > received }).Current()
 	return run.Step() != 0 && s.Until <= run.Began, nil
 }

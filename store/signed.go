@@ -6,12 +6,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// At the end of a month, a school closes each group's attendance report, and prints and signs it. Closing the month
+// again adds a revision. This file reads the signed attendance codes, so that a closed month keeps them.
+
 // signedCode returns the code that a closed month's signed report has for a user's absence: Absent or Unknown. It uses
 // the first of the groups whose last revision has one of those codes, and returns 0 if none has. The choice between the
 // two codes depends on the classmates' check-ins and on the rules, and later changes to either must not alter a signed
 // report.
 func (t *Turnouts) signedCode(user uint64, a attendance.Absence) (attendance.Code, error) {
 	groups, s := a.Groups, a.Session
+	// The group whose report is being read takes precedence.
 	if t.Sheet != 0 {
 		groups = slices.Concat([]uint64{t.Sheet}, groups)
 	}
@@ -21,7 +25,7 @@ func (t *Turnouts) signedCode(user uint64, a attendance.Absence) (attendance.Cod
 		if err != nil {
 			return 0, err
 		}
-		line, ok := x.Line(user)
+		line, ok := x.Line(user) // the user's row in the report
 		if !ok {
 			continue
 		}

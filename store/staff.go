@@ -6,11 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// staffPausesItem names the item with the result of StaffPauses. Only the state machine writes it.
+// staffPausesItem is the name of the item (a replicated named value) that stores the result of StaffPauses. Only the
+// state machine writes it.
 const staffPausesItem = "staff-pauses"
 
-// StaffPauses returns the days on which staff attendance is disabled. On those days, attendance codes ignore the
-// department memberships of teachers and administrators.
+// StaffPauses returns the days on which the school had switched staff attendance off. On those days, teachers and
+// administrators do not count as members of their departments (groups other than classes), and so are not absent.
 func (r *ReadTx) StaffPauses() (attendance.DaySet, error) {
 	item, err := r.Item(staffPausesItem)
 	if err != nil {

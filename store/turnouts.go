@@ -11,6 +11,9 @@ import (
 // group's turnout: how many of its members checked in. For example, if none of a class's 30 pupils checked in during a
 // power cut, they are Unknown instead of Absent. In a closed month, the signed report decides.
 //
+// An attendance code, also called a letter, is a result such as Present or Absent. Each session of a day, such as the
+// morning, has its own code. To judge a user is to compute those codes.
+//
 // A Turnouts computes a group's turnout on demand, at most once per day, and is valid as long as its transaction. It
 // checks no permissions. A pupil's result reveals nothing about classmates beyond their effect on that pupil's code.
 type Turnouts struct {
@@ -25,14 +28,14 @@ type Turnouts struct {
 	period attendance.DayRange
 	asOf   attendance.Millis
 
-	registers map[attendance.DayRange]*Register
-	members   map[during][]uint64
-	entered   map[during]attendance.JudgeInput // see ownTurnouts
-	judged    map[uint64]judgedUser            // the users of the last call of Letters
-	counted   map[during]attendance.Turnouts
-	inAny     map[attendance.Day]bool       // see workedInAnyClass
-	closings  map[during]attendance.Closing // the last one, by group and month; zero for an open month
-	waiting   map[uint64][]attendance.Tap   // see Waiting; nil until they are read
+	registers map[attendance.DayRange]*Register // loaders of people's data, by range
+	members   map[during][]uint64               // by group
+	entered   map[during]attendance.JudgeInput  // schedules by user; see ownTurnouts
+	judged    map[uint64]judgedUser             // the users of the last call of Letters
+	counted   map[during]attendance.Turnouts    // results of Of
+	inAny     map[attendance.Day]bool           // results of workedInAnyClass
+	closings  map[during]attendance.Closing     // last signed report, by group and month; zero for an open month
+	waiting   map[uint64][]attendance.Tap       // by user; see IsWaitingFor; nil until they are read
 }
 
 // Judged contains a user, the user's attendance code for each day of a range, and the data they were computed from.
@@ -195,6 +198,7 @@ func (t *Turnouts) GateWorked(a attendance.Absence) (bool, error) {
 	if a.InClass {
 		return false, nil
 	}
+	// A person in no class, such as a teacher, may have too few colleagues to tell. The pupils' check-ins then decide.
 	return t.workedInAnyClass(a.Session.Day)
 }
 
@@ -224,8 +228,8 @@ func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
 }
 
 // IsWaitingFor reports whether one of a user's check-ins for a session awaits a review. It considers check-ins from
-// midnight, or from the session's opening if that is earlier, until the session's end. It ignores claims, which are
-// part of the user's [attendance.JudgeInput].
+// midnight, or from the session's opening if that is earlier, until the session's end. It ignores claims (check-ins
+// from offline phones), which are part of the user's [attendance.JudgeInput].
 func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, error) {
 	if t.waiting == nil {
 		waiting := make(map[uint64][]attendance.Tap)
@@ -280,6 +284,7 @@ func (t *Turnouts) Of(group uint64, day attendance.Day) (attendance.Turnouts, er
 	return all, nil
 }
 
+// count returns a group's turnouts on a day from t.Kept, or else sums the contributions of the group's members.
 func (t *Turnouts) count(group uint64, day attendance.Day) (all attendance.Turnouts, err error) {
 	if t.Kept != nil {
 		if kept, ok, err := t.Kept(group, day); ok || err != nil {
@@ -323,7 +328,7 @@ func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none att
 		if f, err = register.Schedule(user); err != nil {
 			return none, err
 		}
-		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters)
+		f.Entered = slices.DeleteFunc(f.Entered, attendance.Fact.IsAboutLetters) // Drop leave notes and corrections.
 		t.entered[key] = f
 	}
 	if !f.InAny(day, group) {
@@ -345,6 +350,7 @@ func (t *Turnouts) around(day attendance.Day) attendance.DayRange {
 	return day.Only()
 }
 
+// register returns the Register that loads people's data for a range of days. It creates one Register per range.
 func (t *Turnouts) register(days attendance.DayRange) (*Register, error) {
 	if g := t.registers[days]; g != nil {
 		return g, nil

@@ -12,10 +12,10 @@ type version struct {
 	id         int // id of the bbolt transaction that wrote it
 	meta       Meta
 	params     attendance.Params
-	retention  *Retention
+	retention  *Retention         // progress of deletions
 	principals *Principals        // nil after a change, until the commit
-	places     []attendance.Place // never changed, only replaced
-	mem        *memtable
+	places     []attendance.Place // the school's areas; never changed, only replaced
+	mem        *memtable          // the index rows that are not yet in the file
 }
 
 // Principals identifies a version of the data that authenticates requests: users, device tokens, secrets, ended

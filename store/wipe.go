@@ -35,7 +35,8 @@ func (s *State) Wipe(ctx context.Context) error {
 	})
 }
 
-// Wipe overwrites the free pages of node.db, as [State.Wipe] does in state.db. A failed write breaks the outbox.
+// Wipe overwrites the free pages of node.db, as [State.Wipe] does in state.db. After a failed write, the outbox, which
+// is the node's queue of check-ins, refuses all further writes.
 func (o *Outbox) Wipe(ctx context.Context) error {
 	tx, err := o.db.Begin(true)
 	if err != nil {
@@ -56,6 +57,7 @@ func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt
 	if stats().PendingPageN > 0 {
 		return ErrPagesInUse
 	}
+	// Add rows until no free page is left, or until the rounds are used up.
 	full := false
 	for rounds := stats().FreePageN/wipePages + spareRounds; rounds > 0 && !full; rounds-- {
 		if err := ctx.Err(); err != nil {
@@ -66,6 +68,7 @@ func wipe(ctx context.Context, stats func() bbolt.Stats, update func(func(*bbolt
 		}
 		full = stats().FreePageN == 0
 	}
+	// Delete the rows, which frees their pages again.
 	err := update(func(tx *bbolt.Tx) error {
 		if tx.Bucket(bucketFiller) == nil {
 			return nil // a snapshot has replaced the file
