@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// BellChart shows the periods of each day as bars on one time axis. It has no rows if lesson attendance is off.
+// BellChart shows the lesson periods of each day as bars on one time axis. It has no rows if lesson attendance is off.
 type BellChart struct {
 	Rows []BellRow
 	// axis is the time that the chart covers. It begins and ends at a whole hour.
 	axis Extent
 }
 
-// BellRow contains the periods of a weekday, or of the days with special hours.
+// BellRow contains the periods of a weekday, or of the days for which the calendar sets special hours (IsSpecial).
 type BellRow struct {
 	Weekday   int // 0 is Monday
 	IsSpecial bool
@@ -42,6 +42,7 @@ func NewBellChart(rows []BellRow) BellChart {
 	}
 
 	first, last := slices.MinFunc(bells, time.Time.Compare), slices.MaxFunc(bells, time.Time.Compare)
+	// Round the first bell down and the last bell up to a whole hour.
 	return BellChart{rows, Extent{first.Truncate(time.Hour), last.Add(time.Hour - time.Minute).Truncate(time.Hour)}}
 }
 
@@ -50,6 +51,7 @@ const maxBellTicks = 5
 
 // Ticks returns the hours that the axis names.
 func (c BellChart) Ticks() (ticks []time.Time) {
+	// The step is the fewest whole hours that yield at most maxBellTicks labels.
 	step := (c.axis.End.Sub(c.axis.Start)/time.Hour/maxBellTicks + 1) * time.Hour
 	for t := c.axis.Start; !t.After(c.axis.End); t = t.Add(step) {
 		ticks = append(ticks, t)
@@ -60,7 +62,7 @@ func (c BellChart) Ticks() (ticks []time.Time) {
 // X returns the position of a time on the axis, as a percentage.
 func (c BellChart) X(t time.Time) string { return c.Width(Extent{c.axis.Start, t}) }
 
-// Width returns the share of the axis that a time takes, as a percentage.
+// Width returns the share of the axis that an interval takes, as a percentage.
 func (c BellChart) Width(e Extent) string {
 	return fmt.Sprintf("%.1f%%", 100*e.End.Sub(e.Start).Minutes()/c.axis.End.Sub(c.axis.Start).Minutes())
 }

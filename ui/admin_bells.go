@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Bells is the Bell times page. It sets the periods of a day, and which members of staff teach lessons.
+// Bells is the Bell times page. It sets the lesson periods of a day, and which members of staff teach lessons.
 type Bells struct {
 	Inputs
 	// IsOn reports whether the school records attendance in lessons.
@@ -29,5 +29,5 @@ type BellDay struct {
 	IsSpecial bool
 	// Count is the number of periods.
 	Count       int
-	From, Until time.Time
+	From, Until time.Time // the first and the last bell
 }

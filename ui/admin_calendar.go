@@ -16,6 +16,8 @@ type Calendar struct {
 	Stored     *SpecialDay
 	Overridden []string // names of later entries for the same days, which saving would override
 
+	// Groups lists the classes and departments to which the entry can be limited. A department is any group that is not
+	// a class, such as a club or the staff.
 	Groups []Choice
 	// OwnHours names the groups and people who have a schedule of their own, which would still apply on these days.
 	OwnHours []string
@@ -53,7 +55,8 @@ type LongerDays struct {
 	// Names lists the groups and people concerned. The name "" stands for all who follow the school's hours.
 	Names       []string
 	First, Last int // 0 is Monday
-	// Before and After are the sessions without and with the special hours. Before is empty for a day off.
+	// Before and After are the day's sessions, such as 07:00 to 14:15, without and with the special hours. Before is
+	// empty for a day off.
 	Before, After []Extent
 }
 
@@ -71,8 +74,8 @@ type SpecialDay struct {
 	Dates
 	ID    uint64
 	Name  string
-	Hours []Hours // empty for days off
-	Ends  []WeekdayEnd
+	Hours []Hours      // empty for days off
+	Ends  []WeekdayEnd // the weekdays that end at another time than Hours says
 	// ForAll reports whether the entry applies to the whole school. Otherwise it applies to Groups.
 	ForAll bool
 	Groups []string

@@ -1,6 +1,6 @@
 package ui
 
-// CalendarPreview shows the entries of a calendar file before they are imported.
+// CalendarPreview shows the entries of a calendar file, such as a spreadsheet of holidays, before they are imported.
 type CalendarPreview struct {
 	Inputs
 	Notes []Remark   // how the file was read
@@ -43,7 +43,7 @@ type Remark struct {
 	Reason Reason
 }
 
-// Arg returns a value, or "" beyond the last one.
+// Arg returns Args[i], or "" if there is no such argument.
 func (r Remark) Arg(i int) string {
 	if i >= len(r.Args) {
 		return ""

@@ -26,7 +26,7 @@ type Checklist struct {
 
 // Step is one item of a checklist. An administrator can put an optional step aside, which skips it.
 type Step struct {
-	// Key is the part of the text keys that selects the step's texts.
+	// Key selects the step's translated texts.
 	Key    string
 	Name   string // identifies the step when it is put aside
 	Number int    // counted from 1
@@ -73,10 +73,12 @@ func (c Checklist) Next() *Step {
 	if len(ready) == 0 {
 		return nil
 	}
+	// If all ready steps can wait, the index is -1, and the first step is used.
 	return &ready[max(0, slices.IndexFunc(ready, func(s Step) bool { return !s.CanWait }))]
 }
 
-// Unlisted returns the warnings whose open step is neither Next nor among Later. Home shows them below those steps.
+// Unlisted returns the health warnings that an open step will fix, if that step is neither Next nor among Later. The
+// home page shows these warnings below the listed steps.
 func (c Checklist) Unlisted(all []Warning) []Warning {
 	listed := Checklist{Steps: c.Later()}
 	if next := c.Next(); next != nil {
@@ -85,7 +87,7 @@ func (c Checklist) Unlisted(all []Warning) []Warning {
 	return slices.DeleteFunc(listed.Uncovered(all), func(w Warning) bool { return !c.AsksFor(w.Step) })
 }
 
-// Uncovered returns the warnings that no open step will fix. A page that shows the step omits its warning.
+// Uncovered returns the health warnings that no open step will fix. A page that shows the step omits its warning.
 func (c Checklist) Uncovered(all []Warning) []Warning {
 	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return c.AsksFor(w.Step) })
 }

@@ -2,11 +2,11 @@ package ui
 
 import "time"
 
-// EarlyCutOffs lists the stored hours whose cut-off, the time from which a person is absent, comes too early. For
-// example, a person is absent from 07:10, although an arrival is on time until 07:15.
+// EarlyCutOffs lists the schedules whose cut-off, the time from which a person is absent, comes too early. For example,
+// a person is absent from 07:10, although an arrival is on time until 07:15.
 type EarlyCutOffs struct {
 	Rows []EarlyCutOff
-	More int // the number of further hours, which have no row
+	More int // the number of further such schedules, which have no row
 }
 
 // EarlyCutOff is one schedule whose cut-off comes too early. Its link leads to the form that edits the schedule, and

@@ -9,7 +9,7 @@ type People struct {
 	// Query, Role and Active are the values of the filter form.
 	Query, Role, Active string
 	Classes             []Choice
-	Lacks               []LackFilter
+	Lacks               []LackFilter // buttons such as "without a card"
 	Rows                []PersonRow
 	// Total is the number of matching people on all pages.
 	Total  int
@@ -35,13 +35,14 @@ type PersonRow struct {
 	// Number is the identifier that is shown with the name, such as a pupil's school number (NIS).
 	Number string
 	Groups []Membership // the present and planned classes, or else the departments of a member of the staff
-	// Today is the person's attendance today. It is zero if the person has no attendance code.
+	// Today is the person's attendance today. It is zero if the person has no attendance code, such as present or
+	// absent.
 	Today Member
 	// Guardians lists the guardians who have a phone number.
 	Guardians []Guardian
 	IsPicked  bool
 
-	NoClass, NoPhone, NoCard bool
+	NoClass, NoPhone, NoCard bool // the person lacks a class, a guardian's phone number, or a card
 }
 
 // HasUsualPhones reports whether the guardians' numbers need no attention: none is missing, and each is a mobile.

@@ -2,13 +2,14 @@ package ui
 
 import "time"
 
-// Duties is the page that assigns duties to teachers. A duty gives further permissions, such as those of the front
-// desk. A stand-in is a teacher who replaces the homeroom teacher of a class.
+// Duties is the page that assigns duties to teachers. A duty gives further permissions: for example, the teacher at the
+// front desk looks after the whole school's attendance. A stand-in is a teacher who replaces the homeroom teacher of a
+// class.
 type Duties struct {
 	Inputs
 	Teachers  []Choice
 	Classes   []Choice
-	Vacancies []Vacancy
+	Vacancies []Vacancy // the duties that need a teacher
 	// Coming lists the duties that are in force or begin later, and Past those that have ended.
 	Coming, Past []Duty
 
@@ -33,7 +34,7 @@ type Duty struct {
 	MayEnd bool
 
 	// RunsClass reports whether a stand-in acts as the homeroom teacher. She then also sees the reports and the
-	// parents' numbers, and signs the sheets.
+	// parents' numbers, and signs the printed attendance reports.
 	RunsClass bool
 	// Href is the URL of the page that changes RunsClass, or "".
 	Href string

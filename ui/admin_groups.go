@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// GroupList is the list of all groups, for admins. A group is a class or a department.
+// GroupList is the list of all groups, for admins. A group is a class or a department. A department is any other group,
+// such as a club or the staff.
 type GroupList struct {
 	Inputs
 	List
@@ -29,9 +30,9 @@ type ClassTable struct {
 	Rows []ClassRow
 	// Staff contains the selects, one in each row, that choose the homeroom teacher.
 	Staff   Selects
-	HasGate bool
+	HasGate bool // pupils check in at a gate, and therefore need cards
 
-	// These are about the whole school.
+	// The remaining fields are about the whole school. Classes and Pupils are its totals.
 	Classes, Pupils int
 	First           time.Time // the future day whose class lists are shown; zero for today
 	// Cards and Links count the people without a card, and the pupils without a guardian link: the secret URL at which
@@ -71,7 +72,8 @@ type AdminGroup struct {
 // GroupPage shows one group, with the forms that change it.
 type GroupPage struct {
 	Inputs
-	// Strays lists the pupils who have joined or left the class since its promotion was planned; see [Stray].
+	// Strays lists the pupils who have joined or left the class since its promotion, the move up to the next class, was
+	// planned.
 	Strays []Stray
 	// List links to the other pages of the member list.
 	List
@@ -93,7 +95,7 @@ type GroupPage struct {
 	Matches []Match
 	// Offers suggests replacing guardian links and cards.
 	Offers     ReplaceOffers
-	HasGate    bool
+	HasGate    bool // pupils check in at a gate, and therefore need cards
 	HasHistory bool // the group has had members or lessons
 	// Archives reports whether deleting the group keeps its history. It is false until an upgrade is finished.
 	Archives bool

@@ -14,11 +14,11 @@ type Import struct {
 	On, Passwords string
 	// Deactivate reports whether the import deactivates the people who are missing from the file.
 	Deactivate bool
-	IsTeachers bool // the user has said that the file lists teachers
-	HasGate    bool
+	IsTeachers bool   // the user has said that the file lists teachers
+	HasGate    bool   // pupils check in at a gate, and therefore need cards
 	FileError  Reason // why the file cannot be read
 	Recent     []RecentImport
-	Counting   Counting
+	Counting   Counting // whether the school has started to count attendance
 }
 
 // RecentImport is a link to the report of an import.
@@ -39,6 +39,7 @@ type ImportJob struct {
 
 // Report is the result of an import. With DryRun, it is a preview, and nothing has been stored.
 type Report struct {
+	// CanApply reports whether the preview has changes that the user can store.
 	DryRun, CanApply bool
 	// Role is the role of the people in the file: "student", "teacher", or "" for a list of both.
 	Role string
@@ -109,7 +110,7 @@ type ImportRow struct {
 	Person
 	// Place is the row's position in the file. It is "" for a person who is missing from the file.
 	Place           string
-	Status          string
+	Status          string // what the import does with the row, such as "moved"
 	OldName         string
 	Class, OldClass string
 	// Changed names the fields that the import changes.
@@ -133,7 +134,8 @@ type WhosePhone struct {
 	Owners []string
 }
 
-// ImportTemplate returns the name of the empty list of people, and the titles of its columns.
+// ImportTemplate returns the file name of the empty list that a school can download and fill in, and the titles of its
+// columns.
 func ImportTemplate(lang Lang) (name string, titles []string) {
 	return lang.Text("emptylist.file"), strings.Split(lang.Text("emptylist.titles"), "|")
 }

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// ImportReading is a form that shows how an imported file was interpreted, and lets the user correct that.
+// ImportReading is a form that shows how an imported spreadsheet of people was interpreted, and lets the user correct
+// that.
 type ImportReading struct {
 	Fault  Reason // what is wrong with the file's header row; zero for nothing
 	Sheets []ImportSheet
@@ -19,7 +20,8 @@ type ImportReading struct {
 	IgnoreHeadings bool
 }
 
-// HasChoices reports whether the list of sheets has an input.
+// HasChoices reports whether the user has anything to choose in the list of sheets: which sheets to import, a sheet's
+// class, or whether its first line is a header.
 func (r ImportReading) HasChoices() bool {
 	return len(r.Sheets) > 1 || slices.ContainsFunc(r.Sheets, func(s ImportSheet) bool {
 		return s.TakesClass || s.NoHeader || s.UnknownHeader != ""
@@ -34,7 +36,7 @@ type ImportSheet struct {
 	IsRead, IsHidden bool
 	// Rows is the number of people on the sheet.
 	Rows        int
-	FirstPerson string
+	FirstPerson string // the first person on the sheet, as an example
 
 	// TakesClass reports whether the user can edit Class.
 	TakesClass bool

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// HoursOwner is a group or a person that can have hours of its own.
+// HoursOwner is a group or a person that can have a weekly schedule of its own, instead of the school's hours. An
+// example is a class that has school in the afternoon.
 type HoursOwner struct {
 	Link
 	Kind string // class, department or person
@@ -38,12 +39,12 @@ type OwnHours struct {
 	MayEnd bool
 	// MayReplace reports whether the form offers to let these hours replace the hours of a pupil's class.
 	MayReplace bool
-	// NoGroup reports whether the person is in no group, and therefore gets no attendance codes.
+	// NoGroup reports whether the person is in no group, and is therefore never counted as present or absent.
 	NoGroup    bool
 	Simplifies bool // the stored schedule has details that saving the form would drop
 }
 
-// SessionForm contains the form fields of one session.
+// SessionForm contains the form fields of one session: a part of the day with its own attendance, such as the morning.
 type SessionForm struct {
 	inputs Inputs
 	Number int
@@ -58,7 +59,7 @@ type SessionField struct {
 	Text string
 }
 
-// Field returns the field with a name such as start or start.4.
+// Field returns the session's field with a name such as "start", or "start.4" for one weekday. Monday is 0.
 func (f SessionForm) Field(name, inputType string) SessionField {
 	text, _, _ := strings.Cut(name, ".")
 	return SessionField{f.inputs.Input(fmt.Sprint(f.Number, ".", name), inputType), text}
@@ -77,6 +78,7 @@ func (f SessionForm) HasOtherTimes() bool {
 	return false
 }
 
+// isSet reports whether a field has a value or an error, and so must be shown.
 func (f SessionForm) isSet(name string) bool {
 	field := f.Field(name, "")
 	return field.Value != "" || field.Wrong != ""

@@ -10,7 +10,7 @@ type Params struct {
 	Inputs
 	Seen     string    // fingerprint of the parameters that the form was made from
 	Settings []Setting // in display order
-	Zones    []string
+	Zones    []string  // the time zones to choose from
 	// Units lists the units that the fields for durations offer.
 	Units   []string
 	Changes []Change // changes to confirm; nil for none
@@ -29,7 +29,7 @@ type Params struct {
 	Held bool
 	// Upgrading reports whether that choice must wait until all servers are upgraded.
 	Upgrading bool
-	Removed   []string // removed SQL exports and webhooks that still block deleting old school years
+	Removed   []string // SQL exports and webhooks that were removed, but still block deleting old school years
 }
 
 // Setting is the form field of one setting. Package settings defines the values of Section and Kind.
@@ -72,11 +72,11 @@ type SettingsPart struct {
 	Name string
 }
 
-// Part returns a section with the page.
+// Part returns the template data for the named section, which includes the whole page.
 func (p Params) Part(name string) SettingsPart { return SettingsPart{p, name} }
 
-// Loss contains the days before which a change of the settings deletes data. A day is zero if the change deletes no
-// additional data.
+// Loss contains the days before which a change of the settings deletes the coordinates of check-ins, and the attendance
+// records themselves. A day is zero if the change deletes no additional data.
 type Loss struct{ Coordinates, Records time.Time }
 
 // Change is a setting with its old and new value.

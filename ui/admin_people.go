@@ -16,7 +16,7 @@ type PersonForm struct {
 	// Edit contains the values of the fields, by field name.
 	Edit    map[string]string
 	Was     map[string]string // the values that the form showed first; nil for a new person
-	HasGate bool
+	HasGate bool              // pupils check in at a gate, so the form asks for a card and an attendance machine's PIN
 
 	HasNamesake bool // another person has the same name, so the form offers a nickname for a pupil, too
 
@@ -61,16 +61,16 @@ func (f PersonForm) needs(kind string) bool {
 	switch kind {
 	case "card", "machine_pin":
 		return f.HasGate
-	case "nis", "nisn":
+	case "nis", "nisn": // a pupil's number at the school, and in the national register
 		return !f.IsStaff()
-	case "nip":
+	case "nip": // an employee number
 		return f.IsStaff()
 	}
 	return true
 }
 
-// Identifiers returns the fields of the identifiers, except some. It leaves out the empty fields that the person
-// does not need.
+// Identifiers returns the fields of the person's identifiers, without the kinds in except. It leaves out the empty
+// fields that the person does not need. The kind "dapodik" is the person's id in the ministry's school database.
 func (f PersonForm) Identifiers(except ...string) (all []PersonField) {
 	for _, kind := range []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"} {
 		if !slices.Contains(except, kind) && (f.needs(kind) || f.Has(kind)) {
@@ -120,12 +120,12 @@ type Person struct {
 // PersonAccount is the part of a person's page that only administrators see.
 type PersonAccount struct {
 	PersonForm
-	// Strays has an entry for each planned promotion whose class the person has joined or left since it was planned;
-	// see [Stray].
+	// Strays has an entry for each planned promotion (the move of a class to the next year) whose class the person has
+	// joined or left since it was planned.
 	Strays           []Stray
 	Created, Updated time.Time
 	Groups           []Membership
-	// Offers suggests classes whose guardian links and cards should be replaced.
+	// Offers suggests classes whose cards and guardian links, the secret URLs for parents, should be replaced.
 	Offers  ReplaceOffers
 	Classes []AdminGroup
 	// Class and On are the values in the form that moves a pupil: the new class, and the first day in it.

@@ -8,12 +8,12 @@ type Picked struct {
 	// People lists the selected people to whom the action applies.
 	People  []Person
 	Skipped []SkippedPerson
-	List    string // address of the list, with its filters
+	List    string // URL of the People list, with its filters
 	// Action is the URL of a further form about the same people.
 	Action string
 }
 
-// SkippedPerson is a selected person to whom an action does not apply.
+// SkippedPerson is a selected person to whom an action does not apply, such as a teacher in a move of pupils.
 type SkippedPerson struct {
 	ID   uint64
 	Name string // "" for an unknown id

@@ -1,13 +1,14 @@
 package ui
 
-// Places is the page with the school's areas.
+// Places is the page on which an administrator draws the school's areas. The location of a check-in from a phone is
+// compared with them, to tell whether the person is at school.
 type Places struct {
 	Inputs
 	Places []Place
-	Days   string // how many days coordinates are kept; "" until an administrator chooses
+	Days   string // for how many days the coordinates of check-ins are kept; "" until an administrator chooses
 }
 
-// Place is a circle or a polygon.
+// Place is one area of the school: a circle or a polygon.
 type Place struct {
 	ID   uint64
 	Name string

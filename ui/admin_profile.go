@@ -5,11 +5,12 @@ import "strings"
 // Profile is the page with the settings that apply to the whole school. It shows the letterhead in its [Frame].
 type Profile struct {
 	Params Params
-	Places []Place
-	// Limits contains the limits at which a pupil counts as at risk, named by their form fields. A limit of 0 is off.
+	Places []Place // the school's areas
+	// Limits contains the numbers of absences or late arrivals from which a pupil counts as at risk, named by their
+	// form fields. A limit of 0 is off.
 	Limits []Tally
 
-	Counting Counting // as in [FirstDay]
+	Counting Counting // the day from which attendance counts; see [FirstDay]
 }
 
 // Access is the page with the school's address, and with its settings for access from the internet.
@@ -18,15 +19,16 @@ type Access struct {
 	Home    FromHome
 }
 
-// Condition returns the address in use, and whether guardians reach the school from home.
+// Condition returns the page's status line for a menu: the address in use, and whether guardians reach the school from
+// home.
 func (a Access) Condition(lang Lang) Condition {
 	_, host, _ := strings.Cut(a.Address.InUse(), "://")
 	switch {
-	case a.Address.HasAlert():
+	case a.Address.HasAlert(): // The domain or its certificate needs attention.
 		return Trouble(host, lang.Text("stand.domain_alert"))
 	case a.Home.Origin != "":
 		return Fine(host, lang.Text("stand.from_home"))
-	case a.Home.Way != "closed":
+	case a.Home.Way != "closed": // Remote access is on, but no public address has passed its check.
 		return Trouble(host, lang.Text("stand.home_unchecked"))
 	}
 	return Idle(host, lang.Text("stand.not_from_home"))

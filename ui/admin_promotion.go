@@ -17,8 +17,8 @@ type Promotion struct {
 	SomeStayed bool
 	// Matches lists the lines of Who that do not identify exactly one person.
 	Matches []Match
-	Recent  []Promoted
-	Strays  []Stray
+	Recent  []Promoted // the promotions that can be undone
+	Strays  []Stray    // pupils who have joined or left a class since its promotion was planned
 	// MoreStrays names the strays that have no row in Strays.
 	MoreStrays ByClass
 	// Repeaters lists the pupils who stay behind on purpose, to repeat the year.

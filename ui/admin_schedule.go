@@ -5,14 +5,16 @@ import (
 	"time"
 )
 
-// Hours are the times of a session: the part of a day for which a person gets one attendance code. An arrival is late
-// from LateFrom on, and a person who has not come is absent from AbsentFrom on. The date of the times has no meaning.
+// Hours are the times of a session: the part of a day for which a person gets one attendance code, such as present. An
+// arrival is late from LateFrom on, and a person who has not come is absent from AbsentFrom on. The date of the times
+// has no meaning.
 type Hours struct{ Start, LateFrom, AbsentFrom, End time.Time }
 
 // EndsNextDay reports whether the session lasts until midnight or longer.
 func (h Hours) EndsNextDay() bool { return h.End.Day() != h.Start.Day() }
 
-// LateAfterCutOff reports whether the tolerance lasts beyond the time "absent from".
+// LateAfterCutOff reports whether a person counts as absent while an arrival is still on time, as with AbsentFrom 07:10
+// and LateFrom 07:16.
 func (h Hours) LateAfterCutOff() bool { return h.LateFrom.After(h.AbsentFrom) }
 
 // OnTimeUntil returns the last minute in which an arrival is on time.
@@ -59,7 +61,7 @@ func (p Schedule) Breaks() BreakForm { return BreakForm{p.Inputs} }
 // Breaks returns the fields of the breaks.
 func (p OwnHours) Breaks() BreakForm { return BreakForm{p.Inputs} }
 
-// Field returns the field with a name such as break_start or break_start.4.
+// Field returns the field with a name such as "break_start", or "break_start.4" for one weekday. Monday is 0.
 func (f BreakForm) Field(name string) SessionField {
 	text, _, _ := strings.Cut(name, ".")
 	return SessionField{f.inputs.Input(name, "time"), text}
@@ -71,6 +73,7 @@ func (f BreakForm) IsSet() bool { return f.has("break_start") || f.has("break_en
 // HasOtherDays reports whether a weekday has a break of its own.
 func (f BreakForm) HasOtherDays() bool { return f.has("break_start.") || f.has("break_end.") }
 
+// has reports whether any field whose name begins with prefix has a value.
 func (f BreakForm) has(prefix string) bool {
 	for name := range f.inputs.Values {
 		if strings.HasPrefix(name, prefix) && f.inputs.Values.Get(name) != "" {

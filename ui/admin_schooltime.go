@@ -21,7 +21,7 @@ type SchoolHours struct {
 	// IsSet reports whether a schedule applies today.
 	IsSet bool
 	Since time.Time
-	Usual []Hours // the sessions of most days
+	Usual []Hours // the sessions (such as 07:00 to 14:15) of most days
 	// Days lists the weekdays with school.
 	Days []Weekdays
 	// Others lists the weekdays whose hours differ from Usual.
@@ -29,7 +29,7 @@ type SchoolHours struct {
 	// Later lists the schedules that begin after today.
 	Later []WeeklyHours
 
-	Today []Hours
+	Today []Hours // today's sessions
 	// IsTodaySpecial reports whether Today comes from an entry of the calendar instead of the weekly schedule.
 	IsTodaySpecial bool
 }
@@ -37,7 +37,8 @@ type SchoolHours struct {
 // SessionNumber returns the number of the session at an index of Usual.
 func (SchoolHours) SessionNumber(i int) int { return i + 1 }
 
-// OtherEnd returns the end of some weekdays if that is their only difference from the usual day, and otherwise nil.
+// OtherEnd returns the time at which the weekdays w end, if that is their only difference from the usual day, as on a
+// Friday that ends at 11:00. Otherwise it returns nil.
 func (h SchoolHours) OtherEnd(w Weekdays) *time.Time {
 	if len(w.Hours) != len(h.Usual) {
 		return nil
@@ -64,7 +65,7 @@ func (h SchoolHours) Line(l Lang, off DayOff) string {
 	switch {
 	case len(h.Usual) > 0:
 		line = l.Text("time.line", strings.Replace(h.Usual[0].Start.Format("15:04"), ":", l.Text("separator.clock"), 1))
-	case h.IsSet:
+	case h.IsSet: // A schedule applies, but it has no day with school.
 		line = l.Text("hours.free")
 	case len(h.Later) > 0:
 		line = l.Text("schedule.from", dayAndMonth(h.Later[0].Since))

@@ -8,9 +8,9 @@ type AdminHome struct {
 
 	HasNewRules bool   // an upgrade has changed the attendance rules, and that is not confirmed yet
 	Offers      []Link // settings that the page suggests turning on, with the URLs of their forms
-	// Changed lists the closed months whose reports have changed since they were closed.
+	// Changed lists the months whose reports have changed since they were closed, which means finalized for signing.
 	Changed  ChangedMonths
-	MonthEnd *MonthCard // nil for none
+	MonthEnd *MonthCard // links to the page that closes a month; nil for none
 	// Asks contains the questions about days without attendance, and about pupils without a class.
 	Asks  Asks
 	Staff []Untaken // staff roll calls that are not taken, latest first
@@ -21,15 +21,17 @@ type AdminHome struct {
 	// WithoutCard is the number of pupils without a card.
 	WithoutCard int
 	NeedsTrial  bool // the gateway for messages to guardians needs a test message
-	// Lapses lists the duties that end without a successor, one for each kind of duty.
+	// Lapses lists the teachers' duties, such as the front desk, that end without a successor, one for each kind of
+	// duty.
 	Lapses []Lapse
 
+	// EarlyCutOffs lists the schedules in which a person counts as absent while an arrival is still on time.
 	EarlyCutOffs EarlyCutOffs
 
 	// AsksAboutCheckIns reports whether people can check in from home, although no administrator has chosen that.
 	AsksAboutCheckIns bool
 
-	Checklist   Checklist  // empty unless one is due
+	Checklist   Checklist  // steps of the setup or of a new school year; empty unless they are due
 	EarliestDay time.Time  // offered as the first day on which attendance counts; zero once that is chosen
 	Classes     ClassTable // empty unless a checklist is due
 
@@ -38,8 +40,8 @@ type AdminHome struct {
 	Today Summary
 	Menu  []MenuGroup
 
-	Calendar CalendarToday
-	IsClosed bool // the calendar's day off applies to all classes, and replaces Today
+	Calendar CalendarToday // today's holidays and special hours
+	IsClosed bool          // the calendar's day off applies to all classes, and replaces Today
 
 	// Decisions lists the user's own requests for leave that were decided recently.
 	Decisions []LeaveRequest

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Audit is the activity log, newest first.
+// Audit is the activity log: who has changed what, newest first. It is built from the events, which record all
+// decisions.
 type Audit struct {
 	Inputs
 	List
@@ -49,7 +50,7 @@ type Act struct {
 	Actor Avatar
 	// Tile is an icon that replaces Actor if the actor is not a person.
 	Tile Tile
-	// Before and After are the attendance codes before and after the action. Each may be "".
+	// Before and After are the attendance codes, such as absent and sick, before and after the action. Each may be "".
 	Before, After Code
 	Warning       string
 	// FromHome reports whether the action came from outside the school.

@@ -11,7 +11,14 @@ type Evidence struct {
 	By     string  // name of another user who made the check-in; "" for none
 }
 
-// Label is one piece of evidence: gate, code, inside, outside, uncertain, remote, new, shared or none.
+// Label is one piece of evidence about a check-in:
+//
+//   - gate: it was made at a device at the school's gate;
+//   - code: it includes the code that is shown at the gate;
+//   - inside, outside, uncertain: its location, relative to the school's area;
+//   - remote: it came over the internet;
+//   - new, shared: the phone is not the person's usual phone, or is also used by another person;
+//   - none: the person checked in without any evidence.
 type Label string
 
 // IsDoubtful reports whether the label suggests cheating: a place outside the school, or a new or shared phone.
@@ -23,7 +30,7 @@ func (e Evidence) IsDoubtful() bool { return slices.ContainsFunc(e.Labels, Label
 // IsZero reports whether there is no check-in.
 func (e Evidence) IsZero() bool { return e.By == "" && len(e.Labels) == 0 }
 
-// IsEmpty reports whether there is nothing to show to the person.
+// IsEmpty reports whether there is no evidence to show: there is no check-in, or it has the label "none".
 func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels, "none") }
 
 // Remote is a check-in that may have been made away from school. The zero value shows nothing.
@@ -39,13 +46,18 @@ type Doubts struct {
 	// Admin reports whether the viewer is an administrator, and HasPlaces whether the school has drawn its area.
 	Admin, HasPlaces bool
 	Lists            []DoubtList
-	Expanded         uint64 // the line of a long list that a refresh keeps open; 0 for none
+	Expanded         uint64 // identifies the class whose folded rows stay open in a refresh; 0 for none
 }
 
 // HasPeople reports whether any list names a person.
 func (d Doubts) HasPeople() bool { return slices.ContainsFunc(d.Lists, DoubtList.HasPeople) }
 
-// DoubtList lists the people with one kind of doubt: shared, new, early, outside, remote, skipping or no_lesson.
+// DoubtList lists the people with one sign of cheating. Kind is one of these:
+//
+//   - shared, new, outside, remote: as for a [Label];
+//   - early: a very early check-in without evidence;
+//   - skipping: the pupil has come to school, but is not in class;
+//   - no_lesson: the pupil was seen, and then marked absent twice.
 type DoubtList struct {
 	Kind   string
 	People []Doubt

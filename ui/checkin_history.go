@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// History shows the user's own month, notes and records.
+// History is the page with the user's own attendance: a month's calendar, the leave notes, and the check-ins (records).
 type History struct {
 	// Inputs contains the form of a request for leave.
 	Inputs
@@ -25,13 +25,13 @@ type History struct {
 	First bool   // this is the first page
 }
 
-// LeaveButtons returns the links that open the sheet.
+// LeaveButtons returns the links that open the dialog for a request for leave.
 func (History) LeaveButtons() LeaveButtons { return LeaveButtons{Path: "/history"} }
 
 // Day contains the records of one day. It has at least one row.
 type Day struct{ Rows []Row }
 
-// Month is a calendar with one person's attendance codes.
+// Month is a calendar with one person's attendance codes, such as present or sick.
 type Month struct {
 	First          time.Time
 	Previous, Next string // URLs
@@ -47,8 +47,8 @@ type Month struct {
 // MonthDay is a cell of a Month.
 type MonthDay struct {
 	Date time.Time
-	// Marks has the person's attendance in each session. It is empty for a person without a group, and for a future
-	// day.
+	// Marks has the person's attendance in each session of the day, such as the morning and the afternoon. It is empty
+	// for a person without a group, and for a future day.
 	Marks   []Member
 	Href    string // "" for no link
 	Current bool

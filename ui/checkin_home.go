@@ -14,15 +14,15 @@ type Home struct {
 	Today   Today
 	HasArea bool // the school has drawn its area, so the page asks for the location
 
-	NeedsProof  bool // a check-in needs a gate code or a place inside the area
-	HasGateCode bool // a gate screen shows codes for the user; it is read only with NeedsProof
+	NeedsProof  bool // a check-in needs the code shown at the gate, or a location in the school's area
+	HasGateCode bool // a screen at the gate shows codes for the user; used only with NeedsProof
 
 	// HasAuthority reports whether the school has its own certificate authority (CA). After that CA was replaced, a
 	// phone cannot connect and shows the offline page, so that page needs to know.
 	HasAuthority bool
 
-	// Node is the node of a demo at which the page was opened by name, or "". The page then sends its requests to that
-	// node. Nodes are offered as a choice on such a page, and to the audience.
+	// Node and Nodes serve a demo of the cluster. Node is set if the page's URL names a node, to which the page then
+	// sends its requests. Nodes lists the nodes that such a page, or a phone of the demo's audience, can choose from.
 	Node  string
 	Nodes []string
 
@@ -44,7 +44,7 @@ type Tap struct {
 	Key  string // idempotency key
 }
 
-// Today shows the user's own attendance code and records for today.
+// Today shows the user's own attendance, such as present or late, and accepted check-ins (records) for today.
 type Today struct {
 	Live
 	Next string // "in" or "out": what the user probably does next
@@ -54,7 +54,8 @@ type Today struct {
 
 	NoCheckOut bool // the user is a pupil, and pupils do not check out
 
-	// Mark is the user's attendance in the present session. It is nil for a user without a group or a schedule.
+	// Mark is the user's attendance in the present session (part of the school day). It is nil for a user without a
+	// group or a schedule.
 	Mark *Member
 	// Hours contains the times of that session. It is empty on a day off.
 	Hours []Hours
@@ -66,6 +67,8 @@ type Today struct {
 func (t Today) HasMoreThanMark() bool {
 	return slices.ContainsFunc(t.Rows, func(r Row) bool {
 		isInMark := t.Mark != nil && (r.At.Equal(t.Mark.In) || r.At.Equal(t.Mark.Out))
+		// A row adds information if the summary lacks its time, or if it has an earlier time, was offline, or has
+		// evidence.
 		return !isInMark || !r.Seen.IsZero() || r.Offline || !r.Evidence.IsEmpty()
 	})
 }
@@ -74,7 +77,7 @@ func (t Today) HasMoreThanMark() bool {
 type Row struct {
 	Name string
 	Kind string    // "in" or "out"
-	At   time.Time // in the site's time zone, as all times here
+	At   time.Time // in the school's time zone, like all times here
 	Seen time.Time // time when the person was first seen; zero if it is not earlier than At
 	// Node names the node that has received the check-in.
 	Node    string
@@ -85,7 +88,7 @@ type Row struct {
 	Evidence Evidence
 }
 
-// Result is the receipt of a check-in from a browser without JavaScript.
+// Result is the page that shows the outcome of a check-in from a browser without JavaScript: its receipt.
 type Result struct {
 	// Look selects the receipt's icon and text: accepted, late, duplicate, review, rejected, recorded, unrecorded or
 	// unknown.

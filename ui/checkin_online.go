@@ -1,6 +1,6 @@
 package ui
 
-// Online is the list of people who are connected.
+// Online is the list of people whose browsers currently receive live updates.
 type Online struct {
 	Inputs
 	People      int // the total, including those who are not in Rows
@@ -13,6 +13,6 @@ type Online struct {
 type OnlinePerson struct {
 	ID    uint64
 	Name  string
-	Nodes []string
-	Times int // number of connections
+	Nodes []string // the nodes to which the person is connected
+	Times int      // number of connections
 }

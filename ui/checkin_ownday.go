@@ -2,18 +2,19 @@ package ui
 
 import "time"
 
-// OwnDay is the line about a teacher's own attendance. Saving a roll call at school also makes her present.
+// OwnDay is the line on a teacher's home page about her own attendance today. She need not check in: saving a class's
+// roll call at school also makes her present.
 type OwnDay struct {
-	IsKept bool // the school keeps the attendance of its staff; if not, the line only offers the sick report
+	IsKept bool // the school records staff attendance; otherwise the line only offers to report sick
 
-	In, Out time.Time // zero for none
+	In, Out time.Time // her arrival and departure; zero for none
 
 	// Roll is the roll call that made her present, or nil. It has no time if she saved it after school hours.
 	Roll         *Seen
-	WasElsewhere bool // she has saved a roll call from outside, and has not come since
+	WasElsewhere bool // she has saved a roll call away from school, and has not come since
 
 	Offer string // "in" or "out": the check-in that the line offers; "" for none
 	// Key is the idempotency key of the form for that check-in.
 	Key           string
-	NeedsEvidence bool // the button opens the check-in page, whose JavaScript adds a place or a gate code
+	NeedsEvidence bool // the button opens the check-in page, which adds a location or the gate's code
 }

@@ -5,7 +5,8 @@ import (
 	"unicode/utf8"
 )
 
-// Records lists the check-ins of many people, newest day first.
+// Records is the page that lists the check-ins of many people, newest day first. A record is an accepted check-in, and
+// a duplicate is a repeated check-in that added no record.
 type Records struct {
 	Inputs
 	List
@@ -37,7 +38,7 @@ type CheckInDay struct {
 	Rows []CheckInRow
 }
 
-// CheckInRow is a record or a duplicate in the table of check-ins. Its ID is the seq of its event.
+// CheckInRow is a record or a duplicate in the table of check-ins. Its ID is its event's sequence number.
 type CheckInRow struct {
 	Row
 	// Known has the ids of consecutive rows that the browser already shows, separated by spaces. One empty row stands
@@ -69,7 +70,7 @@ type RecordTotals struct {
 	Duplicates int // 0 unless the viewer is an administrator
 
 	LacksArea bool       // the school has no area, and the viewer can add one
-	Where     *WherePlot // nil without an area, and for a viewer who may not read the coordinates
+	Where     *WherePlot // map of the check-ins; nil without an area, or if the viewer may not read coordinates
 }
 
 // NodeCount is the number of records that a node has received.
@@ -78,7 +79,7 @@ type NodeCount struct {
 	Count int
 }
 
-// Percent returns the count of a node as a percentage of that of the busiest node.
+// Percent returns the count of a node as a percentage of the busiest node's count.
 func (t RecordTotals) Percent(node NodeCount) int {
 	most := 1
 	for _, n := range t.Nodes {

@@ -61,7 +61,7 @@ type Review struct {
 	Online time.Time
 	// Others is the number of other people's check-ins that reached a server around the claimed time.
 	Others   int
-	Evidence Evidence
+	Evidence Evidence // how well the check-in proves that the person was at school
 	// Key is the idempotency key of the row's form.
 	Key string
 

@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file draws the small map beside the list of check-ins: the outline of the school's areas, and a mark at the
+// location of each check-in. It shows at a glance whether people check in away from school.
+
 // Metres is a distance.
 type Metres float64
 
@@ -61,8 +64,8 @@ type PlotLabel struct {
 	Distance Metres
 }
 
-// The plot has the size of the template's viewBox. The areas fill its middle, and no mark is closer to its edge than
-// plotMargin.
+// The plot has the size of the template's viewBox. The areas fill areaShare of its width or height, and no mark is
+// closer to its edge than plotMargin.
 const (
 	plotWidth, plotHeight = 260, 240
 	plotMargin            = 16
@@ -74,7 +77,7 @@ const (
 func NewWherePlot(areas []Area, spots []Spot) *WherePlot {
 	v := viewOf(areas)
 	p := &WherePlot{Areas: v.outline(areas)}
-	p.Scale = scaleFor(plotWidth / 3 / v.perMetre)
+	p.Scale = scaleFor(plotWidth / 3 / v.perMetre) // The scale bar takes at most a third of the width.
 	p.ScaleWidth = int(math.Round(float64(p.Scale) * v.perMetre))
 
 	var inside, outside, uncertain strings.Builder
@@ -82,14 +85,14 @@ func NewWherePlot(areas []Area, spots []Spot) *WherePlot {
 		x, y := v.clamped(s.PlotPoint)
 		switch s.Place {
 		case "inside":
-			fmt.Fprintf(&inside, "M%d %dh0", x, y)
+			fmt.Fprintf(&inside, "M%d %dh0", x, y) // a dot
 		case "outside":
-			fmt.Fprintf(&outside, "M%d %dl6 11h-12z", x, y-6)
+			fmt.Fprintf(&outside, "M%d %dl6 11h-12z", x, y-6) // a triangle
 			if p.Farthest == nil || s.Distance > p.Farthest.Distance {
 				p.Farthest = labelAt(x, y, s.Distance)
 			}
 		default:
-			fmt.Fprintf(&uncertain, "M%d %dh8m-4-4v8", x-4, y)
+			fmt.Fprintf(&uncertain, "M%d %dh8m-4-4v8", x-4, y) // a cross
 		}
 	}
 	p.Inside, p.Outside = inside.String(), outside.String()

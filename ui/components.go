@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// Components is the page that shows every component in every state.
+// Components is a page that shows every UI component in every state, with sample data.
 type Components struct {
 	Icons   []string
-	Members []Member // one of each code
-	Cards   []Card
+	Members []Member // one person for each attendance code, such as present or sick
+	Cards   []Card   // summaries of a class's attendance
 	Chart   *Chart
-	Fresh   Live
-	Stale   Live
+	Fresh   Live // the status of a live page whose data is up to date
+	Stale   Live // the status of a live page whose data may be old
 }
 
 // NewComponents returns the page with its sample data.
@@ -27,6 +27,7 @@ func NewComponents() Components {
 			{ID: 2, Name: "X-2", Cells: slices.Repeat([]Code{Present}, 32), IsSample: true},
 			{ID: 3, Name: "X-3", IsSample: true},
 		},
+		// The keys are minutes of the day: 400 is 06:40.
 		Chart: NewChart(map[int]uint64{400: 1, 409: 3, 410: 8, 411: 14, 412: 9, 413: 4, 420: 1}),
 		Fresh: Live{Now: at, AsOf: at},
 		Stale: Live{Now: at, AsOf: at, Stale: true},
@@ -39,6 +40,7 @@ func NewComponents() Components {
 	for _, code := range codes {
 		c.Members = append(c.Members, Member{Name: "Ayu Lestari", Code: code})
 	}
+	// The first three members are present, late and sick. Give them times and remarks.
 	c.Members[0].In = at
 	c.Members[1].In, c.Members[1].Late = at.Add(16*time.Minute), 11
 	c.Members[1].Flags = []string{"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending"}

@@ -65,16 +65,17 @@ func (l Lang) When(t, now time.Time) string {
 	return l.Text("pc.on", l.Date(t), clock)
 }
 
-// DevicesCondition returns the condition of the devices that are not revoked. The machines are among them. isPartial
-// is true if a server does not answer, to which a device may be connected.
+// DevicesCondition returns the status line of the Devices page: the first problem of an attendance machine, such as a
+// fingerprint reader, or else the number of devices. devices lists the devices that are not revoked, including the
+// machines. isPartial is true if a server does not answer, to which a device may be connected.
 func DevicesCondition(lang Lang, devices []Token, machines Machines, isPartial bool, now time.Time) Condition {
 	for _, m := range machines.Known {
 		switch {
-		case m.Silent && m.At.IsZero():
+		case m.Silent && m.At.IsZero(): // The machine is not in contact, and its last contact is unknown.
 			return Trouble(lang.Text("stand.silent", m.Name))
 		case m.Silent:
 			return Trouble(lang.Text("stand.silent_since", m.Name, lang.When(m.At, now)))
-		case m.Waiting > 0:
+		case m.Waiting > 0: // Uploaded check-ins wait for approval.
 			return Trouble(m.Name + ": " + lang.Count("bundle.waiting", int(m.Waiting)))
 		case m.HasAlert():
 			return Trouble(lang.Text("stand.machine_alert", m.Name))

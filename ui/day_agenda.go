@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// Agenda is a teacher's home page. It begins with her open tasks.
+// Agenda is a teacher's home page. It begins with her open tasks. A session is a part of a day with its own attendance.
+// In a school with a gate, pupils check in there; otherwise only the teachers' roll calls show who has come.
 type Agenda struct {
 	Inputs
 
@@ -73,7 +74,7 @@ type AgendaBoard struct {
 
 	// School counts the pupils of all classes. It is nil unless the teacher has a duty, such as the front desk.
 	School *Count
-	IsDesk bool    // the teacher has the front desk
+	IsDesk bool    // the teacher is on duty at the front desk
 	AtDesk []Pupil // the first few pupils who need the front desk's attention
 
 	// Coming lists the teacher's classes whose first day is still to come.

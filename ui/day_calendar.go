@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// CalendarToday names today's entries of the calendar on a first page. The zero value shows nothing.
+// CalendarToday names today's entries of the school calendar, such as a holiday or shortened hours, on a home page. A
+// personal page shows the user's entries, and an overview shows the whole school's. The zero value shows nothing.
 type CalendarToday struct {
 	Off   *NamedDayOff // nil unless the user, or the school on an overview, has a day off
 	Lines []CalendarLine

@@ -3,7 +3,9 @@ package ui
 import "time"
 
 // Class is the page on which a teacher follows today's attendance of a group. Open lists the members who need
-// attention, such as those who are missing or on leave.
+// attention, such as those who are missing or on leave. A session is a part of a day with its own attendance, and a
+// stand-in is a teacher who replaces the homeroom teacher. In a school without a gate, pupils do not check in, and only
+// the roll call shows who has come.
 type Class struct {
 	Inputs
 	Live
@@ -36,7 +38,7 @@ type Class struct {
 	NotYetOnLeave int
 	// Truants is the number of rows in Open whose pupils have come to school, but skip class.
 	Truants     int
-	MayExcuse   bool
+	MayExcuse   bool   // the user may enter leave for the members
 	IsClass     bool   // false for a department
 	StandInHref string // "" unless the user may name a stand-in
 
@@ -47,7 +49,7 @@ type Class struct {
 	Doubtful []Link
 	// Untold lists the missing pupils whose parents have not been notified.
 	Untold   Untold
-	HasLinks bool // the user may print the links of guardians
+	HasLinks bool // the user may print the secret URLs at which guardians see their child's attendance
 
 	// SeesGuardians reports whether the user may see the pupils' guardians. A stand-in may only if she acts as the
 	// homeroom teacher.
@@ -84,5 +86,6 @@ func (c Class) OtherRows() int {
 // OffersAllPresent reports whether the page offers the roll call with all members marked present. It does while the
 // roll call is not taken and most members have no arrival, as in a school without a gate.
 func (c Class) OffersAllPresent() bool {
+	// Later counts the members whose session has not opened yet.
 	return c.MayCall && c.Called.IsZero() && c.Missing()+c.Later > c.Arrived()
 }

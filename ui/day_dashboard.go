@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Night is a session in progress that belongs to another day than today, such as yesterday's night shift at 02:00.
+// Night is a session (a period of school or work) in progress that belongs to another day than today, such as
+// yesterday's night shift at 02:00.
 type Night struct {
 	Day        time.Time
 	Start, End time.Time
@@ -34,7 +35,7 @@ type Card struct {
 // StartsLater reports whether the group has nothing to show but the start of its session.
 func (c Card) StartsLater() bool { return c.Later > 0 && c.Missing() == 0 && c.Arrived() == 0 }
 
-// Dashboard shows today's attendance.
+// Dashboard is the page with today's attendance of the whole school.
 type Dashboard struct {
 	Inputs
 	Live
@@ -68,7 +69,7 @@ type Dashboard struct {
 
 	// MonthEnd links to the page that closes a month. It may be nil, and a live refresh omits it.
 	MonthEnd *MonthCard
-	// Changed lists the closed months that have changed after closing. A live refresh omits them.
+	// Changed lists the closed (finalized) months that have changed after closing. A live refresh omits them.
 	Changed ChangedMonths
 
 	// UntakenStaff lists the staff roll calls of the last days that are not taken, the latest first.
@@ -79,12 +80,13 @@ type Dashboard struct {
 	SetsHours bool // the user may change today's hours
 
 	OmitsCells bool // the school is too large for a cell for each person
-	OnDuty     bool // the user sees the whole school because of a duty
+	OnDuty     bool // the user sees the whole school because of a duty, such as the front desk
 	// Scheduled reports whether the school has a schedule.
 	Scheduled bool
 }
 
-// Legend returns the optional codes of the legend: NotYet and Unknown, each only if a cell can have it.
+// Legend returns the attendance codes that the legend adds if a cell can have them: NotYet (has not come yet) and
+// Unknown (attendance was not taken).
 func (d Dashboard) Legend() (codes []Code) {
 	if d.Rolls == nil || d.NotYet > 0 {
 		codes = append(codes, NotYet)
@@ -99,12 +101,13 @@ func (d Dashboard) Legend() (codes []Code) {
 type Summary struct {
 	Count
 	Share Share
-	// Rolls shows the progress of the roll calls. It is nil in a school with a gate.
+	// Rolls shows the progress of the roll calls. It is nil in a school whose pupils check in at a gate.
 	Rolls *Rolls
 	IsOff bool // the day has no school
 }
 
-// Chips returns the non-zero counts that link to a list of people.
+// Chips returns the non-zero counts that link to a list of people: one for each attendance code, and then the requests
+// for leave, the people who have left, and those who came on a day off.
 func (s Summary) Chips() []Tally {
 	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, s.visitors()}
 	return append(s.Only(partOrder...), slices.DeleteFunc(apart, func(t Tally) bool { return t.Count == 0 })...)

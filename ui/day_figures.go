@@ -11,19 +11,20 @@ const (
 	Present  Code = "present"
 	Late     Code = "late"
 	Sick     Code = "sick"
-	Excused  Code = "excused"
-	OnDuty   Code = "on_duty"
+	Excused  Code = "excused" // has permission to be away
+	OnDuty   Code = "on_duty" // is away on the school's behalf, as at a competition
 	Absent   Code = "absent"
-	NotYet   Code = "not_yet"
+	NotYet   Code = "not_yet" // has not come, but does not count as absent yet
 	NoSchool Code = "no_school"
-	Unknown  Code = "not_taken" // neither a teacher nor the gate has shown whether the person has come
-	Later    Code = "later"     // would be NotYet, but the session has not opened; only today's lists have it
+	Unknown  Code = "not_taken" // neither a roll call nor check-ins show whether the person has come
+	Later    Code = "later"     // like NotYet, but check-ins have not opened; only today's lists have it
 	Skipped  Code = "skipped"   // in a lesson: missing, although at school
 
 	// Uncounted is shown instead of NoSchool until the school counts attendance. A [Count] includes it in NoSchool.
 	Uncounted Code = "uncounted"
 )
 
+// letters contains the Indonesian initials: hadir, terlambat, sakit, izin, dinas, alpa and bolos.
 var letters = map[Code]string{
 	Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", Unknown: "?", NotYet: "–",
 	Later: "–", Skipped: "B",
@@ -59,6 +60,7 @@ type Count struct {
 // partOrder is the order of the parts on all pages.
 var partOrder = []Code{Present, Late, Sick, Excused, OnDuty, Absent, Unknown, NotYet, Later, NoSchool}
 
+// part returns the field that counts code, which must be in partOrder.
 func (c *Count) part(code Code) *int {
 	parts := [...]*int{
 		&c.Present, &c.Late, &c.Sick, &c.Excused, &c.OnDuty, &c.Absent, &c.Unknown, &c.NotYet, &c.Later, &c.NoSchool,

@@ -5,7 +5,7 @@ import "time"
 // Groups lists the members of all classes who match a filter.
 type Groups struct {
 	Live
-	Show  string // the name of a number in Count, or all, arrived, missing, away or leave
+	Show  string // the filter: the name of a number in Count, or all, arrived, missing, away or leave
 	Rolls []Roll
 
 	Part string // the address from which the page refreshes
@@ -19,9 +19,9 @@ type Group struct {
 	Count
 	Roll
 	IsClass   bool // false for a department
-	IsUntaken bool
+	IsUntaken bool // the group's attendance is not taken
 
-	Coming ComingClass // has pupils only before the class's first day
+	Coming ComingClass // the future pupils; empty from the class's first day on
 }
 
 // Roll is a class list: the members of a group with their attendance.
@@ -31,10 +31,11 @@ type Roll struct {
 	Members []Member
 }
 
-// Member is a person with the first arrival and the last departure of a session.
+// Member is a person's attendance in one session (a part of a school day), with the first arrival and the last
+// departure.
 type Member struct {
 	Name    string
-	Code    Code
+	Code    Code      // such as present, late or sick
 	In, Out time.Time // zero if there is none yet
 	Late    int       // minutes
 	// Flags contains remarks on the attendance, as the API names them, such as "left_early".

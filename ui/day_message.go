@@ -10,7 +10,8 @@ import (
 // maxChatURL is the URL length that RFC 9110, section 4.1, recommends that every server accept.
 const maxChatURL = 8000
 
-// DayMessage is today's attendance as a text that the user sends to a chat group.
+// DayMessage is today's attendance as a text that the user sends to a chat group, such as the parents' group in
+// WhatsApp.
 type DayMessage struct {
 	Inputs
 	Live
@@ -108,6 +109,7 @@ func (m DayMessage) Chat() string {
 	return chatURL("", m.Title()+m.Body())
 }
 
+// body returns the text after the title. It inserts details between the totals and the closing lines.
 func (m DayMessage) body(details []string) string {
 	if m.Off != nil {
 		return "\n" + joinFilled([]string{m.Off.Name, m.resumption(), m.School}, "\n")
@@ -133,6 +135,7 @@ func (m DayMessage) body(details []string) string {
 	}, "\n")
 }
 
+// resumption returns the line that says when school starts again after a day off, or "" if that is unknown.
 func (m DayMessage) resumption() string {
 	day, l := m.Off.NextDay, m.Lang.language()
 	if day.IsZero() {
@@ -153,6 +156,7 @@ func (m DayMessage) details() []string {
 		lines = append(lines, class.Name+": "+figures)
 		lines = append(lines, m.names(class, "- ")...)
 	}
+	// Name the running sessions that belong to another day, such as a night shift.
 	for _, n := range m.Nights {
 		session := m.Lang.Text("night.session", m.weekdayAndDay(n.Day), m.Lang.Time(n.Start), m.Lang.Time(n.End))
 		lines = append(lines, joinFilled([]string{session, strings.Join(n.Groups, ", ")}, ": "))
@@ -168,7 +172,7 @@ func (m DayMessage) headline(f DayFigures, came string) string {
 	}
 
 	switch {
-	case m.Counting.NotYet:
+	case m.Counting.NotYet: // The school has not started to count attendance.
 		return m.Lang.Text("code.uncounted")
 	case f.IsUntaken:
 		return m.Lang.Text("code.not_taken")
@@ -176,7 +180,7 @@ func (m DayMessage) headline(f DayFigures, came string) string {
 		return m.Lang.Text("board.starts", m.Lang.Time(f.Start))
 	case f.Due > 0:
 		return m.Lang.Text(came, f.Came, f.Due) + late
-	case f.Came > 0:
+	case f.Came > 0: // People have come although none are expected.
 		return m.Lang.Text("tallied.arrived", f.Came) + late
 	case m.counts(f, "") == "":
 		return m.Lang.Text("code.no_school")
@@ -195,6 +199,7 @@ func (m DayMessage) counts(f DayFigures, separator string) string {
 	return strings.Join(counts, separator)
 }
 
+// names returns a line for each state in which people are named, such as the sick. Each line begins with bullet.
 func (m DayMessage) names(f DayFigures, bullet string) (lines []string) {
 	for _, part := range slices.Concat([]MessagePart{PartOf(Late)}, awayParts) {
 		if names := f.Names[part]; len(names) > 0 {
