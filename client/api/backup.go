@@ -67,9 +67,9 @@ type Restored struct {
 	Backup struct {
 		Seq uint64 `json:"seq"` // newest event of the backup
 	} `json:"backup"`
-	Epoch   string   `json:"epoch"`
-	Seq     uint64   `json:"seq"`
-	Waiting []string `json:"waiting"`
+	Epoch   string   `json:"epoch"`   // new id of the event history; stream positions from before are invalid
+	Seq     uint64   `json:"seq"`     // newest event after the restore
+	Waiting []string `json:"waiting"` // nodes that have yet to receive the restored state
 }
 
 // Restore sends a backup to an empty cluster, and returns after it is restored. size is in bytes; -1 if it is unknown.

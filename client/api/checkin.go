@@ -11,7 +11,7 @@ import (
 // NewKey returns a new idempotency key.
 func NewKey() string { return uuid.NewString() }
 
-// CheckIn is a check-in to send. UserID defaults to the caller.
+// CheckIn is an arrival or a departure to send to the cluster. UserID defaults to the caller.
 type CheckIn struct {
 	Type      string   `json:"type"` // in or out
 	Latitude  *float64 `json:"latitude,omitempty"`
@@ -22,7 +22,8 @@ type CheckIn struct {
 	LocationError string   `json:"location_error,omitempty"` // denied, unavailable or timeout
 }
 
-// Attendance is an accepted check-in.
+// Attendance is the record of an accepted check-in. Node is the node that received the check-in, and Seq is the
+// sequence number of its event.
 type Attendance struct {
 	ID          uint64    `json:"id"`
 	UserID      uint64    `json:"user_id"`
@@ -39,8 +40,11 @@ func (c Client) RecordsSince(ctx context.Context, since time.Time) ([]Attendance
 	return list(ctx, c, "/api/v1/attendances", url.Values{"limit": {"200"}}, isOlder)
 }
 
-// Decision is the response to a check-in. Status is accepted, duplicate, review, rejected, or queued if the node has
-// stored the check-in but the cluster has not decided it yet.
+// Decision is the response to a check-in. Status is accepted, duplicate, review (a person must decide), rejected, or
+// queued if the node has stored the check-in but the cluster has not decided it yet.
+//
+// For a duplicate, Attendance is the existing record, and DeltaMS is the time between the two check-ins. Sync describes
+// how the decision was replicated: which node handled the request, and which Raft entry contains the check-in.
 type Decision struct {
 	Status     string      `json:"status"`
 	Key        string      `json:"key"`

@@ -186,7 +186,7 @@ func (r *Response) String() string {
 
 // Problem is an error response as RFC 9457 describes it.
 type Problem struct {
-	Status int    `json:"-"` // of the HTTP response; in the body of a rejected check-in it is a string
+	Status int    `json:"-"` // the HTTP status; not decoded, as a rejected check-in has a text there
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 	Errors []struct {

@@ -17,7 +17,7 @@ type Cluster struct {
 	LeaderID string `json:"leader_id"`
 	Term     uint64 `json:"term"`
 	Quorum   int    `json:"quorum"`
-	CanLose  int    `json:"can_lose"`
+	CanLose  int    `json:"can_lose"` // voters that can fail without loss of the quorum
 	// Health is nil while no leader reports it.
 	Health    *Health         `json:"health"`
 	Warnings  []string        `json:"warnings"`
@@ -53,7 +53,8 @@ type Refusal struct {
 // Error implements error.
 func (r Refusal) Error() string { return "cannot talk to " + r.NodeID + ": " + r.Detail }
 
-// Node is a member of the cluster.
+// Node is a member of the cluster. A replica is a permanent non-voter. Applied is a Raft index, Seq is the sequence
+// number of the node's newest event, and Lag is the number of events by which it trails the most advanced member.
 type Node struct {
 	ID            string   `json:"id"`
 	ServerID      string   `json:"server_id"`
@@ -66,7 +67,7 @@ type Node struct {
 	Applied       uint64   `json:"applied"`
 	Seq           uint64   `json:"seq"`
 	Lag           uint64   `json:"lag"`
-	Outbox        int      `json:"outbox"` // number of its queued check-ins
+	Outbox        int      `json:"outbox"` // check-ins that it has queued for a later decision
 	Version       string   `json:"version"`
 	Stall         string   `json:"stall"` // why it makes no progress, or ""
 	Damaged       bool     `json:"damaged"`
@@ -172,7 +173,8 @@ type Comparison struct {
 	Raw   json.RawMessage `json:"-"` // the response body
 }
 
-// Hashes identify the history and the state of one node.
+// Hashes identify the data of one node at a Raft index. Chain is the hash of all events up to the sequence number Seq,
+// and State is the hash of the whole database. Error is why the node could not be compared.
 type Hashes struct {
 	Node  string `json:"node_id"`
 	Index uint64 `json:"index"`
@@ -198,8 +200,8 @@ func (c Client) Verify(ctx context.Context) (Comparison, error) {
 // not be at the same index.
 const maxVerifyTries = 10
 
-// onlyAhead reports whether the only problem of a comparison is that a node was ahead of the
-// others. Such a node returns its index without hashes.
+// onlyAhead reports whether the only problem of a comparison is that a node was ahead of the others. Such a node
+// returns an error together with its index. An error with index 0 is another failure, such as a timeout.
 func onlyAhead(v Comparison) bool {
 	ahead := false
 	for _, n := range v.Nodes {

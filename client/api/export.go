@@ -29,7 +29,8 @@ func (c Client) Exports(ctx context.Context) ([]Export, error) {
 }
 
 // ExportReport is the comparison of a SQL database with the events. Parked counts the events that the database has
-// refused, and Missing counts those that were pruned before they were exported.
+// refused. Missing counts the events that the cluster deleted before they were exported. Unchecked counts the rows that
+// cannot be compared, because the cluster has deleted their events since.
 type ExportReport struct {
 	Target    string `json:"target"`
 	Watermark uint64 `json:"watermark"`

@@ -36,6 +36,7 @@ const (
 // progress.
 func (c Client) AwaitJob(ctx context.Context, job Job, result any, progress func(done, of int)) error {
 	path := "/api/v1/jobs/" + job.ID
+	// reached is the time of the last successful poll.
 	for reached := time.Now(); ; {
 		select {
 		case <-time.After(jobPollEvery):
@@ -47,6 +48,7 @@ func (c Client) AwaitJob(ctx context.Context, job Job, result any, progress func
 			err = c.Get(ctx, path+"/result", result)
 		}
 		p, isProblem := errors.AsType[*Problem](err)
+		// A status above 500, such as 502 or 503, means that the cluster is unavailable for now.
 		transient := errors.Is(err, ErrUnreachable) || (isProblem && p.Status > http.StatusInternalServerError)
 		switch {
 		case transient && time.Since(reached) < maxJobOutage:

@@ -7,8 +7,8 @@ import (
 
 // OutboxImport is the result of ImportOutbox.
 type OutboxImport struct {
-	Taken  int `json:"taken"`
-	Known  int `json:"known"`
+	Taken  int `json:"taken"` // entries that the node has queued
+	Known  int `json:"known"` // entries that the node's outbox contained already
 	Errors []struct {
 		Row    int    `json:"row"`
 		Reason string `json:"reason"`

@@ -65,7 +65,7 @@ func (c Client) People(ctx context.Context) ([]uint64, error) {
 	return PeopleOf(all)
 }
 
-// PeopleOf returns the result of [Client.People] for a list of users.
+// PeopleOf returns the ids of the active users in all who are not administrators, or an error if there is none.
 func PeopleOf(all []User) (ids []uint64, err error) {
 	for _, u := range all {
 		if u.Active && u.Role != "admin" {
@@ -78,7 +78,8 @@ func PeopleOf(all []User) (ids []uint64, err error) {
 	return ids, nil
 }
 
-// OnLeave returns the users who are sick, excused or on duty in some session of today.
+// OnLeave returns the users who are sick, excused or away on official duty for some part of today. A session is a part
+// of the school day for which attendance is recorded.
 func (c Client) OnLeave(ctx context.Context) (map[uint64]bool, error) {
 	type day struct {
 		UserID   uint64 `json:"user_id"`

@@ -8,7 +8,8 @@ import (
 
 func photoPath(note uint64) string { return fmt.Sprintf("/api/v1/notes/%d/photo", note) }
 
-// AddPhoto adds the photo of a letter, such as a doctor's certificate, to a leave note. key is the idempotency key.
+// AddPhoto adds the photo of a letter, such as a doctor's certificate, to the leave note with the id note. A leave note
+// reports that a person is away, for example because of illness. key is the idempotency key.
 func (c Client) AddPhoto(ctx context.Context, key string, note uint64, file Image) error {
 	return c.Call(ctx, http.MethodPut, photoPath(note), key, file, nil)
 }

@@ -5,7 +5,8 @@ import (
 	"net/url"
 )
 
-// SheetChoice states how an import reads one sheet. A nil field leaves the decision to the import.
+// SheetChoice states how an import of people reads one sheet of a spreadsheet file. A nil field leaves the decision to
+// the import.
 type SheetChoice struct {
 	Read     *bool   `json:"read,omitempty"`      // false leaves the sheet out
 	Class    *string `json:"class,omitempty"`     // the class of all pupils on the sheet

@@ -13,7 +13,14 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// Frame is a frame of the event stream.
+// Frame is a message of the event stream, a WebSocket on which a node sends the cluster's events in order. T is the
+// kind of frame:
+//
+// A "hello" comes first. The events after its Seq follow. Epoch identifies the event history, which a restore replaces.
+// Resume is "ok", or "reset" if the node cannot continue from the position that the client has requested.
+//
+// An "event" contains one event, with its sequence number, type, user and data. A "mark" reports that all events up to
+// Seq that the client may see have been sent.
 type Frame struct {
 	T      string          `json:"t"`
 	Node   string          `json:"node"`
@@ -123,6 +130,7 @@ func (c Client) Events(ctx context.Context, after uint64) ([]Frame, error) {
 	}
 	var all []Frame
 	for _, item := range items {
+		// Insert the field "t" after the opening brace, so that Text has the same bytes as a frame of the stream.
 		f := Frame{T: "event", Text: `{"t":"event",` + string(item[1:])}
 		if err := json.Unmarshal(item, &f); err != nil {
 			return nil, err

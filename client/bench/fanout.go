@@ -23,7 +23,7 @@ type FanoutConfig struct {
 	Slow     int           // how many clients never read
 	Timed    int           // about how many clients read immediately and measure delays; 0: all that read
 	Rate     int           // check-ins per second, independent of the responses
-	Duration time.Duration // of each of the two loads, without clients and with them
+	Duration time.Duration // length of each of the two loads: without clients, and with them
 	Settle   time.Duration // pause after connecting, before memory use is measured; 0: 3 s
 	Grace    time.Duration // bounds the wait for the last events and for the end of slow clients; 0: 20 s
 }
@@ -47,9 +47,9 @@ type FanoutResult struct {
 	Server      Quantiles `json:"server_answer_ms"`
 	// Delivered counts the events that reading clients received, once for each client.
 	Delivered int `json:"delivered"`
-	Missing   int `json:"missing"`
-	Gaps      int `json:"gaps"`
-	Broken    int `json:"broken"` // connections that ended too early
+	Missing   int `json:"missing"` // events that reading clients lacked at the end
+	Gaps      int `json:"gaps"`    // events that arrived out of sequence
+	Broken    int `json:"broken"`  // connections that ended too early
 	// SendToFrame is the time from sending a check-in until a timed client receives its event. AckToFrame is measured
 	// from the check-in's response instead, and is 0 if the event arrived first.
 	SendToFrame Percentiles  `json:"send_to_frame_ms"`
@@ -67,7 +67,9 @@ func (s metrics) quantiles(name, route string) Quantiles {
 	return Quantiles{1000 * s.quantile(name, route, 0.5), 1000 * s.quantile(name, route, 0.99)}
 }
 
-// FanoutNode is what a node measured.
+// FanoutNode is what a node measured. ApplyToFrame is the time from applying an event until sending it to a client.
+// SlowCloses counts the clients that the node disconnected for not reading. RSSBefore is the node's memory use without
+// clients, and RSSIdle is its memory use with connected clients but no load.
 type FanoutNode struct {
 	URL          string    `json:"url"`
 	Clients      int       `json:"clients"`
@@ -99,6 +101,7 @@ func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 	cfg.Grace = cmp.Or(cfg.Grace, 20*time.Second)
 	r := FanoutResult{Clients: cfg.Clients, Slow: cfg.Slow, Rate: cfg.Rate}
 	started := time.Now()
+	// Measure the baseline: check-ins and memory without clients.
 	alone, err := cfg.checkIn(ctx)
 	if err != nil {
 		return r, err
@@ -121,6 +124,7 @@ func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 	if err != nil {
 		return r, err
 	}
+	// Measure the memory that the idle clients cost.
 	if err := clock.Sleep(ctx, clock.System{}, cfg.Settle, nil); err != nil {
 		return r, err
 	}
@@ -129,8 +133,10 @@ func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 		if n.idle, err = scrape(ctx, cfg.Watch[i]); err != nil {
 			return r, err
 		}
+		// Clients are assigned in turn: of 10 clients, three nodes get 4, 3 and 3.
 		n.Clients = (cfg.Clients + len(cfg.Watch) - 1 - i) / len(cfg.Watch)
 	}
+	// Send check-ins while the clients read. The first cfg.Slow clients never read.
 	var reading sync.WaitGroup
 	readers := watchers[cfg.Slow:]
 	for _, w := range readers {
@@ -143,6 +149,7 @@ func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 	r.Seconds, r.Ack, r.Server = sent.took.Seconds(), sent.ack, sent.server
 	r.Failed = sent.failed
 	r.Sent = len(sent.decided) + sent.failed
+	// Wait for the last events, and then stop the readers with an expired deadline.
 	if err := cfg.finish(ctx, &r, readers, sent.decided); err != nil {
 		return r, err
 	}
@@ -172,6 +179,7 @@ func (cfg FanoutConfig) finish(ctx context.Context, r *FanoutResult, readers []*
 			r.Nodes[i].fill(after)
 			disconnected += r.Nodes[i].SlowCloses
 		}
+		// Stop when every reader has the last event and every slow client is disconnected, or at the deadline.
 		if !late && int(disconnected) >= cfg.Slow || time.Now().After(deadline) {
 			return nil
 		}
@@ -213,6 +221,7 @@ func (cfg FanoutConfig) mode(i int) readMode {
 	switch {
 	case i < cfg.Slow:
 		return stalled
+	// The remainder selects cfg.Timed evenly spaced readers: with 2 of 10, readers 0 and 5.
 	case cfg.Timed <= 0 || cfg.Timed >= readers || (i-cfg.Slow)*cfg.Timed%readers < cfg.Timed:
 		return timed
 	}
@@ -273,6 +282,7 @@ func (r *FanoutResult) evaluate(started time.Time, readers []*watcher, decided [
 			r.Broken++
 		}
 		for _, op := range decided {
+			// The client has received exactly the events from w.first to w.last().
 			if w.first == 0 || op.Answer.Seq < w.first || op.Answer.Seq > w.last() {
 				r.Missing++
 				continue

@@ -29,13 +29,13 @@ type Config struct {
 type Result struct {
 	Clients   int            `json:"clients"`
 	Seconds   float64        `json:"seconds"`
-	Answered  int            `json:"answered"` // with a decision
+	Answered  int            `json:"answered"` // check-ins that were accepted or duplicates
 	PerSecond float64        `json:"per_second"`
 	LatencyMS Percentiles    `json:"latency_ms"` // of answered check-ins
 	Status    map[string]int `json:"status"`     // responses by HTTP status
 	Accepted  int            `json:"accepted"`
 	Duplicate int            `json:"duplicate"`
-	Failed    int            `json:"failed"` // without a response
+	Failed    int            `json:"failed"` // requests without a response
 	LastError string         `json:"last_error,omitempty"`
 	// Usage is nil if a node did not send its metrics.
 	Usage *Usage `json:"usage"`
@@ -108,7 +108,7 @@ func (c *client) loop(ctx context.Context, cfg Config, i int) {
 			continue
 		}
 		c.status[status]++
-		if status == http.StatusCreated || status == http.StatusConflict {
+		if status == http.StatusCreated || status == http.StatusConflict { // accepted or duplicate
 			c.took = append(c.took, took)
 		}
 	}
@@ -135,9 +135,9 @@ func sum(all []client, took time.Duration) Result {
 	return r
 }
 
-// CheckIns returns a function for Config.Send. Client i sends as devices[i], always to the same node. If there are
-// fewer clients than nodes, the requests rotate over the nodes instead. next returns the check-in to send, and is
-// called concurrently.
+// CheckIns returns a function for Config.Send. Client i sends with the API client devices[i], always to the same URL of
+// nodes. If there are fewer clients than nodes, the requests rotate over the nodes instead. next returns the check-in
+// to send, and is called concurrently.
 func CheckIns(devices []api.Client, nodes []string, next func() api.CheckIn) func(context.Context, int) (int, error) {
 	var sent atomic.Int64
 	return func(ctx context.Context, client int) (int, error) {
@@ -173,7 +173,7 @@ func percentiles(d []time.Duration) Percentiles {
 	}
 	slices.Sort(d)
 	at := func(perMille int) float64 {
-		i := (len(d)*perMille+999)/1000 - 1
+		i := (len(d)*perMille+999)/1000 - 1 // The rank is rounded up, and indexes begin at 0.
 		return float64(d[max(0, i)].Microseconds()) / 1000
 	}
 	return Percentiles{P50: at(500), P90: at(900), P99: at(990), P999: at(999), Max: at(1000)}

@@ -85,7 +85,7 @@ func (s metrics) since(before metrics) metrics {
 // quantile estimates a quantile of a histogram by interpolation within its bucket, like Prometheus.
 // It returns 0 for an empty histogram. route is the value of that label, or empty for a histogram without it.
 func (s metrics) quantile(name, route string, q float64) float64 {
-	type bucket struct{ le, count float64 }
+	type bucket struct{ le, count float64 } // count observations were less than or equal to le
 	var buckets []bucket
 	for _, sample := range s {
 		labels := sample.Metric

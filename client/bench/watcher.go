@@ -15,7 +15,8 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
-// watcher is one client of the stream. It records when events arrive, not what they contain.
+// watcher is one client of the stream. It records when events arrive, not what they contain. A seq is the sequence
+// number of an event.
 type watcher struct {
 	conn     *websocket.Conn
 	timed    bool          // its delays are measured
@@ -73,6 +74,7 @@ func watch(ctx context.Context, as api.Client, mode readMode) (*watcher, error) 
 	if err != nil {
 		return nil, fmt.Errorf("stream of %s: %w", as.Base, err)
 	}
+	// Skip the "hello" frame, with which every stream begins.
 	if _, _, err := conn.ReadMessage(); err != nil {
 		conn.Close() //nolint:errcheck // there is an error to report
 		return nil, fmt.Errorf("hello of %s: %w", as.Base, err)
@@ -103,6 +105,7 @@ func (w *watcher) read(started time.Time) {
 	}
 }
 
+// record stores the arrival time of an event. An event out of sequence only counts as a gap.
 func (w *watcher) record(seq uint64, at time.Duration) {
 	defer w.newest.Store(seq)
 	if w.first == 0 {
@@ -115,7 +118,7 @@ func (w *watcher) record(seq uint64, at time.Duration) {
 	w.received = append(w.received, uint32(at.Microseconds()))
 }
 
-// last returns the seq of the last event without a gap before it, 0 for none.
+// last returns the seq up to which the client has received all events, or 0 if it has received none.
 func (w *watcher) last() uint64 {
 	if w.first == 0 {
 		return 0

@@ -12,7 +12,8 @@ import (
 )
 
 // administrator injects the two faults that need API requests by an administrator: resetting the exports, and removing
-// a node. It passes all other faults to the target.
+// a node. It passes all other faults to the target, the cluster under test. A part is what a fault affects: a node, a
+// service or the exports.
 type administrator struct {
 	*run
 	removed sync.Map // nodes that were removed from the cluster
@@ -23,6 +24,7 @@ func (a *administrator) Begin(ctx context.Context, part string, kind plan.Kind) 
 	switch kind {
 	case plan.Reset:
 		return a.resetExports(ctx)
+	// The target only mutes the node. The removal follows when the node has queued a check-in.
 	case plan.Remove:
 		if err := a.Target.Begin(ctx, part, kind); err != nil {
 			return err
@@ -47,6 +49,7 @@ func (a *administrator) End(ctx context.Context, part string) error {
 	if part == plan.Exports {
 		return nil
 	}
+	// A removed node can return only as a new node, with an empty disk.
 	if _, removed := a.removed.LoadAndDelete(part); removed {
 		return a.Target.Replace(ctx, part)
 	}
@@ -71,8 +74,8 @@ func (a *administrator) resetExports(ctx context.Context) error {
 	return nil
 }
 
-// awaitRecorded waits until a node that cannot reach the others has queued a check-in in its outbox. The removal then
-// also tests that a removed node hands over its queued check-ins.
+// awaitRecorded waits until a node that cannot reach the others has queued a check-in in its outbox, the local queue of
+// undecided check-ins. The removal then also tests that a removed node hands over its queued check-ins.
 func (a *administrator) awaitRecorded(ctx context.Context, node string) error {
 	return api.Await(ctx, func() error {
 		v, err := a.nodes[node].Cluster(ctx)

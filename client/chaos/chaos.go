@@ -44,9 +44,9 @@ type Config struct {
 	// deletes the data of all nodes, and ends every session.
 	SignIn   func(context.Context) (api.Client, error)
 	Seed     uint64
-	Duration time.Duration // of the load; slow faults may extend it by up to 30 s
+	Duration time.Duration // length of the load; slow faults may extend it by up to 30 s
 	Rate     int           // check-ins per second
-	Window   time.Duration // the cluster's duplicate window
+	Window   time.Duration // the cluster's minimum time between two check-ins of one person and type
 	Out      io.Writer     // gets one line per second
 }
 
@@ -75,13 +75,13 @@ type run struct {
 	Config
 	nodes map[string]api.Client
 	plan  []plan.Episode
-	after uint64 // newest event before the load
+	after uint64 // sequence number of the newest event before the load
 
 	load        *load.Load
 	reader      *load.Reader
-	strong      *load.Reader
+	strong      *load.Reader // sends linearizable reads
 	revoked     revoke.People
-	followers   []*load.Follower
+	followers   []*load.Follower // clients of the event stream, not Raft followers
 	monitor     *monitor
 	faults      *faults
 	began       time.Time
@@ -100,6 +100,7 @@ func Run(ctx context.Context, cfg Config) (r *report.Report, err error) {
 	if err != nil {
 		return nil, interrupted(ctx, err)
 	}
+	// Plan the faults, and create the users of the run.
 	c.plan, err = plan.Make(plan.Options{
 		Seed: cfg.Seed, Duration: cfg.Duration, Nodes: len(c.nodes), NodeKinds: cfg.Target.NodeKinds, Services: cfg.Target.Services,
 		Exports: len(exports) > 0,
@@ -117,6 +118,7 @@ func Run(ctx context.Context, cfg Config) (r *report.Report, err error) {
 		return nil, interrupted(ctx, err)
 	}
 	c.printPlan(len(people))
+	// Run the load and the faults. Then undo all faults, and check the cluster.
 	ended := c.runLoad(ctx, people)
 	if ctx.Err() != nil {
 		c.abort()
@@ -143,6 +145,7 @@ func (c *run) setAdmin(admin api.Client) {
 	}
 }
 
+// interrupted returns ErrInterrupted if ctx has ended, and otherwise err.
 func interrupted(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return ErrInterrupted
@@ -168,6 +171,7 @@ func (c *run) prepare(ctx context.Context) ([]uint64, error) {
 		return nil, err
 	}
 
+	// Create the people to erase last, so that their events are consecutive in the log.
 	newest, err := c.newestEvent(ready)
 	if err != nil {
 		return nil, err
@@ -194,7 +198,8 @@ func (c *run) newestEvent(ctx context.Context) (uint64, error) {
 // rounds returns the number of rounds for package revoke. Each round revokes one administrator and erases one person.
 func (c *run) rounds() int { return min(len(c.plan), revoke.MaxRounds) }
 
-// roundTimes returns when the rounds begin: during the faults of evenly spread episodes.
+// roundTimes returns when the rounds begin. The rounds are spread evenly over the episodes (groups of faults) of the
+// plan. Each round begins one second into its episode, while a fault is in effect.
 func (c *run) roundTimes() (times []time.Time) {
 	for i := range c.rounds() {
 		times = append(times, c.began.Add(c.plan[i*len(c.plan)/c.rounds()].At()+minDuration))
@@ -222,6 +227,7 @@ func (c *run) runLoad(ctx context.Context, people []uint64) time.Time {
 		ids = append(ids, n.ID)
 		all = append(all, c.nodes[n.ID])
 	}
+	// One stream client moves between all nodes, and one more stays with each node.
 	c.followers = append(c.followers, load.Follow("moving", all, true, 0))
 	for i, id := range ids {
 		c.followers = append(c.followers, load.Follow("at "+id, all[i:i+1], true, 0))
@@ -237,6 +243,7 @@ func (c *run) runLoad(ctx context.Context, people []uint64) time.Time {
 	c.strong = load.ReadStrongly(all, c.load)
 	c.revoked.Start(c.Admin, c.nodes, c.roundTimes())
 
+	// Inject the faults in the background, and print the progress once a second.
 	limited, cancel := context.WithTimeout(ctx, c.Duration+maxOverrun)
 	defer cancel()
 	done := make(chan struct{})
@@ -285,12 +292,14 @@ func (c *run) abort() {
 func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	settle, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
+	// add records one check. Here, faults are the violations that it found, and note describes what it verified.
 	add := func(name, note string, faults []string, err error) {
 		if err != nil {
 			faults = append(faults, "cannot check: "+err.Error())
 		}
 		r.Checks = append(r.Checks, report.Check{Name: name, Faults: faults, Note: note})
 	}
+	// Check that the cluster has worked during the faults, and has recovered from them.
 	add("faults", fmt.Sprintf("%d faults injected and undone", len(c.faults.done)), c.faults.failed(), nil)
 	add("healthy", "every node is ready, all name the same leader, and none lags behind", nil, c.awaitHealthy(settle))
 	exits, err := c.Target.UnexpectedExits(settle)
@@ -301,6 +310,7 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	stayed, stalls := c.faults.stalls()
 	add("majority", fmt.Sprintf("%d faults of a minority stayed until the majority had decided", stayed), stalls, nil)
 	add("queue", "all outboxes and Redis queues are empty, and nothing was set aside", nil, c.awaitQueues(settle))
+	// Stop all clients, and collect their measurements.
 	ops := c.finishLoad(settle)
 	r.HealedMS = time.Since(ended).Milliseconds()
 	r.GapMS = c.load.Gap(c.began).Milliseconds()
@@ -315,6 +325,7 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	r.Timeline = c.timeline
 	r.Faults = c.faults.done
 
+	// Compare what the clients received with what the nodes have stored.
 	judging, cancel := context.WithTimeout(ctx, judgeTimeout)
 	defer cancel()
 	// Valid with an error: the report lists the faults that were found before it.
@@ -337,6 +348,7 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	}
 	add("answers", "every check-in got a final response", unanswered(ops), nil)
 	err = nil
+	// A read check that has verified nothing counts as failed.
 	if r.Reads.Checked == 0 {
 		err = errors.New("no read should have included a known record")
 	}
@@ -366,7 +378,8 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	}
 }
 
-// firstDay returns the earliest day on which this run can have a record.
+// firstDay returns the earliest day on which this run can have a record. It subtracts a day, because the school's date
+// may differ from the date in UTC.
 func (c *run) firstDay() time.Time { return c.began.Add(-c.Window).AddDate(0, 0, -1) }
 
 // finishLoad waits until every check-in has a final response, or ctx ends.

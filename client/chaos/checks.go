@@ -13,8 +13,12 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
-// awaitQueues waits until no check-in is queued, either in a node's outbox or in Redis. A check-in that a node has set
-// aside is never decided, so awaitQueues then fails when ctx ends.
+// This file contains the checks of a chaos run that package judge leaves out: the queues are empty, the cluster kept
+// deciding check-ins, the stream clients have all events, and so have the SQL databases that the cluster exports to.
+// The results named faults are descriptions of the violations found.
+
+// awaitQueues waits until no check-in is queued, either in a node's local queue or in Redis. A node sets a check-in
+// aside when it gives up on it. Such a check-in is never decided, so awaitQueues then fails when ctx ends.
 func (c *run) awaitQueues(ctx context.Context) error {
 	return api.Await(ctx, func() error {
 		var q struct {
@@ -84,6 +88,7 @@ func pauses(timeline []report.Second, nodes int) (longest time.Duration, long []
 		}
 	}
 	for _, s := range timeline {
+		// A pause ends with a decision, when no check-in waits, or when a majority of the nodes is down.
 		if s.Decided > 0 || s.Open == 0 || len(s.Up) <= nodes/2 {
 			end()
 			began = s.AtMS
@@ -144,9 +149,9 @@ func (c *run) checkExports(ctx context.Context) (note string, faults []string, e
 // export is a SQL database and a node that exports to it.
 type export struct{ node, target string }
 
-// runningExports waits until a node exports to each SQL database and no export has stopped, and until
-// every database has all events up to seq. One node exports to a shared database; each node exports
-// to its own file.
+// runningExports waits until a node exports to each SQL database and no export has stopped, and until every database
+// has all events up to seq. One node exports to a shared database; the others report "standby" for it. Each node
+// exports to its own file.
 func (c *run) runningExports(ctx context.Context, seq uint64) (exports []export, err error) {
 	err = api.Await(ctx, func() error {
 		exports = nil
@@ -180,7 +185,8 @@ func (c *run) runningExports(ctx context.Context, seq uint64) (exports []export,
 	return exports, err
 }
 
-// configuredExports returns the exports in the configuration of a node.
+// configuredExports returns the exports in the configuration of a node. It omits those in the state "unknown", which
+// the cluster knows but this node does not have in its configuration.
 func configuredExports(ctx context.Context, at api.Client) ([]api.Export, error) {
 	all, err := at.Exports(ctx)
 	if err != nil {

@@ -21,7 +21,8 @@ type injector interface {
 	End(ctx context.Context, part string) error
 }
 
-// faults injects the faults of a plan.
+// faults injects the faults of a plan into a cluster under load, and records what happened. A plan is a list of
+// episodes: groups of faults that overlap in time, such as killing two nodes.
 type faults struct {
 	target injector
 	nodes  []string
@@ -31,7 +32,7 @@ type faults struct {
 	progress func(faulty string, since time.Time) error
 
 	mu     sync.Mutex
-	active []string
+	active []string // descriptions of the faults in effect
 	done   []report.Fault
 }
 
@@ -47,7 +48,7 @@ const (
 // the next one, so that the cluster always has time to recover. Faults that have begun are
 // undone even if ctx ends.
 func (f *faults) run(ctx context.Context, episodes []plan.Episode) {
-	recovered := time.Duration(0)
+	recovered := time.Duration(0) // when the previous episode ended, counted from the beginning of the load
 	for _, e := range episodes {
 		start := e.At()
 		if recovered > 0 {
@@ -110,11 +111,13 @@ func (f *faults) inject(ctx context.Context, episode string, x plan.Fault, part 
 	err := f.target.Begin(begin, part, x.Kind)
 	cancel()
 	f.waitUntil(ctx, max(x.End()+late, time.Since(f.began)+minDuration))
+	// Keep the fault in place until the other nodes have decided a check-in.
 	if x.Stays && err == nil {
 		// A node needs a moment to notice some faults, so only the latest check-ins count.
 		done.Stayed = true
 		done.Stalled = f.progress(part, time.Now().Add(-minDuration/2)) != nil
 	}
+	// Undo the fault, even if injecting it has failed.
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), endTimeout)
 	defer cancel()
 	if err2 := f.target.End(end, part); err == nil {

@@ -24,7 +24,9 @@ func (c *run) printPlan(people int) {
 	}
 }
 
-// tick records and prints the last second.
+// tick adds the last second to the report's timeline, and prints it as one line. The clients count totals, so it
+// subtracts the totals of the previous tick. Recorded check-ins were queued by a node, and open ones have no decision
+// yet.
 func (c *run) tick() {
 	n, reads := c.load.Counts(), c.reader.Counts()
 	last, lastReads := c.counts, c.reads
@@ -36,9 +38,9 @@ func (c *run) tick() {
 		Recorded: n.Recorded - last.Recorded, Failed: n.Failed - last.Failed,
 		Reads: reads.Sent - lastReads.Sent, Answered: reads.Answered - lastReads.Answered,
 	}
-	strong, taken := c.strong.Counts(), c.revoked.Counts()
+	strong, revoked := c.strong.Counts(), c.revoked.Counts()
 	s.Strong, c.strongReads = strong.Answered-c.strongReads.Answered, strong
-	s.Revoked, s.Erased = taken.Revoked, taken.Erased
+	s.Revoked, s.Erased = revoked.Revoked, revoked.Erased
 	c.timeline = append(c.timeline, s)
 	added := fmt.Sprintf("strong %2d/s  revoked %d  erased %d  %s", s.Strong, s.Revoked, s.Erased, c.faults.now())
 	fmt.Fprintf(c.Out, "%4.0f s  leader %-7s  up %d/%d  sent %3d/s  decided %3d/s  queued %3d/s  open %4d  longest gap %5.2f s  %s\n",

@@ -12,10 +12,11 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// monitor polls the cluster status of every node.
+// monitor polls the cluster status of every node during a chaos run. It finds the current leader for the faults that
+// target it, and collects the elections for the report.
 type monitor struct {
 	mu    sync.Mutex
-	views map[string]api.Cluster // of the nodes that responded to the last poll
+	views map[string]api.Cluster // the status from each node that responded to its last poll
 	seen  map[judge.Election]api.Election
 
 	end context.CancelFunc

@@ -10,8 +10,9 @@ import (
 
 const maxPeople = 2000
 
-// peopleNeeded returns how many people a load needs if most check-ins are to be accepted: seven
-// of ten are the first of a person and type, and each person has two types.
+// peopleNeeded returns how many people a load needs if most check-ins are to be accepted. Seven of ten check-ins of the
+// load must be new (see load.Pairs), and each person supplies two new check-ins: one "in" and one "out". For example,
+// 1,000 check-ins need about 350 people.
 func peopleNeeded(rate int, duration time.Duration) int {
 	checkIns := float64(rate) * (duration + maxOverrun).Seconds()
 	return min(maxPeople, int(checkIns*0.7/2)+1)

@@ -29,6 +29,7 @@ func (c *run) checkRestore(ctx context.Context) (note string, faults []string, e
 	if err != nil {
 		return "", nil, err
 	}
+	// Take a backup under load, and restore it into empty nodes.
 	token, err := c.startDevice(ctx)
 	if err != nil {
 		return "", nil, err
@@ -49,12 +50,14 @@ func (c *run) checkRestore(ctx context.Context) (note string, faults []string, e
 	if err := c.load.Progress(ctx, c.Rate); err != nil {
 		return "", nil, err
 	}
+	// Check-ins that the old cluster decided after the backup are lost by design, so they are left out.
 	ops := slices.DeleteFunc(c.finishLoad(ctx), func(op *load.Op) bool {
-		return op.Final() && op.End.Before(replaced) && op.Answer.Sync.Seq > newest // not in the backup
+		return op.Final() && op.End.Before(replaced) && op.Answer.Sync.Seq > newest
 	})
 	if err := c.awaitHealthy(ctx); err != nil {
 		return "", nil, err
 	}
+	// Repeat the checks of the check-ins, the revocations and the hashes on the restored cluster.
 	evidence, err := judge.Collect(ctx, c.nodes, ops, judge.Scope{After: v.Self().Seq, From: c.firstDay(), Window: c.Window, Token: token})
 	if err != nil {
 		return "", nil, err

@@ -24,7 +24,7 @@ const Window = 300_000 * time.Millisecond
 // stored.
 type Evidence struct {
 	Scope
-	Ops   []*load.Op
+	Ops   []*load.Op // one operation for each check-in, with all its tries
 	Nodes []Node
 }
 
@@ -32,7 +32,7 @@ type Evidence struct {
 type Node struct {
 	Name    string
 	Records []json.RawMessage // newest first
-	Events  []json.RawMessage // by seq
+	Events  []json.RawMessage // in the order of their sequence numbers
 	Keys    map[string]State  // by idempotency key; only the keys that were looked up here
 }
 
@@ -75,7 +75,8 @@ func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, s
 	index := strconv.FormatUint(newest, 10)
 	for i, name := range names {
 		n := Node{Name: name, Keys: map[string]State{}}
-		// A strong read includes the check-ins that are not among ops, and so do all later reads of the node.
+		// The read is strong (linearizable), so that it also includes check-ins that are not among ops. All later reads
+		// of this node then include them, too.
 		q := url.Values{"min_index": {index}, "consistency": {"strong"}}
 		if !scope.From.IsZero() {
 			q.Set("from", scope.From.UTC().Format(time.DateOnly))
@@ -92,6 +93,7 @@ func Collect(ctx context.Context, nodes map[string]api.Client, ops []*load.Op, s
 		}
 		slices.SortStableFunc(n.Events, func(a, b json.RawMessage) int { return cmp.Compare(seqOf(a), seqOf(b)) })
 		for j, op := range ops {
+			// The nodes take turns to look up the keys that got a decision.
 			if op.Final() && j%len(names) != i {
 				continue
 			}

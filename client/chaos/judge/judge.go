@@ -21,6 +21,9 @@ import (
 //   - every key has one decision, the one that its client received;
 //   - events are numbered without gaps, and in the order of real time;
 //   - records and events have the same bytes as on the other nodes.
+//
+// The window is the minimum time between two accepted check-ins. An op is one check-in with all its tries under one
+// idempotency key. In this package, a fault is a violation of these rules.
 func Judge(e Evidence) *Verdict {
 	v := &Verdict{Sent: len(e.Ops), lost: map[*load.Op]bool{}, doubled: map[string]bool{}}
 	e.Window = cmp.Or(e.Window, Window)
@@ -56,6 +59,7 @@ func (v *Verdict) readRecords(e Evidence) map[string]map[uint64]api.Attendance {
 		}
 		v.checkWindow(n.Name, records[n.Name], e.Window)
 	}
+	// Compare every other node with the first.
 	first := e.Nodes[0].Name
 	for _, n := range e.Nodes[1:] {
 		for id, item := range raw[first] {
@@ -98,7 +102,7 @@ func (v *Verdict) checkWindow(name string, records map[uint64]api.Attendance, wi
 
 // checkResponses compares the records that clients received with those on the nodes.
 func (v *Verdict) checkResponses(e Evidence, records map[string]map[uint64]api.Attendance) {
-	owner := map[uint64]*load.Op{}
+	owner := map[uint64]*load.Op{} // by record id: the op that created the record
 	for _, op := range e.Ops {
 		for _, s := range op.Unexpected {
 			v.fault("op %d (key %s) got an unexpected response: %s", op.N, op.Key, s)
@@ -106,6 +110,7 @@ func (v *Verdict) checkResponses(e Evidence, records map[string]map[uint64]api.A
 		if op.Final() && op.Answer.Key != op.Key {
 			v.fault("op %d: sent key %s, received key %s", op.N, op.Key, op.Answer.Key)
 		}
+		// Only these two decisions contain a record.
 		if op.Status != load.Accepted && op.Status != load.Duplicate {
 			continue
 		}
@@ -117,6 +122,7 @@ func (v *Verdict) checkResponses(e Evidence, records map[string]map[uint64]api.A
 		if a.UserID != op.User || a.Type != op.Type {
 			v.fault("op %d was for user %d %q but received record %d of user %d %q", op.N, op.User, op.Type, a.ID, a.UserID, a.Type)
 		}
+		// Each accepted check-in must have a record of its own.
 		if op.Status == load.Accepted {
 			v.Acknowledged++
 			if first := owner[a.ID]; first != nil {
@@ -124,6 +130,7 @@ func (v *Verdict) checkResponses(e Evidence, records map[string]map[uint64]api.A
 			}
 			owner[a.ID] = op
 		}
+		// Every node must have the record as the client received it.
 		for _, n := range e.Nodes {
 			switch got, ok := records[n.Name][a.ID]; {
 			case !ok && op.Status == load.Accepted:
@@ -134,6 +141,7 @@ func (v *Verdict) checkResponses(e Evidence, records map[string]map[uint64]api.A
 				v.fault("op %d: record %d was received as %+v but is %+v at %s", op.N, a.ID, *a, got, n.Name)
 			}
 		}
+		// A duplicate must be within the window of its record, before or after it.
 		if op.Status == load.Duplicate {
 			switch d := op.Answer.DeltaMS; {
 			case d == nil:
@@ -157,6 +165,7 @@ func (v *Verdict) checkOrder(ops []*load.Op) {
 	byEnd := slices.Clone(final)
 	slices.SortFunc(byEnd, func(a, b *load.Op) int { return a.End.Compare(b.End) })
 	slices.SortFunc(final, func(a, b *load.Op) int { return a.Start.Compare(b.Start) })
+	// Visit the ops in the order of their start. newest has the latest event among the ops that had ended by then.
 	var newest *load.Op
 	i := 0
 	for _, op := range final {
@@ -172,7 +181,8 @@ func (v *Verdict) checkOrder(ops []*load.Op) {
 	}
 }
 
-// checkKeys compares the decision that each client received with the state of its key.
+// checkKeys compares the decision that each client received with the state of its key. If the client received no
+// decision, the key may be either unknown (404) or known (200).
 func (v *Verdict) checkKeys(e Evidence) {
 	for _, op := range e.Ops {
 		found := false
@@ -252,6 +262,8 @@ func (v *Verdict) checkDecisions(e Evidence) {
 	}
 }
 
+// count adds op to the counter of its first decision. Without a decision, op counts as queued if a node confirmed that
+// it had stored the check-in, and otherwise as unanswered.
 func (v *Verdict) count(op *load.Op, decisions []string) {
 	decision := ""
 	if len(decisions) > 0 {

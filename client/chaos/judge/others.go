@@ -6,8 +6,8 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
-// Hashes returns the nodes that could not be compared or that differ. nodes is the number of nodes
-// of the cluster.
+// Hashes checks that all nodes have the same data: the same chain hash, which covers their events, and the same state
+// hash. It returns a description of each node that differs or could not be compared. nodes is the size of the cluster.
 func Hashes(hashes []api.Hashes, nodes int) (faults []string) {
 	if len(hashes) != nodes {
 		faults = append(faults, fmt.Sprintf("only %d of %d nodes were compared", len(hashes), nodes))
@@ -29,7 +29,8 @@ func Hashes(hashes []api.Hashes, nodes int) (faults []string) {
 	return faults
 }
 
-// Exports returns the SQL databases that differ from the events up to newest.
+// Exports checks the SQL databases that the cluster exports its events to. It returns a description of each database
+// that differs from the events, lacks events up to the sequence number newest, or could be compared only in part.
 func Exports(exports []api.ExportReport, newest uint64) (faults []string) {
 	for _, x := range exports {
 		if !x.Equal || x.Different > 0 {
@@ -52,7 +53,7 @@ type Election struct {
 	SeenBy string
 }
 
-// Elections returns the terms with two leaders.
+// Elections returns a description of each term for which the nodes report different leaders.
 func Elections(seen []Election) (faults []string) {
 	first := map[uint64]Election{}
 	for _, e := range seen {

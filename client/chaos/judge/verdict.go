@@ -16,11 +16,11 @@ type Verdict struct {
 	Duplicate  int `json:"duplicate"`
 	Review     int `json:"review"`
 	Rejected   int `json:"rejected"`
-	Queued     int `json:"queued"`     // recorded, without a decision
+	Queued     int `json:"queued"`     // stored by a node, but without a decision
 	Unanswered int `json:"unanswered"` // without a decision or an acknowledgement
 
-	Acknowledged int `json:"acknowledged"` // operations that got 201
-	Lost         int `json:"lost"`         // acknowledged operations that at least one node lacks
+	Acknowledged int `json:"acknowledged"` // check-ins whose client got the response 201 (accepted)
+	Lost         int `json:"lost"`         // decided or queued check-ins that at least one node lacks
 	Doubled      int `json:"doubled"`      // keys decided twice, records sent to two clients, records too close to another
 	// Faults describes each violation that was found, including the lost and the doubled check-ins.
 	Faults []string `json:"faults"`
@@ -33,12 +33,14 @@ func (v *Verdict) fault(format string, args ...any) {
 	v.Faults = append(v.Faults, fmt.Sprintf(format, args...))
 }
 
+// lose records a violation, and counts op as lost. An op counts once, however many nodes lack it.
 func (v *Verdict) lose(op *load.Op, format string, args ...any) {
 	v.lost[op] = true
 	v.Lost = len(v.lost)
 	v.fault(format, args...)
 }
 
+// double records a violation, and counts the key or record named what as doubled, once.
 func (v *Verdict) double(what, format string, args ...any) {
 	v.doubled[what] = true
 	v.Doubled = len(v.doubled)
@@ -58,6 +60,7 @@ func (v *Verdict) String() string {
 	return s
 }
 
+// tries describes the requests of op, for the message of a violation.
 func tries(op *load.Op) string {
 	var b strings.Builder
 	for _, t := range op.Tries {

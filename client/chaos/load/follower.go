@@ -24,14 +24,14 @@ type Follower struct {
 	self uint64 // the only user whose events it may see, or 0
 
 	mu       sync.Mutex
-	epoch    string
+	epoch    string // id of the event history; empty before the first connection
 	pos      uint64 // sequence number up to which it has all events
 	first    uint64 // pos at the beginning
 	events   []api.Frame
-	marks    int
-	faults   []string
-	connects map[string]int
-	ends     map[int]int // by close code; 0 for broken connections
+	marks    int            // number of "mark" frames
+	faults   []string       // violations found
+	connects map[string]int // number of connections by node
+	ends     map[int]int    // by close code; 0 for broken connections
 
 	end context.CancelFunc
 	wg  sync.WaitGroup
@@ -113,7 +113,8 @@ func (f *Follower) fault(format string, args ...any) {
 	f.faults = append(f.faults, f.name+": "+fmt.Sprintf(format, args...))
 }
 
-// receive checks and records a frame.
+// receive checks and records a frame. A "hello" begins each connection, and must continue exactly at f.pos after a
+// reconnection. An "event" must come after f.pos. A "mark" advances f.pos past events that the user may not see.
 func (f *Follower) receive(frame api.Frame) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -184,6 +185,7 @@ func (f *Follower) Check(log []api.Frame, want func(api.Frame) bool) []string {
 			return append(f.faults, fmt.Sprintf("%s: received %s, but the log has %s", f.name, f.events[i].Text, e.Text))
 		}
 	}
+	// Further events are valid only if they happened after the log was read.
 	for _, e := range f.events[len(wanted):] {
 		if e.Seq <= newest {
 			return append(f.faults, fmt.Sprintf("%s: received %s, which is not in the log", f.name, e.Text))

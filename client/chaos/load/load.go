@@ -183,6 +183,7 @@ func (l *Load) try(op *Op, at api.Client, body api.CheckIn) (decided bool) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	// Record the try with its operation. A status of 0 means that there is no decision yet.
 	if unexpected != "" && !(l.cfg.RetryUnauthorized && r.Status == http.StatusUnauthorized) {
 		op.Unexpected = append(op.Unexpected, unexpected)
 	}
@@ -190,6 +191,7 @@ func (l *Load) try(op *Op, at api.Client, body api.CheckIn) (decided bool) {
 		if len(op.Tries) < maxTries {
 			op.Tries = append(op.Tries, t)
 		}
+		// The first "queued" acknowledges the operation.
 		if d.Status == "queued" && !polled && op.Recorded.IsZero() {
 			op.Recorded = now
 			l.recorded++
@@ -239,6 +241,7 @@ func interpret(r *api.Response, polled bool, d *api.Decision) (status int, unexp
 		return 0, ""
 	case r.Status == Accepted, r.Status == Duplicate:
 		return r.Status, ""
+	// Status 202 stands for both a review, which is a decision, and a queued check-in. The body distinguishes them.
 	case r.Status == Review && d.Status == StatusText(Review):
 		return Review, ""
 	case r.Status == Rejected: // unexpected, because each key is used only once
@@ -362,6 +365,7 @@ func (l *Load) Recovery(first, last time.Time) (r Recovery) {
 		if !op.Final() {
 			end = time.Now()
 		}
+		// Skip the operations that began after the cluster had resumed, and those that took no longer than usual.
 		if (!r.Next.IsZero() && op.Start.After(r.Next)) || end.Sub(op.Start) <= heldFor {
 			continue
 		}

@@ -16,7 +16,9 @@ type Try struct {
 	Answer string        `json:"answer,omitempty"`
 }
 
-// Op is a check-in with all its tries, which have one key.
+// Op is an operation: one check-in with all its tries, which share an idempotency key. N is its number in the load.
+// Answer is the decision, and Replay reports whether the cluster repeated a decision that it had made for an earlier
+// try.
 type Op struct {
 	N          int          `json:"n"`
 	Key        string       `json:"key"`
@@ -24,7 +26,7 @@ type Op struct {
 	Type       string       `json:"type"`
 	Start      time.Time    `json:"start"`
 	End        time.Time    `json:"end"`
-	Status     int          `json:"status"`            // of the decision: Accepted, Duplicate, Review, Rejected, or 0
+	Status     int          `json:"status"`            // Accepted, Duplicate, Review or Rejected; 0 without a decision
 	Recorded   time.Time    `json:"recorded,omitzero"` // when it first got 202 queued
 	Replay     bool         `json:"replay"`
 	Answer     api.Decision `json:"answer"`
@@ -36,7 +38,7 @@ type Op struct {
 const (
 	Accepted  = 201
 	Duplicate = 409
-	Review    = 202 // if the status in the body is review; queued is not a decision
+	Review    = 202 // a person must decide; 202 is also sent for a queued check-in, which has no decision yet
 	Rejected  = 422
 )
 
@@ -49,7 +51,7 @@ func StatusText(status int) string { return statusTexts[status] }
 // Final reports whether the operation got a decision.
 func (o *Op) Final() bool { return o.Status != 0 }
 
-// Acknowledged reports whether a response confirmed that the check-in is decided or recorded.
+// Acknowledged reports whether a response confirmed that the check-in is decided, or queued for a later decision.
 func (o *Op) Acknowledged() bool { return o.Final() || !o.Recorded.IsZero() }
 
 // Undecided counts the responses without a decision by status; 0 stands for no response.

@@ -17,8 +17,7 @@ type Pairs struct {
 // maxReserved bounds how many people are reserved for Fresh.
 const maxReserved = 40
 
-// NewPairs returns the pairs of people, given by id. The last ones, at most half, are reserved for
-// Fresh.
+// NewPairs returns the pairs of people, given by id. The last people, at most half of them, are reserved for Fresh.
 func NewPairs(people []uint64) *Pairs {
 	return &Pairs{people: people, loads: len(people) - min(maxReserved, len(people)/2)}
 }
@@ -33,8 +32,10 @@ func (p *Pairs) Next() (user uint64, kind string) {
 	p.turn++
 	i := p.fresh
 	switch {
+	// Repeat an older pair on turn 9 of every ten, and always once the new pairs have run out.
 	case p.fresh >= 2*p.loads, p.turn%10 == 9 && p.fresh > 0:
 		i = p.turn * 7919 % p.fresh // The prime scatters the choice over the used pairs.
+	// Repeat the newest pair on turns 3 and 8 of every ten.
 	case p.turn%5 == 3 && p.fresh > 0:
 		i = p.fresh - 1
 	default:
@@ -51,6 +52,7 @@ func (p *Pairs) Fresh() (user uint64, kind string) {
 	return p.pair(2*p.loads + p.reservedTurn - 1)
 }
 
+// pair returns pair number i. Pairs 0 and 1 are the first person's "in" and "out", and so on.
 func (p *Pairs) pair(i int) (uint64, string) {
 	kind := "in"
 	if i%2 == 1 {

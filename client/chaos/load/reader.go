@@ -29,7 +29,7 @@ type Reader struct {
 
 	mu     sync.Mutex
 	counts Reads
-	faults []string
+	faults []string // violations found
 
 	end context.CancelFunc
 	wg  sync.WaitGroup
@@ -49,12 +49,13 @@ func Read(at api.Client, l *Load) *Reader {
 	r := &Reader{at: at, load: l, end: end}
 	r.wg.Go(func() {
 		for n := 0; clock.Sleep(ctx, clock.System{}, readEvery, nil) == nil; n++ {
-			r.read(ctx, n*7919)
+			r.read(ctx, n*7919) // The prime scatters the reads over the check-ins.
 		}
 	})
 	return r
 }
 
+// read requests the records of an accepted check-in, which n selects, and checks the response.
 func (r *Reader) read(ctx context.Context, n int) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
@@ -78,6 +79,7 @@ func (r *Reader) read(ctx context.Context, n int) {
 	}
 }
 
+// check records a violation if the response lacks want, although want is required and the response is not marked stale.
 func (r *Reader) check(resp *api.Response, want api.Attendance, required bool) {
 	var page struct {
 		Items []api.Attendance `json:"items"`

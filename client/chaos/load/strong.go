@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// ReadStrongly starts to send strong reads to each node, until Stop is called. A response must include everything that
-// was acknowledged before its read began.
+// ReadStrongly starts to send strong (linearizable) reads to each node, until Stop is called. A response must include
+// everything that was acknowledged before its read began.
 func ReadStrongly(nodes []api.Client, l *Load) *Reader {
 	ctx, end := context.WithCancel(context.Background())
 	r := &Reader{load: l, end: end}
@@ -50,6 +50,8 @@ func (r *Reader) readStrongly(ctx context.Context, at api.Client) {
 	}
 }
 
+// checkStrong records a violation unless the response contains the record of want, and was read at its Raft index or
+// later.
 func (r *Reader) checkStrong(resp *api.Response, want api.Decision) {
 	var page struct {
 		Items []api.Attendance `json:"items"`

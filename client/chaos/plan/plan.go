@@ -139,8 +139,8 @@ const (
 	maxDelay     = 500 * time.Millisecond
 	minFault     = 1500 * time.Millisecond
 
-	pauseTime = 2200 * time.Millisecond // of AllPaused
-	longSlots = 3                       // of SlowFollowers and NodeRemoved
+	pauseTime = 2200 * time.Millisecond // duration of AllPaused
+	longSlots = 3                       // slots that SlowFollowers and NodeRemoved take
 )
 
 // Shortest is the shortest duration with time for an episode.
@@ -159,8 +159,10 @@ func Make(o Options) ([]Episode, error) {
 	}
 	removes := slices.Contains(o.NodeKinds, Remove) && o.Nodes > 2
 	o.NodeKinds = slices.DeleteFunc(slices.Clone(o.NodeKinds), func(k Kind) bool { return k == Remove }) // has episodes of its own
+	// The second seed is arbitrary: it is "hadir" in ASCII.
 	m := &maker{Options: o, removes: removes, r: rand.New(rand.NewPCG(o.Seed, 0x6861646972)), at: Warmup}
 	var episodes []Episode
+	// Each pass takes the templates that still fit, the most important first, and schedules them in random order.
 	for slots > 0 {
 		var fit []template
 		for _, t := range m.templates() {
@@ -175,6 +177,7 @@ func Make(o Options) ([]Episode, error) {
 			m.at += time.Duration(t.slots) * Slot
 		}
 	}
+	// End with the failure of one node, which the majority must survive.
 	if o.Nodes > 2 {
 		last := Fault{Part: m.role(), Kind: m.pick(m.disabling()), At: m.at, Stays: true}
 		last.For = o.Duration - RecoveryTime - last.At
@@ -189,9 +192,10 @@ type template struct {
 	episode func() Episode
 }
 
+// maker generates the episodes of one plan.
 type maker struct {
 	Options
-	removes bool
+	removes bool // whether the plan may remove a node
 	r       *rand.Rand
 	at      time.Duration // beginning of the next slot
 }
@@ -236,6 +240,8 @@ func (m *maker) templates() []template {
 	return append(first, rest...)
 }
 
+// one returns an episode with a single fault. With three or more nodes, the fault lasts until the other nodes have
+// decided a check-in.
 func (m *maker) one(part string, k Kind) Episode {
 	f := m.fault(part, k)
 	f.Stays = m.Nodes > 2
@@ -250,6 +256,7 @@ func (m *maker) noQuorum() Episode {
 	m.r.Shuffle(len(parts), func(i, j int) { parts[i], parts[j] = parts[j], parts[i] })
 	for _, part := range parts[:m.Nodes/2+1] {
 		f := m.fault(part, m.pick(m.disabling()))
+		// Extend the fault to at most maxDelay before the latest end that the slot allows.
 		f.For = max(f.For, m.at+Slot-RecoveryTime-f.At-m.upTo(maxDelay))
 		e.Faults = append(e.Faults, f)
 	}
@@ -301,10 +308,12 @@ func (m *maker) upTo(d time.Duration) time.Duration {
 
 func (m *maker) pick(kinds []Kind) Kind { return kinds[m.r.IntN(len(kinds))] }
 
+// disabling returns the supported kinds of faults that keep a node from responding at all.
 func (m *maker) disabling() []Kind {
 	return slices.DeleteFunc(slices.Clone(m.NodeKinds), func(k Kind) bool { return !k.disables() })
 }
 
+// parts returns the roles of all nodes, the leader first.
 func (m *maker) parts() []string {
 	parts := []string{Leader}
 	for i := 1; i < m.Nodes; i++ {

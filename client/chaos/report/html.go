@@ -13,7 +13,7 @@ import (
 //go:embed page.html
 var pageText string
 
-// WriteHTML writes the page. html/template escapes all values.
+// WriteHTML writes the report of a chaos run as a page with a timeline chart. html/template escapes all values.
 func (r *Report) WriteHTML(w io.Writer) error {
 	page, err := template.New("page").Funcs(template.FuncMap{
 		"seconds": func(ms int64) string { return fmt.Sprintf("%.2f s", float64(ms)/1000) },
@@ -45,7 +45,7 @@ type chart struct {
 	Width, Height, Left int
 	Boxes               []box
 	Labels              []label
-	Ticks, Elections    []label // of the time axis: Y is not used
+	Ticks, Elections    []label // positions on the time axis; their Y is unused
 	BarsBottom          int
 }
 
@@ -61,8 +61,11 @@ type label struct {
 	Text string
 }
 
+// chart lays out the timeline. Time runs from left to right. Below the bars of the check-ins come the lanes: horizontal
+// rows for each node, for the checks, and for each node or service with faults.
 func (r *Report) chart() chart {
 	c := chart{Width: chartWidth, Left: left, BarsBottom: top + barsHeight}
+	// span is the time that the chart covers, and x converts a time to a horizontal position.
 	span := max(1, r.LastedMS)
 	if n := len(r.Timeline); n > 0 {
 		span = max(span, r.Timeline[n-1].AtMS)
@@ -75,6 +78,7 @@ func (r *Report) chart() chart {
 	}
 	c.bars(r.Timeline, x)
 	y := float64(c.BarsBottom + 24)
+	// Draw a lane for each node: whether it was down, up or the leader in each second.
 	for _, node := range r.Nodes {
 		c.lane(node, y)
 		last := int64(0)
@@ -92,6 +96,7 @@ func (r *Report) chart() chart {
 		y += laneHeight + laneGap
 	}
 	y = c.checkLanes(r.Timeline, x, y+laneGap) + laneGap
+	// Draw a lane for each node or service with faults, and a box for each fault.
 	for _, part := range r.parts() {
 		c.lane("fault "+part, y)
 		for _, f := range r.Faults {
@@ -104,6 +109,7 @@ func (r *Report) chart() chart {
 		}
 		y += laneHeight + laneGap
 	}
+	// Mark the elections and the ticks on the time axis.
 	for _, e := range r.Elections {
 		text := fmt.Sprintf("term %d: %s, after %.2f s without a leader", e.Term, e.Leader, float64(e.LeaderlessMS)/1000)
 		c.Elections = append(c.Elections, label{X: x(e.AtMS), Text: text})
@@ -118,7 +124,7 @@ func (r *Report) chart() chart {
 // truncate returns as much of a word as fits into a width: all of it, the first two letters, which
 // distinguish the kinds of faults, or nothing.
 func truncate(word string, width float64) string {
-	const letter, margin = 6.5, 4
+	const letter, margin = 6.5, 4 // widths in units of the view box
 	for _, n := range []int{len(word), 2} {
 		if n <= len(word) && float64(n)*letter+margin <= width {
 			return word[:n]
@@ -127,7 +133,8 @@ func truncate(word string, width float64) string {
 	return ""
 }
 
-// bars draws the check-ins of each second.
+// bars draws the check-ins of each second: those that were decided, and above them those that were only queued
+// (recorded). A thin box below the axis marks failed requests.
 func (c *chart) bars(seconds []Second, x func(int64) float64) {
 	highest := 1
 	for _, s := range seconds {
@@ -191,12 +198,12 @@ func (r *Report) parts() (parts []string) {
 	return parts
 }
 
-// tickStep returns the time between the marks of the axis, so that there are about ten.
+// tickStep returns the milliseconds between the ticks of the axis, so that there are about ten.
 func tickStep(span int64) int64 {
 	for _, step := range []int64{1, 2, 5, 10, 15, 30, 60, 120, 300, 600} {
 		if span/(step*1000) <= 12 {
 			return step * 1000
 		}
 	}
-	return 1_800_000
+	return 1_800_000 // 30 minutes
 }

@@ -19,7 +19,7 @@ import (
 // Report is the result of a run. Times are in milliseconds since the load began.
 type Report struct {
 	Target    string    `json:"target"`
-	Front     string    `json:"front"`
+	Front     string    `json:"front"` // URL of the load balancer
 	Nodes     []string  `json:"nodes"`
 	Seed      uint64    `json:"seed"`
 	StartedAt time.Time `json:"started_at"`
@@ -40,16 +40,16 @@ type Report struct {
 
 	Counts            judge.Verdict `json:"verdict"`
 	GapMS             int64         `json:"longest_gap_ms"`      // between two decisions
-	AcknowledgedGapMS int64         `json:"longest_kept_gap_ms"` // between two check-ins that were decided or recorded
+	AcknowledgedGapMS int64         `json:"longest_kept_gap_ms"` // between two decided or queued check-ins
 	Checks            []Check       `json:"checks"`
 	OK                bool          `json:"ok"`
 }
 
-// Fault is a fault that was injected, or that could not be.
+// Fault is a fault of the plan as it happened. Error is why it could not be injected or undone.
 type Fault struct {
 	Episode string    `json:"episode"`
 	Kind    plan.Kind `json:"kind"`
-	Role    string    `json:"role"`
+	Role    string    `json:"role"` // as planned, such as "leader"
 	Part    string    `json:"part"` // node that had the role, or service
 	BeganMS int64     `json:"began_ms"`
 	EndedMS int64     `json:"ended_ms"`
@@ -74,12 +74,12 @@ type Second struct {
 	Up       []string `json:"up"` // nodes that respond
 	Sent     int      `json:"sent"`
 	Decided  int      `json:"decided"`
-	Recorded int      `json:"recorded"`
-	Failed   int      `json:"failed"` // requests without an acknowledgement
-	Open     int      `json:"open"`   // check-ins without a decision
+	Recorded int      `json:"recorded"` // check-ins that a node queued for a later decision
+	Failed   int      `json:"failed"`   // requests without an acknowledgement
+	Open     int      `json:"open"`     // check-ins without a decision
 	Reads    int      `json:"reads"`
 	Answered int      `json:"answered"` // reads that were answered
-	Strong   int      `json:"strong"`   // strong reads that were answered
+	Strong   int      `json:"strong"`   // linearizable reads that were answered
 	Revoked  int      `json:"revoked"`  // administrators revoked since the start
 	Erased   int      `json:"erased"`   // people erased since the start
 }

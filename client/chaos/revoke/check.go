@@ -12,7 +12,11 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
+// This file verifies that revoked administrators have lost their permissions, and that the data of erased people is
+// gone, on every node. A round is one revocation and one erasure. In this package, a fault is a violation.
+
 const (
+	// strong requests a linearizable read.
 	strong = "?consistency=strong"
 	// returnedName is the name that a revoked administrator tries to give their own account. If a node stores this
 	// name, it has accepted the change, even if the response was lost.
@@ -24,7 +28,7 @@ const (
 func (p *People) Check(ctx context.Context, admin api.Client, nodes map[string]api.Client) (Faults, error) {
 	defer func() { p.faults = Faults{} }()
 	for p.done < len(p.all) {
-		if err := p.takeNext(ctx, admin); err != nil {
+		if err := p.revokeNext(ctx, admin); err != nil {
 			return p.faults, err
 		}
 	}
@@ -36,6 +40,8 @@ func (p *People) Check(ctx context.Context, admin api.Client, nodes map[string]a
 	return p.faults, nil
 }
 
+// checkNode probes every person on one node. It also checks that the node's log lacks the erased data, and that no
+// revoked administrator has managed to change their name.
 func (p *People) checkNode(ctx context.Context, node string, at api.Client) error {
 	log, err := p.readLog(ctx, at)
 	if err != nil {

@@ -48,7 +48,7 @@ type person struct {
 	api.User
 	way   way
 	key   string // idempotency key of that request
-	token string // of the administrator's session
+	token string // the administrator's session token
 }
 
 func (p person) path() string { return fmt.Sprint("/api/v1/users/", p.ID) }
@@ -125,6 +125,7 @@ func (p *People) CreateStudents(ctx context.Context, admin api.Client, after uin
 		if err := send(ctx, admin, student, deactivation, api.NewKey()); err != nil {
 			return err
 		}
+		// Place the student right after the administrator of the same round.
 		p.all = slices.Insert(p.all, 2*i+1, student)
 	}
 	return p.checkVisible(ctx, admin)
@@ -160,8 +161,9 @@ func (p *People) Start(admin api.Client, nodes map[string]api.Client, times []ti
 	p.end = end
 	p.wg.Go(func() {
 		for i := range p.all {
+			// Each round has two people, who share its time.
 			due := clock.Sleep(ctx, clock.System{}, time.Until(times[i/2]), nil) == nil
-			if !due || p.takeNext(ctx, admin) != nil {
+			if !due || p.revokeNext(ctx, admin) != nil {
 				return // Stop was called, and Check does the rest
 			}
 		}
@@ -177,8 +179,8 @@ func (p *People) Start(admin api.Client, nodes map[string]api.Client, times []ti
 	}
 }
 
-// takeNext revokes or erases the next person. Only one goroutine calls it at a time.
-func (p *People) takeNext(ctx context.Context, admin api.Client) error {
+// revokeNext revokes or erases the next person. Only one goroutine calls it at a time.
+func (p *People) revokeNext(ctx context.Context, admin api.Client) error {
 	who := p.all[p.done]
 	if err := send(ctx, admin, who, who.way, who.key); err != nil {
 		return err
@@ -203,7 +205,7 @@ func (p *People) pick(n int) (who person, ok bool) {
 	if p.done == 0 {
 		return who, false
 	}
-	return p.all[p.done-1-n%min(p.done, 4)], true
+	return p.all[p.done-1-n%min(p.done, 4)], true // Two rounds have four people.
 }
 
 // Stop ends what Start has begun.

@@ -14,8 +14,8 @@ import (
 // ComposeConfig configures NewCompose.
 type ComposeConfig struct {
 	Project string
-	Socket  string // of the container engine
-	Front   string // URL that clients use
+	Socket  string // path of the container engine's socket
+	Front   string // URL of the load balancer
 	// NodeURL is the address of a node: {node} stands for its name, {address} for the fixed address of its container,
 	// {url} for the load balancer.
 	NodeURL string
@@ -25,8 +25,8 @@ type ComposeConfig struct {
 // otherServices are the services beside the nodes that faults are injected into.
 var otherServices = []string{"mysql", "nginx", "redis"}
 
-// NewCompose returns the target of a running Compose project: its nodes and the other services
-// that support faults. All of them must run.
+// NewCompose returns the target for injecting faults into a running Docker Compose project: into its nodes, and into
+// the other services that support faults. Each of these is called a part. All of them must run.
 func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 	e := newEngine(cfg.Socket)
 	all, err := e.services(ctx, cfg.Project, slices.Concat(cfg.Nodes, otherServices))
@@ -38,6 +38,7 @@ func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 		NodeKinds: []plan.Kind{plan.Kill, plan.Pause, plan.Stop, plan.Restart, plan.Cut, plan.Slow},
 	}
 	p := newComposeDriver(e, cfg.Project, all)
+	// Register the services other than nodes, and then each node with its URL.
 	for service, found := range all {
 		if !found.State.Running || found.State.Paused {
 			return nil, fmt.Errorf("service %s of project %s does not run: start it first", service, cfg.Project)
@@ -101,10 +102,11 @@ func newComposeDriver(e *engine, project string, services map[string]inspected) 
 	return p
 }
 
+// container is the state of a part when the target was created. restore returns the part to these networks.
 type container struct {
 	id        string
 	endpoints map[string]endpoint
-	restarted int
+	restarted int // the engine's restart count
 }
 
 // address returns the container's fixed address, or "". Any other address may change when the
@@ -123,6 +125,7 @@ func (c container) address() string {
 func (p *compose) inspect(ctx context.Context, part string) (inspected, container, error) {
 	was := p.parts[part]
 	c, err := p.engine.inspect(ctx, was.id)
+	// Never act on a container of another project or service.
 	if err == nil && (c.ID != was.id || c.Config.Labels[projectLabel] != p.project || c.Config.Labels[serviceLabel] != part) {
 		err = fmt.Errorf("container %.12s is not %s of project %s any more", was.id, part, p.project)
 	}

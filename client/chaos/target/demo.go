@@ -21,7 +21,7 @@ import (
 
 // DemoConfig configures NewDemo.
 type DemoConfig struct {
-	Front string
+	Front string // URL of the load balancer
 	Nodes []Node
 	// Control is the URL of the demo's parent process, and Token its bearer token. The parent
 	// knows its processes by name, so no signal can reach a process that reuses a process id.
@@ -31,7 +31,8 @@ type DemoConfig struct {
 	Faults, Data map[string]string
 }
 
-// NewDemo returns the target of a running demo. All of its nodes must run.
+// NewDemo returns the target for injecting faults into a running hadir demo: a cluster whose nodes are child processes
+// of one parent on this machine. All of its nodes must run.
 func NewDemo(ctx context.Context, cfg DemoConfig) (*Target, error) {
 	parent := api.Client{HTTP: &http.Client{Timeout: 5 * time.Second}, Base: cfg.Control, Token: cfg.Token}
 	d := &demo{parent: parent, data: cfg.Data}
@@ -90,6 +91,7 @@ func (d *demo) states(ctx context.Context) (states map[string]string, err error)
 }
 
 func (d *demo) unexpectedExits(ctx context.Context) (exits []string, err error) {
+	// The parent lists the processes that have ended without its command, each beginning with the node's name.
 	if err := d.get(ctx, "/fell", &exits); err != nil {
 		return nil, err
 	}
@@ -98,7 +100,7 @@ func (d *demo) unexpectedExits(ctx context.Context) (exits []string, err error) 
 	return slices.DeleteFunc(exits, func(x string) bool { return slices.Contains(d.expected, x) }), nil
 }
 
-// replace implements Target.Replace.
+// replace implements Target.Replace: it waits until the node has ended, deletes its data, and starts it again.
 func (d *demo) replace(ctx context.Context, node string) error {
 	if err := api.Await(ctx, func() error {
 		states, err := d.states(ctx)
@@ -109,6 +111,7 @@ func (d *demo) replace(ctx context.Context, node string) error {
 	}); err != nil {
 		return err
 	}
+	// A removed node exits by itself, which must not count as a crash.
 	exits, err := d.unexpectedExits(ctx)
 	if err != nil {
 		return err

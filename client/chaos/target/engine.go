@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
-// engine is a client of a container engine on a Unix socket.
+// engine is a client of the Docker Engine API on a Unix socket. It lets a chaos run kill, pause and disconnect the
+// containers of a Compose project.
 type engine struct{ client api.Client }
 
 func newEngine(socket string) *engine {
@@ -114,6 +115,7 @@ type endpoint struct {
 	Aliases    []string `json:"Aliases,omitempty"`
 }
 
+// ipam contains the fixed IP addresses of an endpoint.
 type ipam struct {
 	IPv4Address string `json:"IPv4Address,omitempty"`
 	IPv6Address string `json:"IPv6Address,omitempty"`

@@ -47,7 +47,7 @@ type driver interface {
 // for different parts.
 type Target struct {
 	Name      string
-	Front     string // URL that clients use
+	Front     string // URL of the load balancer
 	Nodes     []Node
 	NodeKinds []plan.Kind
 	Services  map[string][]plan.Kind // kinds of faults, by service
