@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// Addresses holds the addresses that a node advertises. The fields correspond to the Advertise fields of [Config].
+// Addresses holds the addresses that a node advertises: for Raft and the node RPC, for gossip, and for browsers. They
+// change when the school's router assigns another IP address to the machine.
 type Addresses struct{ Peer, Gossip, HTTP string }
 
 // Move announces new addresses for this node, without changing the addresses that it listens on. It resets the gossip
@@ -70,8 +71,8 @@ func (b *addressBook) keep(servers []server) map[string]string {
 	return maps.Clone(b.byID)
 }
 
-// storeAddresses writes the address book to node.db after each change. A failure does not stop the node: the
-// addresses matter only for its next start.
+// storeAddresses writes the address book to node.db, this node's unreplicated database, after each change. A failure
+// does not stop the node: the addresses matter only for its next start.
 func (n *Node) storeAddresses(ctx context.Context) {
 	const retryAfter = time.Minute
 	for {
@@ -85,7 +86,7 @@ func (n *Node) storeAddresses(ctx context.Context) {
 		if len(servers) == 0 { // raft has ended, or has no configuration yet
 			continue
 		}
-		if err := n.own.SetAddresses(n.book.keep(servers)); err != nil {
+		if err := n.nodeDB.SetAddresses(n.book.keep(servers)); err != nil {
 			n.log.Warn("cannot store the addresses of the other servers", "error", err)
 			n.book.markChanged()
 			if n.pause(ctx, retryAfter, nil) != nil {

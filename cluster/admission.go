@@ -33,9 +33,9 @@ const (
 
 // application is a request for admission. The sender's server id comes from its connection, not from the request.
 type application struct {
-	addr     string
+	addr     string // the applicant's peer address
 	nonVoter bool
-	level    uint32
+	level    uint32 // newest version of the command format that its binary supports
 }
 
 // admission is the response to an application.
@@ -44,7 +44,7 @@ type admission struct {
 	reason  string           // why the node was not admitted, for its log
 	leader  transport.Target // where to retry, if the verdict is elsewhere
 	cluster attendance.ClusterID
-	epoch   uint64
+	epoch   uint64 // membership epoch, which increases with each recovery of the cluster
 }
 
 func (a application) encode() []byte {
@@ -115,6 +115,7 @@ const (
 // that it belongs either to this cluster or to no cluster.
 func (n *Node) serveAdmit(ctx context.Context, peer transport.Peer, body []byte) ([]byte, error) {
 	own := n.clusterID()
+	// This node must be a member itself, and the sender must not belong to another cluster.
 	if own.IsZero() || !n.member() || (peer.ClusterID != "" && peer.ClusterID != own.String()) {
 		return nil, errForeign
 	}
@@ -127,6 +128,8 @@ func (n *Node) serveAdmit(ctx context.Context, peer transport.Peer, body []byte)
 	return n.decideAdmission(ctx, peer, a).encode(), nil
 }
 
+// decideAdmission redirects the sender if another node leads. Otherwise it admits a new node, or confirms the
+// membership of a sender that already has a cluster id.
 func (n *Node) decideAdmission(ctx context.Context, peer transport.Peer, a application) admission {
 	if to, known := n.leaderTarget(); known {
 		return admission{verdict: elsewhere, leader: to}
@@ -194,12 +197,14 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 	if err != nil {
 		return err
 	}
+	// The configuration may already contain this server id.
 	if s, known := c.find(id); known && s.Suffrage == raft.Voter {
 		return &refusal{"this server is a voter that has lost its log and with it its votes: move its data directory away and " +
 			"start this node as a new one"}
 	} else if known && s.Address == addr {
 		return nil // The applicant is retrying, after a lost response or a power cut.
 	}
+	// The applicant must understand the cluster's commands, and the leader must be able to connect to it.
 	if level := n.level(); a.level < level {
 		return &refusal{fmt.Sprintf("the cluster uses command level %d, but this binary supports only %d: "+
 			"install a newer one", level, a.level)}
@@ -207,6 +212,7 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 	if !n.reaches(ctx, transport.Target{ID: id, Addr: a.addr}) {
 		return fmt.Errorf("leader %s cannot reach it at %s: check --peer-advertise and the network", n.cfg.Name, a.addr)
 	}
+	// After a removal, previous makes Raft refuse the addition if the configuration has changed in between.
 	act, previous := "admitted", uint64(unconditional)
 	if old, ok := c.predecessor(id); ok {
 		index, err := n.removePredecessor(ctx, c, old, a)
@@ -281,6 +287,7 @@ func (n *Node) apply(ctx context.Context, to transport.Target) (admission, error
 			return admission{}, err
 		}
 		a, err := decodeAdmission(raw)
+		// Only the first redirect is followed.
 		if err != nil || a.verdict != elsewhere || hop > 0 {
 			a.leader = to
 			return a, err
@@ -291,9 +298,9 @@ func (n *Node) apply(ctx context.Context, to transport.Target) (admission, error
 
 // applicant is the state of a new node that applies for admission. It tries the members that gossip lists in turn.
 type applicant struct {
-	next   int    // member to ask next
-	reason string // the last reason for a rejection that was logged
-	at     time.Time
+	next   int       // member to ask next
+	reason string    // the last reason for a rejection that was logged
+	at     time.Time // when the last application was sent
 }
 
 // apply sends an application to the next member, at most once per applyEvery. It reports whether this node was
@@ -324,6 +331,7 @@ func (p *applicant) apply(ctx context.Context, n *Node, seen []gossip.Member) (a
 	switch {
 	case err != nil:
 		p.explain(n, err.Error())
+	// Accept the admission only to the cluster that gossip has announced.
 	case a.verdict == admitted && clusters[a.cluster.String()]:
 		return a, true
 	case a.reason != "":

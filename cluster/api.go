@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
+// This file contains the types and errors of the package's API. A command is a change to the replicated state, such as
+// a check-in. It is decided when Raft has committed it and the state machine has computed its outcome. The command
+// level is the version of the command format that all nodes use. A probe is the status request that members send each
+// other twice a second.
+
 // Errors returned by the methods of [Node]. ErrUnknown is the only error after which a command may have been decided.
 var (
 	// ErrNoLeader means that no leader could handle the request in time. Nothing was decided.
@@ -118,10 +123,10 @@ type Status struct {
 	Elections []Election // elections that this node has observed, newest first
 	Candidate time.Time  // when this node became a candidate; zero if it is not a candidate
 	Fresh     Freshness
-	Starting  bool   // whether the node is still catching up after its start, with no known failure
-	Health    Health // as reported by the leader's autopilot
-	Time      siteclock.Status
-	MinFree   uint64 // the value of Config.MinFree
+	Starting  bool             // whether the node is still catching up after its start, with no known failure
+	Health    Health           // as reported by the leader's autopilot
+	Time      siteclock.Status // the time that all nodes use instead of their system clocks
+	MinFree   uint64           // the value of Config.MinFree
 	Warnings  []Warning
 	Refusals  []Refusal // sorted by node name
 	// Excluded reports whether this node is refused by the leader, or by enough nodes to form a quorum without it. A
@@ -181,7 +186,7 @@ type NodeStatus struct {
 	// node's own entry, it reports whether blocked connections keep a majority from reaching that node.
 	Blocked bool
 
-	Paired     bool          // see Config.Paired
+	Paired     bool          // it is promoted only if the number of voters ends up odd; see Config.Paired
 	ClockAhead time.Duration // minimum offset of its system clock from the reporting node's; 0 if unreachable
 
 	// LogWrite is the typical duration of its recent log writes, including the sync. It is 0 if unknown: the member is

@@ -8,11 +8,15 @@ import (
 	"sync"
 )
 
+// This file lets other packages add their own RPCs between the members. For example, a package registers a handler with
+// Node.Answer on every node, and one node collects all their responses with Gather. A question is the name of such an
+// RPC.
+
 // Answerer handles a request that another member sent with [Node.Ask]. question is the request body. ctx is cancelled
 // when the sender stops waiting. If the handler returns an error, the sender receives only its text.
 type Answerer func(ctx context.Context, question []byte) ([]byte, error)
 
-// answerers has the answerer of each question.
+// answerers maps the name of each RPC to its handler.
 type answerers struct {
 	mu sync.RWMutex
 	by map[string]Answerer

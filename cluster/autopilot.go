@@ -13,7 +13,8 @@ import (
 )
 
 // This file connects the leader to hashicorp/raft-autopilot. That library evaluates the health of each server, and
-// promotes a non-voter once it has been healthy for a while. It may make no other change to the membership.
+// promotes a non-voter once it has been healthy for a while. It may make no other change to the membership. Its data
+// comes from the probes: the status requests that members send each other twice a second.
 
 // Health is the health of the cluster, as evaluated by raft-autopilot on the leader.
 type Health struct {
@@ -64,7 +65,7 @@ func (l *leaderLoop) health() (h Health, unhealthy map[string]bool) {
 			unhealthy[string(id)] = true
 		}
 	}
-	// Autopilot's own tolerance does not count a new voter for some seconds.
+	// The tolerance is the healthy voters minus the quorum. Autopilot's own value ignores a new voter for some seconds.
 	voters, healthy := countVoters(l.servers(), func(s server) bool { return !unhealthy[s.target.ID] })
 	return Health{Known: true, Healthy: state.Healthy, Tolerance: max(0, healthy-voters/2-1)}, unhealthy
 }
@@ -176,6 +177,7 @@ func (p pilotRaft) AddVoter(id raft.ServerID, _ raft.ServerAddress, _ uint64, _ 
 		if !known || s.Suffrage != raft.Nonvoter || !l.promotable(string(id)) {
 			return fmt.Errorf("server %s may not be promoted any more", id)
 		}
+		// A paired server may be promoted only if the number of voters ends up odd, which may take a second server.
 		if l.peers.get(string(id)).paired {
 			return l.promotePaired(ctx, c, l.pilot.Load().GetState())
 		}

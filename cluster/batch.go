@@ -11,11 +11,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file groups the commands that wait on the leader, such as check-ins, into Raft log entries. A command is decided
+// when its entry is committed and the state machine has computed its outcome.
+
 // pending is a command that waits for its decision.
 type pending struct {
 	command  attendance.Command
 	received time.Time     // monotonic time from which a check-in's age is measured
-	dated    bool          // received is a past wall-clock time instead; see Dated
+	dated    bool          // received is an explicit past time instead, as for sample data
 	size     int           // upper bound of the encoded size, in bytes
 	claimed  atomic.Uint32 // unclaimed, sent or abandoned
 	done     chan decision // receives at most one decision; buffered, so sending never blocks
@@ -40,6 +43,7 @@ func (p *pending) claim(state uint32) bool { return p.claimed.CompareAndSwap(unc
 
 // newPending validates a command and measures its size. An error means that the command can never be proposed.
 func newPending(c attendance.Command, received time.Time) (*pending, error) {
+	// The command level is the version of the command format. attendance.Level is the newest that this binary knows.
 	if body, ok := c.Body.(attendance.SetLevel); ok && body.Level > attendance.Level {
 		// Once committed, this command would halt every node that runs this binary.
 		return nil, fmt.Errorf("%w: command level %d, but this binary supports only %d",
@@ -60,7 +64,8 @@ func newPending(c attendance.Command, received time.Time) (*pending, error) {
 }
 
 // aged returns the command with the age of a check-in set to the monotonic time since its receipt. Nodes exchange ages
-// instead of timestamps, so only the leader's wall clock matters.
+// instead of timestamps, so only the leader's wall clock matters. A check-in with WallClock set has lost its age in a
+// restart, and keeps its timestamp instead.
 func (p *pending) aged(now time.Time) attendance.Command {
 	c := p.command
 	if body, ok := c.Body.(attendance.CheckIn); ok && !body.WallClock {

@@ -35,8 +35,8 @@ type Comparison struct {
 // Compare commits a no-op entry to choose the index, and returns an error only if that fails. The failure of an
 // individual node is reported in [Comparison.Err].
 func (n *Node) Compare(ctx context.Context) ([]Comparison, error) {
-	// The no-op entry gives all nodes a common index. A node that has already applied a later entry when it reads its
-	// state returns errAppliedMore.
+	// Setting the command level to its current value is a no-op, whose entry gives all nodes a common index. A node
+	// that has already applied a later entry when it reads its state returns errAppliedMore.
 	result, err := n.Propose(ctx, Request{ReceivedAt: n.clock.Now(), Command: n.system(attendance.SetLevel{Level: n.level()})})
 	if err != nil {
 		return nil, err
@@ -192,6 +192,7 @@ func (l *leaderLoop) askChains(ctx context.Context, index uint64, v attendance.V
 		switch hash := <-answers; {
 		case bytes.Equal(hash, v.Hash[:]):
 			same++
+		// A different hash. An empty response counts for neither side.
 		case len(hash) == len(v.Hash):
 			others++
 		}

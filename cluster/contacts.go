@@ -5,9 +5,10 @@ import (
 	"sync"
 )
 
-// All members probe each other, each over a connection that it has opened. If the traffic with a peer flows over only
-// one of the two connections, the peer runs and the other connection is blocked. This file counts rounds of probes
-// instead of time, so a process that was frozen or starved draws no conclusion from the gap.
+// All members probe each other (request each other's status) in rounds of 500 ms, each over a connection that it has
+// opened. If the traffic with a peer flows over only one of the two connections, the peer runs and the other connection
+// is blocked. This file counts rounds of probes instead of time, so a process that was frozen or starved draws no
+// conclusion from the gap.
 
 // oneWayRounds is the number of rounds after which a connection counts as blocked, or a peer as silent. Together with
 // the round of the last response, they last for reachableFor.
@@ -23,12 +24,14 @@ const (
 
 // contact is the recent traffic with one peer.
 type contact struct {
-	current direction // in this round
-	last    direction // in the last round with traffic
-	rounds  int       // how many rounds in a row had the traffic of last, not counting silent ones
+	current direction // traffic in this round
+	last    direction // traffic in the last round that had any
+	rounds  int       // consecutive rounds with the same directions as last; silent rounds are skipped
 	silent  int       // rounds since the last traffic
 }
 
+// endRound updates the counters at the end of a round. A round without traffic leaves the streak in c.rounds intact,
+// and a round with other directions than before starts a new streak.
 func (c *contact) endRound() {
 	if c.current == 0 {
 		c.silent++
@@ -69,7 +72,8 @@ func (c *contacts) endRound() {
 	maps.DeleteFunc(c.byID, func(_ string, peer *contact) bool { return peer.silent >= oneWayRounds })
 }
 
-// only reports whether the traffic with a peer has had only one direction for oneWayRounds.
+// only reports whether the traffic with a peer has flowed only in direction d for oneWayRounds, including the current
+// round.
 func (c *contacts) only(id string, d direction) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -3,13 +3,17 @@
 //
 // # Terms
 //
+//   - A command is a change to the replicated state, such as a check-in: a person's arrival or departure.
 //   - A command is decided when it is committed and the state machine has computed its outcome.
 //   - The command level is the version of the command format that the whole cluster uses.
 //   - An incarnation is a random number that identifies one data directory. A server id consists of the node's name and
 //     its incarnation, so a node with a wiped disk is a different server.
 //   - The generation counts the starts of a node from one data directory.
 //   - The cluster time is the time that all nodes use instead of their system clocks (package siteclock). The
-//     replicated clock is the latest timestamp that a leader has written to the log.
+//     replicated clock is the latest timestamp that a leader has written to the log. A step is a jump of the time.
+//   - state.db stores the replicated state, and node.db stores the data that belongs to one node only.
+//   - A probe is the status request that members send each other.
+//   - A purge overwrites the traces of deleted personal data in a node's files.
 //
 // # Writes
 //

@@ -60,6 +60,7 @@ func (e *elections) add(next Election) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if !slices.ContainsFunc(e.seen, next.is) {
+		// Drop the oldest election if the list is full.
 		e.seen = append(e.seen[max(0, len(e.seen)+1-maxElections):], next)
 	}
 }

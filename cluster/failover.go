@@ -72,6 +72,7 @@ func (n *Node) refuses(ctx context.Context, to transport.Target) bool {
 func (n *Node) elect(ctx context.Context, ended string) {
 	ctx, cancel := context.WithTimeout(ctx, n.raft.ReloadableConfig().ElectionTimeout)
 	defer cancel()
+	// Go on only while this node is a voter that still follows the leader that has exited.
 	follows := func() bool {
 		role, _, leader := n.role()
 		return role == Follower && leader == ended && n.placeAfter(ended) >= 0
@@ -89,14 +90,16 @@ func (n *Node) elect(ctx context.Context, ended string) {
 	}
 }
 
-// isSuccessor probes the other reachable voters, and reports whether this node is the best candidate among them. ended
-// is the server id of the leader that has exited.
+// isSuccessor requests the status (a probe) of the other reachable voters, and reports whether this node is the best
+// candidate among them. ended is the server id of the leader that has exited.
 func (n *Node) isSuccessor(ctx context.Context, ended string) bool {
 	own := n.ownProbe()
+	// isLater becomes true once the loop has passed this node in the configuration.
 	isLater := false
 	for _, s := range n.servers() {
 		isLater = isLater || s.self
 		id := s.target.ID
+		// Only the other voters that still respond can compete.
 		if s.self || !s.voter || id == ended || !n.answers(id) {
 			continue
 		}

@@ -39,9 +39,11 @@ func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
 	return d.result, d.err
 }
 
-// forLeader returns the command in a form that an older leader can decode. The queue sets CheckIn.InDoubt regardless of
-// the command level. An older leader would refuse that as invalid, and the queue would then set the check-in aside.
+// forLeader returns the command in a form that an older leader can decode. level returns the cluster's command level,
+// the version of its command format.
 //
+// The node's queue of undecided check-ins sets CheckIn.InDoubt if their time of receipt may be wrong, regardless of
+// that level. An older leader would refuse the field as invalid, and the queue would then give up on the check-in.
 // level reads the database, so it is called only for such a check-in.
 func forLeader(c attendance.Command, level func() uint32) attendance.Command {
 	if checkIn, _ := c.Body.(attendance.CheckIn); checkIn.InDoubt {

@@ -49,7 +49,7 @@ func clusterIDOf(hash [32]byte) attendance.ClusterID {
 // plan is what a new node should do next, given the nodes that gossip lists.
 type plan struct {
 	set       raft.Configuration // the founders; empty when there is no set to agree on
-	hash      [32]byte           // of the founders; zero when there are none
+	hash      [32]byte           // hash of the founders; zero when there are none
 	agreed    bool               // all founders announce this set: the cluster may be founded
 	foreign   string             // server id of a member of an existing cluster, if one is visible
 	alone     bool               // this node should join other nodes, but sees at most new non-voters
@@ -75,6 +75,8 @@ func (p plan) equal(o plan) bool {
 func planFoundation(members []gossip.Member, expect int, announced raft.Configuration) plan {
 	set := founders(members)
 	hash, announcedHash := hashOf(set), hashOf(announced)
+	// Examine the members that already have a cluster. It is this node's own cluster if its id matches the announced
+	// set, or the complete set of visible founders. Any other cluster is foreign.
 	founded := false
 	for _, m := range members {
 		switch {
@@ -96,6 +98,7 @@ func planFoundation(members []gossip.Member, expect int, announced raft.Configur
 	}
 	p := plan{set: set, hash: hash, agreed: true}
 	for _, m := range members {
+		// Another founder has yet to announce the same set.
 		if m.ClusterID == "" && m.BootstrapHash != hash && !m.Self && !m.NonVoter {
 			p.agreed = false
 		}
@@ -178,7 +181,7 @@ func (f *founder) agree(ctx context.Context) (plan, error) {
 	for first := true; ; first = false {
 		members := f.gossip.Members()
 		p := f.plan(members)
-		if first || !p.equal(last) {
+		if first || !p.equal(last) { // Log and announce a plan only when it is new.
 			f.explain(p, len(members))
 			if err := f.announce(p, first || p.hash != last.hash); err != nil {
 				return plan{}, err
@@ -218,14 +221,14 @@ func (f *founder) plan(members []gossip.Member) plan {
 // load reads the set of founders that this node last announced. It reports whether the node had already begun to
 // bootstrap with that set, and was interrupted, for example by a power cut.
 func (f *founder) load() (begun bool, err error) {
-	raw, err := f.own.Founding()
+	raw, err := f.nodeDB.Founding()
 	if err != nil || raw == nil {
 		return false, err
 	}
 	if err := json.Unmarshal(raw, &f.announced); err != nil {
 		return false, fmt.Errorf("read founders from node.db: %w", err)
 	}
-	id, err := f.own.Cluster()
+	id, err := f.nodeDB.Cluster()
 	if err != nil {
 		return false, err
 	}
@@ -236,7 +239,7 @@ func (f *founder) load() (begun bool, err error) {
 // announcement may found the cluster at once. UpdateMeta blocks, so it is called only if the hash is new.
 func (f *founder) announce(p plan, newHash bool) error {
 	if len(p.set.Servers) > 0 {
-		if err := saveFounders(f.own, p.set); err != nil {
+		if err := saveFounders(f.nodeDB, p.set); err != nil {
 			return err
 		}
 		f.announced = p.set
@@ -280,7 +283,8 @@ func (f *founder) explain(p plan, seen int) {
 // bootstrap writes the first configuration, which is the same on every founder.
 func (f *founder) bootstrap(p plan) error {
 	// The others may have founded the cluster with a set that this node announced before it was renamed.
-	if err := datadir.CheckName(f.cfg.DataDir, f.cfg.Name, transport.NamesOf(p.set, f.own.Incarnation())); err != nil {
+	names := transport.NamesOf(p.set, f.nodeDB.Incarnation())
+	if err := datadir.CheckName(f.cfg.DataDir, f.cfg.Name, names); err != nil {
 		return err
 	}
 
@@ -288,7 +292,7 @@ func (f *founder) bootstrap(p plan) error {
 	// node is a member. A node that stops before its log has an entry repeats the bootstrap with the same set. A node
 	// with the mark never bootstraps again.
 	id := clusterIDOf(p.hash)
-	if err := f.own.SetCluster(id); err != nil {
+	if err := f.nodeDB.SetCluster(id); err != nil {
 		return err
 	}
 	// An interrupted attempt may have stored the term without the first entry. Resetting the term is safe, because Raft
@@ -307,6 +311,7 @@ func (f *founder) bootstrap(p plan) error {
 	if err := f.join(false); err != nil {
 		return err
 	}
+	// Only the first founder starts the election, so that the vote is not split.
 	if string(p.set.Servers[0].ID) == f.self {
 		f.Node.run(f.electFirstLeader)
 	}
@@ -331,10 +336,10 @@ func (f *founder) electFirstLeader(ctx context.Context) {
 // enter joins the cluster that has admitted this node, as a non-voter with an empty log. From then on, the node accepts
 // Raft connections.
 func (f *founder) enter(a admission) error {
-	if err := f.own.SetEpoch(a.epoch); err != nil {
+	if err := f.nodeDB.SetEpoch(a.epoch); err != nil {
 		return err
 	}
-	if err := f.own.SetCluster(a.cluster); err != nil {
+	if err := f.nodeDB.SetCluster(a.cluster); err != nil {
 		return err
 	}
 	f.epoch.Store(a.epoch)
@@ -349,8 +354,8 @@ func (f *founder) enter(a admission) error {
 	return f.gossip.UpdateMeta(f.gossipMeta([32]byte{}))
 }
 
-// settleLog waits for the first log entry, and then marks this node as settled (see identity.settle). The leader does
-// not promote the node before that, so it cannot have voted.
+// settleLog waits for the first log entry, and then records in node.db that this node must have a log (see
+// identity.settle). The leader does not promote the node before that, so it cannot have voted.
 func (f *founder) settleLog(ctx context.Context) {
 	for f.raft.LastIndex() == 0 {
 		if f.pause(ctx, leaderPoll, nil) != nil {

@@ -13,8 +13,8 @@ import (
 // This file initializes a new cluster with the commands of Config.Genesis, which create its first administrator, for
 // example. Here, a cluster counts as founded once they are applied.
 //
-// These commands may have past times, as the sample data of a demo does. The replicated clock does not go back, so the
-// leader proposes nothing with the current time until the cluster is founded.
+// These commands may have past times, as the sample data of a demo does. The replicated clock, which is the newest time
+// in the log, does not go back, so the leader proposes nothing with the current time until the cluster is founded.
 
 // Dated is a command with an explicit time of receipt. [Config.Genesis] uses it to create past data. An empty Node
 // stands for the leader.
@@ -77,9 +77,10 @@ func (l *leaderLoop) found() {
 	}
 }
 
-// markFounding returns the initial commands for a cluster at the given command level. Below RetentionLevel, it prepends
-// an event that marks the cluster as new. Without that event, the data would look as if an older version had written
-// it, and its automatic deletion would wait for an administrator's consent.
+// markFounding returns the initial commands for a cluster at the given command level (the version of its command
+// format). Below RetentionLevel, which introduced the deletion of old data, it prepends an event that marks the cluster
+// as new. Without that event, the data would look as if an older version had written it, and its automatic deletion
+// would wait for an administrator's consent.
 func markFounding(commands []Dated, level uint32) []Dated {
 	if level >= attendance.RetentionLevel || len(commands) == 0 {
 		return commands

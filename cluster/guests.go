@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/cluster/join"
 )
 
+// This file lets a new server obtain the cluster key without an operator copying the key file. An administrator creates
+// a join token on a member, and enters it on the new server. That server connects as a guest, a peer without the key,
+// and exchanges the token for the key. Package join implements the exchange.
+
 // ErrNoKey means that the cluster runs on one machine without a cluster key, and so cannot issue join tokens.
 var ErrNoKey = errors.New("cluster has no cluster key")
 
@@ -31,6 +35,7 @@ func (n *Node) NewToken() (join.Token, error) {
 	if !n.member() {
 		return join.Token{}, ErrNotMember
 	}
+	// The pin lets the new server verify that it has reached this cluster.
 	t := join.Token{Pin: n.listener.Pin(), Addrs: []string{n.listener.Addr().String()}}
 	if _, err := io.ReadFull(n.cfg.Rand, t.Secret[:]); err != nil {
 		return join.Token{}, fmt.Errorf("cannot create a token: %w", err)
@@ -44,9 +49,11 @@ func (n *Node) NewToken() (join.Token, error) {
 	return t, nil
 }
 
-// serveGuest implements transport.Config.Guest.
+// serveGuest implements transport.Config.Guest. It sends a guest with a valid token the cluster key and the gossip
+// addresses of the members, this node's address first.
 func (n *Node) serveGuest(ctx context.Context, conn net.Conn) error {
 	ledger := n.ledger.Load()
+	// This node cannot hand out the key. The zero Host refuses the guest with join.ErrNotNow.
 	if ledger == nil || !n.member() || n.cfg.Keys.Insecure() {
 		return join.Host{}.Serve(ctx, conn)
 	}

@@ -15,11 +15,11 @@ import (
 
 // identity records which server this node is, and which cluster it belongs to. It is stored in node.db.
 type identity struct {
-	own  *store.Node
-	halt func(error)
+	nodeDB *store.Node
+	halt   func(error)
 
 	cluster    atomic.Pointer[attendance.ClusterID] // nil until this node has founded or joined a cluster
-	epoch      atomic.Uint64                        // membership epoch; servers of other epochs are refused
+	epoch      atomic.Uint64                        // increases with each recovery; servers of other epochs are refused
 	settled    atomic.Bool                          // see settle
 	leftBehind atomic.Bool                          // the cluster was recovered without this node
 	seen       generations
@@ -27,11 +27,11 @@ type identity struct {
 
 // load reads the identity from node.db. member reports whether this node has a Raft log.
 func (i *identity) load(member bool) error {
-	id, err := i.own.Cluster()
+	id, err := i.nodeDB.Cluster()
 	if err != nil {
 		return err
 	}
-	epoch, err := i.own.Epoch()
+	epoch, err := i.nodeDB.Epoch()
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (i *identity) load(member bool) error {
 }
 
 // Own returns node.db, which stores this node's unreplicated data. It remains open until Shutdown.
-func (i *identity) Own() *store.Node { return i.own }
+func (i *identity) Own() *store.Node { return i.nodeDB }
 
 // Cluster implements transport.Identity.
 func (i *identity) Cluster() transport.Cluster {
@@ -67,13 +67,13 @@ func (i *identity) clusterID() attendance.ClusterID {
 
 // incarnation returns the random number of this data directory.
 func (i *identity) incarnation() (uint64, error) {
-	return strconv.ParseUint(i.own.Incarnation(), 16, 64)
+	return strconv.ParseUint(i.nodeDB.Incarnation(), 16, 64)
 }
 
 // settle records in node.db that this server has a Raft log. A settled server refuses to start if its log is missing,
 // because it would have forgotten its votes. Only a settled server may become a voter.
 func (i *identity) settle() error {
-	if err := i.own.SetMember(); err != nil {
+	if err := i.nodeDB.SetMember(); err != nil {
 		return err
 	}
 	i.settled.Store(true)
@@ -82,12 +82,13 @@ func (i *identity) settle() error {
 
 // admit implements transport.Config.Admit. It refuses a peer that runs on an outdated copy of its data directory.
 func (i *identity) admit(p transport.Peer) error {
+	// An outdated copy is refused. A known generation is accepted without a write.
 	if newer, err := i.seen.check(p); err != nil || !newer {
 		return err
 	}
 	// This write happens once per start of a peer. It runs without the lock, so that the handshakes of other peers do
 	// not wait for the disk.
-	if err := i.own.SetSeen(p.ID, p.Generation); err != nil {
+	if err := i.nodeDB.SetSeen(p.ID, p.Generation); err != nil {
 		i.halt(fmt.Errorf("write node.db: %w: check the disk, then restart this node", err))
 		return err
 	}
@@ -103,8 +104,8 @@ func (i *identity) admit(p transport.Peer) error {
 // connections of generation 7.
 type generations struct {
 	mu      sync.Mutex
-	highest map[string]uint64
-	run     map[string]uint64
+	highest map[string]uint64 // highest generation seen, by server id
+	run     map[string]uint64 // first process seen with that generation, by server id
 }
 
 // check reports whether p has a newer generation than any recorded for its server. Otherwise, it returns the result of
@@ -133,6 +134,7 @@ func (g *generations) record(p transport.Peer) error {
 // take returns ErrStaleGeneration unless p has the highest generation, and is the first process seen with that
 // generation. The caller holds g.mu.
 func (g *generations) take(p transport.Peer) error {
+	// p is older than the newest known start, or another process has already connected with this generation.
 	if run, running := g.run[p.ID]; p.Generation < g.highest[p.ID] || running && run != p.Run {
 		return transport.ErrStaleGeneration
 	}

@@ -16,12 +16,16 @@ import (
 
 // leaderLoop runs the leader's background work. It runs in one goroutine, and one term's loop ends before the next
 // term's loop begins.
+//
+// The loop keeps the cluster's time, gives up leadership if this node's disk is unfit, sets up a new cluster, and
+// verifies the replicas. It also raises the command level: the version of the command format, which may rise only after
+// all servers were upgraded. The replicated clock is the newest time in the log.
 type leaderLoop struct {
 	*Node
-	pilot atomic.Pointer[autopilot.Autopilot] // while this node leads
+	pilot atomic.Pointer[autopilot.Autopilot] // nil unless this node leads
 
 	clockTerm atomic.Uint64 // last term in which this leader compared the voters' clocks; see checkPropose
-	genesis   []Dated       // not applied yet
+	genesis   []Dated       // setup commands of a new cluster that are not applied yet
 	founded   atomic.Bool   // see isFounded
 
 	slowRounds    int       // consecutive rounds in which a voter was much faster
@@ -33,6 +37,7 @@ const (
 	// maxLevelRounds is how many rounds of the leader loop the setup of a new cluster waits for the newest command
 	// level. Events written at an older level would contain people's names that can never be erased.
 	maxLevelRounds = 5
+	// The replicas are verified after verifyEvents new events, or after verifyEvery if there is any new event.
 	verifyEvery    = time.Minute
 	verifyEvents   = 1_000
 	barrierTimeout = 10 * time.Second
@@ -84,6 +89,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 	if !l.applyEarlierTerms(ctx, term) {
 		return
 	}
+	// Start autopilot, which promotes non-voters, and the deletion of expired data.
 	defer l.runAutopilot(ctx)()
 	l.wg.Go(func() { l.prune(ctx) })
 	verified, at := l.seq.Load(), l.clock.Now()
@@ -95,11 +101,13 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		l.leaveSlowDisk(ctx)
 		l.raiseLevel(ctx)
 		l.correctClock(ctx)
+		// Set up a new cluster at the newest command level, or at the current level if the wait is over.
 		if l.level() == attendance.Level || round >= maxLevelRounds {
 			l.found()
 		}
 		if l.isFounded() { // These commands would advance the replicated clock; see genesis.go.
 			l.beginDay(ctx)
+			// verified and at are the newest event and the time of the last verification.
 			if seq, now := l.seq.Load(), l.clock.Now(); seq > verified && (seq >= verified+verifyEvents || now.Sub(at) >= verifyEvery) {
 				l.proposeVerify(ctx)
 				verified, at = seq, now
@@ -180,6 +188,7 @@ func (l *leaderLoop) proposeInOrder(epoch uint64, commands ...Dated) error {
 		if c.At != 0 {
 			p.received, p.dated = c.At.Time(), true
 		}
+		// Begin a new entry if this entry is full, or if its commands would span too much time.
 		full := size+p.size > attendance.MaxEntryBytes || len(batch) == attendance.MaxCommands
 		if full || (len(batch) > 0 && p.received.Sub(batch[0].received) > maxEntrySpan) {
 			if err := send(); err != nil {
@@ -200,8 +209,8 @@ func (l *leaderLoop) proposeSystem(ctx context.Context, body attendance.Body) er
 	return err
 }
 
-// beginDay proposes BeginDay if the state's group memberships were computed for another day than today. That happens
-// after midnight, and after a period without a leader.
+// beginDay proposes BeginDay if the state's lists of who belongs to which class or group were computed for another day
+// than today. That happens after midnight, and after a period without a leader.
 func (l *leaderLoop) beginDay(ctx context.Context) {
 	due := false
 	err := l.state.View(func(tx *store.ReadTx) error {
@@ -237,6 +246,7 @@ func (l *leaderLoop) raiseLevel(ctx context.Context) {
 		return
 	}
 	var err error
+	// Before the setup, the entry gets the earliest possible time, because setup commands may have past times.
 	if body := (attendance.SetLevel{Level: level}); l.isFounded() {
 		err = l.proposeSystem(ctx, body)
 	} else {

@@ -8,6 +8,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lets a leader keep a wrong clock from spoiling the data. The cluster time is the time that all nodes use
+// instead of their system clocks (l.site, package siteclock). The replicated clock is the newest time in the log.
+//
+// For example, the clocks run seven hours ahead, and are then set right. The leader records that jump, sets the
+// replicated clock back, and proposes to correct the times of the check-ins in between.
+
 // askClocks probes the voters until a majority, including this node, has reported its time. It returns false if ctx
 // ends first. The wait costs nothing, because a leader cannot commit entries without a majority anyway.
 func (l *leaderLoop) askClocks(ctx context.Context) bool {
@@ -25,6 +31,7 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 			}
 			voters++
 		}
+		// Count the responses until a majority has responded, or all probes have ended.
 		known := 0
 		for asked := voters; asked > 0 && known < voters/2+1; asked-- {
 			if <-answers { // Every probe ends within its timeout.
@@ -44,8 +51,8 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 var errEarlierDay = errors.New("the time is in an earlier day than the data: set the clock, or upgrade all nodes")
 
 // NeedsUpgrade reports whether all nodes must be upgraded before the replicated clock can be set to t. That is the case
-// if t is on an earlier day and the command level is below [attendance.ClockLevel], because the change would rewrite
-// all group memberships.
+// if t is on an earlier day and the version of the cluster's command format is below [attendance.ClockLevel]. The
+// change would then rewrite who belongs to which class or group.
 func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
 	day, _ := tx.Params().Zone.Day(t)
 	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)
@@ -55,12 +62,14 @@ func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
 // corrections that they suggest (offers.go). If the replicated clock is ahead of the cluster time, correctClock also
 // sets it back. The leader refuses ordinary commands until this is done.
 func (l *leaderLoop) correctClock(ctx context.Context) {
+	// Paused means that there is something to record. A Doubt means that the time is unknown, so the leader must wait.
 	for l.site.Status().Paused && l.site.Status().Doubt == "" {
 		step, stepped := l.site.NextStep()
 		var bodies []attendance.Body
 		var behind attendance.Millis
 		err := l.viewAll(ctx, func(tx *store.ReadTx) (err error) {
 			now := attendance.MillisOf(l.clock.Now())
+			// Skew is how far the replicated clock may be ahead of the cluster time.
 			if tx.Meta().Clock-now > tx.Params().Skew {
 				if NeedsUpgrade(tx, now) {
 					return errEarlierDay
@@ -106,6 +115,7 @@ func (l *leaderLoop) viewAll(ctx context.Context, f func(*store.ReadTx) error) e
 	return err
 }
 
+// proposeTogether proposes commands of the cluster itself in order, in one entry if they fit.
 func (l *leaderLoop) proposeTogether(bodies []attendance.Body) error {
 	commands := make([]Dated, len(bodies))
 	for i, b := range bodies {

@@ -20,7 +20,7 @@ type membership struct {
 	self   string // raft server id
 	clock  clock.Clock
 	gossip Gossip
-	peers  peers
+	peers  peers // each member's last response to a probe, the regular status request
 	book   addressBook
 
 	raft      *raft.Raft // set once, before joined is closed
@@ -31,7 +31,7 @@ type membership struct {
 
 	leaders      *signal                          // wakes at each change of leader
 	readyTerm    atomic.Uint64                    // last term in which this leader applied all earlier entries
-	refusedSince atomic.Int64                     // see noteApply; 0 = nothing is refused
+	refusedSince atomic.Int64                     // Unix nanoseconds, or 0; see noteApply
 	transfers    atomic.Int32                     // leadership transfers in progress
 	following    atomic.Pointer[leader]           // another node that leads; nil when none is known
 	successor    atomic.Pointer[transport.Target] // the leader that told this server of its removal
@@ -209,6 +209,7 @@ type leader struct {
 // previous leader.
 func (m *membership) follow(ctx context.Context) {
 	var now transport.Target
+	// A removed server learns of no leader through Raft. It follows the leader that reported the removal.
 	if to := m.successor.Load(); to != nil {
 		now = *to
 	} else if addr, id := m.raft.LeaderWithID(); id != "" && string(id) != m.self {
@@ -313,8 +314,9 @@ func applyError(err error) error {
 	return fmt.Errorf("%w: %w", ErrUnknown, err)
 }
 
-// noteApply takes the result of an Apply or a Barrier. It sets refusedSince if Raft reports a leadership transfer
-// although no transfer is running, and clears it otherwise; see checkTransfer.
+// noteApply detects a bug in Raft, after which a leader refuses every entry; see checkTransfer. err is the result of an
+// Apply or a Barrier. noteApply sets refusedSince if Raft reports a leadership transfer although no transfer is
+// running, and clears it otherwise.
 func (m *membership) noteApply(err error) {
 	// After a transfer has timed out, Raft still waits for its request to the target.
 	isRunning := m.transfers.Load() > 0 || m.transport.Transferring()
@@ -330,7 +332,7 @@ func (m *membership) transfer(ctx context.Context) error {
 	// Raft chooses the target by its log alone, and may keep choosing an unreachable, stalled or damaged voter. If
 	// there is such a voter, choose the target here.
 	voters, answering := countVoters(m.servers(), func(s server) bool { return m.answers(s.target.ID) })
-	_, unfit := m.fitVoter(func(p peerProbe) bool { return !p.fit() || p.reach.has(reportCutOff) })
+	_, unfit := m.findVoter(func(p peerProbe) bool { return !p.fit() || p.reach.has(reportCutOff) })
 	if unfit || answering < voters {
 		if s, ok := m.nextLeader(peerProbe.fit); ok {
 			return m.transferTo(ctx, s.target)

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
+// This file dispatches the node RPC: the requests that nodes send each other besides Raft's own messages. For example,
+// a follower forwards a check-in to the leader, or probes a peer for its status.
+
 // Methods of the node RPC. Bodies are canonical encodings (attendance.Writer) unless a handler says otherwise.
 const (
 	methodPropose     = "propose"
@@ -62,6 +65,7 @@ func (n *Node) serve(peer transport.Peer) rpc.Handler {
 		switch method {
 		case methodPropose:
 			return n.servePropose(ctx, body)
+		// The request contains the sender's term, which counts towards the proof that this node still leads.
 		case methodReadIndex, methodStrongIndex:
 			index, err := n.leaderIndex(ctx, method == methodStrongIndex, witness{peer.ID, decodeTerm(body)})
 			return indexResponse{code: codeOf(err), index: index}.encode(), nil
@@ -103,9 +107,9 @@ func (n *Node) call(ctx context.Context, to transport.Target, method string, bod
 	return response, err
 }
 
-// noteRefusal reacts to a peer that has refused the connection. If the peer is in a newer epoch, a recovery has left
-// this node behind. If the peer has seen a newer start of this data directory, this node runs on an outdated copy and
-// may have forgotten its votes, so the process stops.
+// noteRefusal reacts to a peer that has refused the connection. If the peer is in a newer epoch, an operator has
+// recovered the cluster from another node, and this node is no longer part of it. If the peer has seen a newer start of
+// this data directory, this node runs on an outdated copy and may have forgotten its votes, so the process stops.
 func (n *Node) noteRefusal(err error) {
 	refusal, isRefusal := errors.AsType[*transport.RefusedError](err)
 	if !isRefusal {
@@ -159,6 +163,7 @@ func (n *Node) TransferLeadership(ctx context.Context) error {
 	// A change of leader cancels the call, so ErrUnknown may mean success. Check who leads next.
 	for {
 		changed := n.leaders.changed()
+		// Another leader means success, and the same leader means failure. Without a leader, wait.
 		if _, now := n.raft.LeaderWithID(); now != "" && string(now) != to.ID {
 			return nil
 		} else if now != "" || n.pause(ctx, leaderPoll, changed) != nil {

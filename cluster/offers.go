@@ -17,6 +17,7 @@ import (
 //   - A step is a jump of the time by more than attendance.MaxDrift.
 //   - A run (attendance.ClockRun) is a period without a step or a restart. All its timestamps have the same error.
 //   - A shift (attendance.Shift) is a time correction. It moves the times between From and Until by the amount By.
+//   - A run is checked if a time source, such as NTP, or a person has confirmed its time.
 //   - An offer is a shift that an administrator must accept or decline. If By is 0, it suggests no amount.
 //
 // The error may be older than the current run. Each run gets its own offer, so that it can be declined separately.
@@ -46,15 +47,19 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 		return nil, err
 	}
 	next, current := step.Next, all.Current()
+	// A step with Began 0 only confirms the current run. Skip it if no run is stored, or if the run is checked already.
 	if next.Began == 0 && (len(all) == 0 || current.Checked) {
 		return commands, nil
 	}
+	// Two records of a jump whose times differ by less than a minute describe the same jump.
 	apart := max((next.Began - current.Began).Abs(), (next.After - current.After).Abs())
 	if next.Step() != 0 && apart < attendance.MinuteMillis {
 		return commands, nil // The previous leader has already stored this step.
 	}
 
-	if next.IsStart && tx.Meta().Seq >= tx.Meta().FirstSeq { // The state may have lacked entries at the start.
+	// After a start, the previous run ended with the newest event. The step may name an earlier time, because the node
+	// applied more entries after it had started.
+	if next.IsStart && tx.Meta().Seq >= tx.Meta().FirstSeq {
 		last, err := tx.Event(tx.Meta().Seq)
 		if err != nil {
 			return nil, err
@@ -68,6 +73,8 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 		commands = append(commands, attendance.PutClockRun{ClockRun: next})
 	}
 
+	// Propose the corrections. If the servers started with a time before the last stored time, the previous run was
+	// ahead.
 	shift := step.Shift
 	if next.IsBehind() {
 		shift = shiftBeforeStart(current, next)
@@ -98,6 +105,7 @@ func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	if last.Began == 0 { // Only the times after the start are wrong for certain.
 		s.From = next.Began
 	}
+	// off is the downtime that the reversal would imply. It is plausible from about zero up to a day.
 	if off := last.Step() + s.By; -attendance.MaxDrift <= off && off < attendance.DayMillis {
 		s.By = -last.Step()
 	}
@@ -108,7 +116,9 @@ func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 // proposals for earlier runs, and then the given correction. It omits new corrections that would move nothing.
 func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shift) ([]attendance.Shift, error) {
 	shift.Last = tx.Meta().Seq
-	if shift.First != 0 { // The state may have lacked entries at the start.
+	// The correction begins no earlier than the current run. shift.First may be too low, because it was read before the
+	// node had applied all entries.
+	if shift.First != 0 {
 		shift.First = max(shift.First, all.Current().First)
 	}
 	earlier, origin := shiftsBefore(all, shift, tx.Params().Zone)
@@ -146,6 +156,8 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 		if err != nil {
 			return nil, err
 		}
+		// WallClock marks a check-in that was queued across a restart, and OwnTime marks a time that the device
+		// supplied. The queued part ends at the first event without WallClock.
 		tap, _ := e.Detail.(attendance.Tap)
 		if tap.WallClock && tap.OwnTime {
 			queued.Last = min(e.Seq, s.Last)
@@ -153,12 +165,14 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 		if tap.WallClock {
 			continue
 		}
+		// There is nothing to split if the correction covers no queued scans, or only such scans.
 		if queued.Last == 0 || queued.Last == s.Last {
 			break
 		}
 		s.First = queued.Last + 1
 		return []attendance.Shift{queued, s}, nil
 	}
+	// A correction that covers only queued scans always needs an administrator's consent.
 	if queued.Last != 0 {
 		s.State = attendance.ShiftOffered
 	}
@@ -175,6 +189,7 @@ func withOfflineScans(chain []attendance.Shift) (all []attendance.Shift) {
 	for i, s := range chain {
 		if i > 0 {
 			kept := attendance.Shift{First: s.First, Last: s.Last, By: chain[i-1].By, State: attendance.ShiftOffered}
+			// Cover at most the hour before the later run began, up to the last whole second.
 			kept.From, kept.Until = max(chain[i-1].Until, s.From-attendance.HourMillis), s.From-s.From%1000
 			all = append(all, kept)
 		}
@@ -190,6 +205,7 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 	if s.From < s.Until { // Round down, because some devices truncate the time of a scan to whole seconds.
 		s.From -= s.From % 1000
 	}
+	// First 0 means that the first event must be looked up by its time.
 	if s.Until-s.From > maxShifted {
 		s.From, s.First = s.Until-maxShifted, 0
 	}
@@ -199,6 +215,7 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 		}
 	}
 	first, ok, err := tx.FirstShifted(s)
+	// Only the correction of the current run is shortened further, and only after a pause of the machine.
 	if err != nil || !ok || s.Last < tx.Meta().Seq || !wasPaused(origin, s, first.At, tx.Params().Zone) {
 		return s, ok, err
 	}
@@ -213,6 +230,8 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 // resumes the next morning. Correcting the whole run would move the first day's scans into the night. first is the time
 // of the earliest event that s would move.
 func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
+	// The jump exceeds twelve hours, the run began with neither a backward step nor a stopped clock, and the correction
+	// would move events into the night.
 	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
 }
 
@@ -241,6 +260,7 @@ func shiftsBefore(
 	if !isDrift(all.Current().Began - shift.From) { // The run is not stored, or shift covers only its end.
 		return nil, attendance.ClockRun{Began: shift.From, After: shift.From}
 	}
+	// Go back to the newest run that began with a step, or whose time is confirmed.
 	first := len(all) - 1
 	for first > 0 && all[first].IsStart && !all[first].Checked {
 		first--
@@ -263,11 +283,14 @@ func shiftsBefore(
 // There are two kinds of error. A clock that keeps running with a wrong time has the same error in every run. A clock
 // with a flat battery stands still while the machine is off, so its error grows with each restart.
 func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
-	// A clock that stood still cannot be ahead, and is unlikely to be behind by a whole number of days.
+	// A clock that stood still cannot be ahead, and is unlikely to be behind by a whole number of days. The argument of
+	// isDrift is the distance of shift.By from the nearest whole number of days.
 	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
 	hasStoodOvernight := !isOfRunningClock && shift.By > halfDay
 
 	var offers []attendance.Shift
+	// Go back run by run, until a run with a confirmed time, or a restart with the clock behind. isSameDay stays true
+	// while every restart since run i has kept the date.
 	isSameDay := true
 	for i := len(all) - 2; i >= 0 && !all[i].Checked && !all[i+1].IsBehind(); i-- {
 		offer, mayHaveStood := all.Offer(i, shift.By), all[i].MayHaveStoodStill(z)
@@ -275,6 +298,8 @@ func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z atte
 			break
 		}
 		isSameDay = isSameDay && all[i+1].MayHaveStoodStill(z)
+		// Run i began on a new day, or with a jump of more than twelve hours, so its clock had accounted for the night.
+		// If the correction would also move it into the night, its time is probably right.
 		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
 		wouldBeNight := movesIntoNight(offer.From, shift, z)
 		looksRight := hasPassedNight && wouldBeNight
@@ -306,10 +331,13 @@ func amendOffers(tx *store.ReadTx, into attendance.ClockRun, shift attendance.Sh
 
 	var amended []attendance.Shift
 	for _, offer := range all {
+		// lands is where the offer would move the end of its span. Skip the offers that are not open, suggest no
+		// amount, or land more than half a day before the run.
 		lands := offer.Until + offer.By
 		if offer.State != attendance.ShiftOffered || offer.By == 0 || lands < into.Began-halfDay {
 			continue
 		}
+		// Skip an offer that lands after the run. Skip all offers if the run began with an ordinary start.
 		if lands > shift.Until+attendance.MaxDrift || into.IsStart && !into.IsBehind() {
 			continue
 		}

@@ -77,9 +77,9 @@ func (n *Node) PeerStates(topic string) []PeerState {
 
 // peerStates holds the states that this node has published and received.
 //
-// States travel with the probes. Each change increases the publisher's version. A probe request contains the last
-// version that its sender has received, and the response contains the states that have changed since. The publisher
-// therefore needs no record of what each peer has received.
+// States travel with the probes, the status requests that members send each other twice a second. Each change increases
+// the publisher's version. A probe request contains the last version that its sender has received, and the response
+// contains the states that have changed since. The publisher therefore needs no record of what each peer has received.
 type peerStates struct {
 	mu       sync.Mutex
 	version  uint64               // increases with each change of own
@@ -93,8 +93,8 @@ type published struct {
 	version uint64
 }
 
-// received holds the states of one peer. They are discarded when the peer's generation increases, because a peer
-// forgets its states when it restarts.
+// received holds the states of one peer. They are discarded when the peer's generation, which counts its starts,
+// increases, because a peer forgets its states when it restarts.
 type received struct {
 	generation uint64
 	version    uint64
@@ -141,6 +141,7 @@ func (s *peerStates) known(id string) []byte {
 func (s *peerStates) delta(generation uint64, known string) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	// Send all states, unless the sender's version is from this node's current generation.
 	since := uint64(0)
 	if g, v, ok := strings.Cut(known, "."); ok && g == strconv.FormatUint(generation, 10) {
 		if version, err := strconv.ParseUint(v, 10, 64); err == nil {
@@ -194,6 +195,7 @@ func (s *peerStates) merge(id string, raw []byte, at time.Time) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	// Compare the generations first: a restart of the peer invalidates all its earlier states.
 	old, known := s.received[id]
 	switch {
 	case known && generation < old.generation:
@@ -203,6 +205,7 @@ func (s *peerStates) merge(id string, raw []byte, at time.Time) error {
 		s.changes++
 	}
 	for topic, p := range topics {
+		// Take a newer version of a known topic. Take a new topic only while the peer is below MaxTopics.
 		if p.version > old.topics[topic].version && (old.topics[topic].version > 0 || len(old.topics) < MaxTopics) {
 			old.topics[topic] = p
 			s.changes++

@@ -77,13 +77,15 @@ func (p *peers) keep(member func(id string) bool) {
 // reachable reports whether the peer answered lately.
 func (p peerProbe) reachable(now time.Time) bool { return p.answer && now.Sub(p.at) <= reachableFor }
 
-// promotable reports whether a server may become a voter: it is reachable, is settled (see identity.settle), and is not
-// a permanent non-voter.
+// promotable reports whether a server may become a voter: it is reachable, has recorded that it must have a log (see
+// identity.settle), and is not a permanent non-voter.
 func (m *membership) promotable(id string) bool {
 	p := m.peers.get(id)
 	return p.reachable(m.clock.Now()) && p.settled && !p.nonVoter
 }
 
+// probeLoop probes all other members every probeEvery, until ctx ends. Before each round, it adjusts the cluster time
+// from the previous responses.
 func (n *Node) probeLoop(ctx context.Context) {
 	for {
 		n.keepTime()
@@ -125,6 +127,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		return false
 	}
 	now := n.clock.Now()
+	// Record the response, with the address that has worked and the round trip.
 	trip := now.Sub(start)
 	n.book.put(s.target)
 	n.peers.contacts.note(s.target.ID, outbound)
@@ -139,11 +142,13 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	return true
 }
 
-// serveProbe responds to a probe. Only members get published states.
+// serveProbe responds to a probe. Only members get the values that this node has published (peerstate.go), and known
+// identifies the values that the sender already has. The response is a list of sections, so that an older version can
+// ignore the sections that it does not know.
 func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	var states []byte
 	if member {
-		states = n.peers.states.delta(n.own.Generation(), string(known))
+		states = n.peers.states.delta(n.nodeDB.Generation(), string(known))
 	}
 	own := n.ownProbe() // Read before the time, so that the time is at least as recent as the clock term.
 	own.wall = n.reportedWall()
@@ -217,29 +222,29 @@ type probe struct {
 	leader    string // server id
 	commit    uint64
 	applied   uint64
-	seq       uint64
+	seq       uint64            // sequence number of its newest event
 	wall      attendance.Millis // its system clock; see reportedWall
 	version   string
-	level     uint32
+	level     uint32 // newest version of the command format that its binary supports
 	startedAt attendance.Millis
 	http      string
-	lastIndex uint64   // of the log
-	lastTerm  uint64   // of the log
-	settled   bool     // see identity.settle
+	lastIndex uint64   // index of its last log entry
+	lastTerm  uint64   // term of its last log entry
+	settled   bool     // it has recorded that it must have a log; see identity.settle
 	nonVoter  bool     // see Config.NonVoter
 	diskLow   bool     // refuses commands
 	free      uint64   // bytes left on its disk
-	health    Health   // of the cluster; only a leader reports it
+	health    Health   // health of the cluster; only a leader reports it
 	unhealthy []string // ids of the servers that the leader's autopilot finds unhealthy
 
 	// Each of the remaining fields is sent in a separate section of the response, which older versions omit.
-	stall     Stall
-	damaged   bool
-	paired    bool
-	reach     reachReport
-	clockTerm uint64     // the last term in which it compared the clocks as leader
-	site      *siteProbe // nil for version 0.3.0
-	logWrite  latency.Estimate
+	stall     Stall            // why it makes no progress, or ""
+	damaged   bool             // its state.db is corrupt
+	paired    bool             // see Config.Paired
+	reach     reachReport      // which of its connections are blocked
+	clockTerm uint64           // the last term in which it compared the clocks as leader
+	site      *siteProbe       // its view of the cluster time; nil for version 0.3.0
+	logWrite  latency.Estimate // duration of its log writes
 }
 
 func (p probe) encode() []byte {

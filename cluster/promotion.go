@@ -11,6 +11,10 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
+// This file decides which non-voters become voters. An even number of voters tolerates no more failures than one voter
+// fewer, and two voters stop if either fails. A paired server (Config.Paired) therefore waits: the second server of a
+// school is promoted only together with the third.
+
 // MaxPairClockOff is the largest difference from the cluster time that a server's clock may have when two servers are
 // promoted together. Without this limit, two new voters with wrong clocks could outvote a correct clock.
 const MaxPairClockOff = time.Minute
@@ -18,8 +22,8 @@ const MaxPairClockOff = time.Minute
 // candidate is a non-voter that has caught up and may be promoted. It is unrelated to a candidate in an election.
 type candidate struct {
 	raft.Server
-	paired   bool // see Config.Paired
-	clockOff time.Duration
+	paired   bool          // see Config.Paired
+	clockOff time.Duration // how far its system clock is ahead of the cluster time
 }
 
 // nextVoters returns the candidates to promote now, in order. voters is the current number of voters.
@@ -39,6 +43,7 @@ func nextVoters(voters int, ready []candidate) []candidate {
 	switch {
 	case voters%2 == 0:
 		return byClock[:1]
+	// The number of voters is odd, so two are promoted. If the second clock is close enough, so is the first.
 	case len(byClock) >= 2 && byClock[1].clockOff.Abs() <= MaxPairClockOff:
 		return byClock[:2]
 	}
@@ -53,6 +58,7 @@ func (l *leaderLoop) dueVoters(c configuration, state *autopilot.State) []candid
 	for _, s := range c.servers {
 		seen, p := state.Servers[s.ID], l.peers.get(string(s.ID))
 		stable := seen != nil && seen.Health.IsStable(now, l.cfg.Stabilization)
+		// A paired server must also be free of stalls and damage, because the quorum may depend on it at once.
 		if s.Suffrage == raft.Nonvoter && stable && l.promotable(string(s.ID)) && (!p.paired || p.fit()) {
 			ready = append(ready, candidate{Server: s, paired: p.paired, clockOff: p.clockAhead(now)})
 		}

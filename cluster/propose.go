@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file submits commands, such as check-ins, to the Raft log. A command is decided when its entry is committed and
+// the state machine has computed its outcome. The command level is the version of the command format that all nodes
+// use. The cluster time is the time that all nodes agree on, and the replicated clock is the newest time in the log.
+
 // retryPause is the longest wait between two attempts.
 const retryPause = 20 * time.Millisecond
 
@@ -98,14 +102,16 @@ func (n *Node) checkSubmit(c attendance.Command) error {
 	return nil
 }
 
-// ignoresLowDisk reports whether a command is submitted even if this node's disk is nearly full. A queued check-in must
-// be able to leave the outbox, and a node that was removed from its cluster only forwards.
+// ignoresLowDisk reports whether a command is submitted even if this node's disk is nearly full. A check-in that waits
+// in the node's local queue (Recorded) must be able to leave it. A node that was removed from its cluster (it has a
+// successor) only forwards commands.
 func (n *Node) ignoresLowDisk(c attendance.Command) bool {
 	checkIn, _ := c.Body.(attendance.CheckIn)
 	return checkIn.Recorded || n.successor.Load() != nil
 }
 
-// anyEpoch is the history epoch of commands that stay valid across a restore.
+// anyEpoch is the history epoch of commands that stay valid across a restore. The history epoch is a number in the
+// state that each restore of a backup increases.
 const anyEpoch = 0
 
 // propose appends a batch to the log as one entry. When it returns, every command has received exactly one decision or
@@ -213,6 +219,7 @@ const enqueueTimeout = time.Second
 // stamp builds the log entry for a batch. It fixes every input that would differ between nodes: the proposal time, the
 // random salt, and the age of each check-in.
 func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, error) {
+	// Setup commands with explicit times, such as sample data, date the entry in the past.
 	if last := batch[len(batch)-1]; last.dated {
 		now = last.received
 	}
@@ -242,9 +249,9 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 		return fmt.Errorf("%w: the new leader has not compared its clock yet", ErrNoLeader)
 	}
 	switch site := l.site.Status(); {
-	case site.Doubt != "":
+	case site.Doubt != "": // No clock is plausible, or the clocks contradict each other.
 		return fmt.Errorf("%w: %w", ErrNoLeader, ErrTimeUnknown)
-	case !site.Agreed: // A time correction needs a clock run, and a run is stored only for an agreed time.
+	case !site.Agreed: // Without an agreed time, a wrong timestamp could not be corrected later.
 		return fmt.Errorf("%w: the leader has not compared the clocks of a quorum", ErrNoLeader)
 	case site.Paused:
 		return errCorrecting

@@ -116,7 +116,7 @@ func (g *group) eraseNewUser(at, round int) {
 	created := do(attendance.PutUser{Name: "X", Email: fmt.Sprint(round, "@example.test"), Role: attendance.Student})
 	do(attendance.EraseUser{UserID: created.Outcome.ID})
 	g.await("the node has purged its files", func() bool {
-		index, err := n.own.Purged()
+		index, err := n.nodeDB.Purged()
 		return err == nil && index > created.Index
 	})
 }

@@ -9,7 +9,8 @@ import (
 // node as its leader, because replication uses only the connections that the leader opens. However, the followers could
 // not forward commands to it. The node therefore resigns if another voter can lead instead.
 
-// reachReport is the section of a probe's response in which a node reports on its connections.
+// reachReport is the section of the response to a probe (the regular status request) in which a node reports on its
+// connections.
 type reachReport uint8
 
 const (
@@ -33,6 +34,7 @@ func (m *membership) reportReach(sender string) reachReport {
 	if m.blockedTo(sender) {
 		report |= reportBlocked
 	}
+	// A leader needs a majority that consists of itself and of working voters that can connect to it.
 	if !isMajority(m.servers(), func(s server) bool { return s.self || m.works(s) && !m.blockedFrom(s.target.ID) }) {
 		report |= reportCutOff
 	}
@@ -65,6 +67,7 @@ func (m *membership) blockedFrom(id string) bool {
 	if p.reach.has(reportSent) {
 		return p.reach.has(reportBlocked)
 	}
+	// An older version sends no report. Assume a blocked connection unless the peer is joining or stopping.
 	return p.role != Joining && p.role != Stopping
 }
 
@@ -74,6 +77,7 @@ func (m *membership) isUnreachable(servers []server) bool {
 	_, blocked := countVoters(servers, func(s server) bool { return m.blockedFrom(s.target.ID) })
 	return blocked > 0 && !isMajority(servers, func(s server) bool {
 		id := s.target.ID
+		// A voter can connect if it responds and is not blocked, or if its requests arrive although this node's do not.
 		return m.answers(id) && !m.blockedFrom(id) || m.blockedTo(id)
 	})
 }
@@ -86,7 +90,8 @@ func (m *membership) yieldsAsUnreachable() bool {
 		return false
 	}
 	othersAreMajority := isMajority(servers, m.works) // the best guess about a voter that sends no report
-	_, found := m.fitVoter(func(p peerProbe) bool {
+	_, found := m.findVoter(func(p peerProbe) bool {
+		// The successor must be healthy, and in contact with a majority.
 		return p.canLead() && !p.reach.has(reportCutOff) && (p.reach.has(reportSent) || othersAreMajority)
 	})
 	return found
@@ -97,14 +102,14 @@ const firstBackoff = time.Minute
 
 // reachWatch is the state of the watchdog's rule for an unreachable node.
 type reachWatch struct {
-	leading, leaderless streak
-	backoff             time.Duration
+	leading, leaderless streak        // for how long this node has been the leader, and no leader has been known
+	backoff             time.Duration // additional wait before the next resignation
 }
 
-// judgeReach reports whether this node must resign, or abstain from elections, because it is unreachable. If the other
-// nodes fail to elect a leader, this node becomes a candidate again. It then waits firstBackoff before it resigns
+// evaluateReach reports whether this node must resign, or abstain from elections, because it is unreachable. If the
+// other nodes fail to elect a leader, this node becomes a candidate again. It then waits firstBackoff before it resigns
 // again, and twice as long each further time.
-func (w *watchdog) judgeReach(s progressSample) (resign, abstain bool) {
+func (w *watchdog) evaluateReach(s progressSample) (resign, abstain bool) {
 	r := &w.reach
 	if !s.yieldsAsUnreachable {
 		*r = reachWatch{}

@@ -12,18 +12,18 @@ func TestUnreachableLeaderResignsAndStaysOut(t *testing.T) {
 	w := watchdog{patience: defaultPatience, abstainFor: defaultPatience}
 	s := progressSample{term: 2, leads: true, leaderKnown: true, othersHaveLeader: true, yieldsAsUnreachable: true}
 	for i := 1; i <= 5; i++ {
-		if got := w.judge(s); got != (stallFinding{resign: i == 5, abstain: true}) {
+		if got := w.evaluate(s); got != (stallFinding{resign: i == 5, abstain: true}) {
 			t.Fatalf("sample %d: %+v", i, got)
 		}
 	}
 	s.leads, s.leaderKnown = false, false
 	for range time.Hour / watchEvery {
-		if got := w.judge(s); got != (stallFinding{abstain: true}) {
+		if got := w.evaluate(s); got != (stallFinding{abstain: true}) {
 			t.Fatalf("while another node leads: %+v", got)
 		}
 	}
 	s.yieldsAsUnreachable = false
-	if w.judge(s).abstain {
+	if w.evaluate(s).abstain {
 		t.Error("abstains after the fault has ended")
 	}
 }
@@ -34,7 +34,7 @@ func TestUnreachableLeaderBacksOffIfNoOtherWins(t *testing.T) {
 	s := progressSample{term: 2, leads: true, leaderKnown: true, yieldsAsUnreachable: true}
 	resignations := 0
 	for range time.Hour / watchEvery {
-		switch got := w.judge(s); {
+		switch got := w.evaluate(s); {
 		case got.resign:
 			resignations++
 			s.leads, s.leaderKnown = false, false

@@ -25,7 +25,7 @@ const (
 	OtherVersion Cause = "version" // the binaries have no protocol version in common
 	OtherKey     Cause = "key"     // the nodes share no cluster key
 	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
-	OtherEpoch   Cause = "epoch"   // the member was recovered without this node
+	OtherEpoch   Cause = "epoch"   // an operator has recovered the cluster from the member, without this node
 
 	BlockedTo   Cause = "blocked_to"   // the member's requests arrive, but this node cannot connect to it
 	BlockedFrom Cause = "blocked_from" // the member answers, but cannot connect to this node
@@ -86,7 +86,7 @@ type refusedAt struct {
 	at    time.Time
 }
 
-// noteDial implements transport.Config.Dialled.
+// noteDial implements transport.Config.Dialled. It records or clears a refusal after each connection attempt.
 func (n *Node) noteDial(to transport.Target, protocol transport.Protocol, err error) {
 	if to.ID == "" {
 		return
@@ -107,6 +107,7 @@ func causeOf(err error, own transport.Cluster) Cause {
 		return OtherVersion
 	case errors.Is(err, transport.ErrWrongKey), errors.Is(err, transport.ErrKeyRequired):
 		return OtherKey
+	// The peer is unidentified, or one of the two nodes has yet to join a cluster.
 	case !hasPeer || own.ID == "" || refused.Peer.ClusterID == "":
 		return ""
 	case refused.Peer.ClusterID != own.ID: // usually with ErrWrongServer, which is checked first
@@ -142,7 +143,7 @@ func (r *refusals) clear(l link) {
 	}
 }
 
-// recent returns the refusals that count at a time.
+// recent returns the refusals that are at most refusedFor old.
 func (r *refusals) recent(now time.Time) recentRefusals {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -172,7 +173,7 @@ func (m *membership) withBlocked(refused recentRefusals, servers []server) recen
 	return all
 }
 
-// of returns the cause for a server, or "".
+// of returns why the server with the given id is refused on either protocol, or "" if it is not.
 func (r recentRefusals) of(id string) Cause {
 	return cmp.Or(r[link{id, transport.ProtocolRPC}].cause, r[link{id, transport.ProtocolRaft}].cause)
 }

@@ -26,6 +26,7 @@ func (n *Node) Remove(ctx context.Context, who string) error {
 			unknown = true
 		case unknown && errors.Is(err, ErrUnknownServer):
 			return nil // an earlier attempt has succeeded
+		// Only the lack of a leader is worth a retry. This case includes success.
 		case !errors.Is(err, ErrNoLeader) && !errors.Is(err, ErrNotLeader):
 			return err
 		}
@@ -91,6 +92,7 @@ func (n *Node) watchRemoval(ctx context.Context) {
 			since = now
 		} else if now.Sub(since) >= staleAfter {
 			if others := n.knownServers(); len(others) > 0 {
+				// For a member, an application for admission only asks whether it is still a member.
 				a, err := n.apply(ctx, others[next%len(others)])
 				if err == nil && a.verdict == removed && n.leave(a.leader) {
 					return
@@ -104,7 +106,7 @@ func (n *Node) watchRemoval(ctx context.Context) {
 }
 
 // leave retires this server after its removal, and reports whether it did. While check-ins wait in its outbox, the
-// server keeps running instead, and forwards them to leader.
+// local queue of undecided check-ins, the server keeps running instead, and forwards them to leader.
 func (n *Node) leave(leader transport.Target) (left bool) {
 	first := n.successor.Swap(&leader) == nil
 	var outbox store.OutboxDepth

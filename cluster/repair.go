@@ -15,8 +15,9 @@ import (
 )
 
 // A node with a damaged state.db replaces that file with a verified copy from another member (statecopy.go). It keeps
-// its identity, votes, log and outbox, so the repair does not affect Raft's guarantees. Until the repair succeeds, the
-// node takes no snapshots and does not compact its log, because an operator may need both to rebuild the state.
+// its identity, votes, log and queued check-ins, so the repair does not affect Raft's guarantees. Until the repair
+// succeeds, the node takes no snapshots and does not compact its log, because an operator may need both to rebuild the
+// state.
 
 // catchUpTimeout bounds the wait for this node's log to reach the last entry that a copy contains.
 const catchUpTimeout = 30 * time.Second
@@ -26,16 +27,18 @@ var errNoSource = errors.New("no other node with healthy data answers")
 // damaged reports whether damage was found in this node's state.db.
 func (r *replica) damaged() bool { return r.state.Damage() != nil }
 
-// fit reports whether a server is neither stalled nor damaged, so that it could lead or send a copy of its state.
+// fit reports whether the server that sent the status p is making progress and is undamaged, so that it could lead or
+// send a copy of its state.
 func (p probe) fit() bool { return p.stall == "" && !p.damaged }
 
 // canLead reports whether a server is fit and has disk space. Any other server would give up leadership again at once.
 func (p probe) canLead() bool { return p.fit() && !p.diskLow }
 
-// repairer repairs the state of a node. It runs in takeSnapshots, so no snapshot or purge shortens the log meanwhile.
+// repairer repairs the state of a node. It runs in takeSnapshots, so neither a snapshot nor a purge of deleted personal
+// data shortens the log meanwhile.
 type repairer struct {
 	*Node
-	reported bool
+	reported bool // the current damage has been logged
 	limit    *logs.Limit
 }
 
@@ -72,6 +75,7 @@ func (r *repairer) repair(ctx context.Context) (healthy bool) {
 // repairFromAny tries to get a copy from each fit member in turn, and returns the name of the member that supplied it.
 func (n *Node) repairFromAny(ctx context.Context) (from string, failed error) {
 	for _, s := range n.servers() {
+		// The source must be another member that responds and is healthy.
 		if p := n.peers.get(s.target.ID); s.self || !p.reachable(n.clock.Now()) || !p.fit() {
 			continue
 		}
@@ -84,6 +88,8 @@ func (n *Node) repairFromAny(ctx context.Context) (from string, failed error) {
 	return "", errors.Join(errNoSource, failed)
 }
 
+// repairFrom downloads a copy of the state from s, and installs it. The copy must contain all entries that Raft has
+// already delivered to this node, because Raft will not deliver them again.
 func (n *Node) repairFrom(ctx context.Context, s server) error {
 	if err := datadir.Reserve(n.cfg.Free, uint64(n.stateSize())); err != nil {
 		return err
@@ -109,7 +115,7 @@ func (n *Node) repairFrom(ctx context.Context, s server) error {
 // installCopy replaces state.db with the copy at path. If the copy is ahead of this node's log, it waits for the log.
 func (n *Node) installCopy(ctx context.Context, path string, header store.Header) error {
 	// The copy's free pages may contain deleted data that this node has already purged, so the purge must run again.
-	if err := n.own.SetPurged(0); err != nil {
+	if err := n.nodeDB.SetPurged(0); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
@@ -148,6 +154,7 @@ func (n *Node) openState() (err error) {
 		Migrating: n.noteMigration, BeforeCommit: func() error { return n.cfg.BeforeWrite(datadir.State) },
 	}
 	n.state, err = store.OpenState(path, opts)
+	// n.seen.highest lists every peer that has ever connected.
 	if !errors.Is(err, store.ErrCorrupt) || len(n.seen.highest) == 0 {
 		return err
 	}

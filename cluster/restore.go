@@ -23,7 +23,8 @@ import (
 //
 //  1. The leader receives the backup into a separate file, and verifies it.
 //  2. It rewrites that file for this cluster. The state gets the cluster's id, a new history epoch, a Raft index above
-//     all that either cluster has used, new session keys, a [store.Loss], and an event that records the restore.
+//     all that either cluster has used, new session keys, and an event that records the restore. The history epoch
+//     lets clients detect that the events were replaced. A [store.Loss] records that data after the backup is missing.
 //  3. It stops accepting commands, and checks again that the cluster is empty.
 //  4. It demotes the other voters. hashicorp/raft installs a restored snapshot on the leader before any follower has
 //     it. If the leader crashed at that moment, the others could continue with a different history. That is impossible
@@ -132,6 +133,7 @@ func (r *restorer) check(ctx context.Context) error {
 	}
 	err := r.state.View(func(tx *store.ReadTx) error {
 		m := tx.Meta()
+		// A new cluster has epoch 1. A higher epoch means that it was restored or recovered before.
 		if m.Epoch > 1 || m.Records > 0 {
 			return fmt.Errorf("%w: it has %d check-ins and epoch %d: restore into a new cluster, with empty data directories",
 				ErrNotEmpty, m.Records, m.Epoch)
@@ -142,6 +144,8 @@ func (r *restorer) check(ctx context.Context) error {
 			switch {
 			case err != nil:
 				found = err
+			// Only the cluster's own events, audit notes and sign-outs may exist. The operator has to sign in to
+			// restore.
 			case e.Principal.Kind != attendance.SystemPrincipal && e.Type != attendance.AuditNoted && e.Type != attendance.SignedOut:
 				found = fmt.Errorf("%w: it was changed already (event %d, %s): restore into a new cluster, with empty data "+
 					"directories", ErrNotEmpty, seq, e.Type)
@@ -163,11 +167,11 @@ func (r *restorer) check(ctx context.Context) error {
 type prepared struct {
 	path   string
 	size   int64
-	header store.Header // of the backup
-	epoch  uint64
-	index  uint64
+	header store.Header // header of the backup
+	epoch  uint64       // new history epoch
+	index  uint64       // Raft index of the snapshot
 	term   uint64
-	seq    uint64
+	seq    uint64 // sequence number of its last event
 }
 
 // prepare receives and verifies a backup, and converts it to a snapshot file for this cluster. The caller must delete
@@ -183,7 +187,7 @@ func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (pr
 		return prepared{}, fmt.Errorf("%w: the backup uses command level %d, but this binary supports only %d: "+
 			"install the newer hadir on every node", store.ErrFutureSchema, h.Level, attendance.Level)
 	}
-	if h.Size > 1<<60 {
+	if h.Size > 1<<60 { // The multiplication below must not overflow.
 		return prepared{}, fmt.Errorf("%w: it claims to have %d bytes", store.ErrBackup, h.Size)
 	}
 	if err := datadir.Reserve(r.cfg.Free, restoreCopies*h.Size); err != nil {
@@ -232,6 +236,7 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	p.epoch = max(p.header.Epoch, own.Epoch) + 1
 	p.index = max(p.header.Index, r.raft.LastIndex()) + fsm.IndexGap
 	p.term = r.raft.CurrentTerm()
+	// The state ends at p.index-1 for now. The commands below become the entry at p.index.
 	var before store.Meta
 	err = state.Update(func(tx *store.Tx) error {
 		if err := tx.AddLoss(store.LossAfter(tx.Meta(), attendance.MillisOf(r.clock.Now()))); err != nil {
@@ -335,6 +340,7 @@ func (r *restorer) install(ctx context.Context, p prepared) (others []raft.Serve
 		if others, err = r.demoteOthers(c); err != nil {
 			return err
 		}
+		// The prepared snapshot is valid only in its term, and only while the log is below its index.
 		if r.raft.CurrentTerm() != p.term || r.raft.LastIndex() >= p.index {
 			return fmt.Errorf("%w: another node has led while the backup was received: restore again", ErrNoLeader)
 		}

@@ -13,8 +13,9 @@ import (
 // checkLevels returns ErrIncomplete if a reachable member's binary is too old for a backup. It reads the backup's
 // header, and returns a reader that yields the whole backup again.
 //
-// A member must support the backup's command level. A backup from below RetentionLevel needs even ChoiceLevel, because
-// older binaries would delete its old data without waiting for an administrator's consent.
+// A command level is a version of the command format, and each member must support the backup's level. A backup from
+// before automatic deletion existed (RetentionLevel) needs the higher ChoiceLevel. Binaries in between would delete its
+// old data without waiting for an administrator's consent.
 func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
 	var start bytes.Buffer
 	h, err := store.ReadHeader(io.TeeReader(backup, &start))

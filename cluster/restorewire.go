@@ -160,7 +160,7 @@ func decodeRestored(b []byte) (done Restored, failed, err error) {
 	header := r.Bytes()
 	done.Epoch, done.Seq = r.Uint(), r.Uint()
 	count := r.Uint()
-	for range min(count, uint64(len(b))) {
+	for range min(count, uint64(len(b))) { // The minimum bounds the loop if count is corrupt.
 		done.Waiting = append(done.Waiting, r.String())
 	}
 	if err := r.Err(); err != nil {

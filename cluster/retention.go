@@ -17,6 +17,9 @@ import (
 // This file deletes expired or erased personal data, in two stages. To prune is to delete rows from the replicated
 // state: the leader proposes Prune commands, each of which deletes a small batch. To purge is to remove the remaining
 // traces from one node's files: the free pages of its databases, its old snapshots and its log.
+//
+// The leader's loop also advances time corrections (shifts), which move the times of events that a wrong clock has
+// dated.
 
 // prunePause is the delay between two steps of a deletion or a time correction. It leaves most of the time to
 // check-ins.
@@ -31,7 +34,7 @@ func (l *leaderLoop) prune(ctx context.Context) {
 	for wait := leaderEvery; l.pause(ctx, wait, nil) == nil; {
 		var step attendance.Body
 		err := l.state.View(func(tx *store.ReadTx) (err error) {
-			if tx.IsHeld() {
+			if tx.IsHeld() { // Old data is kept until an administrator chooses a retention period.
 				reportHold()
 			}
 			step, err = dueStep(tx, l.site.Status().View)
@@ -58,7 +61,7 @@ func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 		return nil, err
 	}
 	if slices.ContainsFunc(shifts, func(s attendance.Shift) bool { return s.State == attendance.ShiftRunning }) {
-		return attendance.PutShift{}, nil
+		return attendance.PutShift{}, nil // The empty command continues the running correction.
 	}
 
 	due, err := tx.PruneDue(tx.DayAt(site.Time))
@@ -74,17 +77,19 @@ func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 // purge removes the data of finished deletions from this node's databases, snapshots and log. It does nothing if the
 // last deletion is already purged. It is safe to interrupt, because the next call starts over.
 func (n *Node) purge(ctx context.Context) error {
-	var index uint64
+	var index uint64    // Raft index of the last deletion that needs a purge
 	var unfinished bool // Expired coordinates are still being deleted, and each step would need another purge.
 	if err := n.state.View(func(tx *store.ReadTx) (err error) {
 		index = tx.Retention().PurgeIndex
 		unfinished, err = tx.LocationsDue(tx.DayAt(tx.Meta().Clock))
 		return err
 	}); err != nil || unfinished && n.site.Status().IsSettled() {
+		// Without an error, the purge is only postponed. While the time is uncertain, the deletion does not continue,
+		// so the purge does not wait for it.
 		return err
 	}
-	if purged, err := n.own.Purged(); err != nil || purged == index {
-		return err
+	if purged, err := n.nodeDB.Purged(); err != nil || purged == index {
+		return err // nil if this deletion is already purged
 	}
 	if n.Freshness().Stale || n.raft.AppliedIndex() < index {
 		return nil // raft may still read the log to replay it
@@ -92,6 +97,7 @@ func (n *Node) purge(ctx context.Context) error {
 	if n.disk.low.Load() {
 		return errors.New("too little disk space for a snapshot")
 	}
+	// Purge the databases first, because the new snapshot is a copy of the state. It then lets the log be cut.
 	if err := n.purgeDatabases(ctx); err != nil {
 		return err
 	}
@@ -101,7 +107,7 @@ func (n *Node) purge(ctx context.Context) error {
 	if err := n.logs.Purge(index); err != nil {
 		return err
 	}
-	if err := n.own.SetPurged(index); err != nil {
+	if err := n.nodeDB.SetPurged(index); err != nil {
 		return err
 	}
 	n.log.Info("purged deleted data from the files of this node", "index", index)
@@ -123,7 +129,9 @@ func (n *Node) wipe(ctx context.Context, try func(context.Context) error) error 
 
 // purgeDatabases removes deleted data from node.db and state.db.
 func (n *Node) purgeDatabases(ctx context.Context) error {
-	outbox, err := n.own.Outbox(store.OutboxOptions{})
+	// The outbox in node.db queues this node's check-ins, and keeps decided ones for a while. Forget deletes those
+	// whose personal data the state has dropped.
+	outbox, err := n.nodeDB.Outbox(store.OutboxOptions{})
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func (g *group) do(i int, body attendance.Body) attendance.Outcome {
 func (g *group) awaitPurge(i int) {
 	g.t.Helper()
 	g.await("the node has purged its files", func() bool {
-		index, err := g.nodes[i].own.Purged()
+		index, err := g.nodes[i].nodeDB.Purged()
 		return err == nil && index > 0
 	})
 }
@@ -100,7 +100,7 @@ func TestInterruptedPurgeEndsWithoutAnotherCommand(t *testing.T) {
 	g.do(0, attendance.DeactivateUser{UserID: 2})
 	g.do(0, attendance.EraseUser{UserID: 2})
 	g.awaitPurge(0)
-	if err := g.nodes[0].own.SetPurged(0); err != nil {
+	if err := g.nodes[0].nodeDB.SetPurged(0); err != nil {
 		t.Fatal(err)
 	}
 	g.stop(0)
@@ -209,7 +209,7 @@ func TestInterruptedPurgeOfAFollowerEnds(t *testing.T) {
 	}})
 	g.start(follower)
 	g.await("an attempt to purge", func() bool {
-		index, err := g.nodes[follower].own.Purged()
+		index, err := g.nodes[follower].nodeDB.Purged()
 		return failed.Load() || (err == nil && index > 0)
 	})
 	if list := g.snapshotDirs(follower); failed.Load() || len(list) != 1 {

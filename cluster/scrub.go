@@ -45,7 +45,8 @@ func (n *Node) scrub(ctx context.Context) {
 	policy := n.cfg.Scrub
 	quiet := min(policy.Every, firstScrub)
 	poll := min(policy.Every, scrubPoll)
-	// Time is counted in polls, so that a step of the clock changes nothing.
+	// Time is counted in polls, so that a jump of the clock changes nothing. left is the time until the next scan, and
+	// idle is the time since the last applied entry.
 	left, idle := quiet, time.Duration(0)
 	compared, applied := true, n.Applied()
 	for n.awaitTick(ctx, poll, nil) == nil {
@@ -53,9 +54,11 @@ func (n *Node) scrub(ctx context.Context) {
 		if now := n.Applied(); now != applied {
 			applied, idle = now, 0
 		}
+		// Compare once after each scan, when no entry has been applied for a while.
 		if !compared && idle >= quiet && !n.damaged() {
 			compared, idle = n.compareIdle(ctx, applied), 0
 		}
+		// Scan when it is due, or at once if a read has reported corruption. Known damage needs no scan.
 		if (n.state.Suspected() || left <= 0) && !n.damaged() {
 			n.scrubOnce(ctx)
 			left, compared = policy.Every, false
@@ -86,6 +89,7 @@ func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
 		if s.voter {
 			voters++
 		}
+		// Only other voters that respond and are at the same index can be compared.
 		if p := n.peers.get(s.target.ID); s.voter && !s.self && p.reachable(n.clock.Now()) && p.applied == index {
 			asked = append(asked, s)
 		}

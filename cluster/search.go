@@ -60,6 +60,7 @@ func (n *Node) searchAddrs(all bool) (addrs []string) {
 	for _, s := range c.servers {
 		id := string(s.ID)
 		missing := !slices.ContainsFunc(listed, func(m gossip.Member) bool { return m.ID == id })
+		// Skip this node, and the members that gossip lists unless all are wanted.
 		if id == n.self || !missing && !all {
 			continue
 		}
@@ -138,6 +139,7 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 		n.book.put(transport.Target{ID: peer.ID, Addr: addr})
 	}
 
+	// Translate the errors for the operator: a node without a cluster, or a version that lacks this RPC.
 	remote, refused := errors.AsType[*rpc.RemoteError](err)
 	switch {
 	case peer.ID == n.self:

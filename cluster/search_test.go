@@ -43,9 +43,12 @@ func (g *group) awaitReunion(step string) {
 	g.t.Helper()
 	for i, n := range g.nodes {
 		g.await(step, func() bool {
-			stored, err := n.own.Addresses()
+			stored, err := n.nodeDB.Addresses()
+			if err != nil {
+				return false
+			}
 			isUnknown := func(o *Node) bool { return o != n && stored[o.self] != o.listener.Addr().String() }
-			return err == nil && len(n.gossip.Members()) == len(g.nodes) && !slices.ContainsFunc(g.nodes, isUnknown)
+			return len(n.gossip.Members()) == len(g.nodes) && !slices.ContainsFunc(g.nodes, isUnknown)
 		})
 		g.checkIn(i, 1, fmt.Sprint(step, i))
 	}

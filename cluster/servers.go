@@ -42,7 +42,8 @@ func (c configuration) named(who string) (raft.Server, error) {
 	return raft.Server{}, fmt.Errorf("%w: %q", ErrUnknownServer, who)
 }
 
-// predecessor returns another server of the same name.
+// predecessor returns the server with the same node name as id, but with another id. A node gets a new id when it
+// returns with an empty disk.
 func (c configuration) predecessor(id string) (raft.Server, bool) {
 	for _, s := range c.servers {
 		if string(s.ID) != id && transport.NodeName(string(s.ID)) == transport.NodeName(id) {

@@ -50,6 +50,7 @@ func (n *Node) placeAfter(leader string) int {
 // restarts its timer if the election timeout has changed. Raft does both when the heartbeat timeout is lowered.
 func (n *Node) checkTimeouts() error {
 	usual := n.raft.ReloadableConfig()
+	// Raise the timeouts by a nanosecond, so that setting them back counts as lowering them.
 	higher := usual
 	higher.HeartbeatTimeout++
 	higher.ElectionTimeout++ // It must not be shorter than the heartbeat timeout.

@@ -15,8 +15,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file connects the node to package siteclock, which determines the cluster time. It collects the inputs from
-// state.db and from the probes, adjusts the clock twice a second, and encodes the probe sections about the time.
+// A school's server may start with a wrong clock, so the nodes agree on a cluster time (also called site time), and use
+// it instead of their system clocks. Package siteclock determines that time. This file collects its inputs from
+// state.db and from the probes (the status requests between members), adjusts the clock twice a second, and encodes the
+// probe sections about the time.
+//
+// The replicated clock is the newest time in the log. A step is a jump of the time, and a run is the period between two
+// steps or starts. A time is agreed if a quorum has accepted it, and checked if a time source or a person has confirmed
+// it. A doubt is the reason why the time is unknown. A shift is a correction of the times that a wrong clock has given
+// to events.
 
 // timekeeper adjusts the clock of this node.
 type timekeeper struct {
@@ -37,6 +44,7 @@ func (t *timekeeper) noteSleep(now time.Time) {
 	_, uptime := t.site.Boot()
 	awake := now.Sub(t.adjusted)
 	jump := now.Round(0).Sub(t.adjusted.Round(0)) - awake
+	// The uptime includes sleep, so it has then advanced more than the monotonic clock. One second is tolerated.
 	if uptime-t.uptime-time.Second > awake || jump > siteclock.Tolerance.Duration() {
 		t.woke = now
 	}
@@ -54,8 +62,10 @@ func (n *Node) keepTime() {
 
 	before := n.site.Status()
 	e, err := n.storedEvidence(before.Agreed)
+	// History is 0 if nothing could be read, as while the state is being replaced. The time then keeps running. After a
+	// partial read, the adjustment goes on, and the scan of state.db reports the damage.
 	if err != nil && e.History == 0 {
-		return // The state is being replaced, and the time keeps running. The scrub reports a damaged time correction.
+		return
 	}
 
 	now, servers := n.clock.Now(), n.servers()
@@ -72,7 +82,7 @@ func (n *Node) keepTime() {
 		if view, ok := votersTime(voters, e.Stored, now); ok && !before.Agreed {
 			n.site.Follow(view, e)
 		}
-		n.site.Judge(e)
+		n.site.Judge(e) // Compute the time from the voters' clocks.
 	}
 	n.logTime(before, n.site.Status(), e.Stored)
 }
@@ -88,6 +98,7 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
 		e.Sleeps = n.cfg.MaySleep
+		// Keeps reports whether steps can be stored, which needs data and a recent enough command format.
 		e.Trusted, e.Keeps = n.cfg.TrustClock, e.Stored != 0 && tx.Meta().Level >= attendance.ClockLevel
 
 		shifts, err := tx.Shifts()
@@ -122,6 +133,7 @@ func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, boo
 	}
 	view := p.view(now)
 	isVoter := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+	// A non-voter also follows a leader that reports the time as unknown.
 	return view, view.Agreed || view.Doubt != "" && !isVoter
 }
 
@@ -129,6 +141,7 @@ func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, boo
 // The check is needed because the voter may have missed a step or a restore.
 func votersTime(voters []peerProbe, stored attendance.Millis, now time.Time) (siteclock.View, bool) {
 	for _, p := range voters {
+		// A plausible time is at most ten minutes before the replicated clock, and at most 100 days after it.
 		if v := p.view(now); v.Agreed && stored-siteclock.Tolerance <= v.Time && v.Time <= stored+siteclock.MaxGap {
 			return v, true
 		}
@@ -171,7 +184,7 @@ func (s Status) ClocksDiffer() bool {
 // siteProbe is what a probe reports about the time.
 type siteProbe struct {
 	siteclock.View
-	own siteclock.Reading
+	own siteclock.Reading // the node's own estimate of the time
 }
 
 // fields returns the fields that 0.4.0 reads.
@@ -183,7 +196,8 @@ func (p *siteProbe) fields() []any {
 }
 
 // reportedWall returns the time that this node reports to a leader running 0.3.0. If the nodes reported system clocks
-// that show 2010, that leader would undo a time that an administrator has entered, and rewrite all memberships.
+// that show 2010, that leader would undo a time that an administrator has entered, and rewrite who belongs to which
+// class or group.
 func (n *Node) reportedWall() attendance.Millis {
 	site := n.site.Status()
 	if n.level() < attendance.ClockLevel {

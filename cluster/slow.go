@@ -8,8 +8,9 @@ import (
 	"github.com/hadir-school/hadir/internal/latency"
 )
 
-// Each node measures its own log writes, and the round trips of its probes. A probe's response contains the log's
-// latency, so every node knows the speed of every disk.
+// This file moves leadership away from a node with a slow disk, because that disk would delay every check-in. Each node
+// measures its own log writes, and the round trips of its probes (the status requests between members). A probe's
+// response contains the log's latency, so every node knows the speed of every disk.
 
 const (
 	// slowWrite is the typical duration of a log write from which a disk is slow. An idle hard disk needs 10 to 30 ms.
@@ -19,8 +20,8 @@ const (
 
 	// muchFaster is the factor by which a voter must be faster than a slow leader to take over.
 	muchFaster = 4
-	// minSlowRounds is for how many rounds of the leader loop that must hold. One round could see a brief pause
-	// of the disk, or an outdated probe.
+	// minSlowRounds is for how many rounds of the leader loop, one second each, a voter must be much faster. One round
+	// could see a brief pause of the disk, or an outdated probe.
 	minSlowRounds = 3
 	// A node waits this long after it has left its leadership because of its disk, and after an attempt that failed.
 	// Disks that are slow in turns would otherwise cause an election every few seconds.
@@ -57,6 +58,7 @@ func (l *leaderLoop) leaveSlowDisk(ctx context.Context) {
 // peer's latest write shows that before the leader's median does.
 func (p peerProbe) outpaces(leader latency.Estimate) bool {
 	slow := min(leader.Typical, leader.Latest)
+	// A Typical of 0 means that the peer's latency is unknown.
 	return slow >= slowWrite && p.logWrite.Typical > 0 && slow >= muchFaster*p.logWrite.Upper()+p.roundTrip.Typical
 }
 

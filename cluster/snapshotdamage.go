@@ -43,6 +43,7 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 // deletes the older snapshots. After an error, the next call tries again. Waiting for another failed read would not do,
 // because a single node reads its snapshot only at startup.
 func (n *Node) replaceDamagedSnapshot() error {
+	// There is damage if Open has failed, or if List was called and the last snapshot is missing from the list.
 	if !n.snapshots.unreadable.Swap(false) && (!n.snapshots.listed.Swap(false) || n.listsLastSnapshot()) {
 		return nil
 	}
@@ -118,13 +119,17 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	// newest comes from the directory names, and listed from the readable metadata. A lower listed index means damage.
 	listed := n.snapshotIndex()
-	needed := n.snapshots.unreadable.Swap(false) || first > listed+1 // Raft cannot start without a new snapshot.
+	// Raft cannot start without a new snapshot if Open has failed, or if entries are missing between the listed
+	// snapshot and the log.
+	needed := n.snapshots.unreadable.Swap(false) || first > listed+1
 	if !needed && listed >= newest.index {
 		return restore, refusal
 	}
 
 	switch err := n.rewriteSnapshot(newest); {
+	// The snapshot cannot be replaced, but Raft can do without it.
 	case errors.Is(err, errSnapshotLost) && !needed:
 		return restore, refusal
 	case errors.Is(err, errSnapshotLost) && refusal != nil:
@@ -144,12 +149,13 @@ func (n *Node) rewriteSnapshot(damaged snapshotName) error {
 	if err != nil {
 		return err
 	}
-	own, err := n.own.Cluster()
+	own, err := n.nodeDB.Cluster()
 	if err != nil {
 		return err
 	}
 	last := damaged
 	switch {
+	// The state is empty, or belongs to another cluster.
 	case m.Applied == 0, !m.Cluster.IsZero() && m.Cluster != own:
 		return errSnapshotLost
 	case n.snapshots.hasState(damaged, m):
@@ -160,6 +166,7 @@ func (n *Node) rewriteSnapshot(damaged snapshotName) error {
 	}
 
 	err = n.snapshots.replace(func() error { return n.writeSnapshot(n.life, last) })
+	// replace keeps snapshots above the new index, so the damaged one must be deleted here.
 	if err == nil && damaged.index > m.Applied {
 		err = os.RemoveAll(filepath.Join(n.snapshots.dir, damaged.id))
 	}

@@ -11,8 +11,8 @@ import (
 )
 
 // A follower stores a snapshot from the leader, and then unpacks it next to the old state.db. If that filled the disk,
-// the next write would stop the node or break its outbox, and a restart would unpack the snapshot again. The node
-// therefore refuses a snapshot if there is no room to unpack it, and the leader tries again later.
+// the next write would stop the node or keep it from queueing check-ins, and a restart would unpack the snapshot again.
+// The node therefore refuses a snapshot if there is no room to unpack it, and the leader tries again later.
 
 // raftSnapshots is the snapshot store that Raft uses. It adds the check for disk space to snapshots from the leader.
 type raftSnapshots struct {
@@ -50,7 +50,7 @@ type incomingSink struct {
 
 	start            []byte // the first bytes, kept until the header is complete
 	state            uint64 // size of the unpacked state in bytes; 0 until the header is read
-	written, checkAt int
+	written, checkAt int    // bytes written so far, and the count at which to check the space next
 }
 
 // Write implements io.Writer.

@@ -60,6 +60,7 @@ func (p SnapshotPolicy) due(grown, state int64) bool {
 // bytes of the entries after the newest snapshot, and state is the size of state.db. lull reports whether the node is
 // idle, which lowers the limit; see SnapshotPolicy.Entries.
 func (p SnapshotPolicy) isLong(entries uint64, grown, state int64, lull bool) bool {
+	// length is the log's size in entries, with large commands counting extra, scaled down for a large state.
 	length := (entries + uint64(grown)/bytesPerEntry) / uint64(1+state/largeState)
 	return length >= p.Entries || lull && length > p.Entries/lullShare
 }
@@ -68,7 +69,7 @@ const (
 	// bytesPerEntry is the number of command bytes that delay a start as much as one additional entry.
 	bytesPerEntry = 4 << 10
 	// largeState is the size of state.db for which the limit on entries grows by SnapshotPolicy.Entries. Without that,
-	// a large site would write snapshots continuously.
+	// a large school would write snapshots continuously.
 	largeState = 2 << 30
 	// A lull is an idle period, in which a snapshot disturbs no check-ins. It begins after lullAfter without an entry,
 	// or when the node starts restAfter or more after its last entry. A shorter outage may end during the morning rush.
@@ -95,7 +96,7 @@ const (
 type growth struct {
 	bytes   int64
 	idle    time.Duration // counted in rounds, so that a step of the clock changes nothing
-	written uint64
+	written uint64        // LogStore.Written in the last round
 }
 
 // note updates g once per round of takeSnapshots. written is the result of LogStore.Written.
@@ -108,8 +109,8 @@ func (g *growth) note(written uint64) {
 }
 
 // takeSnapshots does all maintenance of the snapshots, until ctx ends. In each round, it repairs a damaged state.db,
-// replaces a damaged snapshot, purges deleted data, and takes a snapshot if the SnapshotPolicy calls for it. Work that
-// is not urgent waits until the node has caught up after its start.
+// replaces a damaged snapshot, overwrites the traces of deleted personal data (a purge), and takes a snapshot if the
+// SnapshotPolicy calls for it. Work that is not urgent waits until the node has caught up after its start.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	limit := logs.NewLimit(n.clock.Now)
 	repairs := repairer{Node: n, limit: limit}
@@ -127,7 +128,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			started = true
 			n.verifySnapshot()
 			grown.bytes = n.logSinceSnapshot()
-			if n.rested {
+			if n.rested { // The node was off for long, so it starts in a lull.
 				grown.idle = lullAfter
 			}
 		}
@@ -140,6 +141,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			n.log.Warn("cannot purge deleted data yet", "error", err)
 			wait = snapshotAgain
 		}
+		// Take a snapshot to limit the disk usage, or to shorten the next start.
 		if n.snapshotDue(grown.bytes) || started && n.shortensStart(grown, limit) {
 			if n.snapshot() {
 				grown.bytes = 0
@@ -153,8 +155,9 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 	}
 }
 
-// shortensStart reports whether to take a snapshot to speed up the next start. It returns false if that would prevent a
-// rollback or leave too little disk space.
+// shortensStart reports whether to take a snapshot to speed up the next start. It returns false if that would leave too
+// little disk space, or prevent a rollback: after an upgrade (n.migration), the older binary needs the previous
+// snapshot.
 func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
 	lull := grown.idle >= lullAfter
 	if n.migration != nil || !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {

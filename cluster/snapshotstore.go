@@ -53,6 +53,7 @@ func (s *snapshotStore) names() ([]snapshotName, error) {
 	var names []snapshotName
 	for _, d := range dirs {
 		name := snapshotName{id: d.Name()}
+		// Raft names a snapshot's directory "term-index-time", with the suffix ".tmp" until it is complete.
 		_, err := fmt.Sscanf(name.id, "%d-%d-", &name.term, &name.index)
 		if err == nil && d.IsDir() && !strings.HasSuffix(name.id, ".tmp") {
 			names = append(names, name)
@@ -68,6 +69,7 @@ func (s *snapshotStore) newest() (snapshotName, error) {
 	if err != nil {
 		return snapshotName{}, err
 	}
+	// The appended zero value is the result for an empty list.
 	return slices.MaxFunc(append(names, snapshotName{}), func(a, b snapshotName) int {
 		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.id, b.id))
 	}), nil
@@ -92,6 +94,8 @@ func (s *snapshotStore) replace(write func() error) error {
 		return err
 	}
 
+	// covered is the index of the snapshot that write has added. Raft's store drops it at once if two newer snapshots
+	// exist.
 	covered := uint64(0)
 	for _, name := range after {
 		if !slices.Contains(before, name) {
@@ -109,7 +113,7 @@ func (s *snapshotStore) replace(write func() error) error {
 	return err
 }
 
-// renewSnapshots replaces the snapshots of a running node by one of its present state.
+// renewSnapshots replaces the snapshots of a running node by a snapshot of its present state.
 func (n *Node) renewSnapshots() error {
 	return n.snapshots.replace(func() error {
 		if n.snapshot() {
@@ -165,6 +169,7 @@ func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied
 		return meta, applied, err
 	}
 
+	// The earlier snapshot is at least as far as the state, so the new snapshot takes over its metadata.
 	meta.Index, meta.Term = last.index, last.term
 	list, err := n.snapshots.FileSnapshotStore.List()
 	if err != nil {

@@ -9,7 +9,8 @@ import (
 
 // This file detects a node that runs but makes no progress. Raft cannot: its heartbeats need neither a disk nor the
 // state machine, so it keeps a leader that decides nothing. Each node therefore samples its own counters four times a
-// second. A leader that makes no progress resigns, if another voter could do better.
+// second. A leader that makes no progress resigns, if another voter could do better. The state of the other nodes comes
+// from the probes, the status requests that members send each other.
 
 // Stall is the reason why a running node makes no progress. It is empty while the node is healthy.
 type Stall string
@@ -75,7 +76,13 @@ type watchdog struct {
 	resignedForVoter bool          // this node has resigned for that voter
 	reach            reachWatch
 
-	stateHangs, logHangs, noProgress, blocksOthers, leaderless, allFollow, recovers streak
+	// Each streak measures for how long its condition has held.
+	stateHangs, logHangs streak // the same write is in progress
+	noProgress           streak // the node has work, but its counters stand still
+	blocksOthers         streak // this leader makes no progress, and another voter could
+	leaderless           streak // no leader is known
+	allFollow            streak // no voter is stalled or lacks entries
+	recovers             streak // no voter is stalled
 }
 
 // streak measures for how long a condition has held without a break.
@@ -90,10 +97,11 @@ func (s *streak) update(holds bool) time.Duration {
 	return time.Duration(*s)
 }
 
-// judge takes the next sample, and returns the node's stall and whether it must resign or stay out of elections.
-func (w *watchdog) judge(s progressSample) (v stallFinding) {
+// evaluate takes the next sample, and returns the node's stall and whether it must resign or stay out of elections.
+func (w *watchdog) evaluate(s progressSample) (v stallFinding) {
 	last := w.last
 	w.last = s
+	// A write hangs while its counter is odd and unchanged.
 	stateHangs := w.stateHangs.update(s.stateWrites%2 == 1 && s.stateWrites == last.stateWrites)
 	logHangs := w.logHangs.update(s.logWrites%2 == 1 && s.logWrites == last.logWrites)
 	hangs := max(stateHangs, logHangs) >= w.patience/2
@@ -114,13 +122,16 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	if s.leaderKnown && s.term != w.resignedTerm { // A split vote also raises the term.
 		w.resignedTerm = 0
 	}
-	// If the quorum needs this node and its log hangs, another leader could commit nothing either.
+	// Decide whether to resign: at most once per term, and only if another voter could do better. If the quorum needs
+	// this node and its log hangs, another leader could commit nothing either.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
 	blocks := w.blocksOthers.update(s.leads && stands && othersCould) >= w.patience
-	unreachable, staysOut := w.judgeReach(s)
+	unreachable, staysOut := w.evaluateReach(s)
 	if starves := w.starvesVoter(s); (unreachable || blocks || starves) && w.resignedTerm != s.term {
 		v.resign, w.resignedTerm = true, s.term
 	}
+	// A node that hangs, is damaged or has just resigned stays out of elections, but only while the others still have
+	// time to elect a leader.
 	othersMayWin := w.leaderless.update(!s.leaderKnown) < w.abstainFor
 	v.abstain = staysOut || othersMayWin && (hangs || s.yieldsAsDamaged || w.resignedTerm != 0)
 	return v
@@ -154,7 +165,7 @@ func (n *Node) watchProgress(ctx context.Context) {
 	w := watchdog{patience: n.cfg.patience, abstainFor: abstainElections * n.cfg.baseTimeout()}
 	for n.awaitTick(ctx, watchEvery, nil) == nil {
 		s := n.sample()
-		v := w.judge(s)
+		v := w.evaluate(s)
 		n.transport.Abstain(v.abstain)
 		if before := n.stall.swap(v.stall); v.stall != before {
 			n.logStall(v.stall)
@@ -173,27 +184,33 @@ func (n *Node) sample() progressSample {
 		replaceable: n.replaceable(), yieldsAsUnreachable: n.yieldsAsUnreachable(),
 	}
 	s.replicated, s.installing = n.transport.Replication()
-	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk && (!p.damaged || p.stall == "") })
+	// A voter could do better unless its disk hangs, or it is both damaged and stalled.
+	_, s.otherIsFit = n.findVoter(func(p peerProbe) bool {
+		return p.stall != StallDisk && (!p.damaged || p.stall == "")
+	})
 	_, s.yieldsAsDamaged = n.successorOfDamaged()
-	_, s.voterStalled = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
-	_, s.voterLags = n.fitVoter(func(p peerProbe) bool { return p.behind })
+	_, s.voterStalled = n.findVoter(func(p peerProbe) bool {
+		return p.stall == StallBehind && !p.damaged && !p.diskLow
+	})
+	_, s.voterLags = n.findVoter(func(p peerProbe) bool { return p.behind })
 	_, s.hasSuccessor = n.transferTarget(peerProbe.canLead)
-	_, s.othersHaveLeader = n.fitVoter(func(p peerProbe) bool { return p.leader != "" })
+	_, s.othersHaveLeader = n.findVoter(func(p peerProbe) bool { return p.leader != "" })
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""
 	if s.leads {
+		// A leader has work while a batch is in flight, an entry is uncommitted, or earlier terms are not applied yet.
 		s.hasWork = n.entries.sending.Load() > 0 || n.raft.CommitIndex() < n.raft.LastIndex() ||
 			n.readyTerm.Load() != term
 	} else if p := n.peers.get(leader); p.reachable(n.clock.Now()) {
 		s.hasWork = p.applied > n.appliedIndex.Load()
 	}
-	s.hasWork = s.hasWork || n.machine.Suspended()
+	s.hasWork = s.hasWork || n.machine.Suspended() // The state machine waits for a repair.
 	return s
 }
 
-// fitVoter returns another voter that is reachable and whose last probe satisfies fits.
-func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
+// findVoter returns another voter that is reachable and whose last probe satisfies fits.
+func (m *membership) findVoter(fits func(peerProbe) bool) (server, bool) {
 	for _, s := range m.servers() {
 		if p := m.peers.get(s.target.ID); s.voter && !s.self && p.reachable(m.clock.Now()) && fits(p) {
 			return s, true
@@ -202,10 +219,10 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	return server{}, false
 }
 
-// transferTarget is like fitVoter, but the voter must also be up to date and in contact with a majority. A transfer to
+// transferTarget is like findVoter, but the voter must also be up to date and in contact with a majority. A transfer to
 // any other voter would block all writes for an election timeout, and then fail.
 func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
-	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) && !p.reach.has(reportCutOff) })
+	return m.findVoter(func(p peerProbe) bool { return !p.behind && fits(p) && !p.reach.has(reportCutOff) })
 }
 
 // nextLeader returns a fit voter to replace a leader that must step down. It prefers one that is up to date.
@@ -213,7 +230,7 @@ func (m *membership) nextLeader(fits func(peerProbe) bool) (server, bool) {
 	if s, ok := m.transferTarget(fits); ok {
 		return s, true
 	}
-	return m.fitVoter(fits)
+	return m.findVoter(fits)
 }
 
 func (n *Node) logResignation(s progressSample) {

@@ -58,7 +58,8 @@ func TestWatchdogDetectsStallsFromSamples(t *testing.T) {
 		resigned := false
 		for waited := watchEvery; waited < 3*patience; waited += watchEvery {
 			c.change(&s)
-			if got = w.judge(s); got.resign && (resigned || waited < patience) {
+			got = w.evaluate(s)
+			if got.resign && (resigned || waited < patience) {
 				t.Errorf("%s: resigns after %s", name, waited)
 			}
 			resigned = resigned || got.resign
@@ -66,7 +67,7 @@ func TestWatchdogDetectsStallsFromSamples(t *testing.T) {
 		if got.resign = resigned; got != c.want {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)
 		}
-		if got := w.judge(progressSample{term: 3, leaderKnown: true}); got != (stallFinding{}) {
+		if got := w.evaluate(progressSample{term: 3, leaderKnown: true}); got != (stallFinding{}) {
 			t.Errorf("%s: as a healthy follower of the next term: %+v", name, got)
 		}
 	}
@@ -98,7 +99,7 @@ func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
 		}
 		resigned := 0
 		for i := range 100 {
-			if c.change(&s, i); w.judge(s).resign {
+			if c.change(&s, i); w.evaluate(s).resign {
 				resigned++
 				s.term++
 			}
@@ -114,15 +115,15 @@ func TestResignedLeaderAbstainsAfterASplitVote(t *testing.T) {
 	const patience = 8 * watchEvery
 	w := watchdog{patience: patience, abstainFor: patience}
 	stuck := progressSample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
-	for !w.judge(stuck).resign {
+	for !w.evaluate(stuck).resign {
 		continue
 	}
 	for term := uint64(2); term < 5; term++ {
-		if !w.judge(progressSample{term: term}).abstain {
+		if !w.evaluate(progressSample{term: term}).abstain {
 			t.Errorf("stands for election in term %d, which has no leader", term)
 		}
 	}
-	if w.judge(progressSample{term: 5, leaderKnown: true}).abstain || w.judge(progressSample{term: 5}).abstain {
+	if w.evaluate(progressSample{term: 5, leaderKnown: true}).abstain || w.evaluate(progressSample{term: 5}).abstain {
 		t.Error("abstains after another node has led")
 	}
 }
@@ -184,7 +185,7 @@ func TestLeaderWithAHangingStateGivesWay(t *testing.T) {
 	// Leadership goes past the node, and the node refuses it.
 	g.await("a transfer", func() bool { return g.nodes[next].TransferLeadership(g.ctx()) == nil })
 	next = g.awaitLeaderOtherThan(next)
-	to, _ := g.nodes[next].fitVoter(func(p peerProbe) bool { return p.stall == StallDisk })
+	to, _ := g.nodes[next].findVoter(func(p peerProbe) bool { return p.stall == StallDisk })
 	if err := g.nodes[next].transferTo(g.ctx(), to.target); next == hung || err == nil {
 		t.Fatalf("leadership has come back to the hanging node: n%d leads, transfer: %v", next+1, err)
 	}

@@ -725,7 +725,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "repair-skips-purge", breaks: "a repair brings erased data back into the files of a node",
-		edits: []edit{{"cluster/repair.go", "n.own.SetPurged(0)", "error(nil)"}},
+		edits: []edit{{"cluster/repair.go", "n.nodeDB.SetPurged(0)", "error(nil)"}},
 		pkgs:  clusterTests, run: "TestRepairBringsNoErasedDataBack",
 	},
 
