@@ -63,7 +63,7 @@ const failurePause = 10 * time.Millisecond
 
 // Run runs one measurement.
 func Run(ctx context.Context, cfg Config) (Result, error) {
-	before, _ := usage(ctx, cfg.Nodes) // If it fails, the second call fails too, and Usage stays nil.
+	before, errBefore := usage(ctx, cfg.Nodes)
 	runCtx, cancel := context.WithTimeout(ctx, cfg.Duration)
 	defer cancel()
 	all := make([]client, cfg.Clients)
@@ -74,7 +74,8 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	}
 	wg.Wait()
 	r := sum(all, time.Since(started))
-	if after, err := usage(ctx, cfg.Nodes); err == nil && r.Answered > 0 {
+	// The usage is a difference, so it needs both readings.
+	if after, err := usage(ctx, cfg.Nodes); err == nil && errBefore == nil && r.Answered > 0 {
 		r.Usage = &Usage{
 			CPUSeconds:  (after.CPUSeconds - before.CPUSeconds) * 1000 / float64(r.Answered),
 			RSSMiB:      after.RSSMiB,

@@ -71,6 +71,38 @@ func TestRunCountsResponsesByStatus(t *testing.T) {
 	})
 }
 
+// lateNode is like fakeNode, but its first request fails.
+type lateNode struct {
+	fakeNode
+	isUp atomic.Bool
+}
+
+func (l *lateNode) RoundTrip(r *http.Request) (*http.Response, error) {
+	if !l.isUp.Swap(true) {
+		return nil, errors.New("refused")
+	}
+	return l.fakeNode.RoundTrip(r)
+}
+
+func TestRunReportsNoUsageWithoutTheFirstMetrics(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		node := api.Client{HTTP: &http.Client{Transport: &lateNode{}}, Base: "http://n1"}
+		r, err := Run(t.Context(), Config{
+			Clients: 1, Duration: 25 * time.Millisecond, Nodes: []api.Client{node},
+			Send: func(context.Context, int) (int, error) {
+				time.Sleep(10 * time.Millisecond)
+				return http.StatusCreated, nil
+			},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Answered == 0 || r.Usage != nil {
+			t.Errorf("answered %d with usage %+v, want some and no usage", r.Answered, r.Usage)
+		}
+	})
+}
+
 func TestEveryoneComesOnceForEachType(t *testing.T) {
 	next := Everyone([]uint64{1, 2, 3})
 	seen := map[api.CheckIn]int{}
