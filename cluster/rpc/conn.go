@@ -47,7 +47,8 @@ func (e *RemoteError) Error() string { return "refused by the other node: " + e.
 // an error, the caller receives its text as a [RemoteError].
 type Handler func(ctx context.Context, method string, body []byte) ([]byte, error)
 
-// Conn is one end of a connection. Its methods may be called concurrently.
+// Conn is one end of a connection between two nodes. It carries many concurrent requests, and matches each response to
+// its request by an id. Its methods may be called concurrently.
 type Conn struct {
 	conn   net.Conn
 	clock  clock.Clock
@@ -61,9 +62,9 @@ type Conn struct {
 
 	mu      sync.Mutex
 	unsent  []byte
-	last    uint32                        // id of the last request
-	sent    map[uint32]chan<- frame       // waiting for their responses
-	serving map[uint32]context.CancelFunc // requests of the other end
+	last    uint32                        // id of the last request that was sent
+	sent    map[uint32]chan<- frame       // this end's requests that wait for a response, by id
+	serving map[uint32]context.CancelFunc // the other end's requests whose handlers are running, by id
 }
 
 // New returns a Conn that uses conn, whose handshake must be complete. The caller must call [Conn.Run]. If handle is
@@ -178,6 +179,7 @@ func (c *Conn) request(f frame, got chan<- frame) (id uint32, err error) {
 	if len(c.sent) >= maxRequests {
 		return 0, errBacklog
 	}
+	// Advance to the next id that is not in use. Ids wrap around.
 	for used := true; used; _, used = c.sent[c.last] {
 		c.last++
 	}
@@ -202,6 +204,7 @@ func (c *Conn) receive(f frame) error {
 		delete(c.sent, f.id)
 		got <- f
 	case request:
+		// The other end breaks the protocol if it reuses an id, calls an end that serves nothing, or exceeds the limit.
 		if _, used := c.serving[f.id]; used || c.handle == nil || len(c.serving) >= maxRequests {
 			return fmt.Errorf("%w: request %d beside %d others", errMalformed, f.id, len(c.serving))
 		}
@@ -221,6 +224,7 @@ func (c *Conn) receive(f frame) error {
 	return nil
 }
 
+// serve runs the handler for a request, and queues the response.
 func (c *Conn) serve(ctx context.Context, f frame) {
 	out := frame{kind: response, id: f.id}
 	var err error

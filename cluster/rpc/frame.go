@@ -14,26 +14,33 @@ import (
 const MaxBody = 1 << 20
 
 const (
-	headerSize = 1 + 4         // kind and id
-	maxMethod  = math.MaxUint8 // bytes
-	maxFrame   = headerSize + 4 + 1 + maxMethod + MaxBody
+	headerSize = 1 + 4                                    // kind and id
+	maxMethod  = math.MaxUint8                            // bytes
+	maxFrame   = headerSize + 4 + 1 + maxMethod + MaxBody // 4 + 1: a request's budget and method length
 )
 
 // errMalformed means that received bytes are not a frame.
 var errMalformed = errors.New("malformed frame")
 
-// kind is the type of a frame. Numbers are append only.
+// kind is the type of a frame. The numbers are part of the wire format, and must never change.
 type kind uint8
 
 const (
 	request  kind = 1
 	response kind = 2
-	failure  kind = 3
-	cancel   kind = 4
-	alive    kind = 5
+	failure  kind = 3 // a response whose body is the text of an error
+	cancel   kind = 4 // the caller has stopped waiting
+	alive    kind = 5 // a keepalive
 )
 
-// frame is a message. Only requests have a method and a budget.
+// frame is one message on a connection between two nodes. Only requests have a method and a budget. The encoding is
+// big-endian:
+//
+//	size of the rest u32 | kind u8 | id u32 | body
+//
+// In a request, these fields precede the body:
+//
+//	budget in ms u32 | method length u8 | method
 type frame struct {
 	kind   kind
 	id     uint32
@@ -45,7 +52,7 @@ type frame struct {
 // append appends the encoded frame to b. Method and body must be within their limits.
 func (f frame) append(b []byte) []byte {
 	start := len(b)
-	b = append(b, 0, 0, 0, 0, byte(f.kind))
+	b = append(b, 0, 0, 0, 0, byte(f.kind)) // The size is filled in last.
 	b = binary.BigEndian.AppendUint32(b, f.id)
 	if f.kind == request {
 		b = binary.BigEndian.AppendUint32(b, uint32(f.budget/time.Millisecond))
@@ -75,6 +82,7 @@ func readFrame(r *bufio.Reader) (frame, error) {
 	switch f.kind {
 	case response, failure:
 	case request:
+		// Bytes 0 to 3 are the budget, and byte 4 is the length of the method.
 		if len(f.body) < 5 || len(f.body) < 5+int(f.body[4]) {
 			return frame{}, fmt.Errorf("%w: request of %d bytes", errMalformed, len(f.body))
 		}

@@ -38,7 +38,8 @@ func (t *RaftTransport) awaitReturn(id raft.ServerID, term uint64) {
 }
 
 // mayWaitFor reports whether Raft's replication to a follower may stay blocked. That is the case while this node leads
-// term, has neither resigned nor begun a transfer, and has the follower in its configuration.
+// term, has neither given up its leadership (see Resign) nor begun a leadership transfer, and has the follower in its
+// configuration.
 func (t *RaftTransport) mayWaitFor(id raft.ServerID, term uint64) bool {
 	r := t.raft.Load()
 	if r == nil || r.State() != raft.Leader || t.leads(term) != nil || t.transferTerm.Load() == term {

@@ -18,6 +18,10 @@ import (
 	"time"
 )
 
+// This file creates and verifies the certificates for mutual TLS between nodes, so that an operator manages only one
+// secret, the cluster key. Every node derives the same certificate authority (CA) from that key, and issues its own
+// certificate, which names its server id as hadir://node/ID.
+
 const (
 	certScheme = "hadir"
 	certHost   = "node"
@@ -100,7 +104,7 @@ func (s secret) authority() (authority, error) {
 
 // issue returns a certificate for a server id, with a new private key.
 func (a authority) issue(id string, rand io.Reader) (tls.Certificate, error) {
-	buf := make([]byte, ed25519.SeedSize+16)
+	buf := make([]byte, ed25519.SeedSize+16) // the seed of the key, and the serial number
 	if _, err := io.ReadFull(rand, buf); err != nil {
 		return tls.Certificate{}, fmt.Errorf("transport: make certificate: %w", err)
 	}
@@ -127,18 +131,19 @@ func (a authority) issue(id string, rand io.Reader) (tls.Certificate, error) {
 
 // serialNumber returns a positive serial number of at most 20 octets, as RFC 5280 requires.
 func serialNumber(b []byte) *big.Int {
-	b[0] = b[0]&0x7f | 0x40
+	b[0] = b[0]&0x7f | 0x40 // Clear the sign bit, and set the next bit so that the number is never zero.
 	return new(big.Int).SetBytes(b)
 }
 
 // credentials are this node's certificate and the CAs that it accepts.
 type credentials struct {
 	leaf   tls.Certificate
-	issuer *x509.Certificate // of leaf
+	issuer *x509.Certificate // the CA that has signed leaf
 	roots  *x509.CertPool
 	rand   io.Reader
 }
 
+// newCredentials accepts the CAs of all keys, and issues this node's certificate with the CA of the first key.
 func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) {
 	if len(keys.keys) == 0 {
 		return nil, ErrNoKey
@@ -164,8 +169,8 @@ func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) 
 	return c, nil
 }
 
-// base returns what both sides have in common. VerifyConnection verifies the chain of a peer with
-// this usage at certInstant, because the clock of this machine may be wrong.
+// base returns the TLS configuration that client and server share. It verifies the peer's chain for the key usage peer,
+// and at certInstant, because the clock of this machine may be wrong.
 func (c *credentials) base(peer x509.ExtKeyUsage) *tls.Config {
 	return &tls.Config{
 		Rand:                   c.rand,
@@ -188,8 +193,9 @@ func (c *credentials) server() *tls.Config {
 	return cfg
 }
 
-// client returns the configuration to dial with. The server id is checked after the preamble: a TLS
-// alert would report a bad certificate to the other side, which suggests a wrong key.
+// client returns the configuration to dial with. The server id is checked later, in the preamble (the identities that
+// both sides exchange after TLS). A TLS alert would report a bad certificate to the other side, which suggests a wrong
+// key.
 func (c *credentials) client(p Protocol) *tls.Config {
 	cfg := c.base(x509.ExtKeyUsageServerAuth)
 	cfg.NextProtos = p.names()

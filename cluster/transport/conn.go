@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// Conn is a connection that has completed the TLS handshake and the preamble. One Read, one Write and Close may run
-// concurrently.
+// Conn is a connection that has completed the TLS handshake and the preamble, in which both nodes identify themselves.
+// One Read, one Write and Close may run concurrently.
 type Conn struct {
 	net.Conn // the *tls.Conn, with the framing of its protocol
 	peer     Peer
-	raw      net.Conn
+	raw      net.Conn // the connection beneath TLS
 	l        *Listener
 }
 
@@ -33,7 +33,7 @@ const stallTimeout = 10 * time.Second
 // limit.
 type stallConn struct {
 	*Conn
-	midMessage atomic.Bool
+	midMessage atomic.Bool // the last operation was a read, so the next read has a time limit
 }
 
 func (c *stallConn) Read(p []byte) (int, error) {

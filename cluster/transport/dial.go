@@ -7,14 +7,15 @@ import (
 	"time"
 )
 
-// Dial connects to a node, and performs the TLS handshake and the preamble. It gives up when ctx is done or timeout has
-// elapsed.
+// Dial connects to a node, and performs the TLS handshake and the preamble, in which both nodes exchange their server
+// ids and cluster ids. It gives up when ctx is done or timeout has elapsed.
 //
 // It returns a [*RefusedError] if either side refuses the other, and [ErrWrongKey] if they share no cluster key. With
-// development keys, it returns [ErrKeyRequired] for a non-loopback address without sending a packet.
+// the public development key, which a node without a cluster key uses, it returns [ErrKeyRequired] for a non-loopback
+// address without sending a packet.
 //
-// Normally only [RaftTransport] dials [ProtocolRaft]. That protocol requires target.ID ([ErrWrongServer]), an admitted
-// local node ([ErrNotAdmitted]) and an open RaftTransport ([ErrClosed]).
+// Normally only [RaftTransport] dials [ProtocolRaft]. That protocol requires target.ID ([ErrWrongServer]), a local node
+// that its cluster has admitted as a member ([ErrNotAdmitted]) and an open RaftTransport ([ErrClosed]).
 func (l *Listener) Dial(ctx context.Context, proto Protocol, target Target, timeout time.Duration) (*Conn, error) {
 	local := l.cfg.Identity.Cluster()
 	if proto == ProtocolRaft {
@@ -67,6 +68,7 @@ func (l *Listener) dial(ctx context.Context, proto Protocol, target Target, loca
 	return conn, nil
 }
 
+// trackDialled records an outbound connection, so that Close can interrupt its handshake. It returns false after Close.
 func (l *Listener) trackDialled(raw net.Conn) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -58,8 +58,9 @@ func (c *credentials) withGuests(members *tls.Config) *tls.Config {
 	return members
 }
 
-// serveGuest passes a guest to Config.Guest and closes its connection. That counts as one in handshake until then, so
-// guests cannot block members.
+// serveGuest passes a guest to Config.Guest and closes its connection. Until then, the connection counts as an
+// unfinished handshake. The listener closes such connections first at its connection limit, so guests cannot lock out
+// members.
 func (l *Listener) serveGuest(conn *Conn) {
 	ctx, end := l.withTimeout(l.life, GuestTimeout)
 	defer end()
@@ -82,6 +83,7 @@ func GuestHandshake(ctx context.Context, raw net.Conn, pin Pin) (net.Conn, error
 		// VerifyConnection replaces the standard verification, as between nodes.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(cs tls.ConnectionState) error {
+			// A member sends a guest two certificates: its own, and then the CA's.
 			if len(cs.PeerCertificates) != 2 || pinOf(cs.PeerCertificates[1]) != pin {
 				return fmt.Errorf("%w: its CA is not the pinned one", ErrWrongKey)
 			}

@@ -9,6 +9,10 @@ import (
 	"net"
 )
 
+// This file opens a connection between two nodes in two steps. TLS proves that both have the cluster key. Then each
+// sends a preamble, a short message with its server id, its cluster id and its epoch, which a manual recovery raises. A
+// mismatch is refused with a code, so that a node of another cluster can log the reason instead of "connection reset".
+
 // serverHandshake runs TLS and the preamble on an inbound connection. The caller limits its time
 // and closes raw on error.
 func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, error) {
@@ -22,13 +26,15 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 		// A client that offers no ALPN at all passes TLS.
 		return nil, fmt.Errorf("%w: no protocol was negotiated", ErrBadPreamble)
 	}
-	if proto == ProtocolJoin {
+	if proto == ProtocolJoin { // A new server with a join token has no certificate and sends no preamble.
 		return &Conn{Conn: conn, raw: raw, peer: Peer{Protocol: proto}, l: l}, nil
 	}
 	certID, err := certificateID(state.PeerCertificates[0])
 	if err != nil {
 		return nil, err
 	}
+
+	// Read and check the dialler's preamble. A malformed preamble also gets a response.
 	local := l.cfg.Identity.Cluster()
 	hello, err := readPreamble(conn)
 	if err != nil && !errors.Is(err, ErrBadPreamble) && !errors.Is(err, ErrVersion) {
@@ -46,6 +52,8 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 	if code == CodeOK {
 		code = l.check(local, peer, certID, hello.to, l.cfg.Self.ID)
 	}
+
+	// Respond with this node's preamble and the result of the check.
 	if _, err := conn.Write(l.preamble(local, certID, code)); err != nil {
 		return nil, fmt.Errorf("transport: send preamble: %w", err)
 	}
@@ -59,16 +67,18 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 	return &Conn{Conn: withFraming(conn), raw: raw, peer: peer, l: l}, nil
 }
 
-// check checks the peer at the other end of a connection. The dialler wants to reach the server id
-// want, empty for any, and reaches got.
+// check returns CodeOK if this node accepts peer, and otherwise the reason for the refusal. certID is the server id in
+// the peer's certificate. want is the server id that the dialler asked for, and got is the server id that it has
+// reached.
 func (l *Listener) check(local Cluster, peer Peer, certID, want, got string) Code {
 	isRaft := peer.Protocol == ProtocolRaft
 	switch {
 	case peer.ID != certID:
 		return CodePeerIdentity
-	case want != got && (isRaft || want != ""):
+	case want != got && (isRaft || want != ""): // Only the node RPC may leave want empty, to reach any server.
 		return CodeWrongServer
 	case isRaft && !peer.Outbound && (!local.raftOpen() || !l.streamOpen()):
+		// This node accepts Raft connections only as an admitted member whose Raft transport is open.
 		return CodeNotAdmitted
 	case !isRaft && (local.ID == "" || peer.ClusterID == ""):
 		// On node RPC, a node without a cluster may connect to any other: fresh nodes find each
@@ -83,6 +93,7 @@ func (l *Listener) check(local Cluster, peer Peer, certID, want, got string) Cod
 	case err == nil:
 		return CodeOK
 	case errors.Is(err, ErrStaleGeneration):
+		// A later start of the same server has been seen, so the peer runs on an outdated copy of its data.
 		return CodeStaleGeneration
 	}
 	// The peer receives only a code.

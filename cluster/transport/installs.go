@@ -26,6 +26,7 @@ type install struct {
 	times int
 }
 
+// count records that the snapshot with this index was sent to a server. It logs an error once the server is stuck.
 func (i *installs) count(id raft.ServerID, index uint64) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

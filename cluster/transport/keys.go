@@ -12,6 +12,9 @@ import (
 	"strings"
 )
 
+// This file handles the cluster key, the one secret that all nodes share. Each purpose, such as gossip or backups, gets
+// its own key, which is derived from the cluster key. During a key rotation, a node has several cluster keys.
+
 const (
 	keySize = 32
 	// maxKeys limits the accepted keys. A rotation needs two.
@@ -128,12 +131,12 @@ func (ks Keys) GossipKeys() ([][]byte, error) {
 	return ks.derive(infoGossipKey)
 }
 
-// MirrorKeys returns the keys that authenticate copies of check-ins outside of the cluster, each of
-// 32 bytes. The first one signs. They are secrets.
+// MirrorKeys returns the keys that authenticate the copies of queued check-ins that a node keeps outside the cluster,
+// in Redis. Each key has 32 bytes and is secret. The first key signs.
 func (ks Keys) MirrorKeys() ([][]byte, error) { return ks.derive(infoMirrorKey) }
 
-// ItemKeys returns the 32-byte keys that encrypt secret values in replicated items. The first key encrypts new values.
-// The keys are secret.
+// ItemKeys returns the 32-byte keys that encrypt secret values in items, the general-purpose entries of the replicated
+// state. The first key encrypts new values. The keys are secret.
 func (ks Keys) ItemKeys() ([][]byte, error) { return ks.derive(infoItemKey) }
 
 // BackupKeys returns the 32-byte keys for backups. The first key encrypts new backups. The last key is derived from
@@ -142,6 +145,7 @@ func (ks Keys) BackupKeys() ([][]byte, error) {
 	return Keys{keys: slices.Concat(ks.keys, DevelopmentKeys().keys)}.derive(infoBackupKey)
 }
 
+// derive returns one key for the purpose info from each cluster key, in the same order.
 func (ks Keys) derive(info string) ([][]byte, error) {
 	out := make([][]byte, 0, len(ks.keys))
 	for _, k := range ks.keys {

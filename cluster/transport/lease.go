@@ -11,9 +11,10 @@ import (
 // A leader steps down when a majority has not responded for the duration of its lease. raft (v1.8.0) fixes the lease at
 // startup, and limits it to the heartbeat timeout. On a slow link, a new connection or one lost packet takes longer.
 //
-// The transport therefore extends the lease by the slack: for that long after a follower's last response, it reports
-// success for a heartbeat that is still in flight. This is safe because a heartbeat commits nothing, and package
-// cluster confirms reads with requests of its own. raft.Raft.VerifyLeader must not be used for that.
+// The transport therefore extends the lease by the slack, the measured time that an exchange with a working peer may
+// take (see SetSlack). For that long after a follower's last response, it reports success for a heartbeat that is still
+// in flight. This is safe because a heartbeat commits nothing, and package cluster confirms reads with requests of its
+// own. raft.Raft.VerifyLeader must not be used for that.
 
 // heartbeatWait is how long raft waits for a heartbeat before the lease is extended.
 const heartbeatWait = 100 * time.Millisecond
@@ -31,7 +32,7 @@ type beatResult struct {
 	err      error
 }
 
-// isHeartbeat reports whether a request says nothing about the log.
+// isHeartbeat reports whether a request is a heartbeat: it names no previous entry and carries no entries.
 func isHeartbeat(req *raft.AppendEntriesRequest) bool {
 	return req.PrevLogEntry == 0 && len(req.Entries) == 0
 }
@@ -56,9 +57,11 @@ func (t *RaftTransport) sendHeartbeat(
 // beat returns the result of send. If that is late, but the slack has not run out, it returns success instead, and
 // leaves the heartbeat in flight for the next call.
 func (p *pulse) beat(c clock.Clock, slack time.Duration, send func() beatResult) beatResult {
+	// Collect the result of an earlier heartbeat that has arrived since the last call.
 	if len(p.inFlight) > 0 {
 		p.finish(c, <-p.inFlight)
 	}
+	// The lease may be extended if the slack will still last after another heartbeatWait.
 	mayExtend := c.Now().Sub(p.answered)+heartbeatWait < slack
 	if p.inFlight == nil && !mayExtend {
 		return p.finish(c, send()) // This is the usual case on fast hardware.

@@ -22,6 +22,10 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
+// This file accepts the connections of other nodes. One TCP port carries both Raft and the node RPC. Each connection
+// first completes a handshake: mutual TLS, and then a preamble, in which both nodes send their server id and cluster
+// id. It is then passed to the server of its protocol.
+
 const (
 	// maxConns limits the inbound connections, including those that are still in their handshake; see Listener.handle.
 	maxConns = 512
@@ -47,7 +51,7 @@ type Config struct {
 	Advertise string
 	// Keys are the cluster keys, or DevelopmentKeys.
 	Keys Keys
-	// Self is the constant part of the identity.
+	// Self is the part of this node's identity that is constant while the process runs.
 	Self Self
 	// Identity supplies the part of the identity that changes when the node bootstraps or joins a cluster.
 	Identity Identity
@@ -61,8 +65,8 @@ type Config struct {
 	// Dialled is called with the result of each connection attempt, unless it was interrupted. Optional. It is
 	// called concurrently and must not block.
 	Dialled func(Target, Protocol, error)
-	// Guest serves a ProtocolJoin connection, which is closed when Guest returns or ctx is done. If Guest is nil, such
-	// connections are refused.
+	// Guest serves a new server that has a join token but no cluster key (ProtocolJoin). The connection is closed when
+	// Guest returns or ctx is done. If Guest is nil, such connections are refused.
 	Guest func(ctx context.Context, conn net.Conn) error
 	// Clock drives all timeouts.
 	Clock clock.Clock
@@ -78,6 +82,7 @@ type Config struct {
 	Network Network
 }
 
+// check validates the configuration and fills in the defaults.
 func (c *Config) check() error {
 	if c.Identity == nil || c.Admit == nil || c.Clock == nil || c.Rand == nil || c.Logger == nil {
 		return errors.New("transport: Identity, Admit, Clock, Rand and Logger are required")
@@ -109,12 +114,12 @@ type Listener struct {
 	advertise atomic.Pointer[string]
 	creds     *credentials
 	serverTLS *tls.Config
-	run       uint64
-	limit     *logs.Limit
-	rpc       *queue
+	run       uint64      // random id of this process; see Peer.Run
+	limit     *logs.Limit // rate limit for repeated warnings
+	rpc       *queue      // inbound connections for ServeRPC
 
-	clientsMu sync.Mutex // locked before mu
-	clients   map[Target]*client
+	clientsMu sync.Mutex         // locked before mu
+	clients   map[Target]*client // the outbound node RPC connections
 
 	// life ends when Close begins.
 	life context.Context
@@ -123,9 +128,9 @@ type Listener struct {
 
 	mu         sync.Mutex
 	maxConns   int
-	open       map[net.Conn]*Conn // nil value: still in handshake
-	handshakes []net.Conn         // the inbound ones in handshake, oldest first
-	stream     *streamLayer
+	open       map[net.Conn]*Conn // all connections, by raw connection; the value is nil during the handshake
+	handshakes []net.Conn         // inbound connections that are still in their handshake, oldest first
+	stream     *streamLayer       // receives the Raft connections; nil without a RaftTransport
 }
 
 // Listen creates the node's certificate, opens the port, and accepts connections in the background. Raft connections
@@ -189,7 +194,8 @@ func newListener(cfg Config) (*Listener, error) {
 	return l, nil
 }
 
-// loopbackOnly checks the resolved address before bind and connect, so host names are covered, too.
+// loopbackOnly refuses any address other than loopback. It checks the resolved address before bind and connect, so host
+// names are covered, too.
 func loopbackOnly(_, address string, _ syscall.RawConn) error {
 	ap, err := netip.ParseAddrPort(address)
 	if err != nil || !ap.Addr().Unmap().WithZone("").IsLoopback() {
@@ -348,7 +354,8 @@ func (l *Listener) deliver(conn *Conn) error {
 
 // register records that a connection has completed its handshake, and returns the queue for its protocol. It returns
 // nil if the connection was closed or is outdated, or if Raft has stopped. It also closes the connections from older
-// generations of the same server, so that an outdated process cannot keep using them.
+// generations of the same server, so that an outdated process cannot keep using them. A server's generation is the
+// number of its starts.
 func (l *Listener) register(conn *Conn) *queue {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -376,6 +383,8 @@ func (l *Listener) register(conn *Conn) *queue {
 	}
 }
 
+// reject logs a refused inbound connection. The rate limit applies to each combination of host, server id and refusal
+// code.
 func (l *Listener) reject(raw net.Conn, err error) {
 	if l.life.Err() != nil {
 		return

@@ -5,7 +5,7 @@ import (
 	"net"
 )
 
-// Network opens ports and connections. Addresses are host:port.
+// Network opens ports and connections. Addresses are host:port. It is TCP unless [Config.Network] replaces it.
 type Network interface {
 	Listen(ctx context.Context, addr string) (net.Listener, error)
 	Dial(ctx context.Context, addr string) (net.Conn, error)
@@ -13,7 +13,7 @@ type Network interface {
 
 // tcp is the Network of the operating system.
 type tcp struct {
-	loopback bool // other addresses are refused
+	loopback bool // refuse all addresses but loopback, because the node has no cluster key
 }
 
 func (t tcp) Listen(ctx context.Context, addr string) (net.Listener, error) {

@@ -19,9 +19,9 @@ const (
 	PaperGroups = 14
 
 	paperAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-	paperData     = 4
-	paperGroup    = paperData + 1
-	paperHash     = 3
+	paperData     = 4             // data characters in a group
+	paperGroup    = paperData + 1 // characters in a group, with the check character
+	paperHash     = 3             // bytes of the hash
 )
 
 var paperEncoding = base32.NewEncoding(paperAlphabet).WithPadding(base32.NoPadding)
@@ -59,8 +59,10 @@ func (ks Keys) Paper() (keys [][]string) {
 	return keys
 }
 
-// checkCharacter evaluates the position and the characters of a group as a polynomial over GF(32).
+// checkCharacter returns the check character of a group. It evaluates the position and the characters of a group as a
+// polynomial over GF(32).
 func checkCharacter(position int, data string) byte {
+	// double multiplies by x, modulo the polynomial x⁵ + x² + 1.
 	double := func(n int) int { return n<<1 ^ n>>4*0b100101 }
 	sum := position + 1
 	for i := range len(data) {
@@ -86,6 +88,8 @@ func ParsePaper(typed string) (string, error) {
 
 	var data strings.Builder
 	for i := range PaperGroups {
+		// The group is wrong if it is incomplete, has a character outside the alphabet, or contradicts its check
+		// character.
 		if len(text) < paperGroup || strings.Trim(text[:paperGroup], paperAlphabet) != "" ||
 			checkCharacter(i, text[:paperData]) != text[paperData] {
 			return "", &TypingError{Group: i + 1}

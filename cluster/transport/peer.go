@@ -6,8 +6,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ServerID returns the raft server id of a node: its name and the incarnation of its data
-// directory. A node with an emptied disk is therefore another server.
+// ServerID returns the raft server id of a node: its name and its incarnation, the random id of its data directory. A
+// node with an emptied disk is therefore another server.
 func ServerID(name, incarnation string) string { return name + "-" + incarnation }
 
 // NodeName returns the name in a server id.
@@ -42,7 +42,8 @@ const (
 	ProtocolRPC  Protocol = "hadir-rpc/2"
 )
 
-// protocolRaftRepeats is the ALPN name of ProtocolRaft with the framing of a repeatConn. 0.5.0 does not know it.
+// protocolRaftRepeats is the ALPN name of ProtocolRaft with the framing of a repeatConn. That framing sends a repeated
+// message as one byte. Version 0.5.0 of hadir does not support it.
 const protocolRaftRepeats = "hadir-raft/2"
 
 // names returns the ALPN names under which a protocol is offered, the preferred name first.
@@ -71,6 +72,7 @@ type Cluster struct {
 	Admitted bool
 }
 
+// raftOpen reports whether this node may use Raft connections.
 func (c Cluster) raftOpen() bool { return c.ID != "" && c.Admitted }
 
 // Identity returns the current cluster of the node. It is called once per connection, concurrently,

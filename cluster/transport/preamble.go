@@ -8,7 +8,9 @@ import (
 	"golang.org/x/crypto/cryptobyte"
 )
 
-// A preamble is a fixed header of 8 bytes and a body.
+// A preamble is the first message that each node sends after the TLS handshake. It identifies the sender, so that a
+// node of another cluster is refused before any RPC. [Peer] describes the fields. A preamble consists of a fixed header
+// of 8 bytes and a body.
 //
 //	header: "HADR" | version u8 | code u8 | body length u16
 //	body:   cluster id | epoch u64 | from id | incarnation u64 |
@@ -26,15 +28,15 @@ const (
 )
 
 type preamble struct {
-	code Code
-	from Peer   // without what the receiver knows itself: Addr, Protocol and Outbound
-	to   string // server id
+	code Code   // why the acceptor refuses the connection, or CodeOK
+	from Peer   // the sender, without Addr, Protocol and Outbound, which the receiver knows itself
+	to   string // server id of the receiver; empty if the dialler accepts any server
 }
 
 func (p preamble) encode() []byte {
 	b := make([]byte, 0, preambleHeader+preambleMaxBody)
 	b = append(b, preambleMagic...)
-	b = append(b, preambleVersion, byte(p.code), 0, 0)
+	b = append(b, preambleVersion, byte(p.code), 0, 0) // The body length is filled in last.
 	b = appendString(b, p.from.ClusterID)
 	b = binary.BigEndian.AppendUint64(b, p.from.Epoch)
 	b = appendString(b, p.from.ID)

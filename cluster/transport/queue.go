@@ -6,8 +6,8 @@ import (
 	"net"
 )
 
-// queue is a net.Listener for connections after their handshake. It is unbuffered: offer waits for
-// Accept.
+// queue passes inbound connections that have completed their handshake to the server of one protocol, Raft or the node
+// RPC. Both share one port, and each gets a queue as its net.Listener. A queue is unbuffered: offer waits for Accept.
 type queue struct {
 	l     *Listener
 	conns chan *Conn

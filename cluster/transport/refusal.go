@@ -5,6 +5,10 @@ import (
 	"fmt"
 )
 
+// When a node refuses a connection, it sends the reason as a code, so that the other node can log "wrong cluster id"
+// instead of "connection reset". The code is part of the preamble, the message in which each node identifies itself
+// after the TLS handshake.
+
 // Code is the wire encoding of the reason for refusing a connection. Values are never changed or reused.
 type Code uint8
 
@@ -38,8 +42,8 @@ var (
 	ErrNotAdmitted = errors.New("transport: not admitted to the cluster")
 	// ErrWrongCluster means that the nodes belong to different clusters.
 	ErrWrongCluster = errors.New("transport: wrong cluster id")
-	// ErrWrongEpoch means that the nodes belong to different epochs of one cluster: only one of
-	// them took part in a recovery.
+	// ErrWrongEpoch means that the nodes belong to different epochs of one cluster: only one of them took part in a
+	// manual recovery ("hadir recover"), which raises the epoch.
 	ErrWrongEpoch = errors.New("transport: wrong cluster epoch")
 	// ErrStaleGeneration means that a newer process with the same server id has already connected. The refused peer
 	// runs on an outdated or duplicated data directory. [Config.Admit] returns this error to refuse a peer with

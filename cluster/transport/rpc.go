@@ -8,8 +8,11 @@ import (
 	"github.com/hadir-school/hadir/cluster/rpc"
 )
 
+// This file connects the node RPC, over which nodes forward commands and poll each other, to the Listener. It serves
+// inbound connections, and keeps one outbound connection to each node.
+
 const (
-	// rpcDialTimeout bounds connect, TLS and preamble.
+	// rpcDialTimeout bounds connecting and the handshake.
 	rpcDialTimeout = 2 * time.Second
 	// dialErrorTTL is how long calls get the error of a failed attempt before the next one begins.
 	dialErrorTTL = 50 * time.Millisecond
@@ -80,7 +83,8 @@ type client struct {
 	failed  time.Time
 }
 
-// usable reports whether calls use this client at a time, and not a new one.
+// usable reports whether a call at the time now should use this client instead of dialling again. That is the case
+// while the client is dialling, is connected, or has failed less than dialErrorTTL ago.
 func (c *client) usable(now time.Time) bool {
 	select {
 	case <-c.dialled:
@@ -103,13 +107,15 @@ func (c *client) ended() bool {
 	}
 }
 
-// client returns the present client of a target.
+// client returns the client of a target, and starts a new client if there is no usable one.
 func (l *Listener) client(target Target) *client {
 	l.clientsMu.Lock()
 	defer l.clientsMu.Unlock()
 	if c := l.clients[target]; c != nil && c.usable(l.cfg.Clock.Now()) {
 		return c
 	}
+	// Drop the clients that the new client supersedes: those for the same server at an old address, and ended clients
+	// for another server at this address.
 	for other, old := range l.clients {
 		moved := target.ID != "" && other.ID == target.ID
 		if other != target && (moved || other.Addr == target.Addr && old.ended()) {

@@ -14,7 +14,8 @@ import (
 // errRaftOpen means that a RaftTransport of this listener is still open.
 var errRaftOpen = errors.New("transport: the listener already has a raft transport")
 
-// streamLayer is the Raft part of a Listener.
+// streamLayer lets hashicorp/raft accept and dial connections through a Listener, whose port it shares with the node
+// RPC. Raft passes it only an address, so the address also carries the expected server id: "host:port/id".
 type streamLayer struct {
 	*queue
 	slackNanos atomic.Int64 // see RaftTransport.SetSlack

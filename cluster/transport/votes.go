@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// On slow disks and links, one round of an election takes seconds. These rules keep it from being wasted:
+// A round of an election consists of a pre-vote, which only asks whether a candidate could win, and the ballot, the
+// real vote. On slow disks and links, one round takes seconds. These rules keep it from being wasted:
 //
 //   - A node refuses pre-votes while it takes part in a ballot. raft would grant them, and a second candidate would
 //     split the vote.
@@ -79,6 +80,7 @@ func (c *crossings) refuse(rival *raft.RequestPreVoteRequest) bool {
 		return false
 	}
 	byLog := cmp.Or(cmp.Compare(own.LastLogTerm, rival.LastLogTerm), cmp.Compare(own.LastLogIndex, rival.LastLogIndex))
+	// The result is negative if the rival is better.
 	if cmp.Or(byLog, bytes.Compare(rival.ID, own.ID)) < 0 {
 		return false
 	}
@@ -104,7 +106,7 @@ func (t *RaftTransport) RequestVote(
 func (t *RaftTransport) RequestPreVote(
 	id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
 ) error {
-	if t.round.Swap(args) != args {
+	if t.round.Swap(args) != args { // This is the first request of a new round.
 		t.forgetLeader(args)
 	}
 	for {
@@ -146,6 +148,7 @@ func (t *RaftTransport) forgetLeader(round *raft.RequestPreVoteRequest) {
 
 	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}
 	t.enqueue(raft.RPC{
+		// A pre-vote asks for the next term, so round.Term - 1 is this node's current term.
 		Command:  &raft.AppendEntriesRequest{RPCHeader: header, Term: round.Term - 1},
 		RespChan: make(chan raft.RPCResponse, 1),
 	})
