@@ -10,6 +10,14 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// A school's server may have a wrong system clock, for example after a flat battery. All nodes therefore use one
+// cluster time, which each node keeps as an offset from its system clock. This file holds that offset, and judge.go
+// adjusts it.
+//
+// Three terms recur. The replicated clock is the latest timestamp that a leader has written to the log. A step is a
+// change of the cluster time by more than [Tolerance], such as from 14:00 to 07:00. A run is the period of continuous
+// time since the last startup or step.
+
 // booted is a clock that knows the time since the start of its machine, including sleep.
 type booted interface {
 	Boot() (id string, since time.Duration)
@@ -29,10 +37,10 @@ type Clock struct {
 type state struct {
 	anchor
 	View
-	history uint64  // Evidence.History at the last adjustment
+	history uint64  // Evidence.History at the last adjustment; a restore changes it
 	ahead   bool    // the replicated clock is ahead of the cluster time
 	steps   []Step  // steps that the leader has yet to store, oldest first
-	person  *anchor // the time that a person has set
+	person  *anchor // the time that an operator has entered; nil if there is none
 
 	machines map[string]anchor // each voter's system clock, by ID; see recordMachines
 	disputed bool              // see Status
@@ -42,8 +50,8 @@ type state struct {
 // anchor records the offset between the cluster time and the system clock, at one reading of that clock. If the system
 // clock is set later, the monotonic reading and the uptime reveal by how much; see jumpSince.
 type anchor struct {
-	at     time.Time
-	uptime time.Duration
+	at     time.Time     // the reading of the system clock
+	uptime time.Duration // time since the machine booted, at that reading
 	offset time.Duration // the cluster time minus the reading
 }
 
@@ -180,7 +188,7 @@ func (c *Clock) WasSet() bool {
 type Status struct {
 	View
 	Machine  attendance.Millis // current time of the system clock
-	Paused   bool              // the leader must refuse commands: Doubt or Jumped is set, or a Step is pending
+	Paused   bool              // commands must be refused: the time is unknown, Jumped is set, or a Step is pending
 	Jumped   bool              // the leader has yet to store a step, or to set back the replicated clock
 	Disputed bool              // at least half of the responding clocks differ from Time by more than MaxSplit
 }

@@ -9,13 +9,26 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file computes the cluster time, the one time that all nodes use, from the voters' system clocks. Any of them may
+// be wrong: after a power cut, a server with a flat battery may show 2010. It uses these terms:
+//
+//   - The replicated clock is the latest timestamp that a leader has written to the log.
+//   - A clock is confirmed (or checked) if a time source such as NTP synchronizes it, or an operator has entered it.
+//   - A step is a change of the cluster time by more than Tolerance.
+//   - A run is the period of continuous time since the last startup or step.
+//   - A time correction (attendance.Shift) moves the events that a wrong clock has dated. After a step from 06:00 to
+//     07:00, it moves a check-in from 05:50 to 06:50.
+//
+// In the functions below, reading is the system clock, and now is the cluster time before the adjustment.
+
 const (
 	// Tolerance is the largest difference that is attributed to clock drift. A larger change is a step.
 	Tolerance = attendance.MaxDrift
 	// MaxSplit is the largest difference at which two clocks still agree. If two equally trusted clocks differ by more
 	// at startup, one of them must be wrong, and neither is used without a majority.
 	MaxSplit = 5 * Tolerance
-	// MaxGap is the longest time for which a site can plausibly have been switched off: longer than any holiday.
+	// MaxGap is the longest time for which a school's servers can plausibly have been switched off: longer than any
+	// holiday.
 	MaxGap = 100 * attendance.DayMillis
 	// SettleFor is how long data expiry is suspended after the time has advanced by more than two weeks without
 	// confirmation from a time source or an operator. It keeps a wrong clock from deleting data.
@@ -25,8 +38,8 @@ const (
 	year        = 360 * attendance.DayMillis // a little less than the error of a clock with the wrong year
 	maxStepBack = 2 * hour                   // the most by which a clock can plausibly have been ahead
 	youngFor    = 12 * hour                  // a run is young up to this age; see suggestedShift
-	longGap     = 14 * attendance.DayMillis
-	slack       = attendance.Millis(500) // smaller differences are ignored; see moveTo
+	longGap     = 14 * attendance.DayMillis  // a longer unconfirmed gap suspends data expiry; see SettleFor
+	slack       = attendance.Millis(500)     // smaller differences are ignored; see moveTo
 )
 
 // Trust ranks clock readings by how they were confirmed. Readings with the highest Trust take precedence. The numeric
@@ -75,7 +88,7 @@ type View struct {
 
 // CurrentRun describes the current [attendance.ClockRun], the period since the last startup or step.
 type CurrentRun struct {
-	Began   attendance.Millis
+	Began   attendance.Millis // when the run began, by the cluster time
 	Floor   attendance.Millis // the last stored time before the run
 	First   uint64            // sequence number of the run's first event
 	MayLag  bool              // whether a restart or a backward step may have left the clock behind
@@ -97,10 +110,11 @@ type Evidence struct {
 	Quorum  bool              // whether the reachable voters, including this node, are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Sleeps  bool              // a forward jump of the machines' clocks follows a pause, and corrects no error
-	Keeps   bool              // the command level allows steps to be stored
+	Keeps   bool              // the cluster's log format is recent enough to store steps
 }
 
-// isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor.
+// isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor. The limit is
+// two weeks, or a year if the operator trusts the clocks.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
 // Follow adopts another node's view of the time, including any [Doubt]. If the voters' clocks are consistent with that
@@ -128,6 +142,7 @@ func (c *Clock) Follow(other View, e Evidence) {
 func (c *Clock) Judge(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
+		// This node sees the stored data for the first time, or a restore has replaced the data. A new run begins.
 		if s.history != e.History {
 			wasKnown := s.Agreed && s.Doubt == ""
 			s.history = e.History
@@ -156,6 +171,8 @@ func (c *Clock) Judge(e Evidence) {
 			s.Doubt, s.Trust = doubt, ByMachine
 			return
 		}
+
+		// The time is known. Adopt it.
 		s.recordMove(now, to.Time, attendance.Millis(reading.Sub(c.started).Milliseconds()), to.Trust, e)
 		c.recordMachines(s, reading, readings, e)
 		c.moveTo(s, reading, now, to.Time)
@@ -176,21 +193,26 @@ func (c *Clock) Judge(e Evidence) {
 //     virtual machine's clock does after a pause, does not count as set.
 func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	to, doubt := s.median(now, all, e)
+	// Neither rule applies in three cases: at startup, with a confirmed clock, and with a median near the current time.
 	if !s.Agreed || greatestTrust(all) != ByMachine || doubt == "" && (to.Time-now).Abs() <= Tolerance {
 		return to, doubt
 	}
+	// The first rule: a majority overrules a time that was never confirmed.
 	if !s.Checked && doubt == "" && countNear(all, to.Time, Tolerance) > max(e.Voters/2, 1) {
 		return to, ""
 	}
 
+	// The second rule. set contains the voters whose system clocks were set.
 	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool {
 		return !c.wasSet(s, v, now) || doubt == "" && c.hasMovedAway(s, v, to.Time)
 	})
+	// The current time may continue unless it is behind the replicated clock. A time in doubt also needs a clock that
+	// shows it.
 	mayContinue := now >= e.Stored-Tolerance && (s.Doubt == "" || countNear(all, now, Tolerance) > 0)
 	switch {
 	case len(set) == 0 && mayContinue:
 		return Reading{Time: now}, ""
-	case doubt == "" && countNear(set, to.Time, MaxSplit) == 0:
+	case doubt == "" && countNear(set, to.Time, MaxSplit) == 0: // No clock that was set supports the median.
 		return Reading{}, Split
 	}
 	return to, doubt
@@ -201,6 +223,7 @@ func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (
 func (s *state) median(now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	earliest, latest := s.plausibleRange(now, e, all)
 	trust := greatestTrust(all)
+	// Count only the most trusted clocks. If those are unconfirmed, they must also be plausible.
 	counted := slices.DeleteFunc(slices.Clone(all), func(r Voter) bool {
 		return r.Trust < trust || trust == ByMachine && (r.Time < earliest || r.Time > latest)
 	})
@@ -286,9 +309,10 @@ func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Voter) (
 	}
 	fits := func(r Voter) bool { return last-Tolerance <= r.Time && r.Time <= e.Stored+gap }
 	switch {
-	case e.Stored == 0:
+	case e.Stored == 0: // A new node has no stored time to compare with.
 		return 0, attendance.MaxMillis
 	case s.Agreed:
+		// A step may go back to maxStepBack before the last stored time, or in a young run as far as earliestTime.
 		return min(last-maxStepBack, s.earliestTime(now)) - Tolerance, max(e.Stored, now) + gap
 	case slices.ContainsFunc(all, fits): // At startup, prefer a clock that is not behind the replicated clock.
 		return last - Tolerance, e.Stored + gap
@@ -329,6 +353,7 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	step := Step{Next: attendance.ClockRun{Checked: isChecked && !s.Checked}}
 	switch by := to - now; {
 	case !s.Agreed:
+		// Startup. The run began when this node started, but not before the last stored time.
 		last = cmp.Or(e.Stored, to)
 		began := max(to-uptime, min(to, last))
 		s.CurrentRun = CurrentRun{Began: began, Floor: min(last, began), First: e.Seq + 1, MayLag: e.Stored != 0}
@@ -336,17 +361,19 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 		if e.isLong(e.Gap.Until - e.Gap.From) {
 			s.Settles = e.Gap.Until + SettleFor
 		}
-	case by.Abs() <= Tolerance:
+	case by.Abs() <= Tolerance: // Drift. The run continues, and its beginning follows a backward change.
 		s.Began += min(by, 0)
 	default: // A step. Floor carries over, because a clock is often set twice: first its date, then its time.
 		step = Step{s.suggestedShift(now, by, trust, e), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
 	}
+	// Queue the step only if there is something to store, and the cluster is able to store it.
 	if step != (Step{}) && e.Quorum && e.Keeps {
 		s.steps = append(s.steps, step)
 	}
 
+	// A confirmed time lets data expire at once. A long unconfirmed leap suspends expiry, because it may be an error.
 	s.Checked = s.Checked || isChecked
 	switch {
 	case isChecked:
@@ -359,7 +386,8 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 }
 
 // suggestedShift returns the time correction for the current run after a step of the amount by. Usually an
-// administrator must accept the correction. There are these special cases, in order:
+// administrator must accept the correction. A correction whose Until equals its From moves nothing. There are these
+// special cases, in order:
 //
 //   - A forward step on a machine that may sleep corrects nothing, unless an operator has entered the time.
 //   - If a time source corrects a run that is younger than youngFor and was never confirmed, the correction starts at
