@@ -15,13 +15,14 @@ import (
 
 const (
 	asidePrefix = "set-aside-"
-	asidePart   = asidePrefix + "part" // until it has everything
+	asidePart   = asidePrefix + "part" // name of the subdirectory until all files have been moved
 )
 
 // SetAside moves the contents of a stopped node's data directory into a new subdirectory, and returns the path of the
-// subdirectory. The next start from dir creates a new node. dir itself is not renamed, because it may be a mount point,
-// or its parent may belong to another user. Subdirectories from earlier calls stay in place. If SetAside is
-// interrupted, the next call finishes moving the files into the same subdirectory.
+// subdirectory. The next start from dir creates a new node. For example, a server that was removed from its cluster can
+// then join again, without deleting its old data. dir itself is not renamed, because it may be a mount point, or its
+// parent may belong to another user. Subdirectories from earlier calls stay in place. If SetAside is interrupted, the
+// next call finishes moving the files into the same subdirectory.
 func SetAside(dir string, at time.Time) (string, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -42,7 +43,8 @@ func SetAside(dir string, at time.Time) (string, error) {
 			return "", err
 		}
 	}
-	// The marker is last, so that no node starts on a part of the files.
+	// RetiredMarker keeps a removed node from starting. It is moved last, so that no node starts on a part of the
+	// files.
 	if err := move(RetiredMarker); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", err
 	}

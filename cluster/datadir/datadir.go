@@ -16,7 +16,7 @@ import (
 
 // Files and subdirectories of a data directory. They must be consistent, so never replace one of them on its own.
 const (
-	Node      = "node.db"   // unreplicated data, such as the node's identity and outbox
+	Node      = "node.db"   // unreplicated data: the node's identity, its queue of check-ins, and more
 	State     = "state.db"  // the replicated state
 	Log       = "raft.db"   // Raft's term and vote, and either the log entries or the list of segments
 	Segments  = "raft.wal"  // directory of log segments, unless the entries are in raft.db
@@ -33,10 +33,12 @@ const SnapshotState = "state.bin"
 // Marker files that prevent a node from starting.
 const (
 	// RetiredMarker records that the server must never rejoin its cluster. Without it, the node would have to learn
-	// this from its peers at every start. That is unsafe for an outdated copy of a data directory: each start increases
-	// the generation, so automatic restarts would soon make the copy appear newer than the original.
+	// this from its peers at every start. That is unsafe for an outdated copy of a data directory: peers recognize the
+	// newer copy by its generation, a count of its starts, so automatic restarts would soon make the copy appear newer
+	// than the original.
 	RetiredMarker = "retired.json"
-	// RecoveryMarker records that a recovery has prepared new files, but has not finished moving them into place.
+	// RecoveryMarker records that a recovery ("hadir recover", which turns the last surviving node into a new cluster)
+	// has prepared new files, but has not finished moving them into place.
 	RecoveryMarker = "recover.json"
 )
 

@@ -16,7 +16,7 @@ const MigrationMarker = "migration.json"
 // Migration is the content of MigrationMarker. It describes state.db before it was migrated.
 type Migration struct {
 	Schema uint64 `json:"schema"`
-	Level  uint32 `json:"level"` // command level
+	Level  uint32 `json:"level"` // command level: the version of the commands in the Raft log
 }
 
 // ReadMigration returns the content of the marker in dir, or nil if there is none.

@@ -8,7 +8,7 @@ import (
 // ErrNoSpace means that an operation was refused for lack of disk space. The operation has changed nothing.
 var ErrNoSpace = errors.New("not enough disk space")
 
-// spare is how many bytes must be left beside what is about to be written.
+// spare is the margin in bytes that must remain free after a write.
 const spare = 64 << 20
 
 // Reserve returns ErrNoSpace unless free reports at least the given number of bytes plus a margin of 64 MiB. It only
@@ -18,6 +18,7 @@ func Reserve(free func() (uint64, error), bytes uint64) error {
 	if err != nil {
 		return err
 	}
+	// want is less than bytes if the sum has overflowed.
 	if want := bytes + spare; want < bytes || left < want {
 		return fmt.Errorf("%w: %d MiB are free and %d MiB are needed", ErrNoSpace, left>>20, (bytes>>20)+spare>>20)
 	}

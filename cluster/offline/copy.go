@@ -13,12 +13,16 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// A recovery turns the last surviving node into a new cluster. It works on a copy of the node's files, so that the
+// originals survive a failure. This file makes that copy.
+
 // files lists the entries of a data directory that must be copied and replaced together.
 var files = []string{datadir.Node, datadir.State, datadir.Log, datadir.Segments, datadir.Snapshots}
 
 // copyFiles copies the files of a stopped node to a new directory, and syncs each file. It returns datadir.ErrNoSpace
 // unless there is room for twice their size, because a recovery also writes a snapshot.
 func copyFiles(ctx context.Context, from, to string) error {
+	// List the files and add up their sizes.
 	size := uint64(0)
 	var names []string
 	for _, name := range files {
@@ -43,11 +47,14 @@ func copyFiles(ctx context.Context, from, to string) error {
 			names = append(names, rel)
 			return nil
 		})
+		// A node may have no snapshot yet, and may store its log in raft.db instead of segments.
 		optional := name == datadir.Segments || name == datadir.Snapshots
 		if err != nil && (!optional || !errors.Is(err, fs.ErrNotExist)) {
 			return err
 		}
 	}
+
+	// Check the free space, and copy.
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(from) }, 2*size); err != nil {
 		return err
 	}

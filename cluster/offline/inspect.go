@@ -24,10 +24,10 @@ import (
 // Inspection summarizes the data directory of a stopped node.
 type Inspection struct {
 	Dir           string
-	Name          string // node name; empty if the node is not in its own Raft configuration
-	Server        string // its raft server id
-	Node          store.NodeInfo
-	State         store.Meta
+	Name          string             // node name; empty if the node is not in its own Raft configuration
+	Server        string             // its raft server id
+	Node          store.NodeInfo     // the node's identity, from node.db
+	State         store.Meta         // how far state.db has applied the log
 	Schema        uint64             // schema version of state.db
 	Zone          string             // time zone of the school
 	Counts        map[string]int     // number of keys in each bucket of state.db
@@ -37,8 +37,8 @@ type Inspection struct {
 	Snapshots     []SnapshotInfo     // newest first
 	Sizes         map[string]int64   // bytes on disk, by file
 	Missing       []string           // files that do not exist
-	Interrupted   bool               // whether a recovery is unfinished
-	Retired       string             // why the node is retired; empty if it is not
+	Interrupted   bool               // whether a run of "hadir recover" is unfinished
+	Retired       string             // why the node may never rejoin its cluster; empty if it may
 	Migration     *datadir.Migration // non-nil while the node preserves the data for a rollback
 }
 
@@ -79,6 +79,8 @@ func Inspect(dir string, events int) (Inspection, error) {
 	case err != nil:
 		return in, err
 	}
+
+	// Read the files that exist.
 	exists := make(map[string]bool)
 	for _, name := range []string{datadir.Node, datadir.State, datadir.Log} {
 		info, err := os.Stat(filepath.Join(dir, name))
@@ -105,6 +107,8 @@ func Inspect(dir string, events int) (Inspection, error) {
 	if migration != nil && migration.Schema < in.Schema { // the marker outlasts a rollback
 		in.Migration = migration
 	}
+	// Find this node in the configuration. Its server id ends with its incarnation, the random id of its data
+	// directory.
 	for _, s := range in.Configuration.Servers {
 		if in.Node.Incarnation != "" && strings.HasSuffix(string(s.ID), "-"+in.Node.Incarnation) {
 			in.Server, in.Name = string(s.ID), transport.NodeName(string(s.ID))
@@ -145,6 +149,7 @@ func (in *Inspection) readState(path string, events int) error {
 		if in.Configuration, err = fsm.DecodeConfiguration(tx.Configuration()); err != nil {
 			return err
 		}
+		// Events are numbered consecutively, so the newest events are those after this sequence number.
 		after := in.State.Seq - min(in.State.Seq, uint64(max(0, events)))
 		tx.Events(after, events, func(_ uint64, raw []byte) bool {
 			var e attendance.Event
@@ -251,6 +256,8 @@ func (in *Inspection) readEntries(logs raft.LogStore) error {
 	for _, s := range in.Snapshots {
 		applied = max(applied, s.Index)
 	}
+	// Start at the first unapplied entry in the log. If all entries are applied, read only the last entry, for its
+	// term.
 	for index := min(max(applied+1, l.First), l.Last); index <= l.Last && l.Last > 0; index++ {
 		var entry raft.Log
 		if err := logs.GetLog(index, &entry); err != nil {

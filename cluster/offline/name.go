@@ -12,9 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// CheckName returns [datadir.ErrOtherName] if the cluster knows the data in dir under another node name. It changes
-// nothing. It returns [store.ErrLocked] while a node runs on dir, and the error of [datadir.Check] if the stored name
-// would not help either.
+// CheckName returns [datadir.ErrOtherName] if the cluster knows the data in dir under another node name, for example
+// after the machine was renamed. The name is part of the Raft server id, so the cluster would take the node for a
+// removed server. CheckName changes nothing. It returns [store.ErrLocked] while a node runs on dir, and the error of
+// [datadir.Check] if the node could not start under its stored name either.
 //
 // Other errors are left to the start of the node, which reports a damaged file or repairs it.
 func CheckName(dir, name string) error {
@@ -43,7 +44,8 @@ func CheckName(dir, name string) error {
 	return nil
 }
 
-// appliedNames returns the names of an incarnation in state.db, or nil if that file is unreadable.
+// appliedNames returns the node names under which state.db lists an incarnation, the random id of a data directory. It
+// returns nil if that file is unreadable.
 func appliedNames(dir, incarnation string) []string {
 	encoded, err := store.InspectConfiguration(filepath.Join(dir, datadir.State))
 	if err != nil {

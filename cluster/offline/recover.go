@@ -26,6 +26,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file implements "hadir recover". If two of three servers are destroyed, the third can never reach a quorum
+// again. A recovery makes it a cluster of one node, to which new servers can be added.
+//
+// A recovery raises two counters to the same new value. The membership epoch makes the node refuse the former members.
+// The history epoch marks that events after the survivor's last event may have been lost.
+
 // Recovery describes what Recover has done.
 type Recovery struct {
 	Server   string   // server id of the surviving node
@@ -121,12 +127,12 @@ func recoverCopy(ctx context.Context, cfg Config) (Recovery, error) {
 type survivor struct {
 	cfg       Config
 	dir       string
-	own       *store.Node
+	own       *store.Node // node.db, the node's unreplicated data
 	state     *store.State
 	logs      *raftlog.LogStore
 	snapshots raft.SnapshotStore
-	machine   *fsm.Raft
-	done      Recovery
+	machine   *fsm.Raft // the state machine
+	done      Recovery  // the result so far
 	self      raft.Server
 	cluster   attendance.ClusterID
 }
@@ -167,13 +173,15 @@ func (s *survivor) close() error {
 	return errors.Join(errs...)
 }
 
-// recover turns the working copy into a single-node cluster. The package documentation describes the steps.
+// recover turns the working copy into a single-node cluster. It changes only that copy.
 func (s *survivor) recover() error {
 	if member, err := s.own.Member(); err != nil {
 		return err
 	} else if !member || s.cluster.IsZero() {
 		return s.notMember()
 	}
+
+	// Apply the whole log, because an entry may have been acknowledged even if this node never learned of its commit.
 	var committed uint64 // the last event known to be committed; the replay may add uncommitted events
 	if err := s.state.View(func(tx *store.ReadTx) error {
 		committed = tx.Meta().Seq
@@ -197,6 +205,8 @@ func (s *survivor) recover() error {
 	}); err != nil {
 		return err
 	}
+
+	// Choose the new configuration and the new epoch.
 	if err := s.findSelf(members); err != nil {
 		return err
 	}
@@ -204,6 +214,8 @@ func (s *survivor) recover() error {
 	if err != nil {
 		return err
 	}
+
+	// The outbox is this node's durable queue of check-ins. Queue those again whose events the surviving state lacks.
 	outbox, err := s.own.Outbox(store.OutboxOptions{})
 	if err != nil {
 		return err
@@ -213,10 +225,14 @@ func (s *survivor) recover() error {
 		return err
 	}
 	// The audit event of the recovery gets a new index and a new term, above all that this node has seen. Its entry is
-	// applied directly, and is never written to a log.
+	// applied directly, and is never written to a log. The index jumps ahead, because clients may still hold the
+	// indexes of lost entries.
 	index := max(last, m.Applied) + fsm.IndexGap
 	term = max(term, m.Term) + 1
 	configuration := raft.Configuration{Servers: []raft.Server{s.self}}
+
+	// Store the new epoch and configuration, and a loss: a permanent record of the event after which data may be
+	// missing.
 	loss := store.LossAfter(m, attendance.MillisOf(s.cfg.Clock.Now()))
 	loss.Seq = min(loss.Seq, committed)
 	if err := s.state.Update(func(tx *store.Tx) error {
@@ -229,6 +245,8 @@ func (s *survivor) recover() error {
 		Server: string(s.self.ID), Cluster: s.cluster.String(), OldEpoch: m.Epoch, Epoch: epoch, Seq: m.Seq + 1,
 		Replayed: s.done.Replayed, Waiting: waiting, Lost: s.done.Lost,
 	}
+
+	// Record the recovery in the audit trail, and replace the log with a snapshot of the result.
 	if err := s.report(m, index, term); err != nil {
 		return err
 	}
@@ -237,6 +255,7 @@ func (s *survivor) recover() error {
 
 // replay applies the rest of the log to the state and returns the index of the last entry.
 func (s *survivor) replay() (last uint64, err error) {
+	// Restore the newest snapshot first if the state is older than that snapshot.
 	restore, err := fsm.CheckStart(s.state, true, s.logs, s.snapshots)
 	if err != nil {
 		return 0, err
@@ -258,6 +277,8 @@ func (s *survivor) replay() (last uint64, err error) {
 			return 0, err
 		}
 	}
+
+	// Apply the entries that neither the state nor the snapshot covers.
 	applied := uint64(0)
 	if err := s.state.View(func(tx *store.ReadTx) error { applied = tx.Meta().Applied; return nil }); err != nil {
 		return 0, err
@@ -290,8 +311,8 @@ func (s *survivor) apply(entry *raft.Log) error {
 	return nil
 }
 
-// findSelf finds this server in the encoded Raft configuration, by the incarnation of its data directory. It records
-// the other servers as lost.
+// findSelf finds this server in the encoded Raft configuration, by its incarnation, the random id of its data
+// directory. It records the other servers as lost.
 func (s *survivor) findSelf(raw []byte) error {
 	configuration, err := fsm.DecodeConfiguration(raw)
 	if err != nil {
@@ -315,7 +336,7 @@ func (s *survivor) notMember() error {
 	return fmt.Errorf("nothing to recover in %s: %w", s.cfg.DataDir, ErrNotMember)
 }
 
-// drawEpoch returns a random epoch above the old one.
+// drawEpoch returns a random epoch above both the history epoch, old, and the membership epoch in node.db.
 func (s *survivor) drawEpoch(old uint64) (uint64, error) {
 	member, err := s.own.Epoch()
 	if err != nil {
@@ -330,7 +351,8 @@ func (s *survivor) drawEpoch(old uint64) (uint64, error) {
 
 // report applies the audit event that records the recovery, as the entry with the given index and term.
 func (s *survivor) report(before store.Meta, index, term uint64) error {
-	// Use the replicated clock as the entry's time. A wrong system clock would advance it permanently.
+	// Use the replicated clock, the latest timestamp in the log, as the entry's time. A wrong system clock would
+	// advance it permanently.
 	entry, err := attendance.NewEntry(before.Level, s.cluster, before.Clock, s.cfg.Rand)
 	if err != nil {
 		return err
@@ -368,6 +390,8 @@ func (s *survivor) replaceLog(configuration raft.Configuration, index, term, epo
 	if err != nil {
 		return fmt.Errorf("write snapshot: %w", err)
 	}
+
+	// Empty the log, whose replay would produce a state without the recovery. Then store the new term and epoch.
 	first, err := s.logs.FirstIndex()
 	if err != nil {
 		return fmt.Errorf("read raft.db: %w", err)
@@ -408,6 +432,8 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 	if !strings.HasPrefix(m.Before, beforePrefix) || filepath.Base(m.Before) != m.Before {
 		return done, true, fmt.Errorf("read %s: %q is not a directory for old files", path, m.Before)
 	}
+
+	// Move each original file to the directory before, and its recovered copy into its place.
 	before, work := filepath.Join(dir, m.Before), filepath.Join(dir, workDir)
 	if err := os.MkdirAll(before, 0o700); err != nil {
 		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
@@ -417,7 +443,8 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 			return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 		}
 	}
-	// A recovery overrides a retirement, because the operator has chosen this server.
+	// A recovery overrides a retirement (the marker that keeps a removed server from starting), because the operator
+	// has chosen this server.
 	err = os.Rename(filepath.Join(dir, datadir.RetiredMarker), filepath.Join(before, datadir.RetiredMarker))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)

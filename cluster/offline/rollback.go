@@ -35,7 +35,8 @@ var (
 	// ErrNoWayBack means that a rollback is impossible, because the older binary could not rebuild the state from this
 	// node's snapshot and log.
 	ErrNoWayBack = errors.New("this node cannot be rolled back")
-	// ErrQueued means that the outbox contains check-ins that the older binary cannot read. Drain it, and retry.
+	// ErrQueued means that the outbox, the node's durable queue of undecided check-ins, contains check-ins that the
+	// older binary cannot read. Drain it, and retry.
 	ErrQueued = errors.New("this node cannot be rolled back yet")
 )
 
@@ -91,7 +92,7 @@ func (in *Inspection) checkWayBack(ctx context.Context, to Formats) error {
 	switch node, err := store.InspectNode(in.path(datadir.Node)); {
 	case err != nil:
 		return err
-	case node.Generation != in.Node.Generation:
+	case node.Generation != in.Node.Generation: // Generation counts the node's starts.
 		return fmt.Errorf("%w: %s was started meanwhile: stop that node first", store.ErrLocked, in.Dir)
 	case !node.Member:
 		return fmt.Errorf("nothing to roll back in %s: %w", in.Dir, ErrNotMember)
@@ -103,6 +104,8 @@ func (in *Inspection) checkWayBack(ctx context.Context, to Formats) error {
 		return noWayBack("cannot read the log: %s", in.Log.Unreadable)
 	}
 
+	// The older binary rebuilds the state from the newest snapshot and the entries after it, so it must be able to read
+	// both.
 	covered := uint64(0)
 	if len(in.Snapshots) > 0 {
 		covered = in.Snapshots[0].Index
@@ -130,7 +133,7 @@ func levelError(level uint32, to Formats) error {
 		"restore a backup from before the upgrade", ErrNoWayBack, level, to.Level)
 }
 
-// checkSnapshot reads the whole snapshot in dir.
+// checkSnapshot verifies the whole snapshot in dir, and returns an error unless the older binary can read it.
 func checkSnapshot(ctx context.Context, dir string, to Formats) error {
 	f, err := os.Open(filepath.Join(dir, datadir.SnapshotState))
 	if err != nil {
@@ -151,7 +154,8 @@ func checkSnapshot(ctx context.Context, dir string, to Formats) error {
 	return nil
 }
 
-// checkEntries reads a range of the log. Entries that are not applied yet count, too: they may be committed.
+// checkEntries returns an error unless the older binary can read the log entries from first to last. Entries that are
+// not applied yet count, too, because they may be committed.
 func checkEntries(ctx context.Context, path string, first, last uint64, to Formats) (err error) {
 	logs, err := raftlog.InspectLogStore(path)
 	if err != nil {
@@ -171,7 +175,8 @@ func checkEntries(ctx context.Context, path string, first, last uint64, to Forma
 	return ctx.Err()
 }
 
-// levelOfEntry returns the command level that a binary needs to apply an entry and continue.
+// levelOfEntry returns the command level that a binary needs to apply an entry and continue. That is the level of the
+// entry itself, or the higher level to which the entry raises the cluster.
 func levelOfEntry(logs raft.LogStore, index uint64) (uint32, error) {
 	var stored raft.Log
 	if err := logs.GetLog(index, &stored); err != nil || stored.Type != raft.LogCommand {
@@ -209,7 +214,7 @@ func checkOutbox(path string, to Formats) error {
 
 // moveLogToBolt moves the log entries from raft.wal to raft.db. size is their total size in bytes.
 func moveLogToBolt(cfg Config, size uint64) error {
-	// bbolt leaves its pages half empty.
+	// Twice the size is needed, because bbolt leaves its pages half empty.
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(cfg.DataDir) }, 2*size); err != nil {
 		return err
 	}

@@ -29,12 +29,12 @@ var (
 type disk struct {
 	backend LogBackend
 	opts    LogStoreOptions
-	step    uint64 // entries per DeleteRange of the backend
-	written atomic.Uint64
+	step    uint64         // entries per DeleteRange of the backend
+	written atomic.Uint64  // bytes of entries stored since the store was opened
 	writes  atomic.Uint64  // see LogStore.Writes
 	latency latency.Window // see LogStore.Latency
 
-	cause  atomic.Pointer[error]
+	cause  atomic.Pointer[error] // the first failure; nil while the disk works
 	closed atomic.Bool
 }
 
@@ -110,7 +110,8 @@ const (
 
 	// watchSteps is the number of consecutive timers into which the watchdog divides StallAfter.
 	watchSteps = 10
-	// watchLimits is the multiple of StallAfter after which a call halts the node, even if the node is not replaceable.
+	// watchLimits is the multiple of StallAfter after which a call halts the node, even if the cluster cannot continue
+	// without the node; see LogStoreOptions.Replaceable.
 	watchLimits = 15
 )
 
@@ -142,7 +143,8 @@ func (d *disk) watch(op string) (stop func()) {
 }
 
 // isStalled reports whether a call that has taken this long must halt the node. A slow disk has not failed: at 300 ms
-// per sync, a call may take 3 s.
+// per sync, a call may take 3 s. Up to watchLimits times StallAfter, a node also keeps waiting if the cluster cannot
+// continue without it.
 func (d *disk) isStalled(took time.Duration) bool {
 	if took >= watchLimits*d.opts.StallAfter {
 		return true

@@ -28,8 +28,8 @@ const (
 	deleteChunk = 4096
 )
 
-// ErrForeignVote means that another program has written a vote to the store. It may be torn, so it
-// can be neither trusted nor ignored.
+// ErrForeignVote means that another program has written a vote to the store. Its term and candidate may stem from
+// different votes, so it can be neither trusted nor ignored.
 var ErrForeignVote = errors.New("raftlog: raft.db holds a vote written by another program")
 
 // errVoteOrder means that raft stored a candidate without storing a term first.
@@ -77,9 +77,10 @@ type LogStoreOptions struct {
 	// Log receives messages about file operations, such as moving the log. Optional.
 	Log *slog.Logger
 
-	segmentSize int // other than the constant, in tests
+	segmentSize int // overrides the constant segmentSize in tests
 }
 
+// check validates the options and fills in the defaults.
 func (o *LogStoreOptions) check() error {
 	if o.Clock == nil || o.Halt == nil {
 		return errors.New("raftlog: LogStoreOptions requires Clock and Halt")
@@ -115,7 +116,7 @@ type LogStore struct {
 	background atomic.Pointer[backgroundWrite] // nil if none is in progress
 
 	mu      sync.Mutex
-	voted   *vote   // on disk; nil: never voted
+	voted   *vote   // the vote on disk; nil if this node has never voted
 	pending *uint64 // term of a vote whose candidate is not stored yet
 }
 
@@ -151,6 +152,8 @@ func newLogStore(backend LogBackend, opts LogStoreOptions) (*LogStore, error) {
 	return s, nil
 }
 
+// loadVote reads the last vote into s.voted. This store never writes raft's two separate vote keys, so if it finds only
+// those, another program has written them.
 func (s *LogStore) loadVote() error {
 	raw, err := s.get([]byte(keyVote))
 	switch {

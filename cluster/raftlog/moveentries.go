@@ -33,6 +33,7 @@ func placeEntries(bolt LogBackend, dir string, opts LogStoreOptions) (LogBackend
 		return nil, err
 	}
 	files := newSegmentFiles(dir, bolt)
+	// An empty list means that the entries are in bolt. A segment directory then proves that raft.db is outdated.
 	if len(list.Segments) == 0 {
 		if _, err := os.Lstat(dir); err == nil {
 			return nil, incomplete(dir, "raft.db is missing or an old copy")
@@ -44,6 +45,8 @@ func placeEntries(bolt LogBackend, dir string, opts LogStoreOptions) (LogBackend
 		}
 		return moveToSegments(files, bolt, opts)
 	}
+
+	// The entries are in the segments. Any entries in bolt are left over from an interrupted move.
 	files.list = list
 	segments, err := openSegments(files, bolt, opts)
 	if err != nil {
@@ -95,6 +98,8 @@ func removeCopy(bolt raft.StableStore, dir string) error {
 	return writeSegmentList(bolt, segmentList{})
 }
 
+// moveToSegments moves the entries from bolt to new segments. The list of these segments stays in memory (hidden) until
+// the copy is durable. Publishing the list in bolt then makes the segments the valid copy.
 func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) (LogBackend, error) {
 	if err := writeSegmentList(bolt, segmentList{Moving: true}); err != nil {
 		return nil, err
@@ -128,6 +133,7 @@ func moveToSegments(files *segmentFiles, bolt LogBackend, opts LogStoreOptions) 
 	return segments, nil
 }
 
+// moveToBolt moves the entries from the segments to bolt. Storing an empty segment list makes bolt the valid copy.
 func moveToBolt(bolt LogBackend, segments *segmentLog, opts LogStoreOptions) (LogBackend, error) {
 	moved, err := copyLog(bolt, segments)
 	if err != nil {
@@ -152,6 +158,7 @@ func copyLog(to, from raft.LogStore) (copied uint64, err error) {
 	if err != nil || last == 0 {
 		return 0, err
 	}
+	// Search backward for the first entry after the last gap.
 	first := last
 	for ; first > 1; first-- {
 		if err := from.GetLog(first-1, new(raft.Log)); errors.Is(err, raft.ErrLogNotFound) {
@@ -160,6 +167,8 @@ func copyLog(to, from raft.LogStore) (copied uint64, err error) {
 			return 0, err
 		}
 	}
+
+	// Copy in batches of about moveBatch bytes.
 	var batch []*raft.Log
 	size := 0
 	for i := first; i <= last; i++ {

@@ -109,6 +109,7 @@ func isDamage(err error) bool {
 		func(cause error) bool { return errors.Is(err, cause) })
 }
 
+// incomplete returns ErrLogIncomplete with a cause, and with advice for the operator.
 func incomplete(dir, format string, args ...any) error {
 	return fmt.Errorf("%w: %s: put back %s and raft.db if they were moved, else %s",
 		ErrLogIncomplete, fmt.Sprintf(format, args...), filepath.Base(dir), advice.NewNode)
@@ -152,7 +153,7 @@ func (s *segmentLog) GetLog(index uint64, entry *raft.Log) error {
 // StoreLog implements raft.LogStore.
 func (s *segmentLog) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs implements raft.LogStore. raft-wal cannot store a gap; see LogStore.StoreLogs.
+// StoreLogs implements raft.LogStore. raft-wal cannot store a gap, so LogStore.store deletes the entries before a gap.
 func (s *segmentLog) StoreLogs(logs []*raft.Log) error {
 	s.closing.RLock()
 	defer s.closing.RUnlock()
@@ -212,6 +213,7 @@ func (f *segmentFiles) reached(last uint64, always bool) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	tail, _ := f.list.tail()
+	// Skip the write if raft.db already records this entry, or if it records any entry of the tail and that is enough.
 	if last <= f.list.Last || (!always && f.list.Last >= tail.BaseIndex) {
 		return nil
 	}
@@ -228,6 +230,7 @@ func (f *segmentFiles) publish() error {
 	return f.save(f.list)
 }
 
+// save makes list the current list. It also writes it to raft.db, unless the list is hidden or the log is read-only.
 func (f *segmentFiles) save(list segmentList) error {
 	if !f.hidden && !f.readOnly && f.failed == nil {
 		f.failed = writeSegmentList(f.stable, list)
@@ -297,6 +300,8 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 			return nil, incomplete(f.dir, "raft.db is an old copy without the latest votes")
 		}
 	}
+
+	// Each segment before the tail must contain its last entry.
 	var last []types.LogEntry
 	for _, info := range f.list.Segments[:len(f.list.Segments)-1] {
 		r, err := f.Open(info)
@@ -307,6 +312,8 @@ func (f *segmentFiles) check(tail types.SegmentInfo) ([]types.LogEntry, error) {
 			return nil, err
 		}
 	}
+
+	// The tail must reach the last entry that raft.db records, and must include the entries that it lists as deleted.
 	var entries []types.LogEntry
 	reached := max(f.list.Last, tail.MinIndex-1)
 	tail.MinIndex = tail.BaseIndex // Read the deleted entries, too, so that entries starts at BaseIndex.
@@ -361,12 +368,16 @@ func readEntries(r types.SegmentReader, from, to uint64) (entries []types.LogEnt
 
 // renew replaces segment i with a new file that contains the given entries, which must begin at the segment's MinIndex.
 func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
+	// Reserve the id in raft.db before the file exists. Otherwise, after a crash, check would take raft.db for an old
+	// copy.
 	next, info := f.list, f.list.Segments[i]
 	info.ID, info.BaseIndex = next.NextSegmentID, info.MinIndex
 	next.NextSegmentID++
 	if err := f.save(next); err != nil {
 		return err
 	}
+
+	// Write the new file. Any segment but the tail is sealed, which closes it for appends.
 	file, size := info, 64 // 64 bytes cover the file's header and closing frames
 	for _, e := range entries {
 		size += len(e.Data) + 20 // with its frame, padding and position
@@ -385,12 +396,15 @@ func (f *segmentFiles) renew(i int, entries []types.LogEntry) error {
 	if err := errors.Join(err, w.Close(), fsync.Dir(f.dir)); err != nil {
 		return err
 	}
+
+	// Switch the list to the new file.
 	next.Segments = slices.Clone(next.Segments)
 	next.Segments[i] = info
 	return f.save(next)
 }
 
-// CommitState implements types.MetaStore.
+// CommitState implements types.MetaStore. It stores raft-wal's list of segments, with an index that the log has
+// reached.
 func (f *segmentFiles) CommitState(state types.PersistentState) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -401,9 +415,9 @@ func (f *segmentFiles) CommitState(state types.PersistentState) error {
 	before, exists := f.list.tail()
 	tail, _ := next.tail()
 	switch {
-	case exists && before.ID == tail.ID:
+	case exists && before.ID == tail.ID: // The tail is the same, so the recorded index still holds.
 		next.Last = f.list.Last
-	case len(state.Segments) > 1:
+	case len(state.Segments) > 1: // A new tail begins right after the last entry.
 		next.Last = tail.BaseIndex - 1
 	}
 	return f.save(next)

@@ -15,8 +15,8 @@ var ErrCorrupt = errors.New("raftlog: the raft log is damaged")
 
 const (
 	voteVersion = 1
-	voteHeader  = 1 + 8
-	voteTrailer = 4
+	voteHeader  = 1 + 8 // version and term
+	voteTrailer = 4     // checksum
 )
 
 // vote is the last vote of this node. Both fields are written together. raft itself writes the term
