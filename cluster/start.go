@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file covers two concerns of a node that has just started. Its status reports "starting" while it catches up, so
+// that a normal boot does not look like a failure. And if an older binary has left a long log, the node takes a
+// snapshot before Raft starts, so that later starts need not read that log.
+
 const (
 	// These constants limit how long a node reports that it is still starting. Without a working leader, the limit is
 	// startAlone times Config.RaftMultiplier, because a longer wait suggests a failure of another node or of the
@@ -22,6 +26,7 @@ const (
 
 // isStarting reports whether this node is still catching up after its start, with no sign of a failure.
 func (n *Node) isStarting() bool {
+	// The start is over once the state has been proven up to date, or once the node has stopped making progress.
 	if !n.fresh.get().IsZero() || n.stall.get() != "" {
 		return false
 	}
@@ -42,7 +47,8 @@ func (n *Node) hasWorkingLeader() bool {
 	return leader == n.self || p.reachable(n.clock.Now()) && p.stall == ""
 }
 
-// noteRest records whether this node starts long after stored, the time of its last entry; see restAfter.
+// noteRest records whether this node starts restAfter or more after stored, the time of its last entry. Such a start
+// counts as an idle period, in which a snapshot disturbs no check-ins.
 func (n *Node) noteRest(stored attendance.Millis) {
 	n.rested = n.cfg.Clock.Now().Sub(stored.Time()) >= restAfter
 }
@@ -53,12 +59,16 @@ func (n *Node) noteRest(stored attendance.Millis) {
 // A long log written by this version is left to takeSnapshots. A power cut under load may leave such a log, and a
 // snapshot would then take far longer than reading it.
 func (n *Node) coverOldLog() {
+	// A snapshot would make the rollback of a migration impossible. And from BoundedLogLevel on, the cluster's command
+	// level (the version of its log commands) guarantees that every node limits the length of its log.
 	if n.migration != nil || n.level() >= attendance.BoundedLogLevel {
 		return
 	}
 	entries := n.entriesSinceSnapshot()
 	isLong := func(grown int64) bool { return n.cfg.Snapshots.isLong(entries, grown, n.stateSize(), false) }
-	if !isLong(0) && !isLong(n.logSinceSnapshot()) { // the first test reads no entry
+
+	// The number of entries is tested first, because adding up their bytes reads every entry.
+	if !isLong(0) && !isLong(n.logSinceSnapshot()) {
 		return
 	}
 

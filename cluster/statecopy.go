@@ -21,9 +21,9 @@ const questionCopy = "copy"
 
 // copyQuestion is the body of questionCopy.
 type copyQuestion struct {
-	By       string // server id
-	Part     int    // 0 begins a new copy
-	MinIndex uint64
+	By       string // server id of the damaged node
+	Part     int    // number of the requested part; 0 begins a new copy
+	MinIndex uint64 // the copy must include the log entries up to this index
 }
 
 const (
@@ -36,7 +36,7 @@ const (
 
 var errCopyEnded = errors.New("the copy is not offered any more")
 
-// readCopy returns a reader of another node's state with everything up to an index.
+// readCopy returns a reader of another node's state, which includes at least the log entries up to minIndex.
 func (n *Node) readCopy(ctx context.Context, from server, minIndex uint64) io.Reader {
 	q := copyQuestion{By: n.self, MinIndex: minIndex}
 	patience := copyPatience + time.Duration(n.stateSize()/minCheckRate)*time.Second
@@ -116,6 +116,7 @@ func (n *Node) copyFor(q copyQuestion) *stateCopy {
 	return c
 }
 
+// sendCopy writes a backup of this node's state to c.parts. It gives up if the damaged node stops requesting parts.
 func (n *Node) sendCopy(ctx context.Context, minIndex uint64, c *stateCopy) error {
 	waiting, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()

@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/internal/latency"
 )
 
-// Status returns this node's view of the cluster. It needs no leader and never waits for another node.
+// Status returns this node's view of the cluster. It needs no leader and never waits for another node, because it uses
+// the latest probes. A probe is the report that a node sends about itself when another node polls it.
 func (n *Node) Status() Status {
 	now := n.clock.Now()
 	own := n.ownProbe()
@@ -18,6 +19,8 @@ func (n *Node) Status() Status {
 		Time: n.site.Status(), MinFree: n.cfg.MinFree, Starting: n.isStarting(),
 		Candidate: n.elections.candidateSince(),
 	}
+
+	// Only the leader reports the cluster's health. The health is unknown while the leader is unreachable.
 	leader := own
 	if own.leader != "" && own.leader != n.self {
 		leader = probe{}
@@ -26,6 +29,10 @@ func (n *Node) Status() Status {
 		}
 	}
 	s.Health = leader.health
+
+	// Describe each member. newest is the highest event sequence number on any member, and alive counts the voters that
+	// are reachable and make progress. obstacles are the connections between nodes that were recently refused, or that
+	// are blocked, for example by a firewall.
 	newest, voters, alive, diskLow := own.seq, 0, 0, false
 	servers := n.servers()
 	refused := n.refusals.recent(now)
@@ -42,11 +49,12 @@ func (n *Node) Status() Status {
 			node.fill(p.probe)
 			node.Reachable = p.reachable(now)
 			node.Blocked = obstacles.of(node.ID) == BlockedTo
-			node.LastContact = -1
+			node.LastContact = -1 // it has never responded
 			if p.answer {
 				node.LastContact = now.Sub(p.at)
 			}
 			if !node.Reachable {
+				// Its last probe is outdated, so the problems in that probe may be over.
 				node.State, node.Stall = Down, ""
 				node.Damaged = false
 			} else {
@@ -69,6 +77,8 @@ func (n *Node) Status() Status {
 		s.Nodes[i].Lag = newest - s.Nodes[i].Seq
 	}
 	slices.SortFunc(s.Nodes, func(a, b NodeStatus) int { return strings.Compare(a.Name, b.Name) })
+
+	// Compute how many more voters may fail, and collect the warnings.
 	if voters > 0 { // else this node is not a member and knows no quorum
 		s.Quorum = voters/2 + 1
 	}
@@ -89,6 +99,7 @@ func (n *Node) Status() Status {
 	return s
 }
 
+// fill copies what a member has reported about itself.
 func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free

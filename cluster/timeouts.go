@@ -7,8 +7,8 @@ import (
 )
 
 // The timeouts follow the speed of the hardware. On fast disks and links they stay at baseTimeout, which makes failover
-// quick. Elsewhere they grow with the measurements of slow.go, so that an election can finish, and its winner can keep
-// the role. Timeouts affect only progress: no decision and no read depends on them.
+// quick. Elsewhere they grow with the measured durations of disk syncs and round trips, so that an election can finish,
+// and its winner can keep the role. Timeouts affect only progress: no decision and no read depends on them.
 
 const (
 	// baseTimeout is the shortest heartbeat timeout, election timeout and lease. Config.RaftMultiplier scales it.
@@ -26,9 +26,9 @@ const (
 
 // conditions are the inputs from which a node derives its timeouts.
 type conditions struct {
-	slowestSync  time.Duration   // among this node and the reachable voters
-	slowestTrip  time.Duration   // to a reachable voter
-	typicalTrips []time.Duration // to each reachable voter
+	slowestSync  time.Duration   // the slowest disk sync among this node and the reachable voters
+	slowestTrip  time.Duration   // the slowest round trip to a reachable voter
+	typicalTrips []time.Duration // the typical round trip to each reachable voter
 	voters       int
 	isFollower   bool
 	newTerms     uint64 // terms that have begun since a leader was last known
@@ -53,7 +53,7 @@ func (c conditions) timeouts(base time.Duration) timeouts {
 	trip := c.quorumTrip()
 	t := timeouts{
 		heartbeat: base,
-		turn:      base/12 + 2*trip,
+		turn:      base/12 + 2*trip, // about 40 ms by default, and longer on slow links
 		slack:     min(maxSlack, syncsPerElection*c.slowestSync+tripsPerRequest*c.slowestTrip),
 	}
 	if c.isFollower { // A leader derives the interval of its heartbeats from this timeout, so it keeps the base.
@@ -109,7 +109,10 @@ func (n *Node) keepTimeouts(ctx context.Context) {
 
 		t := c.timeouts(n.cfg.baseTimeout())
 		err := n.setTimeouts(t)
-		if err == nil && role == Candidate && t.election >= 2*longest { // The running round is too short to succeed.
+
+		// Raft keeps the timeout with which a round began. If an election needs at least twice as long by the latest
+		// measurements, the running round is too short to succeed, so restart its timer.
+		if err == nil && role == Candidate && t.election >= 2*longest {
 			longest, err = t.election, n.checkTimeouts()
 		}
 		if err != nil {

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
+// This file watches Raft for changes of the leader and the membership, so that other code can wait instead of polling.
+// For example, a command that has found no leader is woken as soon as an election ends.
+
 // Ready returns a channel that is closed once this node is a member and has learned of a leader for the first time.
 func (n *Node) Ready() <-chan struct{} { return n.elections.ready }
 
@@ -28,8 +31,8 @@ type view struct {
 	leads     bool   // this node may act as the leader
 	members   string // the Raft configuration, as text
 	voters    int
-	reachable string
-	states    uint64
+	reachable string // the ids of the reachable servers, as text
+	states    uint64 // number of changes received to the states that other members publish
 }
 
 // view returns the present view of a member.
@@ -43,7 +46,7 @@ func (n *Node) view() view {
 	return v
 }
 
-// reachable joins the ids of the servers that answered lately.
+// reachable returns the sorted ids of the servers that have responded recently, separated by spaces.
 func (n *Node) reachable(c configuration) string {
 	now := n.clock.Now()
 	var ids []string
@@ -106,9 +109,9 @@ func leaderOfTerm(reported string, term uint64, state raft.RaftState, latest Ele
 func (n *Node) watchLeader(ctx context.Context) {
 	defer n.changes.wake() // Changed also signals that the node stops.
 	changed := n.observe()
-	last, lastTerm := "", uint64(0)
-	var latest Election      // the last election that this node has recorded
-	contact := n.clock.Now() // time of the last contact between the leader and a follower
+	last, lastTerm := "", uint64(0) // the leader and the term in the previous iteration
+	var latest Election             // the last election that this node has recorded
+	contact := n.clock.Now()        // time of the last contact between the leader and a follower
 	var seen view
 	for {
 		began := n.clock.Now()
@@ -119,13 +122,19 @@ func (n *Node) watchLeader(ctx context.Context) {
 		if at := n.transport.LastContact(lastTerm); last != "" && !at.IsZero() {
 			contact = at
 		}
-		n.follow(ctx) // This must precede n.leaders.wake, so that the woken callers see the new leader.
+
+		// Cancel the calls to a former leader. This must precede n.leaders.wake, so that the woken callers see the new
+		// leader.
+		n.follow(ctx)
+
+		// Nothing has changed if there is still no leader, or if the same node leads the same term.
 		switch {
 		case leader == last && (leader == "" || term == lastTerm):
 		case leader == "":
 			n.log.Warn("no leader", "term", term, "was", transport.NodeName(last))
 			n.leaders.wake()
 		default:
+			// A node has won an election. It may be the previous leader, in a new term.
 			latest = Election{Term: term, Leader: transport.NodeName(leader), Former: latest.Leader, At: now}
 			latest.Leaderless = now.Sub(contact)
 			n.recordElection(latest, leader == n.self)
@@ -135,9 +144,11 @@ func (n *Node) watchLeader(ctx context.Context) {
 		}
 		last, lastTerm = leader, term
 		if leader != "" {
-			n.elections.withdraw(began)
+			n.elections.withdraw(began) // This node is no longer a candidate.
 		}
 		n.correctElections()
+
+		// Signal any other change of the status.
 		if v := n.view(); v != seen {
 			if v.voters == 2 && v.voters != seen.voters {
 				n.log.Warn("cluster has two voters and cannot lose either: add a third node")

@@ -8,10 +8,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Older binaries cannot open a migrated state.db. However, the state can be rebuilt from the last snapshot and the log
-// after it, and an older binary can read both until the command level rises. A node therefore keeps a rollback possible
-// by postponing its next snapshot, which would use the new schema and compact the log. offline.Rollback then only
-// deletes state.db. No files are copied, so a stale vote cannot return, and a purge has no extra copies to erase.
+// This file lets an operator undo an upgrade with "hadir rollback". Older binaries cannot open a migrated state.db.
+// However, the state can be rebuilt from the last snapshot and the log after it, and an older binary can read both
+// until the cluster raises its command level, the version of the commands in the log. A node therefore keeps a rollback
+// possible by postponing its next snapshot, which would use the new schema and compact the log. offline.Rollback then
+// only deletes state.db. No files are copied, so a stale vote cannot return, and a purge (the erasure of deleted data
+// from the disk) has no extra copies to erase.
 
 // noteMigration records that state.db is about to be migrated. It implements store.Options.Migrating.
 func (n *Node) noteMigration(schema uint64, level uint32) {
@@ -49,6 +51,8 @@ func (n *Node) snapshotDue(grown int64) bool {
 	default:
 		return false
 	}
+
+	// A rollback is no longer possible, so snapshots resume.
 	n.migration = nil
 	if err := os.Remove(n.path(datadir.MigrationMarker)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		n.log.Warn("cannot delete a file", "error", err) // the next start tries again
@@ -56,7 +60,8 @@ func (n *Node) snapshotDue(grown int64) bool {
 	return due
 }
 
-// hasRoomToPostpone reports whether the postponed snapshot would still leave more than the minimum of free space.
+// hasRoomToPostpone reports whether the postponed snapshot would still leave more than the minimum of free space, plus
+// the margin (an eighth) at which a low disk counts as recovered.
 func (n *Node) hasRoomToPostpone() bool {
 	return n.disk.free.Load() > n.cfg.MinFree+n.cfg.MinFree/recoveryShare+uint64(n.stateSize())
 }

@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file encodes the messages that nodes exchange over the node RPC. For example, a follower forwards a check-in to
+// the leader, and the leader responds with its decision: the command's result, or an error code.
+//
+// Each message that is encoded here begins with its format version, 1.
+
 // code is the wire encoding of an error on the node RPC. The receiver needs to know whether a command may have been
 // decided, and must not depend on an error text for that. The values must never change.
 type code uint8
@@ -25,6 +30,7 @@ const (
 	codeDiskLow       code = 8
 )
 
+// codes pairs each code with its errors. The first match wins, in both directions.
 var codes = []struct {
 	code code
 	err  error
@@ -69,7 +75,8 @@ func (c code) err() error {
 var errWire = errors.New("malformed message on the node RPC")
 
 // decodePending decodes a command that a follower has forwarded, and that arrived at the time now. For a check-in, it
-// subtracts the age from now, to get the time at which the follower received the check-in.
+// subtracts the age (how long the check-in has waited on the follower) from now, to get the time at which the follower
+// received the check-in.
 func decodePending(b []byte, now time.Time) (*pending, error) {
 	c, err := attendance.DecodeCommand(b)
 	if err != nil {
@@ -81,6 +88,7 @@ func decodePending(b []byte, now time.Time) (*pending, error) {
 	return newPending(c, now)
 }
 
+// encode returns the leader's response to a forwarded command. The result follows only if the code is codeOK.
 func (d decision) encode() []byte {
 	w := attendance.NewWriter(make([]byte, 0, 160)) // An accepted check-in fits.
 	w.Uint(1)
@@ -126,10 +134,10 @@ func encodeSections(sections ...[]byte) []byte {
 	return w.Data()
 }
 
+// maxSections bounds the number of sections that a received message may declare.
 const maxSections = 64
 
-// decodeSections returns at least want sections; those that an older version did not send are
-// empty.
+// decodeSections returns at least want sections. A section that an older version did not send is empty.
 func decodeSections(b []byte, want int) ([][]byte, error) {
 	r := attendance.NewReader(b)
 	r.Version(1)
@@ -147,19 +155,20 @@ func decodeSections(b []byte, want int) ([][]byte, error) {
 	return sections, nil
 }
 
-// The sections of the response to a probe.
+// The sections of the response to a probe, the periodic request by which a node asks another node for its status. The
+// order is part of the wire format.
 const (
-	sectionProbe = iota
-	sectionStates
-	sectionStall
-	sectionDamage
-	sectionPaired
-	sectionTime
-	sectionTimeDetails
-	sectionReach
-	sectionClockTerm
-	sectionLogWrite
-	probeSections
+	sectionProbe       = iota // the node's role, term, indexes and version
+	sectionStates             // changes to the states that the node publishes; see peerStates
+	sectionStall              // why the node makes no progress
+	sectionDamage             // not empty if its state.db is corrupt
+	sectionPaired             // not empty if it may become a voter only with an odd number of voters
+	sectionTime               // its view of the cluster time
+	sectionTimeDetails        // further fields of that view
+	sectionReach              // whether its connections are blocked; see reachReport
+	sectionClockTerm          // the last term in which it compared the clocks as leader
+	sectionLogWrite           // how long its log writes take
+	probeSections             // the number of sections
 )
 
 // maxServers bounds what a message may claim about the size of a cluster.

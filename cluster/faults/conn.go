@@ -12,9 +12,9 @@ import (
 var errFull = errors.New("faults: too many delayed bytes")
 
 const (
-	maxHeld   = 16 << 20 // delayed bytes per connection
-	lossDelay = 200 * time.Millisecond
-	lossEvery = 10
+	maxHeld   = 16 << 20               // delayed bytes per connection
+	lossDelay = 200 * time.Millisecond // how late a "lost" write arrives, as after a TCP retransmission
+	lossEvery = 10                     // a lossy network delays every tenth write
 )
 
 // WrapConn wraps a connection to another node, so that network faults apply to it. inbound specifies whether the other
@@ -28,7 +28,8 @@ func (f *Faults) WrapConn(c net.Conn, inbound bool) net.Conn {
 	return held
 }
 
-// conn delays writes while the node is mute or its network loses packets. A firewall also delays reads.
+// conn delays writes while the node is mute (it receives but cannot send) or its network loses packets. A firewall also
+// delays reads.
 type conn struct {
 	net.Conn
 	faults  *Faults
@@ -38,7 +39,7 @@ type conn struct {
 
 	mu     sync.Mutex
 	writes int
-	held   []byte // not empty while a goroutine runs send
+	held   []byte // the delayed bytes; not empty while a goroutine runs send
 }
 
 func (c *conn) isBlocked(s State) bool { return c.inbound && s.Firewall }
@@ -77,7 +78,7 @@ func (c *conn) Write(p []byte) (int, error) {
 	switch {
 	case len(c.held)+len(p) > maxHeld:
 		return 0, errFull
-	case len(c.held) > 0:
+	case len(c.held) > 0: // Earlier bytes are still delayed, and p must not overtake them.
 		c.held = append(c.held, p...)
 	case late && len(p) > 0:
 		c.held = append(c.held, p...)

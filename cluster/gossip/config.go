@@ -48,7 +48,8 @@ type Config struct {
 	// Logger receives memberlist's log and warnings about refused nodes. Each warning is logged at most once a minute.
 	Logger *slog.Logger
 
-	// Tests replace the resolver of the standard library and the configuration of memberlist.
+	// Only tests set the remaining fields. resolve replaces the resolver of the standard library, and tune modifies the
+	// configuration of memberlist.
 	resolve func(ctx context.Context, network, host string) ([]netip.Addr, error)
 	tune    func(*memberlist.Config)
 	rejoin  time.Duration // time between two joins of the seeds, plus or minus a quarter
@@ -71,6 +72,7 @@ const (
 	label = "hadir/1"
 )
 
+// check validates the configuration and fills in the defaults.
 func (c *Config) check() error {
 	if c.Clock == nil || c.Rand == nil || c.Logger == nil {
 		return errors.New("gossip: Clock, Rand and Logger are required")
@@ -170,6 +172,7 @@ func (c *Config) memberlist(ctx context.Context) (*memberlist.Config, error) {
 	return out, nil
 }
 
+// addresses resolves Bind and Advertise, and stores them in out.
 func (c *Config) addresses(ctx context.Context, out *memberlist.Config) error {
 	host, port, err := net.SplitHostPort(c.Bind)
 	if err != nil {
@@ -187,6 +190,8 @@ func (c *Config) addresses(ctx context.Context, out *memberlist.Config) error {
 		}
 		out.BindAddr = bind.String()
 	}
+
+	// The advertised host and port default to the bound host and port.
 	advertise := bind
 	out.AdvertisePort = out.BindPort
 	if c.Advertise != "" {
@@ -201,6 +206,8 @@ func (c *Config) addresses(ctx context.Context, out *memberlist.Config) error {
 			out.AdvertisePort = port
 		}
 	}
+
+	// Other nodes cannot dial a wildcard address, and the public development key is safe only on loopback.
 	if advertise.IsUnspecified() {
 		return fmt.Errorf("gossip: an address to advertise is required when binding to %q", c.Bind)
 	}

@@ -17,11 +17,12 @@ const (
 	updateWait = 500 * time.Millisecond
 )
 
-// Gossip is a running gossip node. All methods are safe for concurrent use.
+// Gossip is a running gossip node. It discovers the other nodes through the seeds, the addresses in [Config.Seeds], and
+// exchanges a short description ([Meta]) with them. All methods are safe for concurrent use.
 type Gossip struct {
 	cfg     Config
 	hooks   *hooks
-	limit   *logs.Limit
+	limit   *logs.Limit // rate limit for repeated warnings
 	changed chan struct{}
 	list    atomic.Pointer[list] // replaced by Move
 

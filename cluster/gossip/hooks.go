@@ -23,10 +23,11 @@ type local struct {
 	encoded []byte
 }
 
-// hooks implements memberlist's delegates, except for events. No method blocks.
+// hooks implements memberlist's delegates, except for events. They publish this node's description, and keep out nodes
+// that must not become members, such as the nodes of another cluster on the same network. No method blocks.
 type hooks struct {
 	local    atomic.Pointer[local]
-	loopback bool
+	loopback bool // there is no cluster key, so only nodes on loopback are accepted
 	limit    *logs.Limit
 	logger   *slog.Logger
 }
@@ -86,6 +87,7 @@ func (h *hooks) NotifyConflict(existing, other *memberlist.Node) {
 	}
 }
 
+// check returns the reason why n must not become a member, or nil.
 func (h *hooks) check(n *memberlist.Node) error {
 	self := h.local.Load().meta
 	if n.Name == self.ID {

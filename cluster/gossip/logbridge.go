@@ -10,8 +10,8 @@ import (
 
 const (
 	maxLogLine = 300
-	// logKeyLen is the length of the prefix by which repeated lines are recognised: it has the kind
-	// of event and usually the node, but no ports and counters.
+	// logKeyLen is the length of the prefix by which repeated lines are recognised. The prefix contains the kind of
+	// event and usually the node, but no ports and counters.
 	logKeyLen = 48
 )
 
@@ -32,6 +32,8 @@ func (b *logBridge) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+// parseLine splits a line of memberlist, such as "[WARN] memberlist: text", into a level and a message. It lowers the
+// level of lines that need no attention.
 func parseLine(line string) (slog.Level, string) {
 	line = strings.TrimSpace(line)
 	level := slog.LevelInfo

@@ -34,7 +34,7 @@ type Meta struct {
 	PeerAddr string
 	// Version is the version of the binary.
 	Version string
-	// CommandLevel is the highest command level that the node supports.
+	// CommandLevel is the highest version of the Raft log's commands that the node supports.
 	CommandLevel uint32
 	// ClusterID is empty before bootstrap or join.
 	ClusterID string
@@ -63,6 +63,7 @@ const (
 	maxMetaString = 255
 )
 
+// strings returns the text fields in the order in which they are encoded.
 func (m *Meta) strings() []*string {
 	return []*string{&m.ID, &m.Name, &m.ClusterID, &m.HTTPURL, &m.PeerAddr, &m.Version}
 }
@@ -129,9 +130,10 @@ func metaOf(n *memberlist.Node) (Meta, error) {
 	return meta, nil
 }
 
-// decodeMeta accepts, in version 1, only bytes that encode to the same bytes again.
+// decodeMeta parses the layout that is described at metaVersion. For version 1 it is strict, and accepts only what
+// encode produces.
 func decodeMeta(b []byte) (Meta, error) {
-	const fixed = 2 + 4 + 8 + 8
+	const fixed = 2 + 4 + 8 + 8 // version and flags, command level, incarnation, generation
 	if len(b) < fixed || len(b) > memberlist.MetaMaxSize {
 		return Meta{}, fmt.Errorf("%w: %d bytes", ErrBadMeta, len(b))
 	}

@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// This file keeps contacting the seeds, the configured addresses of other nodes. memberlist forgets dead nodes, so
+// after a network outage the two halves of a cluster would otherwise never find each other again.
+
 const (
 	// One round tries this many seeds and addresses per seed, so that a long list or dead seeds
 	// cannot block it for long. The next round continues where this one stopped.
@@ -54,6 +57,7 @@ func (g *Gossip) jitter(d time.Duration) time.Duration {
 func (g *Gossip) rejoinRound(next int) int {
 	n := min(len(g.cfg.Seeds), seedsPerRound)
 	self := g.list.Load().self
+	// onlySelf stays true if this round covers all seeds, and each seed resolves to this node and to nothing else.
 	joined, onlySelf := false, n == len(g.cfg.Seeds)
 	for i := range n {
 		if g.life.Err() != nil {
@@ -64,6 +68,7 @@ func (g *Gossip) rejoinRound(next int) int {
 		joined = g.joinSeed(addrs) || joined
 	}
 	g.ownSeeds.Store(onlySelf)
+	// Warn if no seed has responded and this node is the only member that it knows, unless it is shutting down.
 	if !joined && len(g.Members()) <= 1 && g.life.Err() == nil && g.limit.Allow("alone") {
 		g.cfg.Logger.Warn("no other node found by gossip", "seeds", g.cfg.Seeds)
 	}
@@ -119,10 +124,11 @@ func (g *Gossip) reportRefusal(addr string, joinErr error) {
 	}
 }
 
+// refusalDial limits the connection attempt by which reportRefusal tests whether a seed is running.
 const refusalDial = 500 * time.Millisecond
 
-// resolveSeed looks the seed up in every round: in containers a name can move to another address
-// while the node runs.
+// resolveSeed returns the ip:port addresses of a seed. It runs in every round, because in containers a name can move to
+// another address while the node runs.
 func (g *Gossip) resolveSeed(seed string) []string {
 	host, port, _ := splitHostPort(seed, g.list.Load().port) // check has parsed it before
 	ctx, cancel := context.WithCancel(g.life)
@@ -148,6 +154,7 @@ func (g *Gossip) resolveSeed(seed string) []string {
 	return out
 }
 
+// allowed reports whether a seed's address may be contacted. Without a cluster key, only loopback addresses may.
 func (g *Gossip) allowed(seed string, ip netip.Addr) bool {
 	if !g.hooks.loopback || ip.IsLoopback() {
 		return true

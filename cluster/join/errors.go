@@ -34,7 +34,7 @@ var (
 
 const newToken = "create a new one on the Servers page"
 
-// advice has the text of each code. ADDR stands for the address.
+// advice contains the message for each code. ADDR stands for the address.
 var advice = map[Code]string{
 	ErrMangled.Code: "the token is incomplete or has a wrong character: copy all of it again, from " + prefix + " on",
 	ErrUnknown.Code: "the school does not know this token, or it was cancelled: " + newToken,
@@ -75,6 +75,7 @@ func (e *Error) Is(target error) bool {
 	return ok && other.Code == e.Code
 }
 
+// at returns a copy of e with an address and a cause.
 func (e *Error) at(addr string, cause error) *Error {
 	return &Error{Code: e.Code, Addr: addr, Cause: cause}
 }

@@ -29,9 +29,10 @@ type Welcome struct {
 	PeerAdvertise, GossipAdvertise string
 }
 
-// Redeem exchanges a token for the cluster key. It tries the token's addresses in order, until a member grants the
-// request or refuses it definitively. All errors have type [*Error]. The token may have been consumed despite an error,
-// so a retry must use the same [Guest.Claim].
+// Redeem exchanges a single-use join token, which an administrator has created on the Servers page, for the cluster
+// key. It tries the token's addresses in order, until a member grants the request or refuses it definitively. All
+// errors have type [*Error]. The token may have been consumed despite an error, so a retry must use the same
+// [Guest.Claim].
 func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 	for _, addr := range []string{g.PeerAddr, g.GossipAddr} {
 		// The member checks that it can connect to these ports. Listening is enough for that, because the operating
@@ -50,6 +51,7 @@ func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 		case err == nil:
 			return w, nil
 		case !err.Is(ErrUnreachable) && !err.Is(ErrOtherCluster) && !err.Is(ErrNotNow):
+			// Every member would refuse, for example because the token has expired.
 			return Welcome{}, err
 		case failed == nil || failed.Is(ErrUnreachable) && !err.Is(ErrUnreachable): // A response is more informative.
 			failed = err
@@ -61,6 +63,7 @@ func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 	return Welcome{}, failed
 }
 
+// ask sends the request to the member at addr, after it has verified that member against the token's CA fingerprint.
 func (g Guest) ask(ctx context.Context, t Token, addr string) (Welcome, *Error) {
 	ctx, cancel := context.WithTimeout(ctx, transport.GuestTimeout)
 	defer cancel()
@@ -86,7 +89,7 @@ func (g Guest) ask(ctx context.Context, t Token, addr string) (Welcome, *Error) 
 	switch {
 	case err != nil:
 		return Welcome{}, ErrUnreachable.at(addr, err)
-	case out.Error != nil && advice[out.Error.Code] == "": // the code of a later version
+	case out.Error != nil && advice[out.Error.Code] == "": // An unknown code comes from a later version.
 		return Welcome{}, ErrOld
 	case out.Error != nil:
 		return Welcome{}, out.Error
@@ -116,6 +119,7 @@ func advertise(given, bound string, local net.Addr) string {
 		return given
 	}
 	host, port, _ := net.SplitHostPort(bound) // Redeem has already listened on bound, so it is valid.
+	// The wildcard hosts are "", "0.0.0.0" and "::".
 	if strings.Trim(host, "0.:") == "" {
 		host, _, _ = net.SplitHostPort(local.String())
 	}

@@ -10,12 +10,15 @@ import (
 	"time"
 )
 
+// This file is the member's side of a join. A new server presents a single-use token, and receives the cluster key in
+// return, so that an operator need not copy key files.
+
 // Request is the JSON message that a new server sends to redeem a token.
 type Request struct {
-	Secret Secret `json:"secret"`
-	Claim  string `json:"claim"`
-	Name   string `json:"name"` // preferred node name
-	Level  uint32 `json:"level"`
+	Secret Secret `json:"secret"` // the random part of the token
+	Claim  string `json:"claim"`  // random value of the new server, which lets only that server repeat its request
+	Name   string `json:"name"`   // preferred node name
+	Level  uint32 `json:"level"`  // highest command level (version of the Raft log's commands) of its binary
 	// PeerAddr and GossipAddr are the new server's advertised addresses. It accepts connections on both while it waits
 	// for the response.
 	PeerAddr   string `json:"peer_addr"`
@@ -77,6 +80,8 @@ func (h Host) Serve(ctx context.Context, conn io.ReadWriter) error {
 	return nil
 }
 
+// admit validates a request, consumes its token, and returns the name of the new server. The token is consumed last, so
+// that it stays valid if the binary is too old or a firewall blocks the new server's ports.
 func (h Host) admit(ctx context.Context, r Request) (name string, err error) {
 	if h.Ledger == nil {
 		return "", ErrNotNow

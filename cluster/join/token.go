@@ -19,19 +19,19 @@ type Secret [16]byte
 
 // Token authorizes one server to join a cluster. It is redacted when it is printed or logged.
 type Token struct {
-	Pin    transport.Pin
+	Pin    transport.Pin // fingerprint of the cluster's CA, by which the new server verifies a member
 	Secret Secret
 	Addrs  []string // peer addresses of members, in the order in which they are tried
 }
 
-// The text of a token is the prefix, and these bytes in base32, which has no character that a messenger takes for
+// The text of a token is the prefix, and these bytes in base32, which has no character that a chat app takes for
 // markup:
 //
 //	pin | secret | length u16 | addresses | CRC-32 of all before
 //	address: kind u8 | length u8 | netip.AddrPort in binary, or host:port as text
 const (
 	prefix    = "HADIR1"
-	groupSize = 6
+	groupSize = 6 // characters between two dashes
 
 	binaryAddr = 0
 	textAddr   = 1
@@ -100,7 +100,7 @@ func Parse(text string) (Token, error) {
 	return Token{}, ErrMangled
 }
 
-// decodeToken ignores the bytes after the token.
+// decodeToken parses the binary form of a token and verifies its checksum. It ignores the bytes after the token.
 func decodeToken(raw []byte) (t Token, ok bool) {
 	var addrs cryptobyte.String
 	var sum uint32
