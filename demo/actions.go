@@ -11,9 +11,9 @@ import (
 
 const nodesPath = "/demo/nodes/"
 
-// nodeActions handles POST /demo/nodes/{names}/{action}, where names is a comma-separated list. The request does not
-// pass through a node, so the action cannot interrupt the response. The handler therefore acts first, and then responds
-// with the current Report. It does not check permissions.
+// nodeActions handles POST /demo/nodes/{names}/{action}, with which a presenter injects a fault. For example,
+// /demo/nodes/n1,n2/kill kills two nodes. The request does not pass through a node, so the action cannot interrupt the
+// response. The handler therefore acts first, and then responds with the current Report. It does not check permissions.
 type nodeActions struct {
 	control *control
 	report  func() Report

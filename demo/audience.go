@@ -33,10 +33,11 @@ const (
 
 var errFull = errors.New("the demo is full")
 
-// audience lets the people in a room check in with their own phones, each as another sample pupil.
+// audience lets the people in a room check in with their own phones, during a presentation of the demo. They scan a QR
+// code, and each phone acts as a different sample pupil.
 //
 // The demo signs each pupil in, and keeps the session to itself. A phone has only a random cookie, which means nothing
-// to a node. Its methods may be called concurrently.
+// to a node. The methods of audience may be called concurrently.
 type audience struct {
 	host   string     // host and port at which phones reach the listener
 	code   string     // the secret in the link; new at each start of the demo
@@ -49,7 +50,7 @@ type audience struct {
 
 	mu     sync.Mutex
 	free   []api.User       // pupils without a phone, in the order in which phones get them
-	seats  map[string]*seat // by the cookie of the phone
+	seats  map[string]*seat // the pupil of each phone, by the phone's cookie
 	counts audienceCounts
 }
 
@@ -57,7 +58,7 @@ type audience struct {
 type seat struct {
 	pupil   api.User
 	limiter *rate.Limiter
-	token   string // of the pupil's session; "" until the sign-in. The lock of the audience guards it.
+	token   string // the pupil's session token; "" until the sign-in. Guarded by audience.mu.
 }
 
 // newAudience returns an audience whose phones reach the demo at host. front is the URL of the load balancer.
@@ -77,14 +78,14 @@ func audiencePupils(school *sample.School) (ids []uint64) {
 	classes := slices.DeleteFunc(slices.Clone(school.Groups), func(g sample.Group) bool { return g.Early })
 	for i := range maxPhones {
 		round, class := i/len(classes), i%len(classes)
-		members := classes[class].Members[1:] // The sign-in page offers the first pupil of a class.
+		members := classes[class].Members[1:] // Skip the first pupil, whom the demo's sign-in page offers.
 		// Each class starts at another position, because sample pupils at the same position share a family name.
 		ids = append(ids, members[(round+4*class)%len(members)])
 	}
 	return ids
 }
 
-// setAside returns the pupils of the audience. It returns nil if a is nil.
+// setAside returns the ids of the pupils who are reserved for the phones. It returns nil if a is nil.
 func (a *audience) setAside() []uint64 {
 	if a == nil {
 		return nil
@@ -108,6 +109,7 @@ func (a *audience) join(ctx context.Context, phone string) error {
 		return fmt.Errorf("cannot read the sample pupils: %w", err)
 	}
 
+	// Take a free pupil and sign that pupil in. If the sign-in is refused, try the next pupil.
 	for {
 		if _, ok := a.joined(phone); ok {
 			return nil

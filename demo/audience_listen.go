@@ -11,11 +11,14 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
+// The audience is the people at a presentation of the demo, who check in with their own phones. They get a separate
+// listener in the local network, which serves little more than the check-in page.
+
 // audienceOffset is added to the load balancer's port to get the audience's default port: 8080 gives 8200.
 const audienceOffset = 120
 
 // listenForAudience opens the audience's listener, and returns the host and port for the link. Without addr, it listens
-// only on this machine's address in the local network.
+// only on this machine's address in the local network, at a port derived from frontPort, the load balancer's port.
 func listenForAudience(addr string, frontPort int) (net.Listener, string, error) {
 	if addr == "" {
 		host, err := localHost()
@@ -33,6 +36,7 @@ func listenForAudience(addr string, frontPort int) (net.Listener, string, error)
 		return nil, "", fmt.Errorf("cannot listen for the audience: %w: give another --audience-addr", err)
 	}
 
+	// Phones cannot dial a wildcard address, so the link then names this machine's address in the local network.
 	bound := l.Addr().(*net.TCPAddr)
 	if !bound.IP.IsUnspecified() {
 		return l, bound.String(), nil
@@ -57,7 +61,7 @@ func localHost() (string, error) {
 	return hosts[0], nil
 }
 
-// serveAudience starts the audience's listener if Config.Audience is set.
+// serveAudience starts the audience's listener if Config.Audience is set. site renders the demo's own pages.
 func (s *supervisor) serveAudience(site *site) error {
 	if !s.cfg.Audience {
 		return nil

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 )
 
+// The audience is the people at a presentation of the demo, who check in with their own phones, each as a sample pupil.
+// This file serves what the presenter's page shows about them: the QR code to join, and the counts of their check-ins.
+
 const audiencePath = "/demo/audience"
 
 // These commands start a demo with an audience: on the local machine, and in containers.
@@ -28,22 +31,22 @@ type AudienceReport struct {
 	QRSize int    `json:"qr_size"`
 	QRPath string `json:"qr_path"`
 
-	Pupils    []uint64 `json:"pupils,omitempty"` // who are set aside for the phones
-	Phones    int      `json:"phones"`
+	Pupils    []uint64 `json:"pupils,omitempty"` // ids of the pupils who are reserved for the phones
+	Phones    int      `json:"phones"`           // number of phones that have a pupil
 	Accepted  int      `json:"accepted"`
 	Duplicate int      `json:"duplicate"`
 }
 
 // audienceCounts counts the decisions about the audience's check-ins.
 type audienceCounts struct {
-	seq                 uint64 // of the last event that was read
+	seq                 uint64 // sequence number of the last event that was read
 	accepted, duplicate int
 }
 
 // audienceReporter handles GET /demo/audience. It does not check permissions.
 type audienceReporter struct {
-	audience *audience // nil if the demo has none
-	command  string
+	audience *audience // nil if the demo has no audience
+	command  string    // the shell command that starts a demo with an audience
 }
 
 // ServeHTTP implements http.Handler.
@@ -59,6 +62,7 @@ func (h audienceReporter) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
+	// Read the events through the load balancer, with the session of the caller.
 	caller := a.front
 	caller.Token = tokenOf(r)
 	if err := a.count(r.Context(), caller); err != nil {
@@ -95,7 +99,7 @@ func (a *audience) count(ctx context.Context, admin api.Client) error {
 
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	isSeated := make(map[uint64]bool)
+	isSeated := make(map[uint64]bool) // the pupils that a phone uses
 	for _, s := range a.seats {
 		isSeated[s.pupil.ID] = true
 	}

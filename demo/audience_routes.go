@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The audience is the people at a presentation of the demo, who check in with their own phones. Each phone gets a
+// cookie and a seat, which is a sample pupil with that pupil's session. This file is the proxy between the phones and
+// the load balancer: it replaces the cookie with the session, and passes on only what the check-in page needs.
+
 // atNode matches the optional path prefix that selects a node, such as /n/n2.
 const atNode = `(/n/[a-z0-9-]+)?`
 
@@ -33,7 +37,7 @@ var phoneRoutes = regexp.MustCompile(`^(` + strings.Join([]string{
 	`GET ` + atNode + `/api/v1/stream`,
 	`GET /pulse`,
 	`GET /readyz`,
-	`GET ` + unansweredPath + atNode + `/check-in`,
+	`GET ` + unansweredPath + atNode + `/check-in`, // shown after a form got no response
 }, "|") + `)$`)
 
 // The listener passes on only these query parameters and headers. It drops all others, because some carry credentials:
@@ -59,12 +63,12 @@ const (
 	manifestPath = "/manifest.webmanifest"
 )
 
-// audienceRoutes is the handler of the audience's listener. Everybody in the room can reach it, and the demo's
-// passwords are public. It therefore shares no handler with the demo's own address, and accepts no credentials except
-// its cookie.
+// audienceRoutes is the handler of the audience's listener. Every phone in the local network can reach it, and the
+// demo's passwords are public. It therefore shares no handler with the demo's own address, and accepts no credentials
+// except its cookie.
 type audienceRoutes struct {
 	*audience
-	site *site
+	site *site // renders the demo's own pages and serves their assets
 }
 
 // ServeHTTP implements http.Handler.
@@ -265,6 +269,7 @@ func (a audienceRoutes) askToWait(w http.ResponseWriter, r *http.Request) {
 	a.site.show(w, r, http.StatusBadGateway, ui.DemoOutage{})
 }
 
+// notify responds with a page that explains why the phone cannot continue. reason selects the text.
 func (a audienceRoutes) notify(w http.ResponseWriter, r *http.Request, status int, reason string) {
 	_, hasJoined := a.joined(phoneOf(r))
 	a.site.show(w, r, status, ui.AudienceNotice{Reason: reason, MaxPhones: maxPhones, HasJoined: hasJoined})

@@ -35,10 +35,10 @@ func hashCredentials(r *http.Request) credentialsHash {
 	return sha256.Sum256(fmt.Appendf(nil, "%q %q", r.Header["Authorization"], r.CookiesNamed(sessionCookie)))
 }
 
-// admins recognizes administrators. It asks a node through the load balancer, and remembers them: they need the
-// controls most when no node responds.
+// admins restricts the demo's controls, such as the button that kills a node, to administrators. It asks a node for the
+// role of each caller, and remembers the administrators, because they need the controls most when no node responds.
 type admins struct {
-	front  string
+	front  string // URL of the load balancer
 	client *http.Client
 
 	mu    sync.Mutex
@@ -85,7 +85,7 @@ func (a *admins) role(r *http.Request) (string, error) {
 		if !known || r.Context().Err() != nil {
 			return "", err
 		}
-		role = adminRole
+		role = adminRole // No node responds, so the remembered role stands.
 	}
 	a.note(who, role)
 	return role, nil
@@ -115,7 +115,7 @@ func (a *admins) note(who credentialsHash, role string) {
 	}
 }
 
-// ask asks a node for the role.
+// ask sends the credentials of r to a node, and returns the account's role. It returns "" if the node refuses them.
 func (a *admins) ask(r *http.Request, timeout time.Duration) (string, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()

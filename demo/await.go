@@ -11,9 +11,9 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// awaitNodes waits until each serving node is ready. A ready node can verify sessions, so it has the session secret. A
-// new cluster stores that secret last, so the node also has the sample people. awaitNodes returns an error when ctx
-// ends, readyTimeout passes, or a node fails to start.
+// awaitNodes waits until each node behind the demo's load balancer is ready. A ready node can verify sessions, so it
+// has the session secret. A new cluster stores that secret last, so the node also has the sample people. awaitNodes
+// returns an error when ctx ends, readyTimeout passes, or a node fails to start.
 func (s *supervisor) awaitNodes(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
@@ -22,7 +22,7 @@ func (s *supervisor) awaitNodes(ctx context.Context) error {
 	started := time.Now()
 	ready := map[string]bool{}
 	for {
-		late := ""
+		late := "" // a node that is not ready yet
 		for _, n := range serving(s.layout.info()) {
 			if ready[n.ID] {
 				continue
@@ -49,6 +49,7 @@ func (s *supervisor) awaitNodes(ctx context.Context) error {
 	}
 }
 
+// tailBytes limits the length of the line that lastLine returns.
 const tailBytes = 4 << 10
 
 // lastLine returns the last line of a log file.

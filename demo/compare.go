@@ -14,17 +14,18 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// This file proves that no check-in is lost. A comparison takes every decision that the morning has received, and looks
-// for its event on each running node. For example, if the check-in with the key K was accepted, each node must have
-// exactly one event with that key, of the type attendance.accepted.
+// This file proves that no check-in is lost. The [Morning] simulates a school's arrivals while a presenter kills nodes
+// or cuts them off from the network. A comparison takes every decision (accepted, duplicate and so on) that the
+// simulation has received, and looks for its event on each running node. For example, if the check-in with the key K
+// was accepted, each node must have exactly one event with that key, of the type attendance.accepted.
 
 const (
-	// compareAfter is the time between a recovery and the comparison, and between two attempts.
+	// compareAfter is the time between the end of an outage and the comparison, and between two attempts.
 	compareAfter = time.Second
 	// compareTries limits how often a comparison is repeated to include a running node, which may still be starting.
 	compareTries = 60
-	compareTime  = time.Minute
-	nodeTimeout  = 2 * time.Second
+	compareTime  = time.Minute     // limit for reading the events of one node
+	nodeTimeout  = 2 * time.Second // limit for the first request to a node
 )
 
 var errNoAnswer = errors.New("no node answers")
@@ -42,7 +43,7 @@ func (m *Morning) nextComparison() context.Context {
 func (m *Morning) compareSoon() {
 	ctx, sent := m.nextComparison(), m.sent
 	if ctx.Err() != nil {
-		return // Close is waiting.
+		return // The Morning is closed, and Close is waiting for its goroutines.
 	}
 	m.wg.Go(func() {
 		if api.Await(ctx, m.checkRecovered) != nil {
@@ -79,13 +80,15 @@ func (m *Morning) serversChanged(node string) {
 func (m *Morning) checkRecovered() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	// The gap is the latest outage. It no longer matters once it is over, or once all retries have ended (settled).
 	if g := m.gap(); g != nil && !g.Over && m.sent.settled.IsZero() {
 		return errors.New("no check-in is recorded")
 	}
 	return nil
 }
 
-// compareAtEnd compares the nodes at once, and begins again if a node changes meanwhile.
+// compareAtEnd compares the nodes at the end of a morning, and begins again if a newer comparison cancels it. After an
+// error or an incomplete result, it schedules another comparison.
 func (m *Morning) compareAtEnd(sent *checkIns) error {
 	for {
 		m.mu.Lock()
@@ -107,6 +110,7 @@ func (m *Morning) compareAtEnd(sent *checkIns) error {
 // compare compares the decisions so far with the events of each node, and publishes the result unless ctx has ended.
 // It skips the nodes that are known to be down or cut off. complete reports whether all others were compared.
 func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, err error) {
+	// Each node must first apply the highest Raft index of any decision.
 	decided, index := sent.load.Decisions(), uint64(0)
 	for _, op := range decided {
 		index = max(index, op.Answer.Sync.Index)
@@ -165,7 +169,8 @@ func countDifferences(decided []*load.Op, nodes []eventTypes) (lost, doubled int
 	return lost, doubled
 }
 
-// readEventTypes reads the events after a sequence number, from a node that has applied a raft index.
+// readEventTypes reads a node's events that follow the sequence number after. The node must first have applied the Raft
+// log up to index.
 func readEventTypes(ctx context.Context, at api.Client, after, index uint64) (eventTypes, error) {
 	// A node that was frozen from outside must not use up compareTime.
 	short, cancel := context.WithTimeout(ctx, nodeTimeout)

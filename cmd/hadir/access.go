@@ -15,7 +15,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// access holds the credentials of the commands that use the API.
+// access holds the credentials of the commands that use the API. They are flags, which each such command embeds. A NIP
+// is a civil servant's employee number. Without credentials, a command signs in as the administrator of "hadir demo".
 type access struct {
 	Token        string `help:"Session or API token. Other users of this machine can see it: prefer --token-file." placeholder:"TOKEN"`
 	TokenFile    string `help:"File with a session or API token." placeholder:"FILE"`
@@ -79,6 +80,8 @@ func (a *access) signIn(ctx context.Context, c api.Client) (api.Client, error) {
 	if !refused {
 		return c, err
 	}
+
+	// Translate the server's refusal into advice about the flags.
 	switch code := problem.Code(p.Code); {
 	case code == problem.CodeNotFound:
 		err = fmt.Errorf("cannot find hadir at %s: check --url", c.Base)
@@ -120,7 +123,7 @@ func (a *access) passwords() ([]string, error) {
 	return []string{a.Password}, nil
 }
 
-// Validate implements kong's hook.
+// Validate is called by kong, the command-line parser. It rejects contradictory or incomplete credentials.
 func (a *access) Validate() error {
 	hasPassword := a.Password != "" || a.PasswordFile != ""
 	switch {

@@ -149,6 +149,8 @@ func (proc *process) bar(label string) *progress.Bar {
 	return progress.New(proc.stderr, logs.IsTerminal(proc.stderr), label)
 }
 
+// describeBackup prints how a backup is protected and what it contains. A cluster without a key encrypts with the
+// publicly known development key, which protects nothing.
 func describeBackup(out io.Writer, h store.Header, sum attendance.Hash) error {
 	public, err := transport.DevelopmentKeys().BackupKeys()
 	if err != nil {

@@ -55,8 +55,8 @@ func (b *benchTarget) open(ctx context.Context) (urls []string, me api.Client, u
 	return urls, me, users, err
 }
 
-// benchCheckinCmd measures check-ins. It creates devices to send them, which needs an
-// administrator.
+// benchCheckinCmd measures how many check-ins per second a cluster decides. It sends them as devices, which are API
+// clients that may check in other people. Creating these devices needs an administrator.
 type benchCheckinCmd struct {
 	benchTarget
 	Clients  []int         `help:"Number of concurrent clients; one measurement for each number." default:"1,16,64,256"`
@@ -75,7 +75,7 @@ type benchResult struct {
 const benchNote = "Each client waits for the response before it sends the next check-in. With few people most check-ins are duplicates, " +
 	"because each person is accepted once in five minutes for each kind. A duplicate costs the cluster as much as an acceptance."
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *benchCheckinCmd) Validate() error {
 	for _, n := range c.Clients {
 		if n < 1 || n > 10_000 {
@@ -99,10 +99,13 @@ func (c *benchCheckinCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
+	// The nodes are asked for their CPU time and memory.
 	var nodes []api.Client
 	for _, n := range view.Nodes {
 		nodes = append(nodes, me.At(n.HTTP))
 	}
+
+	// Measure once for each number of clients. The devices are removed afterwards, even after an error.
 	result := benchResult{URLs: urls, Users: len(users), Note: benchNote}
 	next := bench.Everyone(users)
 	devices, remove, err := addDevices(ctx, me, slices.Max(c.Clients))
@@ -174,7 +177,8 @@ func writeBench(out io.Writer, r benchResult) error {
 	return err
 }
 
-// describeErrors lists the responses without a decision by HTTP status.
+// describeErrors lists the responses without a decision, by HTTP status. The decisions are 201 (accepted) and 409
+// (duplicate).
 func describeErrors(r bench.Result) string {
 	var all []string
 	for _, code := range slices.Sorted(maps.Keys(r.Status)) {

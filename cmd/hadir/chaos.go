@@ -19,7 +19,9 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// chaosCmd injects faults into a cluster under load and checks that it loses nothing.
+// chaosCmd injects faults into a cluster under load and checks that it loses nothing. For example, it kills the leader
+// while it sends check-ins, and then looks for every acknowledged check-in. The cluster is a running demo (--info), a
+// Docker Compose project (--compose), or by default a demo that the command starts.
 type chaosCmd struct {
 	access
 	Duration time.Duration `help:"How long to send check-ins and inject faults." default:"60s"`
@@ -45,7 +47,7 @@ const (
 // errChaosFailed means that a check failed. The results were printed before.
 var errChaosFailed = errors.New("check-ins were lost or counted twice, or a check failed: see above and the report")
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *chaosCmd) Validate() error {
 	switch {
 	case c.Duration < plan.Shortest || c.Duration > maxChaosDuration:
@@ -123,6 +125,8 @@ func (c *chaosCmd) demo(ctx context.Context, proc *process, file string) error {
 	if info.Control == nil {
 		return fmt.Errorf("--info: %s has no control URL: start the demo with this version of hadir", file)
 	}
+	// Front is the URL of the load balancer. Control is the URL at which the demo accepts actions such as killing a
+	// node.
 	cfg := chaostarget.DemoConfig{
 		Front: info.URL, Control: info.Control.URL, Token: info.Control.Token, Faults: map[string]string{}, Data: map[string]string{},
 	}
@@ -134,30 +138,30 @@ func (c *chaosCmd) demo(ctx context.Context, proc *process, file string) error {
 	if err != nil {
 		return err
 	}
-	front, err := c.client(ctx, t.Front)
+	admin, err := c.client(ctx, t.Front)
 	if err != nil {
 		return err
 	}
-	return c.run(ctx, proc, t, front)
+	return c.run(ctx, proc, t, admin)
 }
 
 // compose tests the containers of a running Compose project.
 func (c *chaosCmd) compose(ctx context.Context, proc *process) error {
-	front, err := c.client(ctx, c.URL)
+	admin, err := c.client(ctx, c.URL)
 	if err != nil {
 		return err
 	}
-	nodes, err := chaostarget.Members(ctx, front)
+	nodes, err := chaostarget.Members(ctx, admin)
 	if err != nil {
 		return err
 	}
 	t, err := chaostarget.NewCompose(ctx, chaostarget.ComposeConfig{
-		Project: c.Compose, Socket: c.Engine, Front: front.Base, NodeURL: c.NodeURL, Nodes: nodes,
+		Project: c.Compose, Socket: c.Engine, Front: admin.Base, NodeURL: c.NodeURL, Nodes: nodes,
 	})
 	if err != nil {
 		return err
 	}
-	return c.run(ctx, proc, t, front)
+	return c.run(ctx, proc, t, admin)
 }
 
 // run tests the target and writes the report.
@@ -167,14 +171,16 @@ func (c *chaosCmd) run(ctx context.Context, proc *process, t *chaostarget.Target
 		return &serve.UsageError{Text: "--kinds: " + err.Error()}
 	}
 	cfg := chaos.Config{Target: t, Admin: admin, Seed: c.Seed, Duration: c.Duration, Rate: c.Rate, Window: c.Window, Out: proc.stdout}
-	if c.Info == "" && c.Compose == "" && len(c.Kinds) == 0 { // a demo of its own
+	// Setting SignIn adds a final test of backup and restore, which deletes the data of all nodes. It therefore runs
+	// only on a demo that this command has started, and only if --kinds does not narrow the test.
+	if c.Info == "" && c.Compose == "" && len(c.Kinds) == 0 {
 		cfg.SignIn = func(ctx context.Context) (api.Client, error) { return c.signIn(ctx, admin) }
 	}
 	r, err := chaos.Run(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	chaos.Verdict(proc.stdout, r)
+	chaos.Verdict(proc.stdout, r) // prints the result of each check
 	names, err := r.Save(c.Out)
 	if err != nil {
 		return fmt.Errorf("cannot write the report: %w", err)

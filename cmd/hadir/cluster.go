@@ -22,13 +22,14 @@ type clusterCmd struct {
 	Verify   clusterVerifyCmd   `cmd:"" help:"Check that all nodes have the same data, by comparing hashes."`
 }
 
-// target selects the cluster for a command.
+// target holds the flags that all commands for a running cluster share: its URL, the credentials and the output format.
 type target struct {
 	access
 	URL  string `help:"URL of any node or of the load balancer." default:"http://127.0.0.1:8080"`
 	JSON bool   `help:"Write JSON."`
 }
 
+// callTimeout limits an ordinary command, including its sign-in.
 const callTimeout = 30 * time.Second
 
 // verifyTimeout is longer than callTimeout because the nodes read their whole state.
@@ -109,7 +110,7 @@ func (c *clusterStatusCmd) await(proc *process) error {
 
 const (
 	pollEvery   = 200 * time.Millisecond
-	pollTimeout = 5 * time.Second // of one request
+	pollTimeout = 5 * time.Second // limit for one request
 	reportEvery = 5 * time.Second // how often poll prints why it is waiting
 )
 
@@ -160,7 +161,7 @@ func missing(v api.Cluster) error {
 			return fmt.Errorf("%s has damaged data", n.ID)
 		case n.Lag > maxLag:
 			return fmt.Errorf("%s is %d events behind", n.ID, n.Lag)
-		case !n.Voter && !n.Replica:
+		case !n.Voter && !n.Replica: // A replica is a permanent non-voter. Any other node awaits its promotion.
 			return fmt.Errorf("%s has no vote yet", n.ID)
 		}
 	}
@@ -232,6 +233,7 @@ func explainWarning(warning string) string {
 	return warning
 }
 
+// vote returns the text of the VOTER column. A replica is a node that is configured never to vote.
 func vote(n api.Node) string {
 	if n.Replica && !n.Voter {
 		return "replica"
@@ -327,8 +329,8 @@ func (c *clusterVerifyCmd) Run(proc *process) error {
 	})
 }
 
-// verdict returns "equal", "different", or "incomplete" if a node did not respond or was at another
-// event.
+// verdict returns the result of a comparison: "equal", "different" or "incomplete". It is incomplete if a node did not
+// respond, or hashed its data at another log position.
 func verdict(v api.Comparison) string {
 	if len(v.Nodes) == 0 {
 		return "incomplete"
@@ -339,7 +341,7 @@ func verdict(v api.Comparison) string {
 		switch {
 		case n.Error != "" || n.Seq != first.Seq || n.Index != first.Index:
 			result = "incomplete"
-		case n.Chain != first.Chain || n.State != first.State:
+		case n.Chain != first.Chain || n.State != first.State: // the hashes of all events and of the current data
 			return "different"
 		}
 	}

@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// composeDemoCmd has the commands of the containers in deploy/hadir-demo. They work nowhere else, so they are hidden.
+// composeDemoCmd contains the commands that two containers of the Docker Compose demo (deploy/hadir-demo) run. They
+// work nowhere else, so they are hidden.
 type composeDemoCmd struct {
 	DemoControlToken string `help:"Token that authenticates requests between the containers." required:""`
 
@@ -16,7 +17,9 @@ type composeDemoCmd struct {
 	Buttons composeButtonsCmd `cmd:"" help:"Run the Compose service that injects faults into the demo's nodes."`
 }
 
-// composeSchoolCmd runs the demo service.
+// composeSchoolCmd runs the container that creates and simulates the sample school. Its history consists of check-ins
+// and notes, which are manual attendance entries such as "sick". The audience is the people at a presentation, who can
+// check in with their own phones.
 type composeSchoolCmd struct {
 	Dir     string `help:"Directory for the files that the nodes read." required:""`
 	URL     string `help:"URL at which a browser reaches nginx." required:""`
@@ -25,7 +28,7 @@ type composeSchoolCmd struct {
 	Audience string `help:"Address at which phones reach the audience's listener. Default: no audience."`
 }
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *composeSchoolCmd) Validate() error {
 	addr, err := netip.ParseAddrPort(c.Audience)
 	isUsable := err == nil && !addr.Addr().IsUnspecified() && addr.Port() != 0
@@ -49,7 +52,7 @@ func (c *composeSchoolCmd) Run(proc *process, parent *composeDemoCmd) error {
 	})
 }
 
-// composeButtonsCmd runs the buttons service.
+// composeButtonsCmd runs the container behind the demo's buttons, with which a presenter kills or freezes a node.
 type composeButtonsCmd struct {
 	Compose string `help:"Compose project of the demo." required:""`
 	Engine  string `help:"Socket of the container engine." default:"/var/run/docker.sock"`

@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/redis"
 )
 
-// connectionsCmd checks the connections that a node needs. make up runs it in the container of each node, where it
-// reads the same environment variables as serve.
+// connectionsCmd checks that a node can reach the other nodes, Redis and its export databases. "make up" runs it in the
+// container of each node, where it reads the same environment variables as serve.
 type connectionsCmd struct {
 	Join          []string `help:"Gossip addresses of the nodes, as given to hadir serve." placeholder:"HOST:PORT"`
 	ExportURL     []string `help:"Database, as given to hadir serve." placeholder:"URL" sep:" "`

@@ -13,7 +13,9 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
-// demoCmd runs a cluster of real processes on this machine.
+// demoCmd runs a cluster of real processes on this machine, with a sample school. The school's history consists of
+// check-ins and notes, which are manual attendance entries such as "sick". The audience is the people at a
+// presentation, who can check in with their own phones.
 type demoCmd struct {
 	Nodes   int    `help:"Number of nodes, 1 … 9." default:"3"`
 	Port    int    `help:"Port of the load balancer; node i listens on port+i." default:"8080"`
@@ -54,7 +56,7 @@ const (
 	maxPort      = 65535
 )
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *demoCmd) Validate() error {
 	if c.Nodes < 1 || c.Nodes > maxDemoNodes {
 		return fmt.Errorf("--nodes %d is not within 1 … %d", c.Nodes, maxDemoNodes)

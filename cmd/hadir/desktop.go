@@ -19,6 +19,7 @@ type serviceUninstallCmd struct{}
 
 type serviceLogCmd struct{}
 
+// serviceRunCmd is the command that Windows starts as the service. It runs hadir serve.
 type serviceRunCmd struct {
 	Dir   string   `arg:"" help:"Data directory."`
 	Serve []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve, after --."`

@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
+// This file lets a school run hadir on Windows without a command line: by a double click, which opens the browser, or
+// as a service. A node without data serves only a setup page. The link to that page contains a secret, and package
+// choices stores both as the pass. After the setup, that package stores the chosen addresses instead.
+
 const (
 	dataDirVariable = "HADIR_DATA_DIR"
 	// startTimeout bounds the wait for a node in another process.
@@ -61,6 +65,7 @@ func (openCmd) Run(proc *process) error {
 	dir := os.Getenv(dataDirVariable)
 	lock, err := desktop.Lock(dir)
 	if errors.Is(err, desktop.ErrRunning) {
+		// A node already runs on this directory, so only open the browser.
 		url, err := awaitPages(dir, nil, time.After(startTimeout))
 		if err != nil {
 			return err
@@ -82,6 +87,8 @@ func (openCmd) Run(proc *process) error {
 	if err := node.Start(); err != nil {
 		return err
 	}
+
+	// Open the browser as soon as the node accepts connections.
 	ended := make(chan struct{})
 	defer close(ended)
 	go func() {
@@ -155,6 +162,7 @@ func (c *serviceInstallCmd) Run(proc *process) error {
 	}
 	dir := os.Getenv(dataDirVariable)
 	args := append([]string{"service", "run", dir, "--"}, c.Serve...)
+	// Without flags, an installed service keeps its previous flags.
 	if err := desktop.Install(proc.program, dir, args, len(c.Serve) == 0); err != nil {
 		return err
 	}

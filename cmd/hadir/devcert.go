@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// devCertCmd creates certificates for a local network.
+// devCertCmd creates a private certificate authority (CA) and a server certificate, so that phones can use HTTPS on a
+// local network without a public domain name.
 type devCertCmd struct {
 	Hosts []string `arg:"" name:"host" help:"Names and addresses at which phones open the site, such as absen.lan or 192.168.1.10."`
 	Dir   string   `help:"Directory for the files." default:"certs" placeholder:"DIR"`
@@ -20,7 +21,7 @@ type devCertCmd struct {
 // maxDays is the longest validity that iPhones accept from a private CA.
 const maxDays = 825
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *devCertCmd) Validate() error {
 	if c.Days < 1 || c.Days > maxDays {
 		return fmt.Errorf("--days %d is not within 1 … %d", c.Days, maxDays)

@@ -22,8 +22,8 @@ const (
 	adviceTarget = "the export target does not exist: the page /admin/export lists the names"
 )
 
-// problemTexts replace details that are written for clients of the API. Other problems keep their
-// detail, which may have facts that only the node knows.
+// problemTexts maps the code of an API error (a problem) to the text for the command line. An error with any other code
+// keeps the API's text, which may contain details that only the node knows.
 var problemTexts = map[problem.Code]string{
 	problem.CodeUnauthenticated: "the token is wrong, or its session has ended: sign in with --email and --password-file",
 	problem.CodeForbidden:       "this account lacks permission: give --email and --password-file of an administrator",
@@ -58,7 +58,7 @@ var notFoundTexts = map[string]string{
 	"export verify":  adviceTarget,
 }
 
-// fieldNames are the fields of request bodies as the command line knows them.
+// fieldNames maps the fields of request bodies to their names on the command line.
 var fieldNames = map[string]string{
 	"password":    "the new password",
 	"identifiers": "<login>",
@@ -93,6 +93,7 @@ func describeProblem(p *api.Problem, command string) string {
 	if code == problem.CodeNotFound {
 		text = notFoundTexts[command]
 	}
+	// Without a prepared text, list the invalid inputs under their command-line names.
 	if text == "" && len(p.Errors) > 0 {
 		var fields []string
 		for _, e := range p.Errors {

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// exportCmd manages the exports to SQL databases.
+// exportCmd manages the exports to SQL databases. The cluster copies its events, such as check-ins, to each such
+// database, which is called a target.
 type exportCmd struct {
 	Verify exportVerifyCmd `cmd:"" help:"Compare an exported database with the events, day by day."`
 	Reset  exportResetCmd  `cmd:"" help:"Resume an export stopped by pruned events or a mismatched database."`
@@ -41,7 +42,7 @@ func (c *exportVerifyCmd) Run(proc *process) error {
 			}
 			names = nil
 			for _, t := range targets {
-				if t.State != "unknown" {
+				if t.State != "unknown" { // "unknown" means that this node is not configured for the target.
 					names = append(names, t.Target)
 				}
 			}
@@ -76,15 +77,18 @@ func (c *exportVerifyCmd) Run(proc *process) error {
 	})
 }
 
+// writeReport prints the comparison of one database. Parked events are those that the database has refused. Pruned
+// events were deleted from the cluster before they were exported.
 func writeReport(out io.Writer, r api.ExportReport) error {
 	fmt.Fprintf(out, "%s, up to event %d\n\n", r.Target, r.Watermark)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "DAY (UTC)\tEVENTS\tROWS\tRECORDS\tFOUND\tCHECKSUM")
 	for _, d := range r.Days {
-		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%s\n", d.Day, d.Events, d.Rows, d.Records, d.Found, sum(d.Equal, d.GotSum))
+		fmt.Fprintf(t, "%s\t%d\t%d\t%d\t%d\t%s\n",
+			d.Day, d.Events, d.Rows, d.Records, d.Found, sumCell(d.Equal, d.GotSum))
 	}
 	for _, d := range r.Tables {
-		fmt.Fprintf(t, "%s\t%d\t%d\t\t\t%s\n", d.Table, d.Want, d.Rows, sum(d.Equal, ""))
+		fmt.Fprintf(t, "%s\t%d\t%d\t\t\t%s\n", d.Table, d.Want, d.Rows, sumCell(d.Equal, ""))
 	}
 	if err := t.Flush(); err != nil {
 		return err
@@ -104,7 +108,8 @@ func writeReport(out io.Writer, r api.ExportReport) error {
 	return err
 }
 
-func sum(equal bool, hash string) string {
+// sumCell returns the text of the CHECKSUM column.
+func sumCell(equal bool, hash string) string {
 	if !equal {
 		return "differs"
 	}

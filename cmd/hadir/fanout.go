@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// benchFanoutCmd measures the event stream: it sends check-ins to the leader, and connects clients
-// that receive all events.
+// benchFanoutCmd measures the event stream: it sends check-ins to the leader, and connects WebSocket clients that
+// receive all events. It reports how long a check-in takes to reach these clients as a frame.
 type benchFanoutCmd struct {
 	benchTarget
 	On       string        `help:"Nodes that the clients connect to: leader, follower (one of them) or all." enum:"leader,follower,all" default:"all"`
@@ -25,7 +25,7 @@ type benchFanoutCmd struct {
 	JSON     bool          `help:"Write JSON."`
 }
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *benchFanoutCmd) Validate() error {
 	switch {
 	case c.Clients < 1 || c.Clients > 20_000:
@@ -54,6 +54,7 @@ func (c *benchFanoutCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
+	// Select the nodes to which the WebSocket clients connect.
 	watch := append([]api.Client{leader}, others...)
 	switch {
 	case c.On == "leader":

@@ -43,12 +43,14 @@ func (c *healthCmd) Run(proc *process) error {
 		return http.ErrUseLastResponse
 	}}
 
+	// The response to this request alone determines the exit code.
 	path := choose(c.Ready, "/readyz", "/healthz")
 	status, body, err := fetchText(ctx, client, base+path)
 	if err != nil {
 		return fmt.Errorf("the node does not answer: %w", err)
 	}
-	// An older node, or a node that awaits setup, has no health status. The exit code never depends on that status.
+	// /health lists what needs attention. Its text replaces the response of /healthz, or follows the response of
+	// /readyz. An older node, or a node that awaits setup, does not serve it.
 	found, text, err := fetchText(ctx, client, base+"/health")
 	if err == nil && found == http.StatusOK {
 		body = choose(c.Ready, body+strings.TrimPrefix(text, "ok\n"), text)
@@ -109,6 +111,8 @@ func trustOnly(path string) (*tls.Config, error) {
 	roots := x509.NewCertPool()
 	roots.AddCert(cert)
 	config := &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}
+	// The node is dialled by a local address, so verify a name from the certificate instead. Any label, such as x,
+	// matches a wildcard.
 	switch {
 	case len(cert.DNSNames) > 0:
 		config.ServerName = strings.Replace(cert.DNSNames[0], "*", "x", 1)

@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// hostCmd runs many schools on this machine.
+// hostCmd runs many schools on this machine, which is called the host. Each school is a separate hadir service with its
+// own data and subdomain, such as smp1.example.org. The operator is the person or company that runs the host.
 type hostCmd struct {
 	Init    hostInitCmd    `cmd:"" help:"Set up this machine to host schools, or change its settings."`
 	Add     hostAddCmd     `cmd:"" help:"Add schools, and print their setup links."`
@@ -23,7 +24,7 @@ type hostCmd struct {
 	Clock   hostClockCmd   `cmd:"" help:"Show each school's time, and accept or reject time corrections."`
 }
 
-// onHost calls f with this machine, until a signal ends the context.
+// onHost calls f with the Host that manages this machine's schools, and with a context that a signal cancels.
 func onHost(proc *process, f func(context.Context, *host.Host) error) error {
 	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
 		return &serve.UsageError{Text: "hadir host needs Linux with systemd, and root: run it with sudo"}
@@ -139,6 +140,8 @@ func (*hostGuardCmd) Run(proc *process) error {
 	return onHost(proc, func(ctx context.Context, h *host.Host) error { return h.Guard(ctx) })
 }
 
+// hostClockCmd handles check-ins that a wrong system clock has dated. After the clock is fixed, for example from 14:00
+// to 07:00, each school proposes a time correction (an offer) that would move these check-ins by seven hours.
 type hostClockCmd struct {
 	Names   []string `arg:"" optional:"" help:"Schools to show or change. Default: all."`
 	Confirm bool     `help:"Confirm that this machine's clock is correct."`

@@ -17,12 +17,17 @@ import (
 )
 
 const (
-	importTimeout = time.Hour // of all tries of the job together
+	importTimeout = time.Hour // limit for the whole import, including retries
 	progressEvery = 2 * time.Second
 	firstRows     = 3 // how many rows of each outcome are shown
 )
 
-// userImportCmd imports users from a file.
+// userImportCmd imports users from a spreadsheet. It uploads the file, waits for the cluster's import job, and prints
+// the report.
+//
+// Dapodik is Indonesia's national school database. NIS and NISN are a pupil's school and national numbers, and NIP is a
+// civil servant's number. A column titled HP contains mobile phone numbers. A slip is a printed piece of paper with one
+// person's login and generated password.
 type userImportCmd struct {
 	target
 	File              string `arg:"" name:"file" help:"CSV or XLSX file, such as an export of Dapodik. Columns: name, one of nis, nisn, nip, login and email, and optionally role, class, groups, sex, card, machine_pin and password."`
@@ -66,6 +71,8 @@ func (c *userImportCmd) Run(proc *process) error {
 	if err := c.addMapping(options); err != nil {
 		return err
 	}
+
+	// Start the import job, and show its progress until it ends.
 	var job api.Job
 	if err := retry(ctx, func() (err error) {
 		job, err = client.StartImport(ctx, file, options)
@@ -85,6 +92,8 @@ func (c *userImportCmd) Run(proc *process) error {
 		return fmt.Errorf("the import may be incomplete: %w: see %s, or import again, with --replace-passwords for lost slips",
 			err, page)
 	}
+
+	// Print the report. Any refused row makes the command fail.
 	if err := c.print(proc, report, "%s", c.describe(report, page)); err != nil {
 		return err
 	}
@@ -94,8 +103,8 @@ func (c *userImportCmd) Run(proc *process) error {
 	return nil
 }
 
-// addMapping adds the options that say how to read the file's sheets and columns. It adds only those whose flags are
-// set, because a node of release 0.2.0 knows none of them.
+// addMapping adds the options that specify how to read the file's sheets and columns. It adds only those whose flags
+// are set, because a node of release 0.2.0 knows none of them.
 func (c *userImportCmd) addMapping(options url.Values) error {
 	if c.Role != "" {
 		options.Set("role", c.Role)
@@ -136,7 +145,7 @@ func (c *userImportCmd) addMapping(options url.Values) error {
 	return nil
 }
 
-// sheetChoices returns the choices of the flags about sheets.
+// sheetChoices returns, by sheet name, how the flags ask for each sheet of the workbook to be read.
 func (c *userImportCmd) sheetChoices() (api.SheetChoices, error) {
 	all := make(api.SheetChoices)
 	for _, name := range c.ReadSheet {
@@ -175,13 +184,16 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 	for _, rows := range r.Sections() {
 		writeFirst(&out, rows, c.AllRows, func(row roster.Row) { writeRow(&out, row) })
 	}
-	for _, notes := range roster.ByKind(r.Warnings) {
-		all := c.AllRows || roster.IsAdminChange(notes[0].Code)
-		writeFirst(&out, notes, all, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
+	for _, diagnostics := range roster.ByKind(r.Warnings) {
+		// A warning about a change to an administrator is always shown.
+		all := c.AllRows || roster.IsAdminChange(diagnostics[0].Code)
+		writeFirst(&out, diagnostics, all, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
 	}
-	for _, notes := range roster.ByKind(r.SkippedRows) {
-		writeFirst(&out, notes, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "skipped", n) })
+	for _, diagnostics := range roster.ByKind(r.SkippedRows) {
+		writeFirst(&out, diagnostics, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "skipped", n) })
 	}
+
+	// List the tables whose role or class was inferred from a heading or a sheet name.
 	fromHeadings := slices.DeleteFunc(slices.Clone(r.Tables), func(t roster.Table) bool {
 		return t.Role == "" && t.Class == ""
 	})
@@ -196,6 +208,7 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 		}
 	}
 
+	// The summary: how the file was read, the totals, and what to do next.
 	var columns []string
 	for _, column := range r.Columns {
 		if column.Field != roster.Ignore {
@@ -257,6 +270,7 @@ func writeSheet(out io.Writer, s roster.Sheet) {
 	fmt.Fprintf(out, "%-12s%s: %s\n", "sheet", s.Name, text)
 }
 
+// writeDiagnostic writes one warning, or the reason why one row was skipped.
 func writeDiagnostic(out io.Writer, kind string, n roster.Diagnostic) {
 	text := strings.TrimSpace(n.Field + " " + n.Reason)
 	if n.Line != 0 {
@@ -268,6 +282,7 @@ func writeDiagnostic(out io.Writer, kind string, n roster.Diagnostic) {
 	fmt.Fprintf(out, "%-12s%s\n", kind, text)
 }
 
+// writeRow writes why a row was refused, or what it changes, such as "7A → 8A".
 func writeRow(out io.Writer, row roster.Row) {
 	if row.Status == roster.Refused {
 		fmt.Fprintf(out, "%-12sline %s: %s\n", "refused", row.Place(), strings.TrimSpace(row.Field+" "+row.Reason))

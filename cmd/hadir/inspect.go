@@ -45,28 +45,28 @@ type inspection struct {
 	Dir         string              `json:"dir"`
 	Name        string              `json:"name"`
 	ServerID    string              `json:"server_id"`
-	Generation  uint64              `json:"generation"`
+	Generation  uint64              `json:"generation"` // number of starts
 	ClusterID   string              `json:"cluster_id"`
-	Epoch       uint64              `json:"epoch"`        // of the history
-	MemberEpoch uint64              `json:"member_epoch"` // of the membership
+	Epoch       uint64              `json:"epoch"`        // raised by each restore and recovery
+	MemberEpoch uint64              `json:"member_epoch"` // raised only by a recovery
 	Member      bool                `json:"member"`
 	Interrupted bool                `json:"recovery_interrupted"`
-	Retired     string              `json:"retired,omitempty"`
+	Retired     string              `json:"retired,omitempty"` // why the node may never rejoin
 	Missing     []string            `json:"missing"`
 	Applied     uint64              `json:"applied"`
 	AppliedTerm uint64              `json:"applied_term"`
-	FirstSeq    uint64              `json:"first_seq"`
-	Seq         uint64              `json:"seq"`
-	Clock       string              `json:"clock"`
-	Chain       string              `json:"chain"`
-	Level       uint32              `json:"level"`
+	FirstSeq    uint64              `json:"first_seq"` // number of the oldest stored event
+	Seq         uint64              `json:"seq"`       // number of the newest event
+	Clock       string              `json:"clock"`     // latest timestamp in the state
+	Chain       string              `json:"chain"`     // hash over all events
+	Level       uint32              `json:"level"`     // version of the log's commands
 	Schema      uint64              `json:"schema"`
-	WayBack     *datadir.Migration  `json:"way_back,omitempty"`
+	WayBack     *datadir.Migration  `json:"way_back,omitempty"` // set while a rollback is possible
 	TimeZone    string              `json:"time_zone"`
 	Users       uint64              `json:"users"`
 	Groups      uint64              `json:"groups"`
-	Records     uint64              `json:"records"`
-	Rows        map[string]int      `json:"rows"`
+	Records     uint64              `json:"records"` // number of check-ins
+	Rows        map[string]int      `json:"rows"`    // number of keys in each bucket
 	Log         inspectedLog        `json:"log"`
 	Servers     []inspectedServer   `json:"servers"`
 	Snapshots   []inspectedSnapshot `json:"snapshots"`
@@ -140,7 +140,7 @@ func newInspection(in offline.Inspection) inspection {
 func newInspectedEvent(e attendance.Event) inspectedEvent {
 	out := inspectedEvent{Seq: e.Seq, At: formatTime(e.At), Type: e.Type.String(), Node: e.Node, By: e.Principal.String()}
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
+	case attendance.Tap: // a check-in
 		out.UserID = d.UserID
 	case attendance.AuditNote:
 		out.Note = logs.OneLine(d.Action + " " + d.Subject + " " + d.Note)

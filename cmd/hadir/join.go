@@ -17,7 +17,7 @@ import (
 )
 
 // joinCmd adds this machine to a school's cluster. It exchanges a join token for the cluster key and the node's
-// settings, and stores both in the data directory. The node itself starts with hadir serve.
+// settings, and stores both in the data directory (package choices). The node itself starts with hadir serve.
 type joinCmd struct {
 	Token []string `arg:"" optional:"" help:"Token from the 'Add a server' page. Default: read from standard input."`
 
@@ -67,8 +67,11 @@ func (c *joinCmd) join(ctx context.Context, dir string, token join.Token) (choic
 	if err != nil {
 		return proposed, err
 	}
+
+	// The pass holds this machine's random setup secret. The cluster binds the token to a hash of that secret, so the
+	// pass is saved first: a retry must present the same secret.
 	pass, err := choices.LoadPass(dir)
-	if errors.Is(err, choices.ErrNoPass) { // The pass is saved, because a retry must present the same secret.
+	if errors.Is(err, choices.ErrNoPass) {
 		pass = choices.Pass{Addr: proposed.HTTPAddr, Secret: rand.Text()}
 		err = choices.SavePass(dir, pass)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// keygenCmd creates a cluster key.
+// keygenCmd creates a cluster key, the secret with which the nodes of a cluster authenticate each other.
 type keygenCmd struct {
 	File string `arg:"" help:"New file for the key, which only you can read. Default: standard output." default:"-"`
 }

@@ -31,6 +31,8 @@ func useLocalNode(parsed *kong.Context) error {
 	if name, _, _ := strings.Cut(parsed.Command(), " "); !slices.Contains(localCommands, name) {
 		return nil
 	}
+
+	// Find the flags that the user has left at their defaults. Only those are replaced.
 	given, dir := givenFlags(parsed), cmp.Or(os.Getenv("HADIR_DATA_DIR"), choices.DefaultDir)
 	unset := make(map[string]*kong.Flag) // the flags that still have their default
 	for _, flag := range parsed.Flags() {
@@ -51,6 +53,7 @@ func useLocalNode(parsed *kong.Context) error {
 		return nil
 	}
 
+	// Point the command at the node's address. If the node has a CA of its own, use HTTPS and trust that CA.
 	addr, err := localAddr(dir)
 	if err != nil || addr == "" {
 		return err
@@ -71,6 +74,7 @@ func useLocalNode(parsed *kong.Context) error {
 // localAddr returns the HTTP address that is stored in a data directory, by its node or by a waiting setup page. It
 // returns "" if the node is configured by flags, or if the directory belongs to another user.
 func localAddr(dir string) (string, error) {
+	// The pass, which holds the address and the secret of the setup link, exists only while the setup is waiting.
 	pass, err := choices.LoadPass(dir)
 	if errors.Is(err, choices.ErrNoPass) {
 		var c choices.Choices

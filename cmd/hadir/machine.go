@@ -12,12 +12,15 @@ import (
 	"github.com/hadir-school/hadir/school/machines"
 )
 
-// machineCmd manages attendance machines through any node of a cluster.
+// machineCmd manages attendance machines, such as the fingerprint readers at a school's gate, through any node of a
+// cluster.
 type machineCmd struct {
 	Import machineImportCmd `cmd:"" help:"Import an attendance machine's USB export. It is safe to repeat."`
 }
 
-// machineImportCmd uploads a file of a machine.
+// machineImportCmd uploads the log file that a machine has written to a USB stick. Each line is one scan, with a time
+// and a PIN, the number by which the machine knows a person. A line that cannot be recorded yet, for example because
+// its PIN is unknown, waits for an administrator's decision.
 type machineImportCmd struct {
 	target
 	Serial       string `arg:"" name:"serial" help:"Serial number of a registered attendance machine."`
@@ -40,6 +43,7 @@ func (c *machineImportCmd) Run(proc *process) error {
 	}
 	defer cancel()
 
+	// Find the machine's id by its serial number. A machine is registered as an API token.
 	var list struct {
 		Items []struct {
 			Token struct {
@@ -62,6 +66,7 @@ func (c *machineImportCmd) Run(proc *process) error {
 		return fmt.Errorf("no machine has the serial number %s: add it at %s/admin/machines", c.Serial, client.Base)
 	}
 
+	// Upload the file, and wait for the import job.
 	options := url.Values{"dry_run": {strconv.FormatBool(c.DryRun)}, "shift_minutes": {strconv.Itoa(c.ShiftMinutes)}}
 	if c.Since != "" {
 		options.Set("since", c.Since)

@@ -61,7 +61,7 @@ type process struct {
 	program        string // path of this binary
 	signals        <-chan os.Signal
 	exit           func(code int)
-	guard          acme.Guard
+	guard          acme.Guard // restricts the hosts that may be contacted; tests allow only loopback
 	// readPassword reads a password from the terminal.
 	readPassword func(ctx context.Context, prompt string) (string, error)
 }
@@ -81,7 +81,7 @@ func main() {
 
 // run runs a command line and returns the exit code.
 func run(args []string, proc *process) int {
-	exited := -1
+	exited := -1 // the exit code that kong asks for, as after --help; -1 if it asks for none
 	parser, err := newParser(&cli{}, proc, func(code int) { exited = code })
 	if err != nil {
 		fmt.Fprintln(proc.stderr, "hadir:", serve.Explain(err))

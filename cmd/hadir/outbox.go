@@ -20,8 +20,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// outboxCmd rescues check-ins from the disk of a node that will not run again. A node keeps check-ins in its outbox
-// until the cluster decides them, so that disk may have the only copy.
+// outboxCmd rescues check-ins from the disk of a node that will not run again. A node keeps check-ins in its outbox, a
+// queue on its disk, until the cluster decides them, so that disk may have the only copy.
 type outboxCmd struct {
 	Export outboxExportCmd `cmd:"" help:"Write the undecided check-ins of a stopped node to standard output."`
 	Import outboxImportCmd `cmd:"" help:"Submit exported check-ins to a running cluster. It is safe to repeat."`
@@ -33,13 +33,15 @@ type outboxExportCmd struct {
 	ClusterKeyFile string `help:"File with the cluster key, which signs the output. Not needed for a cluster without a key." placeholder:"FILE"`
 }
 
-// outboxHeader is the first line of an export.
+// outboxHeader is the first line of an export. Each further line is one signed check-in in base64.
 const outboxHeader = "hadir-outbox-1"
 
 var errNoMember = errors.New("this node was never a member of a cluster: there is nothing to rescue")
 
 // Run implements the command.
 func (c *outboxExportCmd) Run(proc *process) error {
+	// Find the key that signs the output, so that the cluster can verify it on import. It comes from the flag, or else
+	// from the data directory. A cluster without a key uses the public development key.
 	if _, err := choices.Load(c.Dir); c.ClusterKeyFile == "" && !errors.Is(err, choices.ErrNone) {
 		c.ClusterKeyFile = choices.KeyPath(c.Dir) // The setup has stored a key, even if its settings are unreadable.
 	}
@@ -53,13 +55,15 @@ func (c *outboxExportCmd) Run(proc *process) error {
 			return fmt.Errorf("--cluster-key-file %s: %w", c.ClusterKeyFile, err)
 		}
 	}
-	sign, err := keys.MirrorKeys()
+	signingKeys, err := keys.MirrorKeys()
 	if err != nil {
 		return err
 	}
+
+	// Read the outbox. A damaged entry does not stop the export.
 	var entries []store.OutboxEntry
 	damaged := 0
-	id, err := store.ReadOutbox(filepath.Join(c.Dir, "node.db"), func(e store.OutboxEntry) error {
+	clusterID, err := store.ReadOutbox(filepath.Join(c.Dir, "node.db"), func(e store.OutboxEntry) error {
 		if e.Damaged != nil {
 			damaged++
 			fmt.Fprintf(proc.stderr, "hadir: cannot read entry %d: %s\n", e.N, serve.Explain(e.Damaged))
@@ -71,13 +75,15 @@ func (c *outboxExportCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
-	if id.IsZero() {
+	if clusterID.IsZero() {
 		return errNoMember
 	}
+
+	// Sign and write each check-in.
 	out := bufio.NewWriter(proc.stdout)
 	fmt.Fprintln(out, outboxHeader)
 	for _, e := range entries {
-		sealed, err := mirror.Seal(sign[0], id, e, true)
+		sealed, err := mirror.Seal(signingKeys[0], clusterID, e, true)
 		if err != nil {
 			return err
 		}
@@ -119,7 +125,7 @@ func (c *outboxImportCmd) Run(proc *process) error {
 				return fmt.Errorf("after %d check-ins: %w", first, err)
 			}
 			for i := range part.Errors {
-				part.Errors[i].Row += first
+				part.Errors[i].Row += first // count from the start of the file
 			}
 			sum.Taken += part.Taken
 			sum.Known += part.Known
@@ -142,6 +148,7 @@ func (c *outboxImportCmd) Run(proc *process) error {
 	})
 }
 
+// readOutboxFile returns the check-in lines of an export, without its header. The name "-" means standard input.
 func readOutboxFile(proc *process, name string) ([]string, error) {
 	in := proc.stdin
 	if name != "-" {

@@ -24,21 +24,22 @@ func (c *backupCmd) target() string   { return c.File }
 func (c *keygenCmd) target() string   { return c.File }
 func (c *devCertCmd) target() string  { return c.Dir }
 
-// runCommand runs the selected command, and then changes the owner of its files. A command that fails or halts may have
-// written files, too.
+// runCommand runs the selected command, and then gives its files to the owner of the data directory. A command that
+// fails or halts may have written files, too.
 func runCommand(parsed *kong.Context, proc *process) error {
 	command, writes := parsed.Selected().Target.Addr().Interface().(fileWriter)
 	if !writes {
 		return parsed.Run(proc)
 	}
 
-	own := *proc
-	own.exit = func(code int) {
+	// A node that halts calls exit and never returns here, so exit must change the owner, too.
+	wrapped := *proc
+	wrapped.exit = func(code int) {
 		if err := giveToOwner(command.target()); err != nil {
 			code = max(code, report(proc, err))
 		}
 		proc.exit(code)
 	}
-	err := parsed.Run(&own)
+	err := parsed.Run(&wrapped)
 	return errors.Join(err, giveToOwner(command.target()))
 }

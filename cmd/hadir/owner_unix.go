@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
+// A node usually runs as the user who owns its data directory. A command that runs with sudo would create files of root
+// there, which the node cannot open. This file prevents that, or repairs it afterwards.
+
 // otherOwner returns the owner of a directory if this process is root and the owner is not. Otherwise it returns nil.
 func otherOwner(dir string) (*syscall.Stat_t, error) {
 	if os.Geteuid() != 0 {
@@ -31,8 +34,8 @@ func otherOwner(dir string) (*syscall.Stat_t, error) {
 	return nil, nil
 }
 
-// actAsOwner makes a process of root run as the owner of a directory, so that a running service can read what it
-// writes.
+// actAsOwner switches a process that runs as root to the owner of a directory, so that a running service can read the
+// files that the process writes.
 func actAsOwner(dir string) error {
 	owner, err := otherOwner(dir)
 	if err != nil || owner == nil {

@@ -24,7 +24,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// recoverCmd makes the last remaining node a cluster of its own.
+// recoverCmd makes the last remaining node a cluster of its own. For example, if two of three servers are destroyed,
+// the third can never reach a quorum again. The recovery raises the cluster's epoch, a counter by which the node
+// refuses its former peers from then on.
 type recoverCmd struct {
 	Dir    string `arg:"" help:"Data directory of the stopped node."`
 	Phrase string `name:"yes-i-understand" help:"Confirmation for scripts, instead of typing it: recover and the name of the node, such as recover n1." placeholder:"PHRASE"`
@@ -37,7 +39,7 @@ func (c *recoverCmd) Run(proc *process) error {
 	if err != nil && !in.Interrupted {
 		return err
 	}
-	if !in.Interrupted { // otherwise it was confirmed before
+	if !in.Interrupted { // An interrupted recovery was already confirmed.
 		if in.Server == "" {
 			return fmt.Errorf("%s has no data of a cluster member: there is nothing to recover", c.Dir)
 		}
@@ -121,7 +123,7 @@ func otherServers(ctx context.Context, in offline.Inspection) []string {
 		})
 	}
 	wg.Wait()
-	if err != nil { // a recovery does not need them
+	if err != nil { // A recovery does not need the newer addresses.
 		lines = append(lines, fmt.Sprintf("Their newer addresses cannot be read: %v", err))
 	}
 	return append(lines, "After a new router they may run at other addresses: look at the machines themselves.")

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// restoreCmd restores a backup.
+// restoreCmd restores a backup into an empty cluster. It verifies the whole file before it sends it.
 type restoreCmd struct {
 	access
 	File    string `arg:"" help:"Backup file."`
@@ -39,6 +39,8 @@ func (c *restoreCmd) Run(proc *process) error {
 	if err != nil {
 		return err
 	}
+
+	// Send the backup, with a progress bar.
 	bar := proc.bar("sending")
 	var mu sync.Mutex
 	answered := false // after an early response, net/http may still read the backup in a goroutine of its own
@@ -88,7 +90,7 @@ func (c *restoreCmd) send(ctx context.Context, client api.Client, backup io.Read
 	if err != nil {
 		return api.Restored{}, err
 	}
-	return client.Restore(ctx, plain, -1)
+	return client.Restore(ctx, plain, -1) // The decrypted size is unknown.
 }
 
 func readBackupKeys(path string) ([][]byte, error) {

@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// rollbackCmd prepares the data of a stopped node for an older release.
+// rollbackCmd prepares the data of a stopped node for an older release, so that an operator can undo an upgrade without
+// a backup.
 type rollbackCmd struct {
 	Dir string `arg:"" help:"Data directory of the stopped node."`
 	To  string `required:"" help:"Version to roll back to, such as 0.7.0." placeholder:"VERSION"`

@@ -18,7 +18,8 @@ type serveCmd struct {
 	serve.Options
 }
 
-// AfterApply implements kong's hook.
+// AfterApply is called by kong, the command-line parser. It records which flags the user has set, so that the node can
+// distinguish them from defaults.
 func (c *serveCmd) AfterApply(parsed *kong.Context) error { //nolint:unparam // kong needs the result
 	c.Given = givenFlags(parsed)
 	c.TimeZoneGiven = slices.Contains(c.Given, "time-zone")
@@ -52,10 +53,12 @@ func (c *serveCmd) Run(proc *process) error {
 		Guard: proc.guard, Faults: os.Getenv(demo.FaultsEnv), SourceDate: sourceDate(),
 		MayAddProcessors: os.Getenv("GOMAXPROCS") == "", // An operator sets it as a limit.
 	}
+	// The node prints its secret setup link to Terminal, so a log that others may read must not get it.
 	if !isServiceLog(proc.stdout) {
 		p.Terminal = proc.stdout
 	}
-	// A nil *Parent in the interface would not equal nil.
+	// The parent is the "hadir demo" process that has started this node, if there is one. A nil *Parent in the
+	// interface would not equal nil.
 	if parent := demo.FindParent(os.Getenv); parent != nil {
 		p.Demo = parent
 	}

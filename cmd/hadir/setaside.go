@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// setAsideCmd empties the data directory of a stopped node, and deletes nothing.
+// setAsideCmd moves the data of a stopped node into a subdirectory, so that the machine can be set up again. For
+// example, a server that was removed from its cluster can then join as a new node. Nothing is deleted.
 type setAsideCmd struct {
 	DataDir string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
 	Force   bool   `help:"Proceed even if the node has no record of its removal."`
@@ -48,6 +49,7 @@ func (c *setAsideCmd) check(dir string) error {
 	} else if err != nil {
 		return err
 	}
+	// A node is retired once it has learned that it may never rejoin, for example after its removal.
 	retired := errors.Is(datadir.CheckRetired(dir), datadir.ErrRetired)
 	if empty && !retired {
 		return fmt.Errorf("%s has no data of a node: start hadir, and run hadir setup-link", dir)

@@ -116,7 +116,7 @@ type userAddCmd struct {
 	NoPassword bool   `help:"Set no password: the user cannot sign in until one is set."`
 }
 
-// Validate implements kong's hook.
+// Validate checks the flags. kong, the command-line parser, calls it before Run.
 func (c *userAddCmd) Validate() error {
 	if c.NoPassword && c.NewPasswordFile != "" {
 		return fmt.Errorf("--no-password and --new-password-file cannot be used together")

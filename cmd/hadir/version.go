@@ -14,7 +14,7 @@ import (
 // The linker sets the commit and its date in builds in which the go command does not record them: -X main.commit=…
 var commit, date string
 
-// build returns the source of this binary.
+// build returns the version and the commit from which this binary was built.
 func build() release.Build {
 	info, _ := debug.ReadBuildInfo() // nil if there is none
 	return release.BuildOf(commit, info)
@@ -26,7 +26,8 @@ func sourceDate() time.Time {
 	return release.DateOf(date, info)
 }
 
-// versionCmd prints the version of this binary.
+// versionCmd prints the version of this binary. The command level is the newest version of the Raft log's commands that
+// the binary supports.
 type versionCmd struct{}
 
 // Run implements the command.
