@@ -11,12 +11,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Each node stores the check-ins that the cluster cannot decide yet in its outbox, a queue on its own disk. This file
+// shows administrators the outboxes of all nodes, and lets them retry or dismiss the entries that have failed.
+
 const (
+	// These name the requests that one node sends to another.
 	questionView = "queue.view"
 	questionAct  = "queue.act"
 	// MaxListed is the maximum number of failed entries that a View lists.
 	MaxListed = 100
-	actPage   = 256
+	actPage   = 256 // failed entries that act reads at a time
 )
 
 // View is the state of one node's queue.
@@ -39,7 +43,7 @@ type View struct {
 	FailedList []Failed      // the oldest failed entries, up to MaxListed
 }
 
-// MirrorView is the state of the copies in Redis.
+// MirrorView is the state of Redis as a store for copies of queued check-ins. The copies survive the loss of a disk.
 type MirrorView struct {
 	Up    bool
 	Fsync bool   // copies survive a power cut
@@ -54,11 +58,11 @@ type CacheView struct {
 
 // Failed describes an outbox entry that cannot be decided, and that an administrator must retry or dismiss.
 type Failed struct {
-	N          uint64
-	Principal  string // for a corrupt entry, the fields from Principal to ReceivedAt are zero
-	Key        string
+	N          uint64 // position of the entry in the outbox
+	Principal  string // who sent the check-in; for a corrupt entry, the fields Principal to ReceivedAt are zero
+	Key        string // idempotency key
 	UserID     uint64
-	Kind       string
+	Kind       string // "in" or "out"
 	ReceivedAt attendance.Millis
 	FailedAt   attendance.Millis
 	Reason     string
@@ -109,7 +113,8 @@ func (q *Queue) View() (View, error) {
 	return v, nil
 }
 
-// age returns how long ago an entry was received. It uses the boot clock or, after a reboot, the wall clock.
+// age returns how long ago an entry was received. It uses the time since the computer booted, which cannot be set. For
+// an entry from before a reboot, it uses the wall clock.
 func (q *Queue) age(r store.Receipt) time.Duration {
 	if age, known := q.bootAge(r); known {
 		return age
@@ -140,6 +145,7 @@ func (q *Queue) Views(ctx context.Context) ([]View, error) {
 	return views, nil
 }
 
+// viewAt asks another node for its View. A failure is reported in View.Error.
 func (q *Queue) viewAt(ctx context.Context, node string) (v View) {
 	raw, err := q.cfg.Peers.Ask(ctx, node, questionView, nil)
 	if err == nil {
@@ -199,8 +205,10 @@ func (q *Queue) answerAct(_ context.Context, question []byte) ([]byte, error) {
 	return json.Marshal(done)
 }
 
+// act applies a to this node's outbox, and returns how many entries it changed.
 func (q *Queue) act(a Act) (done int, err error) {
 	numbers := a.Numbers
+	// For All or a Reason, page through the failed entries to collect their numbers.
 	for after := uint64(0); a.All || a.Reason != ""; {
 		page, err := q.cfg.Outbox.Failed(after, actPage)
 		if err != nil {
@@ -233,8 +241,9 @@ func (q *Queue) act(a Act) (done int, err error) {
 	return done, nil
 }
 
-// dismiss deletes a failed entry and its copy.
+// dismiss deletes the failed entry at position n, and its copy in Redis.
 func (q *Queue) dismiss(n uint64) (found bool, err error) {
+	// Read the first failed entry after position n-1. The min keeps n = 0 from wrapping around.
 	page, err := q.cfg.Outbox.Failed(n-min(n, 1), 1)
 	if err != nil || len(page) == 0 || page[0].N != n {
 		return false, err

@@ -31,8 +31,7 @@ const (
 	probeTimeout = 500 * time.Millisecond
 	// permissionsEvery is the number of probes between two checks of the permissions while Redis works.
 	permissionsEvery = 10
-	// ioTimeout bounds calls without a shorter one, such as those of asynq, whose contexts never
-	// end.
+	// ioTimeout limits the calls that have no shorter timeout. asynq's calls need it, because their contexts never end.
 	ioTimeout = time.Second
 
 	// allQueues is the key under which asynq lists its queues.
@@ -62,16 +61,15 @@ type Client struct {
 	Inspector *asynq.Inspector
 	cfg       Config
 
-	outage          logs.Outage
-	refusedOptional logs.Outage
+	outage          logs.Outage // causes that were already logged during the current outage
+	refusedOptional logs.Outage // optional commands whose refusal was already logged
 
 	mu      sync.Mutex
 	cause   error  // why the breaker is open; nil when it is closed
 	session uint64 // number of times that the breaker has closed
 }
 
-// New returns a client whose breaker is open until Run has reached Redis. Close it after all that
-// use it have stopped.
+// New returns a client whose breaker is open until Run has reached Redis. Close it after all of its users have stopped.
 func New(c Config) *Client {
 	c.Pace = max(1, c.Pace)
 	out := &Client{cfg: c, Client: connect(c.Options), cause: errors.New("not connected yet")}
@@ -82,12 +80,13 @@ func New(c Config) *Client {
 	return out
 }
 
+// connect returns a plain client with short timeouts and without retries.
 func connect(o *redis.Options) *redis.Client {
 	own := *o
 	own.ContextTimeoutEnabled = true // else the timeouts of contexts do not apply
 	own.DialTimeout, own.ReadTimeout, own.WriteTimeout, own.PoolTimeout = ioTimeout, ioTimeout, ioTimeout, ioTimeout
 	own.MaxRetries, own.DialerRetries = -1, 1 // one attempt each
-	// Commands at the start of a connection that many servers answer with an error.
+	// Disable two commands that go-redis sends on each new connection, because many servers refuse them.
 	own.DisableIdentity = true
 	own.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
 	return redis.NewClient(&own)
@@ -131,7 +130,7 @@ func (c *Client) probe(ctx context.Context, withPermissions bool) {
 	switch {
 	case err != nil:
 		c.open(err)
-	case c.cause != nil && withPermissions:
+	case c.cause != nil && withPermissions: // The breaker closes only after the permissions were checked, too.
 		c.cause = nil
 		c.outage.End()
 		c.session++
@@ -154,7 +153,8 @@ func (c *Client) Err() error {
 }
 
 // Session returns the number of the current session, which is the period since the breaker last closed. A new number
-// means that Redis was unavailable, and may have lost data. The error is that of Err.
+// means that Redis was unavailable, and may have lost data. While the breaker is open, Session returns ErrDown with the
+// cause.
 func (c *Client) Session() (uint64, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -225,7 +225,7 @@ func (c *Client) guardCall(_ context.Context, cmds []redis.Cmder, call func() er
 	return err
 }
 
-// fail sets the error of commands that have no reply, and returns it.
+// fail sets err as the result of each command, and returns err.
 func fail(cmds []redis.Cmder, err error) error {
 	for _, cmd := range cmds {
 		cmd.SetErr(err)
@@ -253,8 +253,8 @@ func (h hook) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessP
 	}
 }
 
-// AwaitCluster waits until this node belongs to a cluster, and returns its id. The error is that of
-// ctx.
+// AwaitCluster waits until this node belongs to a cluster, and returns its id. It returns the context's error if ctx
+// ends first.
 func (c *Client) AwaitCluster(ctx context.Context) (attendance.ClusterID, error) {
 	for {
 		if id := c.cfg.Node.Status().Cluster; !id.IsZero() {

@@ -21,14 +21,16 @@ const (
 	restAfter = time.Second
 )
 
-// Work makes h process tasks until stop is called, which takes a second at most, even if Redis
-// hangs. The workers have a connection of their own, which is not behind the breaker.
+// Work starts asynq workers that pass the tasks in Redis to h, until stop is called. stop returns within a second, even
+// if Redis hangs. The workers use their own connection, which bypasses the circuit breaker of c.
 func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 	log := c.cfg.Log
 	conf.Logger, conf.LogLevel, conf.ShutdownTimeout = logger{log}, asynq.WarnLevel, stopTimeout
 	client, stopping := connect(c.cfg.Options), make(chan struct{})
 	client.AddHook(hook(func(ctx context.Context, _ []redis.Cmder, call func() error) error {
 		err := call()
+		// Pause after a real error. A missing key (redis.Nil) and a script that is not loaded yet (NOSCRIPT) are
+		// normal.
 		if err != nil && !errors.Is(err, redis.Nil) && !redis.HasErrorPrefix(err, "NOSCRIPT") {
 			_ = clock.Sleep(ctx, c.cfg.Clock, restAfter, stopping) // the caller gets the error of Redis
 		}
@@ -46,6 +48,7 @@ func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 		log.Error("cannot process tasks in redis", "error", err)
 		return closeClient
 	}
+	// Shut down in the background, so that a Redis that hangs cannot block the caller.
 	return func() {
 		close(stopping)
 		done := make(chan struct{})
@@ -96,7 +99,7 @@ func (l logger) Printf(ctx context.Context, format string, args ...any) {
 	l.log.DebugContext(ctx, "go-redis: "+fmt.Sprintf(format, args...))
 }
 
-// Debug implements asynq.Logger, as do the others.
+// Debug logs at debug level. With the four methods below, it implements asynq.Logger.
 func (l logger) Debug(args ...any) { l.print(slog.LevelDebug, args) }
 
 // Info logs at debug level.

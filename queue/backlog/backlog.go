@@ -24,15 +24,15 @@ const Redis = mirror.Where
 // Notices is the place name for messages to guardians, which are stored in the replicated state.
 const Notices = "notices"
 
-// Messages lists, retries and dismisses the messages that the gateway has not accepted. *notices.Sender implements it.
+// Messages lists, retries and dismisses the messages to guardians that the gateway, an external messaging service, has
+// not accepted. *notices.Sender implements it.
 type Messages interface {
 	Failures(ctx context.Context) ([]Failed, error)
 	Act(ctx context.Context, a Action) (found int, err error)
 }
 
 var (
-	// ErrForeign means that a check-in to import was not written by this cluster, or was
-	// changed since.
+	// ErrForeign means that a check-in to import was not written by this cluster, or was changed since.
 	ErrForeign = errors.New("not written by a node of this cluster, or changed since")
 	// ErrNoRedis means that this node does not use Redis.
 	ErrNoRedis = errors.New("this node has no redis")
@@ -79,6 +79,7 @@ type Failed struct {
 
 // View collects the backlog from all nodes and from Redis. A node that does not respond is listed with its error.
 func (b *Backlog) View(ctx context.Context) (View, error) {
+	// List the jobs while the outboxes are queried, because both may wait for other nodes.
 	listed := make(chan []jobs.Job, 1)
 	go func() {
 		all, _ := b.Jobs.List(ctx) // View.Nodes already reports the nodes that do not respond.
@@ -114,6 +115,7 @@ func (b *Backlog) View(ctx context.Context) (View, error) {
 	return v, nil
 }
 
+// addOutbox adds the failed check-ins from one node's outbox, its on-disk queue.
 func (v *View) addOutbox(n queue.View) {
 	v.FailedTotal += n.Failed
 	for _, e := range n.FailedList {
@@ -148,6 +150,7 @@ func (v *View) addJobs() {
 	}
 }
 
+// countInRedis counts a job that is stored in Redis under the matching task state of asynq, the task queue library.
 func (v *View) countInRedis(state jobs.State) {
 	if v.Redis == nil {
 		v.Redis = &mirror.Tasks{}
@@ -192,9 +195,12 @@ func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	if a.Place == Notices && b.Messages != nil {
 		return b.Messages.Act(ctx, a)
 	}
+
+	// A place contains both jobs and check-ins. Handle the jobs first.
 	// Valid with an error: the check-ins of a place may be reachable although its jobs are not.
 	named, others, listErr := b.jobsIn(ctx, a)
 	done, err = count(named, func(id string) (bool, error) { return b.Jobs.Act(ctx, id, a.Dismiss) })
+	// Stop after an error, or if all of the listed ids were jobs. Otherwise continue with the check-ins.
 	if err != nil || len(a.IDs) > 0 && len(others) == 0 {
 		return done, err
 	}
@@ -208,7 +214,7 @@ func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	return done + n, errors.Join(err, listErr)
 }
 
-// count calls act for each id until it fails, and returns how many failures act has found.
+// count calls act for each id until act returns an error. It returns the number of ids that act has found.
 func count(ids []string, act func(id string) (found bool, err error)) (done int, err error) {
 	for _, id := range ids {
 		found, err := act(id)
@@ -226,6 +232,7 @@ func count(ids []string, act func(id string) (found bool, err error)) (done int,
 // if the jobs of the action's place cannot be listed.
 func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string, err error) {
 	for _, id := range a.IDs {
+		// A job's name contains its place. On a node, the id is only a number, and the name is built from that.
 		name := id
 		if n, err := strconv.ParseUint(id, 10, 64); err == nil {
 			name = jobs.Name(a.Place, n)
@@ -240,6 +247,7 @@ func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string,
 		return names, others, nil
 	}
 
+	// The action selects by Reason or All, so search the failed jobs of its place.
 	all, away := b.Jobs.List(ctx)
 	if slices.Contains(away, a.Place) {
 		return nil, nil, fmt.Errorf("%w: %s", jobs.ErrAway, a.Place)
@@ -253,6 +261,7 @@ func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string,
 	return names, nil, nil
 }
 
+// actOnOutbox applies an action to the failed check-ins in the outbox of the node a.Place.
 func (b *Backlog) actOnOutbox(ctx context.Context, a Action) (int, error) {
 	act := queue.Act{Dismiss: a.Dismiss, Reason: a.Reason, All: a.All}
 	for _, id := range a.IDs {
@@ -268,6 +277,7 @@ func (b *Backlog) actOnOutbox(ctx context.Context, a Action) (int, error) {
 	return b.Queue.Act(ctx, a.Place, act)
 }
 
+// actOnCopies applies an action to the check-in copies in Redis that were set aside as unusable.
 func (b *Backlog) actOnCopies(a Action) (int, error) {
 	if b.Mirror == nil {
 		return 0, ErrNoRedis

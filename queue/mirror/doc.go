@@ -1,6 +1,6 @@
-// Package mirror copies queued check-ins to Redis, so that they survive the loss of a node's disk. The node that queued
-// a check-in is called its origin. Each copy is an asynq task, and workers on all nodes check whether the origin still
-// has the check-in.
+// Package mirror copies queued check-ins to Redis, so that they survive the loss of a node's disk. A check-in that the
+// cluster cannot decide yet waits in a node's outbox, a queue on its disk. That node is called the check-in's origin.
+// Each copy is an asynq task, and workers on all nodes check whether the origin still has the check-in.
 //
 // No decision waits for Redis, and data from Redis is untrusted. A copy is authenticated first, and is then decided
 // under its idempotency key like any other check-in.

@@ -55,13 +55,13 @@ type Config struct {
 }
 
 const (
-	onlyTimeout  = time.Second // for a copy that the outbox could not store
-	callTimeout  = 500 * time.Millisecond
-	checkEvery   = time.Second
-	policyEvery  = 10 * time.Second // between two checks of how safely Redis stores copies
-	sweepPage    = 256
-	sweepAtOnce  = 16
-	maxDeletions = 4096
+	onlyTimeout  = time.Second            // timeout for a copy whose check-in the outbox could not store
+	callTimeout  = 500 * time.Millisecond // timeout of each background call to Redis
+	checkEvery   = time.Second            // pause between two rounds of Run
+	policyEvery  = 10 * time.Second       // between two checks of how safely Redis stores copies
+	sweepPage    = 256                    // outbox entries that are read at a time when all are copied again
+	sweepAtOnce  = 16                     // copies that are then written concurrently
+	maxDeletions = 4096                   // copies that may wait for deletion
 
 	// CheckAfter is the delay before a worker first checks a copy. It is also how long a node must be unreachable
 	// before other nodes take over its check-ins.
@@ -69,9 +69,12 @@ const (
 )
 
 // Mirror stores copies of queued check-ins in Redis. It implements [queue.Mirror].
+//
+// A check-in that the cluster cannot decide yet waits in the outbox, a queue on one node's disk. If that node dies,
+// another node finds the copy and takes the check-in over. Each copy is a task of asynq, a task queue in Redis.
 type Mirror struct {
 	cfg       Config
-	deletions chan store.OutboxEntry
+	deletions chan store.OutboxEntry // entries whose copies deleteCopies will delete
 
 	cluster    atomic.Pointer[attendance.ClusterID] // nil before Run knows it
 	safe       atomic.Uint64                        // Redis session in which copies survive a power cut, or 0
@@ -80,7 +83,7 @@ type Mirror struct {
 
 	mu        sync.Mutex
 	reachable map[string]time.Time // when other nodes were last reachable, by incarnation
-	started   time.Time
+	started   time.Time            // when New was called
 }
 
 // New returns a mirror that makes no copies until Run is called.
@@ -109,7 +112,8 @@ func (m *Mirror) session() (attendance.ClusterID, uint64, error) {
 	return *id, session, err
 }
 
-// clusters returns the clusters whose copies this node processes, its own first.
+// clusters returns the clusters whose copies this node processes: its own, and then those from whose backups it was
+// restored. It omits the latter while they may still be running; see [Config.IsCopy].
 func (m *Mirror) clusters() []attendance.ClusterID {
 	all := m.cfg.Node.Status().Clusters()
 	if len(all) > 1 && m.cfg.IsCopy != nil && m.cfg.IsCopy() {
@@ -118,7 +122,7 @@ func (m *Mirror) clusters() []attendance.ClusterID {
 	return all
 }
 
-// Copy implements queue.Mirror.
+// Copy implements queue.Mirror. orphan is set if the outbox could not store e, so that Redis will hold the only copy.
 func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (queue.Copy, error) {
 	id, session, err := m.session()
 	if err != nil {
@@ -161,6 +165,7 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	case err != nil:
 		return err
 	case info.State == asynq.TaskStateArchived || !bytes.Equal(info.Payload, payload) && !m.sameEntry(id, info.Payload, e):
+		// The task was set aside as unusable, or contains something other than this check-in.
 		if err := inspector.DeleteTask(queue, name); err != nil {
 			return err
 		}
@@ -268,6 +273,7 @@ func (m *Mirror) Act(task string, dismiss bool) (found bool, err error) {
 	for _, c := range m.clusters() {
 		info, err := inspector.GetTaskInfo(redis.QueueOf(c), task)
 		switch {
+		// If this cluster's queue has no such archived task, try the next queue.
 		case errors.Is(err, asynq.ErrTaskNotFound), errors.Is(err, asynq.ErrQueueNotFound), err == nil && info.State != asynq.TaskStateArchived:
 		case err != nil:
 			return false, err
@@ -291,6 +297,8 @@ func (m *Mirror) Run(ctx context.Context, source *queue.Queue) {
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	wg.Go(func() { m.deleteCopies(ctx, id) })
+	// Each round restarts the workers if necessary, copies the check-ins that may lack a copy, and refreshes what this
+	// node knows about the other nodes and about Redis.
 	w := &worker{Mirror: m, source: source}
 	stop := func() {}
 	defer func() { stop() }()
@@ -337,7 +345,7 @@ func (m *Mirror) noteReachable() {
 	for _, n := range status.Nodes {
 		if n.Reachable {
 			m.reachable[incarnationOf(n.ID)] = now
-		} else if n.LastContact >= 0 {
+		} else if n.LastContact >= 0 { // It is negative if the node has never responded.
 			m.reachable[incarnationOf(n.ID)] = now.Add(-n.LastContact)
 		}
 	}

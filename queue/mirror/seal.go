@@ -17,8 +17,9 @@ import (
 var ErrForeign = errors.New("copy was not made by this cluster")
 
 // Other Redis clients must not be able to forge a check-in, so each copy is authenticated. Its payload consists of a
-// version byte, a byte that is 1 for an orphan (see Seal), an HMAC, and the encoded entry. The HMAC covers the other
-// three parts and the cluster's id.
+// version byte, an orphan byte, an HMAC, and the encoded entry. The orphan byte is 1 if the node could not write the
+// check-in to its outbox (its on-disk queue), so that Redis holds the only copy. The HMAC covers the other three parts
+// and the cluster's id.
 const (
 	payloadVersion = 1
 	payloadHead    = 2 + sha256.Size

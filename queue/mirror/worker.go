@@ -19,8 +19,8 @@ const (
 	taskType      = "checkin"
 	taskTimeout   = 20 * time.Second // asynq's default is 30 minutes
 	maxConcurrent = 8
-	noLeaderPause = time.Second
-	adoptTimeout  = 3 * time.Second
+	noLeaderPause = time.Second     // delay before a copy is checked again while there is no leader
+	adoptTimeout  = 3 * time.Second // how long a worker waits for the decision about a check-in it has taken over
 )
 
 // errWaits and errNoLeader mean that a copy must be checked later. They do not count as failures.
@@ -59,10 +59,12 @@ func (w *worker) start() (stop func()) {
 
 // handle checks one copy. An error means that it must be checked again.
 func (w *worker) handle(ctx context.Context, t *asynq.Task) error {
+	// Authenticate the copy. An orphan is a check-in that its origin could not store, so the origin need not be asked.
 	e, orphan, err := Open(w.cfg.Keys, w.clusters, t.Payload())
 	if err != nil {
 		if name, _ := asynq.GetQueueName(ctx); name != redis.QueueOf(w.clusters[0]) {
-			return errWaits // The copy is from the cluster that made the restored backup. Wait for its key.
+			// The copy is from the cluster that made the restored backup. This node may get that cluster's key later.
+			return errWaits
 		}
 		return w.archive(ctx, err)
 	}
@@ -76,6 +78,7 @@ func (w *worker) handle(ctx context.Context, t *asynq.Task) error {
 			return err
 		}
 	}
+	// Take the check-in over: add it to this node's queue, and wait for its decision.
 	ctx, cancel := context.WithTimeout(ctx, adoptTimeout)
 	defer cancel()
 	settled, err := w.source.Adopt(ctx, e)
@@ -101,7 +104,7 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 		}
 		name := w.nameOf(e.Receipt.Origin)
 		if name == "" {
-			return false, errWaits // not a member, but it was until recently
+			return false, errWaits // The origin is not a member, but does not count as gone yet.
 		}
 		known, err = w.source.FindAt(ctx, name, e.Command.Principal, e.Command.Key)
 	}
@@ -118,8 +121,8 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 	return false, errWaits
 }
 
-// nameOf returns the name of the cluster member with the given incarnation, or "" if there is none. The incarnation is
-// the last part of a server id, which has the form name-incarnation.
+// nameOf returns the name of the cluster member with the given incarnation, or "" if there is none. An incarnation is
+// the random id of a node's data directory. A server id has the form name-incarnation.
 func (w *worker) nameOf(incarnation string) string {
 	for _, n := range w.cfg.Node.Status().Nodes {
 		if incarnationOf(n.ID) == incarnation {
@@ -137,7 +140,7 @@ func (w *worker) archive(ctx context.Context, reason error) error {
 		Subject: "redis task " + truncate(name, 64),
 		Note:    truncate(fmt.Sprint(reason), attendance.MaxNote),
 	})
-	if err := note.Check(); err != nil { // the name comes from another process
+	if err := note.Check(); err != nil { // Any Redis client can choose the task's name, so it may be invalid.
 		note.Key, note.Body = "poison-unnamed", attendance.Audit{Action: "queue.poison", Subject: "redis task", Note: "its name is not valid"}
 	}
 	if _, err := w.cfg.Node.Propose(ctx, cluster.Request{Command: note, ReceivedAt: w.cfg.Clock.Now()}); err != nil {

@@ -26,11 +26,11 @@ import (
 
 const (
 	getTimeout = 100 * time.Millisecond
-	// failPause is the time without reads after a failed one. Within it the probe of package redis
-	// notices that Redis hangs.
+	// failPause is how long the cache is bypassed after a failed read. In that time, the health probe of package redis
+	// notices if Redis hangs.
 	failPause  = 2 * time.Second
-	setTimeout = time.Second // no request waits for it
-	lifetime   = time.Minute // of a value
+	setTimeout = time.Second // may be long, because no request waits for a write
+	lifetime   = time.Minute // time after which Redis deletes a value
 	maxPending = 16          // values that wait to be stored
 
 	// maxStored bounds the bytes that this node stores in one lifetime. Redis must keep room for the
@@ -56,7 +56,7 @@ type Cache struct {
 	cfg    Config
 	space  atomic.Pointer[keyspace] // nil before Run knows the cluster
 	writes chan write
-	paused atomic.Int64 // end of the time without reads, in nanoseconds since 1970
+	paused atomic.Int64 // the cache is bypassed until this time, in nanoseconds since 1970
 
 	stored int64     // bytes stored since began; only Run uses these two fields
 	began  time.Time // start of the current period for maxStored
@@ -137,6 +137,7 @@ func (c *Cache) Run(ctx context.Context) {
 	}
 }
 
+// store encrypts a value and writes it to Redis. It drops a value that would exceed maxStored.
 func (c *Cache) store(ctx context.Context, w write) error {
 	space := c.space.Load()
 	sealed, err := space.sealer.Seal(w.key, w.value)
@@ -147,7 +148,7 @@ func (c *Cache) store(ctx context.Context, w write) error {
 		c.began, c.stored = now, 0
 	}
 	if c.stored+int64(len(sealed)) > maxStored {
-		return nil // a smaller one may still fit
+		return nil
 	}
 	c.stored += int64(len(sealed))
 	ctx, cancel := context.WithTimeout(ctx, setTimeout)

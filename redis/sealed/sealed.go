@@ -19,7 +19,7 @@ var ErrForeign = errors.New("not made by this cluster, or changed")
 
 // Sealer seals and opens data. Its methods may be called concurrently.
 type Sealer struct {
-	ciphers []cipher.AEAD // the first one seals, all open
+	ciphers []cipher.AEAD // one for each key; the first encrypts, and all are tried for decryption
 	rand    io.Reader
 }
 
@@ -57,7 +57,7 @@ func (s *Sealer) Seal(purpose string, plain []byte) ([]byte, error) {
 	return s.ciphers[0].Seal(nonce, nonce, plain, []byte(purpose)), nil
 }
 
-// Open opens data that was sealed with any of the keys. The error is ErrForeign.
+// Open verifies and decrypts the result of Seal. It returns ErrForeign unless one of the keys and the purpose match.
 func (s *Sealer) Open(purpose string, sealed []byte) ([]byte, error) {
 	for _, c := range s.ciphers {
 		if len(sealed) < c.NonceSize() {
