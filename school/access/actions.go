@@ -12,9 +12,12 @@ import (
 
 // This file answers the question "may the caller do this, to this person, on these days?" from the table in rights.go.
 // A handler names its action and its days, as in [Scope.ToView], and receives a scope that covers the matching people.
-// Most rules depend on the day: the front desk sees the whole school, but only for today.
+// Most rules depend on the day: the front desk (the teacher on duty for the day) sees the whole school, but only for
+// today.
 //
-// A night is a school session that is open across midnight. It belongs to the day on which it starts.
+// A session is a person's school hours on one day. A night is a session that is open across midnight, and belongs to
+// the day on which it starts. A group is a class or a department, such as a club. A stand-in is a substitute teacher.
+// An audience is a set of categories of people, such as "all pupils", and a grant holds the audiences for one action.
 
 // ToView returns the scope for reading the attendance codes, notes and corrections of some days. The handler must read
 // no other days with it.
@@ -28,8 +31,8 @@ func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
 	return s.with(s.granted(seeRecaps, days))
 }
 
-// ToSeeNumbers returns the scope for showing the pupil numbers NIS and NISN, with which pupils sign in. It drops what
-// ToView has added to s, so the front desk keeps only its own groups.
+// ToSeeNumbers returns the scope for showing pupils' school and national numbers (NIS and NISN), with which they sign
+// in. It drops what ToView has added to s, so the front desk keeps only its own groups.
 func (s *Scope) ToSeeNumbers(days attendance.DayRange) *Scope {
 	numbers := *s
 	numbers.grant = s.granted(seeNumbers, days)
@@ -62,13 +65,15 @@ func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, 
 // EarliestDayOf returns the earliest day for which the caller may change a user's attendance, or 0 if there is no
 // limit. It grants nothing: the change also needs [Scope.ToChangeFor].
 //
-// On 20 March, the result is normally 13 March. With settings.WiderRights, it is 1 February for a teacher's change
-// about a pupil, unless she has that pupil only in a department. The principal then has no limit, except for changes
-// about herself.
+// On 20 March, the result is normally 13 March. The setting WiderRights extends that. A teacher may then go back to 1
+// February for a pupil, unless she has that pupil only in a department. The principal then has no limit, except for
+// changes about herself.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.capacities[administrator]
 	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
 	return s.earliestDay(func(w audience) bool {
+		// The user must be another person in the audience. A teacher's permission excludes the pupils whom she has only
+		// in a department, but a permission for everyone includes them.
 		return isOther && s.sees(w, user) && (w.hasAny(everyone) || !isOnlyInClub)
 	})
 }
@@ -80,8 +85,9 @@ func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
 	})
 }
 
-// earliestDay returns the earliest day for which isReached accepts the people that the reachBack permission covers. It
-// tries 0 (no limit) and the start of last month, and otherwise returns the first of the RecentDays.
+// earliestDay returns the earliest day that the caller may change. It tries two limits in turn: 0 (no limit), and the
+// start of last month. For each, it passes isReached the people for whom the caller may go back that far. If isReached
+// accepts neither, the result is the first of the RecentDays.
 func (s *Scope) earliestDay(isReached func(audience) bool) attendance.Day {
 	for _, first := range []attendance.Day{0, s.duties.lastMonth()} {
 		if isReached(s.granted(reachBack, first.Onwards()).always) {
@@ -91,8 +97,8 @@ func (s *Scope) earliestDay(isReached func(audience) bool) attendance.Day {
 	return s.duties.firstRecent
 }
 
-// RecentDays returns today and the seven days before, not counting the time that restores have lost. The caller must be
-// a user.
+// RecentDays returns today and the seven days before. If a restore from a backup has lost some days, the range begins
+// that much earlier, so that they can be entered again. The caller must be a user.
 func (s *Scope) RecentDays() attendance.DayRange {
 	return attendance.DayRange{Since: s.duties.firstRecent, Until: s.duties.today + 1}
 }
@@ -113,6 +119,7 @@ func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
 		return false, err
 	}
 
+	// Test the group with a copy of the scope that has only the permission to change that day.
 	mine := *s
 	mine.grant = s.granted(change, day.Only())
 	err = mine.NeedGroupDuring(group, day.Only())
@@ -122,7 +129,8 @@ func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
 	return err == nil, err
 }
 
-// MayCloseMonth reports whether the caller may close a month. Only an administrator stores a later revision.
+// MayCloseMonth reports whether the caller may close a month. Closing makes the month's report final. Only an
+// administrator may close it again, which stores a revision of that report.
 func (s *Scope) MayCloseMonth() bool { return s.mayAlways(closeMonth) }
 
 // MayNameStandIns reports whether the caller may name and remove stand-ins.
@@ -159,7 +167,8 @@ func (s *Scope) granted(what action, days attendance.DayRange) grant {
 	return s.capacities.grant(what, days, s.duties)
 }
 
-// with returns a scope that also covers the people of g. It returns s itself if s already covers everyone.
+// with returns a scope that also covers the people of g. It returns s itself if g adds nothing, or if s already covers
+// everyone.
 func (s *Scope) with(g grant) *Scope {
 	sum := grant{
 		always:  s.grant.always | g.always,
@@ -189,6 +198,8 @@ func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 		return may, err
 	}
 
+	// Yesterday's night may still be running, or tomorrow's may already have opened before midnight. A permission for
+	// such a day counts only while the user is in that night.
 	for _, night := range []attendance.Day{today - 1, today + 1} {
 		g = s.granted(what, night.Only())
 		may, err = s.includes(g.atNight, user)
@@ -236,6 +247,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 		return true, nil
 	}
 
+	// The remaining categories need reads of the state: first the caller's classes, and then the user.
 	if w.hasAny(ownClasses) {
 		for _, group := range s.groups {
 			if !isMember(group) {

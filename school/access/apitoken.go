@@ -6,7 +6,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ErrNeedsSession is the problem of a request that an API token may not make.
+// An administrator can create an API token for another program, such as the school's own website. A request with that
+// token acts as the administrator, but has no login session.
+
+// ErrNeedsSession is the error for a request that an API token may not make.
 var ErrNeedsSession = problem.Forbidden(problem.RuleNeedsSession,
 	"An API token cannot do this. Sign in as an administrator.")
 
@@ -25,7 +28,8 @@ func (c *Caller) checkAPIToken(tx *store.ReadTx) error {
 	return checkDevice(tx.Token(c.APIToken))
 }
 
-// HasSession reports whether the caller is a person who has signed in; nil is a guest.
+// HasSession reports whether the caller is a user who has signed in. It is false for a guest (a nil Caller), a device,
+// an API token, and a guardian, who is identified by Child.
 func (c *Caller) HasSession() bool {
 	return c != nil && c.Device == nil && c.APIToken == 0 && c.Child == 0
 }

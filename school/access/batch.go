@@ -10,14 +10,15 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// Widths of a [Batch]: large enough to share log entries, and small enough that a check-in waits only briefly.
+// These are the usual widths of a [Batch], that is, how many steps it runs at a time. They are large enough for the
+// commands to share Raft log entries, and small enough that a check-in waits only briefly behind them.
 const (
 	PeopleAtOnce = 32 // for commands about one person
 	GroupsAtOnce = 4  // for commands about all members of a group
 )
 
-// maxInOrder is the largest number of items that a [Batch] handles one after another. They would save few disk syncs,
-// and the activity log is easier to read in order.
+// maxInOrder is the largest number of items that a [Batch] handles one after another. Running so few concurrently would
+// save few disk syncs, and the activity log is easier to read in order.
 const maxInOrder = 8
 
 // Batch calls step for each item, for up to width items at a time, so that their commands share log entries and disk
@@ -25,7 +26,8 @@ const maxInOrder = 8
 // steps that succeeded.
 //
 // After an error or the end of ctx, Batch starts no further step, and waits for the running steps. It returns the first
-// error, unless another step has an unknown outcome. A panic of a step continues in the caller's goroutine.
+// error, except that cluster.ErrUnknown takes precedence: the caller must learn that a command may still be decided. A
+// panic of a step continues in the caller's goroutine.
 func Batch[T any](ctx context.Context, c *Caller, width int, items []T, step func(T) error) (done int, err error) {
 	if len(items) <= maxInOrder {
 		width = 1

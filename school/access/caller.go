@@ -73,14 +73,19 @@ type Cluster struct {
 	// Incomplete returns why check-ins may be missing on any day; see incomplete.Monitor.Reasons. [Cluster.Doubts] adds
 	// the reasons that apply to single days.
 	Incomplete func() incomplete.Reasons
-	// Shifted returns the days with pending time corrections; see incomplete.ShiftMonitor.Shifted. Optional.
+	// Shifted returns the days whose check-ins were dated by a wrong clock, and still await their time correction. See
+	// incomplete.ShiftMonitor.Shifted. Optional.
 	Shifted func() incomplete.Shifted
 	// Hosting is zero unless a hosting provider runs the school's server.
 	Hosting hosting.Hosting
 }
 
-// Caller is the person or device for whom a request or a job acts. Read, Propose, Change and
-// Step may be called concurrently.
+// Caller is the person or device for whom a request or a job acts. A handler reads the state and proposes commands
+// through its Caller, so that each read has the caller's permissions, and each command carries the caller's identity. A
+// read receives a [Scope], which is a view of the state together with those permissions. The errors called problems can
+// be shown to the caller; see package problem.
+//
+// Read, Propose, Change and Step may be called concurrently.
 type Caller struct {
 	identity
 
@@ -93,13 +98,13 @@ type Caller struct {
 	Progress func(done, of int)
 
 	cluster *Cluster
-	token   string // secret that the caller has presented
-	access  Access // permissions of the route
-	route   string
+	token   string      // secret that the caller has presented
+	access  Access      // permissions of the route
+	route   string      // name of the route, for error messages
 	request string      // id of the request
 	scoped  atomic.Bool // the handler has consulted the scope
 
-	namesakes *namesakes.Index // nil unless the caller is from [Callers.ByToken]
+	namesakes *namesakes.Index // finds pupils who share a name; nil unless the caller is from [Callers.ByToken]
 
 	isOutside bool      // the request has come from the internet, through a tunnel
 	checksIn  bool      // the request takes check-ins, so its reads never wait for earlier writes
@@ -117,7 +122,7 @@ type Trace struct {
 	Key      string // idempotency key of the latest decision under the request's key
 	Replayed bool   // that decision was made for an earlier request with the same key
 	Decided  bool   // there was a decision, perhaps a refusal
-	Audit    bool   // the decision records an action, which is performed each time
+	Audit    bool   // the decision is an audit record; the handler performs its action again on each retry
 	Scoped   bool   // the handler consulted its scope
 }
 
@@ -151,7 +156,7 @@ func (c *Caller) Replayed(key string) {
 	c.trace.Key, c.trace.Replayed, c.trace.Decided = key, true, true
 }
 
-// Principal returns the sender of the caller's commands.
+// Principal returns the identity that the caller's commands carry. A guardian is identified by the id of the child.
 func (c *Caller) Principal() attendance.Principal {
 	if c.Child != 0 {
 		return attendance.Principal{Kind: attendance.GuardianPrincipal, ID: c.Child}
@@ -162,7 +167,7 @@ func (c *Caller) Principal() attendance.Principal {
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: c.User.ID}
 }
 
-// Session returns the session of a person.
+// Session returns the login session of a user.
 func (c *Caller) Session() activity.SignIn {
 	return activity.SignIn{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
@@ -226,8 +231,8 @@ func (c *Caller) awaitOwnWrites(ctx context.Context) {
 	}
 }
 
-// CatchUp waits until this node has all earlier decisions. It fails at once if this request has already timed out
-// waiting. Call it before responding that something is unknown.
+// CatchUp waits until this node has all earlier decisions. It fails at once if the state still lacks the writes for
+// which this request has already waited. Call it before responding that something does not exist.
 func (c *Caller) CatchUp(ctx context.Context) error {
 	if c.cluster.Node.Applied() < c.ownIndex {
 		return cluster.ErrBehind
@@ -253,7 +258,8 @@ func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadT
 	return fresh, err
 }
 
-// Doubts returns why check-ins may be missing from a read that begins now.
+// Doubts returns the reasons why check-ins may be missing from a read that begins now, such as check-ins that are still
+// queued. Pages show them as a warning.
 func (n *Cluster) Doubts() incomplete.Doubts {
 	doubts := incomplete.Doubts{AllDays: n.Incomplete()}
 	if n.Shifted != nil {
@@ -283,11 +289,14 @@ func (c *Caller) Need(ctx context.Context, user uint64) error {
 	return c.need(ctx, user, func(s *Scope) error { return s.Need(user) })
 }
 
-// NeedToday returns an error unless a user exists and the caller may act on their running session.
+// NeedToday returns an error unless a user exists and the caller may act on their current school hours, as with a
+// check-in. See [Scope.NeedNow].
 func (c *Caller) NeedToday(ctx context.Context, user uint64) error {
 	return c.need(ctx, user, func(s *Scope) error { return s.NeedNow(user) })
 }
 
+// need returns an error unless a user exists and check accepts the caller. It skips the read for a caller who may act
+// on everyone.
 func (c *Caller) need(ctx context.Context, user uint64, check func(*Scope) error) error {
 	if c.reaches(user) {
 		c.scoped.Store(true)
@@ -309,7 +318,7 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	command := attendance.Command{
 		Principal: c.Principal(), APIToken: c.APIToken, Key: key, Node: c.cluster.Node.Name(), Body: body,
 	}
-	if c.Child != 0 { // the command of a guardian is not valid without the session
+	if c.Child != 0 { // The caller is a guardian, whose command is valid only with the login session.
 		command.Sender = c.Sender()
 	}
 	if err := c.Cleared(); err != nil {
@@ -372,7 +381,8 @@ var definite = []error{
 	cluster.ErrUpgrading, store.ErrOutboxFull, store.ErrOutboxBroken, store.ErrClosed,
 }
 
-// Uncertain wraps the error of a proposal in cluster.ErrUnknown unless nothing was decided.
+// Uncertain wraps the error of a proposal in cluster.ErrUnknown, because the command may still be decided. It returns
+// err unchanged if err proves that the command will never be decided.
 func Uncertain(err error) error {
 	if slices.ContainsFunc(definite, func(e error) bool { return errors.Is(err, e) }) {
 		return err
@@ -416,6 +426,7 @@ func (c *Caller) AuditChange(ctx context.Context, key string, a attendance.Audit
 	return requireDone(key, result, err)
 }
 
+// requireDone turns an error or a refusal into a problem that contains the idempotency key.
 func requireDone(key string, result cluster.Result, err error) (cluster.Result, error) {
 	if err == nil {
 		err = Refusal(result.Outcome)
@@ -500,9 +511,10 @@ func problemOf(reason attendance.Reason) error {
 	return p
 }
 
+// refusals contains the advice for the caller about each reason for which the state machine refuses a change.
 var refusals = map[attendance.Reason]struct {
 	detail string
-	field  invalid.Field // that causes the refusal, if any
+	field  invalid.Field // the input field that causes the refusal; zero if no single field does
 }{
 	attendance.EmailTaken: {
 		"Another user has this email address, perhaps a deactivated one. Change or reactivate that user.", invalid.New("email", invalid.Taken),

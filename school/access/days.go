@@ -14,7 +14,9 @@ import (
 // This file determines which days of a pupil a teacher may see. Pupils change classes and classes change teachers, so
 // the current memberships are not enough. [Scope.DaysOf] states the rule, with examples.
 //
-// A night is a school session that is open across midnight. A scope may cover a person only during that person's night.
+// A scope (s) holds the caller's permissions, and s.grant lists the people whom they cover. A stand-in is a substitute
+// teacher, and the front desk is the teacher on duty for the day. A night is a person's school hours that extend across
+// midnight. Some permissions cover a person only during that person's night.
 
 var errOtherDay = problem.Forbidden(problem.RuleOwnDays,
 	"Teachers see and act for the days that a person spent in their own groups only.")
@@ -58,6 +60,8 @@ func (s *Scope) readOwnPeriods() ([]taughtPeriod, error) {
 		return nil, err
 	}
 
+	// A present period lasts indefinitely, and a past period keeps its end. Until the state has a current day (dated),
+	// every period counts as present.
 	today, dated := s.Day()
 	s.taught = []taughtPeriod{}
 	for _, m := range all {
@@ -93,6 +97,7 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 	if s, err = s.forPeople(user); err != nil {
 		return nil, err
 	}
+	// Some permissions, such as an administrator's, cover all days of the person.
 	if s.sees(s.grant.always, user) {
 		return attendance.DaySet{attendance.Always()}, nil
 	}
@@ -121,11 +126,14 @@ func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DayS
 
 	for _, t := range taught {
 		for _, asMember := range memberships[t.group] {
+			// If the person was in the group on any day of the teacher's period, the teacher also gets the person's
+			// earlier days in that group, back to the start of the school year.
 			if !asMember.Within(t.DayRange).IsEmpty() {
 				days = days.With(asMember.Within(t.withEarlierDays()))
 			}
 		}
 	}
+	// A stand-in gets the person's days in the class that she covers.
 	for _, class := range s.duties.classesOn(s.grant.covered) {
 		for _, asMember := range memberships[class] {
 			days = days.With(asMember.Within(s.grant.covered))
@@ -169,8 +177,8 @@ func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 }
 
 // OfferedGroups returns the groups among which the caller chooses for a report about p. It is like OwnGroupsDuring, but
-// omits a former group to which the caller does not belong in p; see [classlist.Belongs]. The group that is already
-// chosen is exempt from that test.
+// omits a former group that the caller had in p only during holidays; see [classlist.Belongs]. The group that is
+// already chosen is exempt from that test.
 func (s *Scope) OfferedGroups(p attendance.DayRange, chosen uint64) ([]uint64, error) {
 	taught, err := s.readTaught()
 	if err != nil {
@@ -189,6 +197,7 @@ func (s *Scope) OfferedGroups(p attendance.DayRange, chosen uint64) ([]uint64, e
 	return s.groupsDuring(p, offered)
 }
 
+// groupsDuring implements OwnGroupsDuring. taught contains the periods to consider.
 func (s *Scope) groupsDuring(p attendance.DayRange, taught []taughtPeriod) ([]uint64, error) {
 	var ids []uint64
 	if !s.grant.covered.Within(p).IsEmpty() {

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A device token is a random secret. The state has only its hash, so it is shown once.
+// A device, such as a card reader or a wall display, authenticates with a device token, which is a random secret. The
+// state stores only its hash, so the secret can be shown only once, when it is created.
 const (
 	devicePrefix = "hd1."
 	deviceBytes  = 32
@@ -29,7 +30,8 @@ func NewDeviceSecret(rand io.Reader) (secret string, hash [32]byte, err error) {
 	return secret, sha256.Sum256([]byte(secret)), nil
 }
 
-// Machine returns the attendance machine with a serial number, or ErrNoSession.
+// Machine returns the caller for an attendance machine, such as a fingerprint terminal, or ErrNoSession. Such a machine
+// presents its serial number instead of a secret.
 func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
 	c := &Caller{cluster: n, access: Access{}.And(Device), checksIn: true}
 	find := func(tx *store.ReadTx) (err error) {
@@ -38,6 +40,7 @@ func (n *Cluster) Machine(ctx context.Context, serial string) (*Caller, error) {
 	}
 
 	_, err := c.read(ctx, cluster.Read{}, find)
+	// The machine may have been registered on another node a moment ago, so catch up before refusing it.
 	if errors.Is(err, ErrNoSession) && c.CatchUp(ctx) == nil {
 		_, err = c.read(ctx, cluster.Read{}, find)
 	}

@@ -11,9 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A duty gives a teacher extra permissions on certain days: as the front desk, the principal, the counsellor, or a
-// stand-in for another teacher's class. This file determines which duties hold at a time. A duty normally ends at
-// midnight, but it lasts longer if its day has a night: a school session that is open across midnight.
+// A duty gives a teacher extra permissions on certain days: as the front desk (the teacher who handles the day's
+// arrivals and absences), the principal, the counsellor, or a stand-in for another teacher's class. This file
+// determines which duties hold at a time. A duty normally ends at midnight, but it lasts longer if its day has a night:
+// a school session that is open across midnight.
 
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
@@ -43,9 +44,11 @@ func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []
 	return duties, nil
 }
 
-// Holders returns the teachers who have a duty on a day, by id. The state stores only each user's current role. So if
-// no current teacher had the duty on a past day, Holders returns the users who had it and now have another role.
+// Holders returns the teachers who have a kind of duty on a day, sorted by id. The state stores only each user's
+// current role. So if no current teacher had the duty on a past day, Holders returns the users who had it and now have
+// another role.
 func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
+	// Use the index to find the users with any duty that ends on the day or later.
 	var ids []uint64
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
 		if row.Until > day {
@@ -73,7 +76,7 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		}
 	}
 
-	if day < tx.DayAt(tx.Meta().Clock) && len(all) == 0 {
+	if day < tx.DayAt(tx.Meta().Clock) && len(all) == 0 { // The day is past.
 		return former, nil
 	}
 	return all, nil
@@ -83,12 +86,12 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 type Duties struct {
 	kinds    []attendance.DutyKind // without StandInDuty, which grants nothing for the whole school
 	standIns []attendance.Duty     // limited to the days of the leave that they cover; see Remaining
-	areWider bool                  // settings.WiderRights is on
+	areWider bool                  // settings.WiderRights is on, which extends the permissions of teachers
 	deskDays []attendance.Day      // the days of the front desk duties that hold now
 
 	today       attendance.Day
-	firstRecent attendance.Day // see [store.ReadTx.FirstRecentDay]
-	nights      store.Nights   // empty unless the teacher has a duty yesterday, today or tomorrow
+	firstRecent attendance.Day // normally seven days ago; see [store.ReadTx.FirstRecentDay]
+	nights      store.Nights   // the running nights; read only if the user has a duty yesterday, today or tomorrow
 }
 
 // DutiesAt returns the duties of a user at a time. A duty holds on its calendar day. It also holds from the opening to
@@ -106,6 +109,7 @@ func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Dutie
 	d := Duties{today: today, firstRecent: firstRecent}
 	d.areWider = u.Role == attendance.Teacher && settings.WiderRights.IsOn(tx)
 
+	// Today's duties always hold. Yesterday's and tomorrow's hold only during a night of their day.
 	hasReadNights := false
 	for day := today - 1; day <= today+1; day++ {
 		entered, err := dutiesOn(tx, u, day)
@@ -132,7 +136,7 @@ func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Dutie
 	return d, nil
 }
 
-// add adds a duty that is entered for a day.
+// add adds a duty that is entered for a day. A stand-in's duty is added only while the leave that it covers lasts.
 func (d *Duties) add(tx *store.ReadTx, duty attendance.Duty, day attendance.Day) error {
 	switch duty.Post {
 	case attendance.StandInDuty:

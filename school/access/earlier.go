@@ -6,7 +6,7 @@ import (
 )
 
 // Earlier totals are the numbers of days that a pupil missed before the school counted that pupil's attendance in
-// hadir. A teacher copies them from a paper register, for the report card.
+// hadir. A teacher copies them from a paper register, for the report card. This file determines who may enter them.
 
 var errEarlierTotals = problem.Forbidden(problem.RulePresentClass,
 	"Earlier totals are entered by administrators, and by the teachers of the pupil's present class.")

@@ -19,6 +19,7 @@ func (c *Caller) Extend(ctx context.Context, device string) (token string, err e
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err = c.Read(ctx, Strong, func(s *Scope) error {
 		secret, err := SessionSecret(s.ReadTx)
+		// The cluster reaches this level when all nodes run a release that can extend sessions.
 		if err == nil && s.Meta().Level >= attendance.ExtensionLevel {
 			token = claims.Sign(secret.Value)
 		}

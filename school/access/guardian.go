@@ -33,6 +33,7 @@ func GuardianToken(secret attendance.Secret, pupil uint64, session attendance.Se
 // Guardian returns the caller for a token from [GuardianToken], or ErrNoLink. It reads this node's state, and catches
 // up with the leader once before it refuses a correctly signed token. A forged token causes no request to the leader.
 func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Purpose) (*Caller, error) {
+	// The token has the form SESSION.SIGNATURE, with the session id in hexadecimal.
 	id, _, _ := strings.Cut(token, ".")
 	session, err := strconv.ParseUint(id, 16, 64)
 	if err != nil {
@@ -55,6 +56,7 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	}
 
 	_, err = c.read(ctx, cluster.Read{}, check)
+	// The token is genuine, but this node may not have applied its session yet.
 	if errors.Is(err, ErrNoLink) && isSigned && c.CatchUp(ctx) == nil {
 		_, err = c.read(ctx, cluster.Read{}, check)
 	}
@@ -73,7 +75,8 @@ func (c *Caller) checkGuardian(tx *store.ReadTx) error {
 	return err
 }
 
-// readChild checks the session of a guardian, who then sees what the child would see.
+// readChild checks the session of a guardian, and sets s.Viewer to the child. The guardian thus has the child's
+// permissions, and sees what the child would see.
 func (s *Scope) readChild() (err error) {
 	if err := s.caller.checkGuardian(s.ReadTx); err != nil {
 		return err

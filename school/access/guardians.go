@@ -5,6 +5,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file determines who may see and edit a pupil's guardians, such as parents, and who handles the messages to them.
+// A link is the secret URL at which guardians view their child's attendance. The front desk is the teacher on duty for
+// the day. The methods named Need… return a problem, an error that can be shown to the caller.
+
 var (
 	errGuardiansHidden = problem.Forbidden(problem.RuleGuardians,
 		"Guardians are shown to the teachers of the pupil's class, the front desk, the counsellor and the principal.")

@@ -14,7 +14,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// identity identifies the owner of a device token or a session.
+// identity describes who has sent a request: a user with a login session, an administrator's API token, a device such
+// as a card reader, or a pupil's guardian. This file finds the identity for the token of a request, and caches it.
 type identity struct {
 	User     attendance.User   // zero for a device
 	Device   *attendance.Token // nil for a person; read only
@@ -24,7 +25,7 @@ type identity struct {
 	// HasTemporaryPassword is set while the user has a password that another user has set.
 	HasTemporaryPassword bool
 
-	claims     Claims            // of the session
+	claims     Claims            // contents of the session's token
 	secret     uint64            // id of the secret that signs sessions
 	principals *store.Principals // version of the users and tokens from which it was read
 }
@@ -37,10 +38,11 @@ const maxIdentities = 10_000
 // sessions), and is emptied when that version changes.
 type identities struct {
 	mu     sync.Mutex
-	of     *store.Principals
+	of     *store.Principals // the version for which byHash is valid
 	byHash map[[sha256.Size]byte]identity
 }
 
+// find returns the cached identity for a token's hash, provided that the cache has the version of.
 func (i *identities) find(of *store.Principals, hash [sha256.Size]byte) (who identity, ok bool) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -50,6 +52,7 @@ func (i *identities) find(of *store.Principals, hash [sha256.Size]byte) (who ide
 	return who, ok
 }
 
+// add caches an identity. It first empties a cache that is full or has another version.
 func (i *identities) add(hash [sha256.Size]byte, who identity) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -97,7 +100,9 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 		behind := c.CatchUp(ctx)
 		c.identity, err = all.identify(ctx, token, now)
 		if behind != nil && errors.Is(err, errUnknownDevice) && p.Access.admitsPaired() {
-			return nil, behind // A node that is behind must not make a paired browser pair again.
+			// A kiosk or a screen discards a token that is refused, and an administrator must then pair it again. This
+			// node may merely be behind, so it reports that instead.
+			return nil, behind
 		}
 	}
 	if err != nil {
@@ -120,13 +125,14 @@ func (c *Caller) ThroughTunnel() bool { return c.isOutside }
 // Hosting describes the provider that hosts the school. It is zero if the school has its own servers.
 func (c *Caller) Hosting() hosting.Hosting { return c.cluster.Hosting }
 
-// RequestID returns the id of the caller's request, for logs. It is empty for a job or a machine.
+// RequestID returns the id of the caller's request, for logs. It is empty for a job or an attendance machine.
 func (c *Caller) RequestID() string { return c.request }
 
 // identify returns who a valid device token or session belongs to.
 func (all *Callers) identify(ctx context.Context, token string, now attendance.Millis) (identity, error) {
 	hash := sha256.Sum256([]byte(token))
 	who, ok := all.identities.find(all.Node.Principals(), hash)
+	// A device token never expires.
 	if ok && (who.Device != nil || now < who.Expires) {
 		return who, nil
 	}
@@ -156,19 +162,20 @@ func holderOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, 
 }
 
 // reaches reports whether the caller may act on everyone, and the user exists. It is a shortcut that reads no state. It
-// returns false if the principals have changed since the caller was identified, because only a read can then tell.
+// returns false if users or tokens have changed since the caller was identified, because the answer then needs a read.
 func (c *Caller) reaches(user uint64) bool {
 	var groups []uint64
 	if c.Device != nil {
 		groups = c.Device.Groups
 	}
+	// Duties would need a read, so only the permissions that hold without a duty count.
 	var noDuties Duties
 	if !c.capacities(c.User, groups, noDuties).grant(ordinary, attendance.Always(), noDuties).always.hasAny(everyone) {
 		return false
 	}
 
 	now := c.cluster.Node.Principals()
-	return now != nil && now == c.principals && user < now.NextUser
+	return now != nil && now == c.principals && user < now.NextUser // Ids are consecutive, and users are never deleted.
 }
 
 // Recheck runs f with the user's current permissions. The error is ErrNoSession if the session has ended or the role

@@ -9,8 +9,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// BellsItem is the name of the stored item that contains the bell times. The lessons feature is on while that item
-// exists.
+// Besides the daily roll call, a school may record attendance in each lesson. This file determines who may enter and
+// read lessons. A group is a class or a department, such as an elective, and its heads are the teachers in charge of
+// it. The front desk is the teacher on duty for the day.
+
+// BellsItem is the name under which the replicated state stores the bell times. The lessons feature is on while that
+// entry exists.
 const BellsItem = "bells"
 
 // LessonLookBack is the number of days in which earlier lessons show who teaches what. They span the holidays between
@@ -51,6 +55,7 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 		return ErrLessonsOff
 	}
 
+	// own contains the categories of people whom the caller may teach. It applies only to the caller's own lessons.
 	var own audience
 	if l.TeacherID == s.Viewer.ID {
 		own = s.granted(teach, l.Days()).always
@@ -59,6 +64,7 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	if may || err != nil {
 		return err
 	}
+	// The group is not the caller's, but she may be substituting for one of its heads.
 	if own != 0 && l.ForID != 0 {
 		if may, err := s.replacesTeachingHead(l); may || err != nil {
 			return err
@@ -107,11 +113,12 @@ func (s *Scope) HasTaught(teacher, group uint64, day attendance.Day) (bool, erro
 	return false, nil
 }
 
-// SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are
-// on, teachers read their own of any day, and those that a substitute has held for them. A homeroom teacher reads those
-// of the class, for the days of [Scope.DaysOf].
+// SeesLessons returns a function that reports whether the caller may read a lesson, including who attended it. While
+// lessons are on, teachers read their own lessons of any day, and the lessons that a substitute has held for them. A
+// homeroom teacher reads the lessons of the class, for the days of [Scope.DaysOf].
 func (s *Scope) SeesLessons() (func(attendance.Lesson) bool, error) {
 	s.MarkChecked()
+	// Find the periods in which the caller is in charge of a group, with only the permission to see lessons.
 	own := *s
 	own.grant = grant{inGroup: s.granted(seeLessons, attendance.Always()).inGroup}
 	taught, err := own.readTaught()

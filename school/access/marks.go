@@ -9,7 +9,7 @@ import (
 
 // Marks are flags of a login session that are known only at sign-in, such as whether the password is guessable. They
 // are encoded in the session's id. So the token's signature covers them, they need no quorum, and nodes of release
-// 0.4.0 accept such a session.
+// 0.4.0, which knows no marks, still accept the session.
 //
 // From the highest bit down, an id consists of the 22 bits of marksTag, two flags and 40 random bits. An id from
 // release 0.4.0 is entirely random, so one in four million has the tag by chance.
@@ -24,7 +24,7 @@ const (
 	guessableBit = 1 << randomBits
 	outsideBit   = guessableBit << 1
 	tagShift     = randomBits + 2
-	marksTag     = 0x1a_b1d5
+	marksTag     = 0x1a_b1d5 // an arbitrary pattern that identifies an id with marks
 )
 
 // NewSessionID returns a random session id that encodes m. [MarksOf] always reports IsChecked for it.

@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/access/namesakes"
 )
 
+// Two pupils often have the same name. This file adds a label to the names of such namesakes, so that staff do not mark
+// the wrong pupil absent. The label is a nickname, a pupil number or an id.
+
 // NameInClass returns a user's name for a list that is about one class, or shows the class. If a classmate has the same
 // name, staff get it with a label, as in "Budi (4711)". It is for pages: the API, files and messages use plain names.
 //
@@ -21,6 +24,8 @@ func (s *Scope) NameInSchool(id uint64, name string) string {
 	return s.nameAmong(namesakes.School, id, name)
 }
 
+// nameAmong returns the name with a label if the caller is staff. It stores an error in the original scope, where
+// [Caller.Read] finds it.
 func (s *Scope) nameAmong(among namesakes.Among, id uint64, name string) string {
 	isStaff := s.Viewer.Role == attendance.Teacher || s.Viewer.Role == attendance.Admin
 	if !isStaff || s.caller.namesakes == nil {
@@ -35,6 +40,8 @@ func (s *Scope) nameAmong(among namesakes.Among, id uint64, name string) string 
 	return labelled
 }
 
+// withLabel appends a label if the user has namesakes. The label shows a whole pupil number only to a caller who may
+// see it.
 func (s *Scope) withLabel(among namesakes.Among, id uint64, name string) (string, error) {
 	set, err := s.caller.namesakes.Find(s.ReadTx, id, name, among)
 	if err != nil || set.IsEmpty() {

@@ -24,6 +24,7 @@ func UseFromHome(e attendance.Event) (note attendance.AuditNote, ok bool) {
 	return note, note.Action == SignInAction || note.Action == DownloadAction
 }
 
+// useOf returns the audit command that records a user's sign-in or download from home.
 func useOf(action string, user uint64, note string) attendance.Audit {
 	return attendance.Audit{Action: action, Subject: attendance.Holders{User: user}.String(), Note: note}
 }

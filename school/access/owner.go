@@ -14,13 +14,13 @@ import (
 // error is ErrNotAdmin if they are no longer an administrator, or if the API token that started the job is revoked.
 //
 // by is the login session that started the job, and the job's commands carry it. If by is zero, they carry the current
-// session epochs instead.
+// session epochs instead. An epoch is a counter that is raised to end all earlier sessions.
 func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
 	return n.OwnerAmong(ctx, Admins, user, apiToken, by)
 }
 
-// OwnerAmong is like [Cluster.Owner], but accepts any owner whom the permissions in who admit. If those require a duty,
-// each read of the job checks that duty.
+// OwnerAmong is like [Cluster.Owner], but accepts any owner whom the permissions in who admit. If they require a duty,
+// such as being the principal, each read of the job checks that duty.
 func (n *Cluster) OwnerAmong(
 	ctx context.Context, who Access, user, apiToken uint64, by attendance.Sender,
 ) (*Caller, error) {
@@ -54,5 +54,5 @@ func (n *Cluster) OwnerAmong(
 	return c, nil
 }
 
-// ErrNotAdmin is returned by Owner.
+// ErrNotAdmin means that the owner of a job has lost the permissions that the job needs.
 var ErrNotAdmin = errors.New("owner is no longer an administrator")

@@ -2,9 +2,9 @@ package access
 
 import "github.com/hadir-school/hadir/attendance"
 
-// Principal returns the sender of the caller's commands. Unlike s.Viewer, it distinguishes a guardian from the child:
-// s.Viewer is the child for both callers.
+// Principal returns the identity that the caller's commands carry. It distinguishes a guardian from the child, unlike
+// s.Viewer, which is the child's account for both.
 func (s *Scope) Principal() attendance.Principal { return s.caller.Principal() }
 
-// HasSent reports whether the caller is the sender of the photo p.
+// HasSent reports whether the caller has uploaded p, the photo of a letter that explains an absence.
 func (s *Scope) HasSent(p attendance.Photo) bool { return p.IsFrom(s.Principal(), s.caller.Sender()) }

@@ -5,6 +5,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// Pupils lose their cards and forget their passwords. This file determines who may replace them, and who may see a
+// card's number. It also covers links, the secret URLs at which guardians view their child's attendance.
+
 var errNotToReissue = problem.Forbidden(problem.RuleReissue,
 	"Only administrators and the teachers of an active pupil's class replace that pupil's card or password.")
 

@@ -2,6 +2,10 @@ package access
 
 import "github.com/hadir-school/hadir/attendance"
 
+// This file defines who may do what. A capacity is a role or a duty that a caller holds, such as homeroom teacher or
+// front desk (the teacher on duty for the day). A stand-in is a substitute teacher. A group is a class or a department,
+// such as a club. A note records leave, and a correction overrides a person's attendance by hand.
+
 // rights is the permissions table. It has one row for each capacity, and each entry of a row reads "for these people,
 // on these days, these actions are allowed". For example, the counsellor may view all pupils on any day. A caller has
 // all permissions of each capacity that applies, and a [Scope] computes its results from this table alone.
@@ -64,10 +68,10 @@ const (
 	principal
 	counsellor
 	guardian
-	siteDevice  // its token names no group
-	groupDevice // its token names groups
+	siteDevice  // a device whose token names no group, and so covers the whole school
+	groupDevice // a device whose token names groups
 
-	actingTeacher  // a standIn whose duty has RunsClass
+	actingTeacher  // a standIn who also runs the class as its acting homeroom teacher
 	widerTeacher   // homeroomTeacher, while settings.WiderRights is on
 	widerPrincipal // principal, while settings.WiderRights is on
 )
@@ -82,6 +86,7 @@ type capacities [len(rights)]bool
 func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties) capacities {
 	kind := c.Kind()
 	reach := c.access.Reach[kind]
+	// A teacher's permissions apply only on a route that extends to her groups, or that admits her through a duty.
 	isTeacher := kind == Teacher && (reach >= Group || c.needsDuty())
 	isPrincipal := isTeacher && duties.Has(attendance.PrincipalDuty)
 	isDevice := c.Device != nil && reach == All
@@ -117,7 +122,7 @@ const (
 	deviceGroups                        // the groups that a device's token names, with their members and teachers
 	coveredClasses                      // a stand-in's classes, and their members; see grant.covered
 	actingClasses                       // the coveredClasses that the caller runs, and their members
-	oneself                             // Scope.Viewer
+	oneself                             // the caller, or a guardian's child
 )
 
 // hasAny reports whether w contains any of the categories.
@@ -158,10 +163,10 @@ type action uint32
 const (
 	seeCodes        action = 1 << iota // names and attendance codes: ToView
 	seeDetails                         // times, notes, corrections and roll calls: ToView
-	seeRecaps                          // totals of attendance codes: ToSeeRecaps
-	seeNumbers                         // NIS and NISN in a recap: ToSeeNumbers
+	seeRecaps                          // recaps, the reports with totals of attendance codes: ToSeeRecaps
+	seeNumbers                         // pupil numbers (NIS and NISN) in a recap: ToSeeNumbers
 	change                             // notes, corrections and roll calls: ToChange, ToChangeFor
-	reachBack                          // use change before the recentDays: EarliestDayOf, EarliestDayOfGroup
+	reachBack                          // make changes to days before the recentDays: EarliestDayOf, EarliestDayOfGroup
 	setHours                           // set the hours of the whole school: SetsHours
 	closeMonth                         // close a month for the first time: MayCloseMonth
 	nameStandIns                       // name and remove stand-ins: MayNameStandIns
@@ -175,7 +180,7 @@ const (
 	seeLessons                         // read the lessons of any teacher: SeesLessons
 	changeLessons                      // enter the lessons of any teacher: NeedToEnterLesson
 	copyTotals                         // copy earlier totals from a paper register: ChangesEarlierTotals
-	useRoute                           // all else that a route offers, such as users, files of records and the stream
+	useRoute                           // all else that a route offers, such as users, downloads and the event stream
 
 	view = seeCodes | seeDetails
 
@@ -188,7 +193,7 @@ const (
 type grant struct {
 	always  audience       // on each of the days
 	inGroup audience       // only on their daysInGroup
-	atNight audience       // only if their running session belongs to night
+	atNight audience       // only if their running session is the one that began on the day in night
 	night   attendance.Day // 0 if atNight is empty
 
 	// covered is the range of days for which the grant covers a stand-in's classes, or empty. It covers the class of
@@ -230,7 +235,7 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 				if len(duties.classesOn(days)) > 0 {
 					g.covered = days
 				}
-			default:
+			default: // currentDay or deskDay
 				g.addCurrentDay(r, days, duties)
 			}
 		}
@@ -243,6 +248,7 @@ func (g *grant) addCurrentDay(r right, days attendance.DayRange, duties Duties) 
 	if !duties.isCurrent(days) {
 		return
 	}
+	// deskDay requires the front desk duty of today, or of the day that is asked for.
 	if r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since) {
 		return
 	}

@@ -22,9 +22,9 @@ const (
 	Admin
 	Device   // with a device token that checks people in
 	Display  // with the device token of a wall display
-	Kiosk    // with the device token of a kiosk
-	Gate     // with the device token of a gate screen
-	Guardian // with the cookie of a pupil's link
+	Kiosk    // with the device token of a kiosk, a browser at which people scan their cards
+	Gate     // with the device token of a screen at the gate, which shows a code for phones to scan
+	Guardian // with the cookie from the secret URL that a pupil's guardians receive
 	Kinds    // number of kinds
 )
 
@@ -71,8 +71,8 @@ func (s Subject) String() string { return subjectNames[s] }
 type Access struct {
 	Reach   [Kinds]Reach
 	Subject Subject
-	// FrontDesk also admits the teachers who have front desk duty, with the reach Group. Check lets all teachers pass,
-	// and the duty is verified when their scope is created.
+	// FrontDesk also admits the teachers who have front desk duty, that is, who handle the day's arrivals and absences.
+	// They get the reach Group. Check lets all teachers pass, and the duty is verified when their scope is created.
 	FrontDesk bool
 	// OrPrincipal extends FrontDesk to the principal, whatever the settings are.
 	OrPrincipal bool
@@ -97,7 +97,8 @@ var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
 	// FrontDesk are administrators, and the teachers who have that duty today.
 	FrontDesk = Access{Reach: Admins.Reach, FrontDesk: true}
-	// TodaysHours are those who may set today's hours and close the school for today: FrontDesk, and the principal.
+	// TodaysHours are the callers who may set today's hours and close the school for today: FrontDesk, and the
+	// principal.
 	TodaysHours = Access{Reach: Admins.Reach, FrontDesk: true, OrPrincipal: true}
 	// Principal are administrators, and the principal while settings.WiderRights is on.
 	Principal = Access{Reach: Admins.Reach, Principal: true}
@@ -122,7 +123,7 @@ var (
 // Public reports whether guests may use the route.
 func (a Access) Public() bool { return a.Reach[Guest] != None }
 
-// admitsPaired reports whether a paired browser may use the route.
+// admitsPaired reports whether a browser that serves as a display, a kiosk or a gate screen may use the route.
 func (a Access) admitsPaired() bool {
 	return max(a.Reach[Display], a.Reach[Kiosk], a.Reach[Gate]) != None
 }
@@ -138,7 +139,7 @@ func (a Access) Check(c *Caller) error {
 	return wrongRole(a.ruleFor(c))
 }
 
-// ruleFor returns the rule that tells a refused caller whom the route admits.
+// ruleFor returns the rule that explains to a refused caller whom the route admits.
 func (a Access) ruleFor(c *Caller) problem.Rule {
 	switch {
 	case a.Reach[Admin] == None:
@@ -164,12 +165,14 @@ var errNoScope = errors.New("handler did not consult its scope")
 // Cleared returns an error if the handler has not checked the caller's permissions through a [Scope], although the
 // route concerns other people or needs a duty. A forgotten check thus fails the request instead of leaking data.
 func (c *Caller) Cleared() error {
+	// A guest needs no check. Neither does a route about nothing or about the caller, unless it needs a duty.
 	if c == nil || c.scoped.Load() || (c.access.Subject <= Self && !c.needsDuty()) {
 		return nil
 	}
 	return fmt.Errorf("%s: %w", c.route, errNoScope)
 }
 
+// deviceKinds maps the purpose of a device token to the kind of its caller.
 var deviceKinds = map[attendance.TokenScope]Kind{
 	attendance.CheckInScope: Device, attendance.DisplayScope: Display, attendance.KioskScope: Kiosk,
 	attendance.MachineScope: Device, attendance.GateScope: Gate,

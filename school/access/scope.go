@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The refusals of a person or group out of scope.
+// These errors refuse access to a person or a group that the caller's permissions do not cover.
 var (
 	errDeviceScope = problem.Forbidden(problem.RuleDeviceScope,
 		"A device acts for the members of its own groups only.")
@@ -21,7 +21,8 @@ var (
 )
 
 // Scope is a consistent view of the state, together with the caller's permissions. It is valid only inside the function
-// that receives it.
+// that receives it. A handler asks it whom the caller may see: for the teacher of 7A, Need accepts a pupil of 7A, and
+// refuses a pupil of 7B with a problem, an error that can be shown to the caller.
 //
 // A new scope has the permissions that apply to everything a route offers. [Scope.ToView] and the other methods that
 // are named after an action return a scope that also has the permissions for that action.
@@ -30,10 +31,10 @@ type Scope struct {
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
 
 	caller     *Caller
-	capacities capacities
-	duties     Duties
+	capacities capacities     // the caller's roles and duties, which select rows of the table in rights.go
+	duties     Duties         // a teacher's extra tasks at this time, such as front desk or substitute
 	groups     []uint64       // the groups of which a teacher is in charge, or that a device's token names
-	taught     []taughtPeriod // nil until readOwnPeriods
+	taught     []taughtPeriod // when the teacher was in charge of which group; nil until readOwnPeriods
 
 	grant grant // the people whom the scope covers
 
@@ -61,12 +62,14 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		return nil, err
 	}
 
+	// Compute the permissions that hold on all days.
 	s.capacities = c.capacities(s.Viewer, s.groups, s.duties)
 	s.grant = s.granted(ordinary, attendance.Always())
 	if s.capacities[homeroomTeacher] {
 		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)
 	}
 
+	// Some routes admit a teacher only through a duty: the day's front desk, or the principal. Verify that duty.
 	if !c.needsDuty() {
 		return s, nil
 	}
@@ -144,7 +147,7 @@ func (s *Scope) reach() Reach {
 	return None
 }
 
-// reaches reports whether the scope covers any of the categories.
+// reaches reports whether the scope covers any of the categories of people, such as pupils or ownGroups.
 func (s *Scope) reaches(categories audience) bool { return s.grant.all().hasAny(categories) }
 
 // AllPupils reports whether the caller sees all pupils and classes, with or without the staff.
@@ -163,7 +166,8 @@ func (s *Scope) MarkChecked() { s.caller.scoped.Store(true) }
 // OwnGroups returns the ids of the groups that the caller's permissions come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
-// reachedGroups returns OwnGroups, together with the classes that the scope covers because the caller is a stand-in.
+// reachedGroups returns OwnGroups, together with the classes that the scope covers because the caller is a stand-in (a
+// substitute teacher).
 func (s *Scope) reachedGroups() []uint64 {
 	groups := attendance.Union(s.groups, s.duties.classesOn(s.grant.covered))
 	if s.reaches(actingClasses) {
@@ -268,6 +272,7 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 
 // scanVisible returns up to limit ids of visible users by testing each one, which suits a caller who sees most.
 func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
+	// User ids are consecutive. id > after guards against an overflow.
 	for id := after + 1; id > after && id < s.Meta().NextUser && len(ids) < limit; id++ {
 		if s.Sees(id) {
 			ids = append(ids, id)

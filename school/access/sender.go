@@ -59,18 +59,21 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	return nil
 }
 
-// senderOf returns the Sender for a change. While the command level is below SenderLevel, some node cannot decode that
-// field. senderOf then returns zero, and checks the session with a strong read instead. The state machine checks device
-// and API tokens at every level.
+// senderOf returns the Sender for a change. The command level is the version of the command format that all nodes
+// understand. While it is below SenderLevel, some node cannot decode that field. senderOf then returns zero, and checks
+// the session with a strong read instead. The state machine checks device and API tokens at every level.
 func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance.Sender, error) {
-	if c.Child != 0 { // links exist only at SenderLevel and above
+	if c.Child != 0 { // The caller is a guardian. Guardians have access only at SenderLevel and above.
 		return c.Sender(), nil
 	}
 	end, isEnd := body.(attendance.EndSession)
-	if !c.HasSession() || isEnd && c.IsCurrent(end.UserID, end.ID) { // signing out needs no permissions
+	isSignOut := isEnd && c.IsCurrent(end.UserID, end.ID) // Ending one's own session needs no permissions.
+	if !c.HasSession() || isSignOut {
 		return attendance.Sender{}, nil
 	}
 
+	// Read the level locally. If it is too low, a strong read checks the session, and may find that the level has
+	// risen.
 	var level uint32
 	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		level = tx.Meta().Level

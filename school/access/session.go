@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A login session is a signed token that the browser keeps, so any node can verify it without asking the leader. This
+// file creates and verifies such tokens. Two things in the replicated state can end a session early: a sign-out, and a
+// raised epoch. An epoch is a counter, and a token is invalid once the stored counter exceeds the one that it contains.
+
 // Claims are the contents of a session token, in the order in which they are encoded.
 type Claims struct {
 	User    uint64
@@ -53,9 +57,9 @@ func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
 
 const (
 	tokenPrefix   = "hs1."
-	claimsBytes   = 6 * 8
+	claimsBytes   = 6 * 8 // the six 64-bit fields of Claims
 	tokenBytes    = claimsBytes + sha256.Size
-	signatureNote = "hadir-session-1"
+	signatureNote = "hadir-session-1" // precedes the signed content, to separate this use of the secret from others
 )
 
 // SecretName is the name of the replicated secret that signs sessions.
@@ -120,6 +124,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	if err != nil {
 		return identity{}, err
 	}
+	// Check the signature, the expiry and the cluster's epoch.
 	s, ok := OpenToken(token, secret.Value, secret.Previous)
 	if !ok || now >= s.Expires || s.Global < tx.Meta().SessionEpoch {
 		return identity{}, ErrNoSession
@@ -132,6 +137,8 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	case err != nil:
 		return identity{}, err
 	}
+	// Check that the user is active, and that no sign-out or new epoch has ended the session. A new session may not be
+	// stored yet, and is valid nevertheless.
 	stored, err := tx.SignIn(s.User, s.ID)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return identity{}, err
@@ -161,7 +168,7 @@ func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
 // ListedSignIn is an entry in a user's list of sessions.
 type ListedSignIn struct {
 	attendance.SignIn
-	Current bool // the request belongs to it
+	Current bool // this is the session that has sent the request
 }
 
 // Sessions returns the valid sessions of a user that the state lists, newest first. If the user is the caller, the

@@ -44,8 +44,8 @@ func (q *SessionQueue) Close() {
 	q.running.Wait()
 }
 
-// ListSession adds a new session to the list of its user, later. A sign-in through a tunnel also enters the audit
-// trail. It does not block.
+// ListSession adds a new session to the list of its user, later. A sign-in from the internet (through a tunnel) also
+// enters the audit trail. It does not block.
 func (q *SessionQueue) ListSession(s attendance.SignIn) {
 	if MarksOf(s.ID).FromOutside {
 		q.add(q.signIns, s.UserID, "sign-in-"+s.ID.String(), useOf(SignInAction, s.UserID, s.Device))
@@ -58,7 +58,8 @@ func (q *SessionQueue) EndSession(s attendance.SignIn) {
 	q.add(q.signOuts, s.UserID, "", attendance.EndSession(s))
 }
 
-// add queues a command of a user, or drops it if too many wait. Without a key it must be safe to repeat.
+// add queues a command of a user, or drops it if the queue is full. A command without an idempotency key must be safe
+// to repeat.
 func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, key string, body attendance.Body) {
 	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
 	select {

@@ -53,7 +53,8 @@ func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id str
 }
 
 // SignOutAll ends the sessions of all users. It first replaces the secret that signs sessions. Raising the session
-// epoch would not be enough, because an attacker who has stolen the secret can sign a token with any epoch.
+// epoch, the counter that invalidates older tokens, would not be enough, because an attacker who has stolen the secret
+// can sign a token with any epoch.
 func (c *Caller) SignOutAll(ctx context.Context, key string) error {
 	secret, err := NewSecret(c.cluster.Rand)
 	if err != nil {

@@ -12,7 +12,8 @@ import (
 
 // A stand-in is a teacher who covers another teacher's class, often during that teacher's leave. While her duty lasts,
 // she may view and change the class's attendance on the days of the duty. If the duty has RunsClass, she is also the
-// acting homeroom teacher: she reads the class's reports and guardians, and signs its sheets.
+// acting homeroom teacher: she reads the class's reports and guardians, and signs its monthly attendance sheets. A duty
+// is stored as a fact, a record in the replicated state.
 
 // The refusals of a stand-in in the class that she covers.
 var (
@@ -25,11 +26,11 @@ var (
 // StandIn is a stand-in's duty, limited to the days that still apply.
 type StandIn struct {
 	attendance.Duty
-	ID      uint64
+	ID      uint64 // id of the stored duty
 	Class   attendance.Group
-	Teacher attendance.User // who stands in
+	Teacher attendance.User // the stand-in
 	For     attendance.User // the teacher on leave, or else a teacher of the class; zero for none
-	Namer   attendance.User // who has named the stand-in; zero if unknown
+	Namer   attendance.User // the user who has appointed the stand-in; zero if unknown
 }
 
 // StandIns returns the caller's duties as a stand-in on a day, by id.
@@ -78,6 +79,7 @@ func ActingTeachers(tx *store.ReadTx, class uint64, day attendance.Day) (teacher
 
 	isPast := day < tx.DayAt(tx.Meta().Clock)
 	for _, x := range all {
+		// For today and later days, the stand-in must still be an active teacher.
 		if x.GroupID != class || !x.RunsClass || !(isPast || x.canTeach()) {
 			continue
 		}
@@ -133,6 +135,7 @@ func enteredStandIns(
 	return all, nil
 }
 
+// appliesDuring reports whether a duty applies on any of the days. A duty may be limited to one weekday.
 func appliesDuring(duty attendance.Duty, days attendance.DayRange) bool {
 	days = days.Within(duty.Days())
 	for day := days.Since; day < days.Until; day++ {
@@ -143,6 +146,7 @@ func appliesDuring(duty attendance.Duty, days attendance.DayRange) bool {
 	return false
 }
 
+// readStandIn reads the class and the people of a duty. It returns zero if the class is unknown.
 func readStandIn(tx *store.ReadTx, id uint64, duty attendance.Duty) (x StandIn, err error) {
 	leave, err := leaveOf(tx, duty)
 	if err != nil {
@@ -157,6 +161,7 @@ func readStandIn(tx *store.ReadTx, id uint64, duty attendance.Duty) (x StandIn, 
 		return x, err
 	}
 
+	// The absent teacher is the one on leave or, without a leave, the first teacher of the class.
 	away := leave.UserID
 	if teachers := tx.PeopleOf(duty.GroupID, store.Responsible); away == 0 && len(teachers) > 0 {
 		away = teachers[0]
@@ -183,7 +188,8 @@ func Remaining(tx *store.ReadTx, duty attendance.Duty) (attendance.Duty, error) 
 	return during(duty, leave), nil
 }
 
-// leaveOf returns the leave that a duty covers; zero for none, and for a deleted one.
+// leaveOf returns the note that records the leave which a duty covers. It returns zero if the duty names no note, or if
+// the note was deleted.
 func leaveOf(tx *store.ReadTx, duty attendance.Duty) (attendance.Note, error) {
 	if duty.NoteID == 0 {
 		return attendance.Note{}, nil
@@ -204,7 +210,7 @@ func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 	case leave.State == attendance.Approved:
 		duty.First, duty.Last = max(duty.First, leave.First), min(duty.Last, leave.Last)
 	default:
-		duty.Last = duty.First - 1
+		duty.Last = duty.First - 1 // The leave is not approved, so no day remains.
 	}
 	return duty
 }
@@ -213,6 +219,7 @@ func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 // given days, ascending.
 func (d Duties) classesOn(days attendance.DayRange) (classes []uint64) {
 	for _, duty := range d.standIns {
+		// A duty for one weekday has gaps, so it can include only a single day.
 		isWhole := duty.Weekday == 0 || days == days.Since.Only()
 		if isWhole && !days.IsEmpty() && duty.AppliesOn(days.Since) && duty.AppliesOn(days.Until-1) {
 			classes = attendance.Union(classes, []uint64{duty.GroupID})
@@ -221,7 +228,7 @@ func (d Duties) classesOn(days attendance.DayRange) (classes []uint64) {
 	return classes
 }
 
-// covers reports whether a grant reaches a user as a member of one of the coveredClasses.
+// covers reports whether a user is in a class that the caller covers as a stand-in on the days g.covered.
 func (s *Scope) covers(g grant, user uint64) bool {
 	isMember := func(class uint64) bool { return s.Belongs(class, store.Member, user) }
 	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
@@ -238,6 +245,8 @@ func (s *Scope) refusePupil(pupil uint64, usual error) error {
 	return s.refuseStandIn(func(class uint64) bool { return s.Belongs(class, store.Member, pupil) }, usual)
 }
 
+// refuseStandIn returns the refusal for a stand-in if isConcerned accepts a class that the caller covers. Otherwise it
+// returns usual.
 func (s *Scope) refuseStandIn(isConcerned func(class uint64) bool, usual error) error {
 	switch {
 	case slices.ContainsFunc(s.duties.ActingClasses(), isConcerned):
@@ -267,6 +276,7 @@ func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) (hasEnded bool, 
 	for _, x := range all {
 		if x.GroupID == group {
 			hasEnded = x.Last < s.duties.today
+			// Grant only that day, and none of the permissions of an acting homeroom teacher.
 			x.Dates = attendance.Dates{First: day, Last: day}
 			x.RunsClass = false
 			s.duties.standIns = append(slices.Clip(s.duties.standIns), x.Duty)

@@ -34,7 +34,7 @@ func (c *Caller) nextStepKey() (string, error) {
 			return "", fmt.Errorf("cannot generate a key: %w", err)
 		}
 		c.step = first
-		c.step[6] = stepVersion<<4 | first[6]&0x0f
+		c.step[6] = stepVersion<<4 | first[6]&0x0f // The high four bits of byte 6 are a UUID's version.
 	}
 	binary.BigEndian.PutUint32(c.step[sharedBytes:], number)
 	return c.step.String(), nil

@@ -52,7 +52,7 @@ type Log struct {
 
 	mu        sync.Mutex
 	bySession map[SignIn]times
-	sweepAt   int
+	sweepAt   int // number of sessions at which Note next removes the idle ones
 }
 
 // New returns an empty log, which answers the other nodes from now on.
@@ -63,7 +63,7 @@ func New(peers Peers, log *slog.Logger) *Log {
 }
 
 // Note records a request of a session. The session's times are kept for at least attendance.MaxClaimAge after its last
-// request.
+// request, because an offline check-in may arrive that late.
 func (l *Log) Note(s SignIn, now attendance.Millis) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -71,7 +71,7 @@ func (l *Log) Note(s SignIn, now attendance.Millis) {
 	switch {
 	case t[0]-minute < now && now < t[0]: // concurrent requests may be noted out of order
 		return
-	case now/minute != t[0]/minute:
+	case now/minute != t[0]/minute: // A new minute has begun, so the oldest time is dropped.
 		copy(t[1:], t[:])
 	}
 	t[0] = now
@@ -90,6 +90,7 @@ func (l *Log) Note(s SignIn, now attendance.Millis) {
 // The sign-in counts as a request, even in the last minute. Otherwise a pupil could hide earlier requests by signing in
 // again.
 func (l *Log) OnlineAt(ctx context.Context, s SignIn, claimed, received attendance.Millis) (last attendance.Millis) {
+	// Only requests in (from, until) count. The sign-in also counts up to a minute after the delivery.
 	from, until := claimed+minute, received-minute
 	if from < s.Issued && s.Issued < received+minute {
 		last = s.Issued

@@ -13,7 +13,9 @@ import (
 
 const questionBacklogs = "activity.backlogs"
 
-// Backlog is a kiosk's report of the card scans that the server lacks.
+// Backlog is a kiosk's report of the card scans that the server lacks. A kiosk is a browser with a card reader. It
+// stores its scans, and sends them again if the network was down, or if a restore from a backup has lost them. The
+// reports let an administrator see which kiosks have not finished that.
 type Backlog struct {
 	History string // id of the event history against which the kiosk has checked its scans; a restore changes it
 	Unsent  int    // new scans, and scans that a restore has lost
@@ -28,7 +30,7 @@ type Backlogs struct {
 	log   *slog.Logger
 
 	mu      sync.Mutex
-	reports map[uint64]Backlog // by token
+	reports map[uint64]Backlog // by the id of the kiosk's device token
 }
 
 // newBacklogs returns an empty Backlogs, which answers the other nodes from now on.
@@ -65,6 +67,7 @@ func (b *Backlogs) Last(ctx context.Context) map[uint64]Backlog {
 	return last
 }
 
+// own returns a copy of the reports that this node has received.
 func (b *Backlogs) own() map[uint64]Backlog {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -26,9 +26,9 @@ type CertificateReport struct {
 // CertificateReports contains the latest report of each device, by the id of its token.
 type CertificateReports map[uint64]CertificateReport
 
-// Certificates remembers which paired devices lack the server's certificate. A file keeps the reports across a restart,
-// because such a device eventually cannot connect, and the report then explains its silence. The methods may be called
-// concurrently.
+// Certificates remembers which devices, such as kiosks and wall displays, have a browser that does not trust the
+// server's HTTPS certificate. A file keeps the reports across a restart, because such a device eventually cannot
+// connect, and the report then explains its silence. The methods may be called concurrently.
 type Certificates struct {
 	peers Peers
 	log   *slog.Logger

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// A card reader that has lost its connection stores check-ins, and sends them later. Until it has done so, pupils who
+// came on time look absent. This file records each device's contacts with this node, from which other packages conclude
+// whether the device is silent, still catching up, or up to date.
+
 const (
 	questionDevices = "activity.devices"
 	// devicesTimeout bounds how long a node that hangs can delay a page.
@@ -57,7 +61,7 @@ type Devices struct {
 	saver sync.WaitGroup
 
 	mu       sync.Mutex
-	heard    Heard
+	heard    Heard // this field and the next three are described at Heartbeats
 	resumed  Heard
 	backlog  Heard
 	fresh    Heard
@@ -92,6 +96,7 @@ func (d *Devices) Note(token uint64, now attendance.Millis) {
 		d.resumed[token] = now
 	}
 	d.heard[token] = now
+	// Write the file only if the device's time has moved by at least a minute, in either direction.
 	if saved := d.saved[token]; d.path == "" || d.isClosed || saved-minute < now && now < saved+minute {
 		return
 	}

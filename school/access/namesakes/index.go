@@ -18,7 +18,7 @@ const maxLag = 2000
 // ready for use, and its methods may be called concurrently.
 type Index struct {
 	mu     sync.Mutex
-	events store.EventFollower
+	events store.EventFollower // keeps the index up to date, by calling apply or rebuild
 	byName map[uint32][]uint64 // by checksum, so that no erased name stays in memory; entries are only appended
 }
 

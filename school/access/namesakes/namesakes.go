@@ -19,7 +19,7 @@ type Among int
 
 // The selections.
 const (
-	Classmates Among = iota // past, current and planned classmates; any active pupil if either never had a group
+	Classmates Among = iota // pupils who ever share a group with the pupil; see Among.includes
 	School                  // also all other active pupils
 )
 
@@ -30,7 +30,7 @@ const maxCompared = 32
 type Set struct {
 	pupil     attendance.User
 	others    []attendance.User
-	isTooMany bool // so others is empty
+	isTooMany bool // more than maxCompared pupils have the name; others is then empty
 }
 
 // IsEmpty reports whether the name needs no label.
@@ -39,6 +39,7 @@ func (s Set) IsEmpty() bool { return len(s.others) == 0 && !s.isTooMany }
 // Find returns the namesakes of the user with an id and a name. Capitals and accents make no difference.
 func (x *Index) Find(tx *store.ReadTx, id uint64, name string, among Among) (s Set, err error) {
 	ids, err := x.candidates(tx, name)
+	// A name needs no label if it is unique, or if the user is not a pupil with that name.
 	if err != nil || len(ids) < 2 || !slices.Contains(ids, id) {
 		return Set{}, err
 	}
@@ -69,7 +70,8 @@ func (x *Index) Find(tx *store.ReadTx, id uint64, name string, among Among) (s S
 	return s, nil
 }
 
-// includes reports whether other has the same name as pupil, and belongs to the selection.
+// includes reports whether other has the same name as pupil, and belongs to the selection. Past, current and planned
+// classmates all count. If either pupil has never had a group, they count as classmates as long as other is active.
 func (among Among) includes(tx *store.ReadTx, pupil, other attendance.User) (bool, error) {
 	if !isPupil(other) || names.Key(other.Name) != names.Key(pupil.Name) {
 		return false, nil
@@ -99,8 +101,9 @@ func (among Among) includes(tx *store.ReadTx, pupil, other attendance.User) (boo
 	return false, nil
 }
 
-// Label returns the first of these that the pupil has and no namesake shares: the nickname, the pupil number (NIS or
-// NISN), and the id. Pupils sign in with those numbers, so without showsNumbers the NIS 4711 is shortened to "…11".
+// Label returns the first of these that the pupil has and no namesake shares: the nickname, the pupil number (the
+// school's NIS, or else the national NISN), and the id. Pupils sign in with those numbers, so without showsNumbers the
+// NIS 4711 is shortened to "…11".
 func (s Set) Label(showsNumbers bool) string {
 	labels := []func(attendance.User) string{nickname, lastDigits}
 	if showsNumbers {
@@ -124,6 +127,7 @@ func number(u attendance.User) string {
 	return cmp.Or(u.NIS, u.NISN)
 }
 
+// lastDigits returns the end of the pupil number, or "" if that would reveal the whole number.
 func lastDigits(u attendance.User) string {
 	const shown = 2
 	digits := []rune(number(u))

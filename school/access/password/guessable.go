@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 )
 
-// Names are the names and numbers of a person and of the school, as they were entered. An attacker may know them all.
+// Names are the names and numbers of a person and of the school, as they were entered. An attacker may know them all,
+// so a password that consists of them is refused.
 type Names []string
 
 // Check returns an invalid.Field if a text is guessable.
@@ -23,7 +24,7 @@ func (n Names) Check(text string) error {
 }
 
 // Guess reports whether a text is guessable: it is made of the names, with a few other characters at most. Case,
-// accents, spaces and signs do not matter, and neither do words such as guru or 123.
+// accents, spaces and signs do not matter, and neither do common additions such as guru (teacher) or 123.
 //
 // For Siti Aminah with the staff number (NIP) 198503122010012015, "Siti.Aminah123", "bu siti 1985" and "12-03-1985" are
 // guessable. "siti suka kopi tubruk" is not.
@@ -32,6 +33,7 @@ func (n Names) Guess(text string) bool {
 		return false
 	}
 
+	// own contains the pieces of the names. free contains the additions that make a password no stronger.
 	var own []string
 	free := slices.Clone(usualPieces)
 	for _, name := range n {
@@ -59,8 +61,8 @@ func bare(text string) string {
 
 // The shortest pieces that count, in bytes. Shorter ones occur in any text.
 const (
-	minWord   = 3
-	minDigits = 6 // of a part of a number
+	minWord   = 3 // for a word
+	minDigits = 6 // for a part of a longer number
 )
 
 var wordPattern = regexp.MustCompile(`\pL+|[0-9]+`)
@@ -71,6 +73,7 @@ func piecesOf(name string) []string {
 	local, _, _ := strings.Cut(name, "@")
 	pieces := append(wordPattern.FindAllString(names.Key(local), -1), bare(local), bare(name))
 
+	// For a number, add every run of at least minDigits digits.
 	if number := bare(name); strings.Trim(number, "0123456789") == "" {
 		for from := range len(number) {
 			for until := from + minDigits; until <= len(number); until++ {
@@ -88,7 +91,8 @@ func shortWordsOf(name string) []string {
 	return slices.DeleteFunc(words, func(word string) bool { return len(word) >= minWord })
 }
 
-// birthDates returns the spellings of the date with which a NIP begins, or nil for another number.
+// birthDates returns the spellings of the date of birth with which a NIP (a civil servant's number) begins, or nil for
+// another number.
 func birthDates(number string) (all []string) {
 	const nipLen, layout = 18, "20060102"
 	if len(number) != nipLen {

@@ -9,7 +9,8 @@ import (
 // ErrBusy is returned when too many callers are waiting.
 var ErrBusy = errors.New("too many sign-ins at once")
 
-// Limiter limits how many functions run at a time and how many wait.
+// Limiter limits how many functions run at a time, and how many wait. Hashing a password takes much CPU time and
+// memory, so a burst of sign-ins must wait its turn.
 type Limiter struct {
 	admitted chan struct{} // semaphore of functions that run or wait
 	running  chan struct{} // semaphore of those that run
@@ -20,8 +21,8 @@ func NewLimiter(running, waiting int) *Limiter {
 	return &Limiter{admitted: make(chan struct{}, running+waiting), running: make(chan struct{}, running)}
 }
 
-// Do waits until f may run, and calls it. Errors: ErrBusy without waiting when too many wait, the
-// context's error when it ends first, or f's.
+// Do waits until f may run, calls it, and returns its error. It returns ErrBusy at once if too many callers are
+// waiting, and the context's error if ctx ends first.
 func (l *Limiter) Do(ctx context.Context, f func() error) error {
 	select {
 	case l.admitted <- struct{}{}:
@@ -63,6 +64,8 @@ func (l *Limiters[K]) Do(ctx context.Context, key K, f func() error) error {
 	return limiter.Do(ctx, f)
 }
 
+// addCallers adds n to the number of callers that use the limiter of a key, and returns that limiter. The limiter is
+// created for the first caller, and forgotten after the last.
 func (l *Limiters[K]) addCallers(key K, n int) *Limiter {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -62,6 +62,7 @@ func (c Cost) Hash(rand io.Reader, password string) (string, error) {
 
 // Verify reports whether a password matches a hash. It takes the same time whether it does or not.
 func Verify(encoded, password string) (bool, error) {
+	// The encoding is $argon2id$v=VERSION$m=MEMORY,t=PASSES,p=LANES$SALT$SUM.
 	part := strings.Split(encoded, "$")
 	if len(part) != 6 || part[0] != "" || part[1] != "argon2id" || part[2] != fmt.Sprintf("v=%d", argon2.Version) {
 		return false, ErrMalformed

@@ -41,6 +41,7 @@ var commonWords = sync.OnceValue(func() [][]string {
 	return lists
 })
 
+// isListed reports whether a text is in one of the commonWords lists.
 func isListed(text string) bool {
 	return slices.ContainsFunc(commonWords(), func(list []string) bool {
 		_, found := slices.BinarySearch(list, text)
@@ -58,14 +59,16 @@ var localWords = strings.Fields(`
 // appended matches what people add to a word most often: a count or a year, and signs around it.
 var appended = regexp.MustCompile(`[!@#$*._?-]*(1|12|123|1234|12345|123456|19\d\d|20\d\d)?[!@#$*._?-]*$`)
 
-// isCommon reports whether a text is a common password, word or name, also with 123 or a year after it, or a run along
-// the keyboard, or a few characters that repeat, or one of localWords.
+// isCommon reports whether a text is among an attacker's first guesses. These are a common password, word or name, also
+// with 123 or a year after it; a run along the keyboard; a few characters that repeat; and one of localWords.
 func isCommon(text string) bool {
 	word := text[:appended.FindStringIndex(text)[0]]
 	if isListed(text) || isListed(word) || slices.Contains(localWords, word) {
 		return true
 	}
 	const runs = "01234567890 09876543210 abcdefghijklmnopqrstuvwxyz qwertyuiop asdfghjkl"
+	// period is the length of the shortest unit that the text repeats: 3 for "abcabcabc", and the whole length for a
+	// text without repetition. It is the first offset at which the text occurs again in its own doubling.
 	period := 1 + strings.Index((text + text)[1:], text)
 	return period <= minPassword/2 || strings.Contains(runs, text) || isLocal(text[:period])
 }
@@ -77,6 +80,7 @@ const maxFillers = 4
 // isLocal reports whether a text is one of localWords, with a few digits and signs around it.
 func isLocal(text string) bool {
 	return slices.ContainsFunc(localWords, func(word string) bool {
+		// Try each position of the word. All characters before and after it must be digits or signs.
 		fillers := len(text) - len(word)
 		for i := 0; i <= fillers && fillers <= maxFillers; i++ {
 			if startsLike(text[i:], word) && !strings.ContainsFunc(text[:i]+text[i+len(word):], unicode.IsLetter) {
@@ -87,7 +91,7 @@ func isLocal(text string) bool {
 	})
 }
 
-// lookAlikes has the letters that people write as a digit or a sign.
+// lookAlikes maps a digit or a sign to the letters for which people write it.
 var lookAlikes = [256]string{'0': "o", '1': "il", '3': "e", '4': "a", '5': "s", '7': "t", '@': "a", '$': "s", '!': "i"}
 
 // startsLike reports whether a text begins with a word, also when it is written as p@ssw0rd.
