@@ -9,9 +9,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file writes the activity log's lines about facts, as in "Sri took the roll call of 7A". A deed is the name of a
+// translated sentence, and an act is the work of one request. A note records a person's leave, a correction overrides
+// attendance by hand, and an observation is a teacher's mark about one pupil. An attendance code is a result such as
+// present, sick or absent. Where w.nameOf returns "", the person was erased, and the line omits personal details.
+
 // fact describes the creation, change or deletion of a fact, which is a stored record such as a note, a schedule or a
 // duty.
 func (w *writer) fact(c command, f attendance.Fact) (l Line) {
+	// The event type fact.created, for example, becomes the deed schedule.created.
 	_, change, _ := strings.Cut(c.Type.String(), ".")
 	deed := f.Kind().String() + "." + change
 	var values []phrase
@@ -84,6 +90,7 @@ func (w *writer) otherDay(e attendance.Event, day attendance.Day) string {
 	return w.days(day.Only())
 }
 
+// target returns to whom a schedule is assigned: a person, a group or the whole school.
 func (w *writer) target(a attendance.Assignment) phrase {
 	switch a.To() {
 	case attendance.ToPerson:
@@ -98,6 +105,7 @@ func (w *writer) target(a attendance.Assignment) phrase {
 // note describes a note about a person's absence, or the notes that one command has stored for several people.
 func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	l, whom := Line{Day: n.First}, w.pupil(n.UserID, n.First)
+	// The command's other events are the notes of the other people, newest first.
 	if len(c.parts) > 0 {
 		users := []uint64{n.UserID}
 		for _, part := range c.parts {
@@ -134,6 +142,7 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 		l.add(quoted(n.Text))
 	}
 
+	// Only an approved note sets an attendance code. Show the old code, too, if it has changed.
 	if n.State == attendance.Approved && c.Type != attendance.FactDeleted {
 		l.After = n.Code
 		if before.State == attendance.Approved && before.Code != n.Code {
@@ -144,7 +153,7 @@ func (w *writer) note(c command, deed string, n attendance.Note) Line {
 	return l
 }
 
-// photo words a change of the photo of a note. The note may have been deleted since.
+// photo describes a change to the photo of the letter that belongs to a note. The note may have been deleted since.
 func (w *writer) photo(e attendance.Event, deed string, note uint64) Line {
 	f, err := w.tx.Fact(attendance.NoteFact, note)
 	if !w.ok(err) {
@@ -156,6 +165,7 @@ func (w *writer) photo(e attendance.Event, deed string, note uint64) Line {
 	return l
 }
 
+// correction describes a manual change to a person's times or attendance code.
 func (w *writer) correction(e attendance.Event, deed string, x attendance.Correction) Line {
 	l := Line{Sentence: w.sentence(e, deed, w.pupil(x.UserID, x.Day)), Day: x.Day}
 	l.add(w.days(x.Day.Only()))
@@ -198,6 +208,7 @@ func (w *writer) letters(counts map[attendance.Code]int) string {
 	return strings.Join(l.Details, ", ")
 }
 
+// lessonCounts formats how many pupils attended a lesson, or that it was cancelled.
 func (w *writer) lessonCounts(x attendance.Lesson) string {
 	if x.State == attendance.LessonCancelled {
 		return w.lang.Text("log.cancelled")
@@ -209,6 +220,7 @@ func (w *writer) lessonCounts(x attendance.Lesson) string {
 
 // rollCounts formats the number of people with each mark in a roll call.
 func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
+	// Collect the codes that the teacher entered together with the roll call.
 	entered := make(map[uint64]attendance.Code)
 	for e := range a.events() {
 		switch x := contentOf(e).(type) {
@@ -225,6 +237,7 @@ func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 		}
 	}
 
+	// Count the pupils who were marked present, and then the missing ones.
 	counts := make(map[attendance.Code]int)
 	for _, user := range attendance.Minus(call.Present, call.Missing) {
 		if entered[user] == attendance.Late {
@@ -254,6 +267,7 @@ func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint
 	if !w.ok(errFacts) || !w.ok(err) {
 		return 0
 	}
+	// A pupil who had checked in that day, or whom a teacher had marked present, may be elsewhere in the school.
 	midnight := w.tx.Params().Zone.At(call.Day, 0)
 	_, arrival := w.tx.Neighbours(user, attendance.In, midnight, attendance.DayMillis)
 	wasTicked := slices.ContainsFunc(seen, func(o attendance.Observed) bool { return o.IsTick() && o.Seq < seq })
@@ -270,6 +284,7 @@ func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint
 	if len(facts) == 0 {
 		return attendance.Absent
 	}
+	// The code is certain only if the pupil's single fact is an earlier, approved leave for the whole session.
 	n, _ := facts[0].Content.(attendance.Note)
 	isWhole := n.State == attendance.Approved && n.Covers(call.Day, call.Session) && !n.HasHours()
 	if len(facts) == 1 && facts[0].Seq < seq && isWhole && n.Code != attendance.Late {
@@ -286,6 +301,7 @@ func (w *writer) messages(first attendance.Notice, a *act) Line {
 		f, _ := e.Detail.(attendance.Fact)
 		last[f.ID], _ = f.Content.(attendance.Notice)
 	}
+	// all contains the pupils whom the messages are about, and told those whose guardians were sent one.
 	var all, told []uint64
 	states := make(map[attendance.NoticeState]int)
 	for _, n := range last {

@@ -11,11 +11,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file groups events into acts. One request can produce many events: an import of 300 pupils has at least 300
-// commands, with other people's check-ins between them. The events name no request, so the grouping relies on the
-// sender, the idempotency key, and the distance between events.
+// This file groups events into acts. An act is the work of one request or job, and is one row of the activity log. One
+// request can produce many events: an import of 300 pupils has at least 300 commands, with other people's check-ins
+// between them. The events name no request, so the grouping relies on the sender, the idempotency key, and the distance
+// between events.
 //
-// Events are read newest first. So an act grows backwards in time, and its oldest command is the one added last.
+// Events are read newest first. An event's seq is its sequence number, and a command's decision event is its last one.
+// An act grows backwards in time, and its oldest command is the one added last.
 
 // maxSeqGap is the greatest distance, in events, between two consecutive commands of one act.
 const maxSeqGap = 5_000
@@ -23,7 +25,8 @@ const maxSeqGap = 5_000
 // The longest pauses between two commands of an act.
 const (
 	requestPause attendance.Millis = 10_000 // The forms of a page share a key, so a later command is another act.
-	longPause                      = 15 * attendance.MinuteMillis
+	// longPause applies to background work and to the steps of a large change.
+	longPause = 15 * attendance.MinuteMillis
 )
 
 // command is a decision event with the earlier events that the same command produced.
@@ -90,6 +93,8 @@ type series struct {
 
 // seriesOf returns the series of a decision event, or zero if its command always forms an act of its own.
 func seriesOf(e attendance.Event) series {
+	// The messages to guardians about one session form one act. So do the steps that correct the times of a wrong
+	// clock, and the old check-ins that a person accepts from an attendance machine's log.
 	if n, ok := contentOf(e).(attendance.Notice); ok && e.Principal.Kind == attendance.SystemPrincipal {
 		return series{name: fmt.Sprint("messages ", n.Day, n.Session, n.Type()), pause: longPause}
 	}
@@ -103,6 +108,7 @@ func seriesOf(e attendance.Event) series {
 		return series{}
 	}
 
+	// For all other commands, the idempotency key shows which of them belong together.
 	request, part, _ := strings.Cut(e.Key, ".")
 	family := familyOf(e, part)
 
@@ -133,6 +139,7 @@ const (
 // familyOf returns the name of a family: the kinds of command that one request sends together, under the keys KEY and
 // KEY.PART. part is the PART of e's key. It returns "" if e is in no family.
 func familyOf(e attendance.Event, part string) string {
+	// A request numbers its keys when it repeats a command, as in KEY.12. An empty PART also counts.
 	isOneOfMany := strings.Trim(part, "0123456789.") == ""
 	switch c := contentOf(e).(type) {
 	case attendance.Schedule, attendance.Assignment:
@@ -140,6 +147,7 @@ func familyOf(e attendance.Event, part string) string {
 	case attendance.RollCall:
 		return rollFamily
 	case attendance.Note:
+		// A roll call approves the leave that was reported for single pupils. Leave for a group has a Batch.
 		if e.Type == attendance.FactUpdated && c.State == attendance.Approved && c.Batch == 0 && isOneOfMany {
 			return rollFamily
 		}
@@ -170,6 +178,7 @@ func familyOf(e attendance.Event, part string) string {
 
 // causes reports whether e is one more part of the command. e must directly precede the command's known events.
 func (c *command) causes(e attendance.Event) bool {
+	// A part has no key of its own, and comes from the same Raft entry as its decision.
 	if e.Key != "" || e.Index != c.Index {
 		return false
 	}
@@ -180,6 +189,8 @@ func (c *command) causes(e attendance.Event) bool {
 		return false
 	}
 
+	// A roll call or a lesson also stores the marks and the leave of single pupils. Leave for a group stores one note
+	// for each person.
 	part := contentOf(e)
 	switch decided := contentOf(c.Event).(type) {
 	case attendance.RollCall, attendance.Lesson:
@@ -201,8 +212,9 @@ func (c *command) causes(e attendance.Event) bool {
 	}
 }
 
-// announces reports whether e is the audit note that a request has written before step, such as "accept all reviews"
-// before the decision of each review. The step may be a refusal, if another request was faster.
+// announces reports whether e is the audit note that a request has written before step. For example, "accept all
+// reviews" precedes the decision of each review, which is a check-in that needs a person's approval. The step may be a
+// refusal, if another request was faster.
 func announces(e, step attendance.Event) bool {
 	topic := topicOf(noteOf(e))
 	_, isNotice := contentOf(step).(attendance.Notice)
@@ -229,10 +241,11 @@ func mayBeImported(e attendance.Event) bool {
 type grouper struct {
 	waiting []*act          // acts that take has not returned yet, newest first
 	current *act            // act of the event that was added last
-	open    map[series]*act // the act that each series has last added to
-	stepped map[sender]*act // each sender's last added act with steps, or with the keys of an import
+	open    map[series]*act // for each series, the act that received its last added command
+	stepped map[sender]*act // for each sender, the last added act that has steps or the keys of an import
 }
 
+// add adds the next older event: as a part of the last command, as a command of an existing act, or as a new act.
 func (g *grouper) add(e attendance.Event) {
 	if g.current != nil && g.current.oldest().causes(e) {
 		c := g.current.oldest()
@@ -264,6 +277,8 @@ func (g *grouper) find(e attendance.Event, s series) *act {
 		return a
 	}
 
+	// The event continues no act of its own series. It may still belong to the sender's last act: as the audit note
+	// that announces it, or as part of an import, whose commands have two kinds of key.
 	a := g.stepped[senderOf(e)]
 	if !a.follows(e, requestPause) {
 		return nil
@@ -299,6 +314,7 @@ func (g *grouper) take(unread uint64) *act {
 		return nil
 	}
 	a := g.waiting[0]
+	// The next event may be a part of the current act, or a command of an incomplete act that is close enough.
 	mayGrow := a == g.current || a.series != series{} && a.oldest().Seq-unread <= maxSeqGap
 	if mayGrow {
 		return nil

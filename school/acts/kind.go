@@ -9,18 +9,19 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// Kind is a category of acts, by which the log can be filtered.
+// Kind is a category by which an administrator filters the activity log. Each act, which is the work of one request or
+// job, belongs to the kind of its oldest command.
 type Kind string
 
 // The kinds. Changes and All include others.
 const (
-	Changes    Kind = "changes" // all but CheckIns and the refusals that a node repairs by itself
+	Changes    Kind = "changes" // everything except CheckIns and the refusals that a node repairs by itself
 	Attendance Kind = "attendance"
 	People     Kind = "people"
 	Messages   Kind = "messages"
 	Settings   Kind = "settings"
-	FromHome   Kind = "home"     // sign-ins and downloads through a tunnel
-	CheckIns   Kind = "checkins" // all but those that a person has entered for another
+	FromHome   Kind = "home"     // sign-ins and downloads from the internet
+	CheckIns   Kind = "checkins" // check-ins, except when a person has entered one for another person
 	All        Kind = "all"
 )
 
@@ -39,7 +40,8 @@ func kindOf(e attendance.Event) Kind {
 		return FromHome
 	}
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
+	case attendance.Tap: // a check-in, or a later decision about one
+		// A user has entered it for another person by hand, that is, without an API token (Via).
 		isEntered := e.Principal.Kind == attendance.UserPrincipal && e.Principal.ID != d.UserID && e.Via.ID == 0
 		if isCheckIn(e) && !isEntered {
 			return CheckIns
@@ -52,7 +54,9 @@ func kindOf(e attendance.Event) Kind {
 		return People
 	case attendance.AuditNote:
 		return kindOfNote(d)
-	case attendance.Refusal: // The node derives a refused roll call again, and rereads a refused message.
+	case attendance.Refusal:
+		// A node repairs some refusals by itself: it builds a refused roll call again, and rereads a refused message to
+		// a guardian. Only the kind All lists those refusals.
 		if e.Key == "" || e.Principal.Kind == attendance.SystemPrincipal {
 			return All
 		}
@@ -61,6 +65,7 @@ func kindOf(e attendance.Event) Kind {
 	return Settings
 }
 
+// kindOfFact returns the kind for a change to a fact, which is a stored record such as a sick note or a schedule.
 func kindOfFact(k attendance.FactKind) Kind {
 	switch k {
 	case attendance.NoteFact, attendance.CorrectionFact, attendance.RollCallFact, attendance.LessonFact,
@@ -75,6 +80,7 @@ func kindOfFact(k attendance.FactKind) Kind {
 	}
 }
 
+// kindOfNote returns the kind for an entry of the audit trail.
 func kindOfNote(n attendance.AuditNote) Kind {
 	switch topicOf(n) {
 	case "reviews", "photo":
@@ -88,6 +94,7 @@ func kindOfNote(n attendance.AuditNote) Kind {
 	}
 }
 
+// kindOfOp returns the kind for a refused command with the operation op.
 func kindOfOp(op attendance.Op) Kind {
 	switch op {
 	case attendance.OpResolve, attendance.OpPutBatch, attendance.OpPutRoll, attendance.OpPutPhoto:
@@ -124,7 +131,7 @@ func startsShift(e attendance.Event) bool {
 	return strings.HasSuffix(noteOf(e).Action, ".shift_started")
 }
 
-// topicOf returns the first word of an action.
+// topicOf returns the first word of an audit note's action: "reviews" for reviews.accept_all.
 func topicOf(n attendance.AuditNote) string {
 	topic, _, _ := strings.Cut(n.Action, ".")
 	return topic

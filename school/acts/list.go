@@ -10,12 +10,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file searches the activity log, and returns it page by page. An act is the work of one request or job, such as
+// an import, and consists of one or more events. An event's seq is its sequence number.
+
 // maxSearched bounds the events in which one page looks for acts: some weeks of a school with a thousand pupils.
 const maxSearched = 50_000
 
 // Query selects acts.
 type Query struct {
-	Before uint64 // only acts whose newest event is older; 0 for all
+	Before uint64 // only acts whose newest event has a lower seq; 0 for all
 	At     uint64 // seq of an event whose act is listed first, and expanded; 0 for none
 	Since  attendance.Millis
 	Kind   Kind
@@ -78,6 +81,7 @@ func (q Query) find(s *access.Scope, limit uint64) (found []*act, page Page, _ e
 			break
 		}
 
+		// The page ends at the first match that no longer fits, or when the search has covered limit events.
 		isWanted := q.Kind.includes(a) && a.has(matches)
 		isFull := len(found) == q.Limit
 		if isWanted && isFull || last-newest.Seq >= limit {
@@ -115,7 +119,7 @@ func (q Query) bounds(tx *store.ReadTx) (first, last uint64, err error) {
 // named contains the users and tokens that match a search.
 type named struct {
 	users, tokens map[uint64]bool
-	isSystem      bool
+	isSystem      bool // the text is the name under which the nodes' own work is listed
 }
 
 // findNamed returns the users and tokens that a text matches, by the words of their name or by an identifier.
@@ -125,6 +129,7 @@ func findNamed(s *access.Scope, text string) (named, error) {
 	if text == "" {
 		return n, nil
 	}
+	// A text such as #12 is an id, and never matches a name.
 	fits := func(name string) bool { return text[0] != '#' && names.FindWords(key, names.Key(name)) != names.None }
 
 	matches, err := people.Match(s, text)
@@ -173,6 +178,8 @@ const maxLookBack = 30_000
 
 // entity identifies a user, a group, a fact or the parameters.
 type entity struct {
+	// The event type that creates the entity serves as its type. kind is set only for a fact, a stored record such as a
+	// note or a schedule.
 	created attendance.EventType
 	kind    attendance.FactKind
 	id      uint64
@@ -214,6 +221,8 @@ func earlierVersions(tx *store.ReadTx, all []*act) (map[uint64]attendance.Detail
 	}
 	slices.Sort(changes)
 
+	// Walk backwards through the events. sought maps each entity whose previous version is still missing to the seq of
+	// its change. While nothing is sought, jump to the next older change. floor is the lowest seq to read.
 	earlier, sought := make(map[uint64]attendance.Detail), make(map[entity]uint64)
 	var seq, floor uint64
 	for len(changes) > 0 || len(sought) > 0 && seq >= floor {

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// This file writes the activity log's lines about users, groups and memberships, as in "Sri moved Budi from 7A to 7B".
+// A deed is the name of a translated sentence. w.earlier contains the version before a change, if it is known.
+
+// userChange describes a new or changed user. It lists the changed fields, unless the user has been erased.
 func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	l := Line{Sentence: w.sentence(e, e.Type.String(), w.user(u.ID))}
 	role := func(u attendance.User) string { return w.lang.Text("role." + u.Role.String()) }
@@ -40,6 +44,7 @@ func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	return l
 }
 
+// groupChange describes a new, changed or deleted group, with the people who have joined or left it.
 func (w *writer) groupChange(e attendance.Event, c attendance.GroupChange) Line {
 	l := Line{Sentence: w.sentence(e, e.Type.String(), w.named(c.Group.Name, "log.no_group")), Group: c.Group.ID}
 	if before, isKnown := w.earlier[e.Seq].(attendance.GroupChange); isKnown {
@@ -58,6 +63,7 @@ func (w *writer) groupChange(e attendance.Event, c attendance.GroupChange) Line 
 	return l
 }
 
+// membership describes a change to some people's days in a group. An empty range of days removes them from it.
 func (w *writer) membership(c command, m attendance.MembershipChange) Line {
 	deed, from := c.Type.String(), leftBy(m, c.parts)
 	switch {
@@ -89,6 +95,7 @@ func leftBy(m attendance.MembershipChange, parts []attendance.Event) uint64 {
 	return 0
 }
 
+// promotion describes a class that moves up at the end of the school year. A class without a next class graduates.
 func (w *writer) promotion(e attendance.Event, p attendance.Promotion) Line {
 	deed := e.Type.String()
 	if p.To == 0 && e.Type == attendance.Promoted {

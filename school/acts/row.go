@@ -13,14 +13,15 @@ import (
 // maxParts is the greatest number of events that an expanded row lists at a time.
 const maxParts = 40
 
-// Row is one act.
+// Row is one row of the activity log. It describes one act, which is the work of one request or job. For example, an
+// import of 300 pupils is one row, and expands into its single events. An event's seq is its sequence number.
 type Row struct {
 	Line
 	At       attendance.Millis // time of the act's newest event
 	Actor    attendance.Principal
 	Name     string // the actor's name; "" unless the actor is a user who is not erased
 	Kind     Kind
-	FromHome bool // the act is known to have come through a tunnel; most events do not record that
+	FromHome bool // the act is known to have come from the internet; most events do not record that
 
 	Event  attendance.Event // the event Query.At if IsOpen, and otherwise the one that the sentence describes
 	IsOpen bool             // the act contains the event Query.At
@@ -35,10 +36,10 @@ type Line struct {
 	Sentence      Sentence
 	Details       []string
 	Warning       string
-	Before, After attendance.Code // 0 if the events have none
+	Before, After attendance.Code // attendance code before and after the change; 0 if the events have none
 
-	User, Group uint64         // whom it is about; 0 for none or many
-	Day         attendance.Day // whose attendance it is about; 0 for none
+	User, Group uint64         // the person and the group that the line is about; 0 for none or many
+	Day         attendance.Day // the day whose attendance the line is about; 0 for none
 }
 
 // Part is one event of an act.
@@ -71,6 +72,7 @@ func (w *writer) row(a *act, at uint64) Row {
 		_, isObservation := contentOf(e).(attendance.Observation)
 		return isObservation && e.Seq != at
 	})
+	// Parts are shown in pages of maxParts. Choose the page that contains the event at.
 	first := 0
 	if i := slices.IndexFunc(events, func(e attendance.Event) bool { return e.Seq == at }); i >= 0 {
 		r.Event, r.IsOpen = events[i], true
@@ -105,6 +107,7 @@ func (a *act) lead() *command {
 
 // act describes an act in one line.
 func (w *writer) act(a *act) Line {
+	// A roll call and a batch of messages to guardians have summaries of their own.
 	lead := *a.lead()
 	switch c := contentOf(lead.Event).(type) {
 	case attendance.RollCall:
@@ -120,6 +123,7 @@ func (w *writer) act(a *act) Line {
 		return w.event(lead)
 	}
 
+	// The act has several commands. Describe the main command if the others only complete it, and otherwise count them.
 	var users []uint64
 	for e := range a.events() {
 		users = append(users, concerned(e)...)
@@ -153,12 +157,12 @@ func (w *writer) act(a *act) Line {
 func (a *act) isAboutOne(users int) bool {
 	lead := a.lead()
 	switch lead.Type {
-	case attendance.AuditNoted:
+	case attendance.AuditNoted: // The note announces the other commands, or begins the correction of a wrong clock.
 		isOther := func(c command) bool { return c.Seq != lead.Seq && !announces(lead.Event, c.Event) }
 		return startsShift(lead.Event) || !slices.ContainsFunc(a.commands, isOther)
-	case attendance.UserCreated:
+	case attendance.UserCreated: // One person was added by hand. An import would use steps.
 		return users == 1 && access.StepsOf(lead.Key) == ""
-	case attendance.GroupCreated:
+	case attendance.GroupCreated: // A group was created, and then filled.
 		return len(a.commands) == 2 && a.newest().Type == attendance.GroupUpdated
 	default:
 		return familyOf(lead.Event, "") == hoursFamily
@@ -168,7 +172,8 @@ func (a *act) isAboutOne(users int) bool {
 // tally returns what the commands of an act have done, as in "added 30 people". It returns at least one text.
 func (w *writer) tally(a *act) []string {
 	types, facts := make(map[attendance.EventType]int), make(map[attendance.FactKind]int)
-	var placed, handedOver []uint64 // users, and groups
+	var placed []uint64     // users whose groups have changed
+	var handedOver []uint64 // groups whose teachers have changed
 	var settings, cards, deletedTotals, others int
 	for _, c := range a.commands {
 		content := contentOf(c.Event)
@@ -271,6 +276,7 @@ func (w *writer) event(c command) Line {
 		l.Sentence = w.sentence(e, deed)
 	}
 
+	// A stored record with parts, such as leave for a team, is about many people, so the line links to none of them.
 	if len(c.parts) == 0 || contentOf(e) == nil {
 		l.User = register.UserOf(e)
 	}

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 )
 
+// This file writes the activity log's lines about the school as a whole: settings, schedules and entries of the audit
+// trail. A deed is the name of a translated sentence. w.earlier contains the version before a change, if it is known.
+
+// auditNote describes an entry of the audit trail, such as a download or the printing of cards.
 func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 	if isOfItem(n) {
 		return w.item(e, n)
@@ -22,8 +26,10 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 		return Line{Sentence: w.sentence(e, e.Type.String(), name(n.Action))}
 	}
 
+	// A note about cards or guardians' links names their holders: one pupil, a group, or neither. Its text may count
+	// them, as in "12 people". Show the holders by name instead of the raw subject.
 	holders, subject := n.Holders(), name(n.Subject)
-	var shown string // A selection may have only some people of a group.
+	var shown string // the number of people, who may be only a part of the group
 	if count, isCounted := strings.CutSuffix(n.Note, " people"); isCounted && n.Subject == holders.String() {
 		shown = w.lang.Text("log.people", count)
 	}
@@ -65,6 +71,7 @@ func (w *writer) item(e attendance.Event, n attendance.AuditNote) Line {
 	isStoredAs := func(s settings.Setting) bool { return s.IsSwitch() && s.Switch.Item() == n.Subject }
 	if i := slices.IndexFunc(settings.All, isStoredAs); i >= 0 {
 		s, deed := settings.All[i], "switched_off"
+		// Deleting the item restores the default, and setting it selects the opposite.
 		if s.Switch.Default == (n.Action == attendance.ItemDeletedAction) {
 			deed = "switched_on"
 		}
@@ -77,6 +84,7 @@ func (w *writer) item(e attendance.Event, n attendance.AuditNote) Line {
 	}
 	l := Line{Sentence: w.sentence(e, n.Action, name(label))}
 
+	// An item of an attendance machine has the id of the machine's token in its name.
 	var machine uint64
 	if _, err := fmt.Sscanf(n.Subject, "machine/%d/", &machine); err == nil {
 		l.add(w.token(machine).String())
@@ -84,6 +92,7 @@ func (w *writer) item(e attendance.Event, n attendance.AuditNote) Line {
 	return l
 }
 
+// params describes a change of the school's parameters, with the old and new value of each if the old ones are known.
 func (w *writer) params(e attendance.Event, after attendance.Params) Line {
 	l := Line{Sentence: w.sentence(e, e.Type.String())}
 	before, isKnown := w.earlier[e.Seq].(attendance.ParamsChange)
@@ -108,6 +117,8 @@ func (w *writer) scheduleChange(e attendance.Event, s attendance.Schedule) (deta
 	after := s.Versions[len(s.Versions)-1]
 	earlier, _ := w.earlier[e.Seq].(attendance.Fact)
 	was, isKnown := earlier.Content.(attendance.Schedule)
+	// If the previous schedule is unknown, and the version begins on the day of the change or later, assume that the
+	// change has added that version.
 	if !isKnown && after.Since >= w.dayOf(e) {
 		was = s.Without(after.Since)
 	}

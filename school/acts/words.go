@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file builds the sentences of the activity log from translated texts. For example, the text "{0} removed {1} from
+// {2}" becomes "Sri removed Budi from 7A", with the three names highlighted.
+
 // Language provides the texts of one language. ui.Lang implements it.
 type Language interface {
 	// Text returns the text with a key, filled with values; "" for an unknown key. Without values it keeps {0} and {1}.
@@ -30,7 +33,7 @@ type Sentence []Piece
 // Piece is a part of a sentence.
 type Piece struct {
 	Text   string
-	IsName bool // of the actor or the object
+	IsName bool // Text is the name of the actor or the object, and is highlighted
 }
 
 // String returns the whole text.
@@ -55,6 +58,7 @@ func plain(text string) phrase { return phrase{Sentence: Sentence{{Text: text}}}
 func fill(text string, values ...phrase) (s Sentence) {
 	for {
 		before, after, found := strings.Cut(text, "{")
+		// Stop unless a "{" is followed by the digit of a value. after[1] is the closing brace.
 		if !found || len(after) < 2 || int(after[0]-'0') >= len(values) {
 			return append(s, Piece{Text: text})
 		}
@@ -83,11 +87,12 @@ func actorOf(e attendance.Event) attendance.Principal {
 	return e.Principal
 }
 
-// writer describes acts in words. It stores the first error from reading the state in err.
+// writer describes acts in words. An act is the work of one request or job. It stores the first error from reading the
+// state in err.
 type writer struct {
 	tx      *access.Scope
 	lang    Language
-	earlier map[uint64]attendance.Detail // see earlierVersions
+	earlier map[uint64]attendance.Detail // the version before each change, by the sequence number of its event
 	err     error
 }
 
@@ -102,12 +107,14 @@ func (w *writer) ok(err error) bool {
 // sentence fills the text "deed."+deed. {0} becomes the actor of e, and the values replace {1}, {2} and so on.
 func (w *writer) sentence(e attendance.Event, deed string, values ...phrase) Sentence {
 	text := w.lang.Text("deed." + deed)
+	// Prefer the ".own" text if the event concerns only its sender, as when a user changes her own password.
 	if p := e.Principal; p.Kind != attendance.DevicePrincipal && slices.Equal(concerned(e), []uint64{p.ID}) {
 		text = cmp.Or(w.lang.Text("deed."+deed+".own"), text)
 	}
 	return fill(text, append([]phrase{w.actor(e)}, values...)...)
 }
 
+// actor returns the name of who has caused an event. A guardian has no account, and is named through the child.
 func (w *writer) actor(e attendance.Event) phrase {
 	switch p := actorOf(e); p.Kind {
 	case attendance.UserPrincipal:
@@ -184,6 +191,7 @@ func (w *writer) group(id uint64) phrase {
 	return name(g.Name)
 }
 
+// token returns the name of the device or the API token with an id.
 func (w *writer) token(id uint64) phrase {
 	t, err := w.tx.Token(id)
 	if !w.ok(err) {
@@ -209,6 +217,7 @@ func (w *writer) days(p attendance.DayRange) string {
 	return w.lang.Text("log.between", w.lang.Date(first), w.lang.Date((p.Until - 1).Time()))
 }
 
+// clock formats a time of day in the reader's language. A time past midnight, such as 26:00, becomes 02:00.
 func (w *writer) clock(m attendance.Minute) string {
 	return strings.Replace((m % attendance.DayMinutes).String(), ":", w.lang.Text("separator.clock"), 1)
 }

@@ -1,5 +1,6 @@
-// Package bulk runs the changes that concern a whole school: cards, guardians' links, promotions, graduates and the
-// closing of a month.
+// Package bulk runs the changes that concern a whole school: issuing cards and guardians' links (the secret URLs of
+// their child's page), moving classes up a year, deactivating graduates, and closing a month, which makes its reports
+// final.
 //
 // [Submit] runs a small [Task] within the request. A large task becomes a job, and the caller later fetches the same
 // [Outcome] with [ReadOutcome]. In both cases, the commands are proposed through [access.Batch].

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// A change for a large school, such as new cards for 3,000 pupils, takes too long for one request. This file runs such
+// a task as a background job, and lets the page that has submitted it fetch the outcome.
+
 // JobKind is the kind of the jobs of this package.
 const JobKind = "bulk"
 
@@ -26,10 +29,10 @@ const jobLevel = 18
 
 // Origin is the form that has submitted a task. A job keeps it, so that a refused form can be shown with its values.
 type Origin struct {
-	Kind   Kind // set by Submit
-	Page   string
-	Key    string
-	Values map[string][]string
+	Kind   Kind                // set by Submit
+	Page   string              // the page of the form; Find returns the job only for this page
+	Key    string              // the form's idempotency key
+	Values map[string][]string // the form's fields
 }
 
 // result is the stored result of a job.
@@ -58,6 +61,7 @@ func Submit(
 // mayOwn reports whether a job can run the task for a caller. The principal's jobs can only close a month.
 func (t Task) mayOwn(c *access.Caller) bool { return c.Kind() == access.Admin || t.Kind == CloseMonth }
 
+// needsJob reports whether the task is too large for a request, and a job can run it.
 func (t Task) needsJob(ctx context.Context, c *access.Caller) (needs bool, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		size, err := t.size(s)
@@ -70,6 +74,7 @@ func (t Task) needsJob(ctx context.Context, c *access.Caller) (needs bool, err e
 	return needs, err
 }
 
+// start checks the caller's confirmation of changes to past days and the caller's session, and then starts the job.
 func (t Task) start(ctx context.Context, all admin.Jobs, c *access.Caller, from Origin) (id string, _ error) {
 	if err := t.checkPast(ctx, c); err != nil {
 		return "", err
@@ -103,6 +108,8 @@ func Run(ctx context.Context, owner *access.Caller, random io.Reader, job jobs.T
 
 	r := result{Outcome: t.run(ctx, owner, random)}
 	if r.Err != nil {
+		// A refusal, such as a missing reason, is stored as the job's outcome. Any other error, and a loss of the
+		// owner's permissions, fails this run.
 		refusal := *problem.Of(r.Err)
 		if !refusal.IsRefusal() || errors.Is(r.Err, access.ErrNoRights) {
 			return jobs.Result{}, r.Err

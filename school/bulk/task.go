@@ -22,28 +22,28 @@ type Kind string
 
 // The kinds of task. Jobs store these values.
 const (
-	IssueCards          Kind = "cards"
-	IssueLinks          Kind = "links"
-	Promote             Kind = "promotion"
-	UndoPromotions      Kind = "undo"
-	DeactivateGraduates Kind = "graduates"
-	CloseMonth          Kind = "closing"
+	IssueCards          Kind = "cards"     // create a printed card for each user
+	IssueLinks          Kind = "links"     // create the secret URL at which each pupil's guardians view attendance
+	Promote             Kind = "promotion" // move classes up at the end of the school year
+	UndoPromotions      Kind = "undo"      // move them back
+	DeactivateGraduates Kind = "graduates" // deactivate the pupils who have finished school
+	CloseMonth          Kind = "closing"   // make a month's reports final
 )
 
 // Task is a change for many people. Its kind selects the fields that apply. Jobs store it as JSON.
 type Task struct {
 	Kind       Kind
-	Key        string            // idempotency key of Promote and UndoPromotions
-	Users      []uint64          // of IssueCards and IssueLinks
-	Promotions people.Promotions // of Promote
-	Classes    []uint64          // of UndoPromotions
-	Closing    Closing           // of CloseMonth
+	Key        string            // idempotency key; used by Promote and UndoPromotions
+	Users      []uint64          // used by IssueCards and IssueLinks
+	Promotions people.Promotions // used by Promote
+	Classes    []uint64          // used by UndoPromotions
+	Closing    Closing           // used by CloseMonth
 }
 
 // Closing contains the arguments of [monthend.Close].
 type Closing struct {
 	Month  attendance.DayRange
-	Shown  monthend.Shown
+	Shown  monthend.Shown // the month's outstanding tasks that the caller has seen
 	Reason string
 	Anyway bool // the caller accepts that check-ins may be missing
 }
@@ -57,7 +57,7 @@ type Outcome struct {
 
 	// In these two cases, nothing was closed, and Err is nil.
 	IsIncomplete bool // check-ins may be missing
-	HasMoreOpen  bool // see monthend.ErrMoreOpen
+	HasMoreOpen  bool // the month has outstanding tasks that the caller has not seen
 }
 
 // run makes the change. random is the source of cards and links.
@@ -96,6 +96,7 @@ func (t Task) checkPast(ctx context.Context, c *access.Caller) error {
 	return nil
 }
 
+// run closes the month, unless check-ins may be missing from it and the caller has not accepted that.
 func (x Closing) run(ctx context.Context, c *access.Caller) Outcome {
 	if !x.Anyway && c.Incomplete().On(x.Month) != 0 {
 		return Outcome{IsIncomplete: true}
