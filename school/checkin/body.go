@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file parses the JSON body of a check-in. It comes from a phone, a card reader, or a kiosk, which is a browser
+// with a reader. The body names a user or a card, the direction (in or out), and optionally a time and a location.
+
 // anyAccuracy is a generous bound for the accuracy in a request, in centimetres. readLocation clamps the value
 // afterwards.
 const anyAccuracy = 1e15
@@ -23,11 +26,13 @@ func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
 // Body.Kind is then 0.
 func ReadKioskCard(in *input.Body) (Request, error) { return readCheckIn(in, true) }
 
+// readCheckIn reads the fields of a check-in. It collects all invalid fields in the returned error.
 func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
 	b := &req.Body
 	if !isKiosk || in.Has("type") {
 		b.Kind = readKind(in)
 	}
+	// Read who checks in: a user or a card, but not both.
 	b.UserID = in.ID("user_id")
 	text, format, card, notCard := readCard(in)
 	if notCard == nil {
@@ -41,6 +46,7 @@ func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
 	if b.UserID != 0 && text != "" {
 		in.Wrong("card", invalid.Conflict, "user_id")
 	}
+	// Read when and where. An offline check-in is delivered late, so it needs the client's time.
 	b.ClientTime = in.Time("client_time")
 	b.Offline = in.Flag("offline")
 	if b.Offline {
@@ -48,6 +54,7 @@ func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
 	}
 	b.Location = readLocation(in)
 	if isKiosk {
+		// A kiosk resends the scans that a restore from a backup has lost.
 		req.IsResent, req.Holder = in.Flag("resent"), in.ID("holder_id")
 	}
 	return req, in.Done()
@@ -76,7 +83,7 @@ func readCard(in *input.Body) (text string, format attendance.CardFormat, card a
 		in.Wrong("card_format", invalid.Unknown)
 	case !hasCard:
 		in.Wrong("card_format", invalid.Requires, "card")
-	case attendance.IsPrintedCode(attendance.BareCard(text)):
+	case attendance.IsPrintedCode(attendance.BareCard(text)): // a code that hadir has printed, in any card_format
 		card = attendance.Identifier{Kind: attendance.PrintedCard, Value: attendance.BareCard(text)}
 	case hasFormat:
 		card, err = format.Parse(text)
@@ -93,11 +100,13 @@ func ReadPoint(in *input.Body) (p attendance.Point, hasLat, hasLon bool) {
 	return attendance.Point{LatE7: int32(lat), LonE7: int32(lon)}, hasLat, hasLon
 }
 
+// readLocation reads either the phone's coordinates with their accuracy, or the reason why it has none.
 func readLocation(in *input.Body) attendance.Location {
 	point, hasLat, hasLon := ReadPoint(in)
 	accuracy, hasAccuracy := in.Scaled("accuracy_m", AccuracyPlaces, 0, anyAccuracy)
 	text, hasError := in.Text("location_error", 32)
 	why, known := attendance.ParseLocationError(text)
+	// An invalid coordinate already has an error, and must not also be reported as missing.
 	degreesWrong := in.IsWrong("latitude") || in.IsWrong("longitude")
 	switch {
 	case hasError && (!known || why == attendance.NoLocationError):

@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file takes one check-in from its request to its decision. The check-in names a user or a badge, which is an
+// identifier such as a card number. A kiosk is a browser with a card reader. The evidence of a check-in is what
+// supports its place and time, such as a gate code: a short-lived code that a phone scans from a screen at the gate.
+
 // Queue decides check-ins, or queues those that cannot be decided now; *queue.Queue
 // implements it and documents the methods.
 type Queue interface {
@@ -36,7 +40,7 @@ type Service struct {
 	Places func() []attendance.Place
 	// Activity records when login sessions were online, which is evidence about offline check-ins.
 	Activity *activity.Log
-	// Devices tracks which devices are still uploading a backlog.
+	// Devices tracks which devices are still uploading the check-ins that they stored while offline.
 	Devices *activity.Devices
 	// Count is called with the status or the problem code of each submitted check-in, for metrics.
 	Count func(outcome string, replayed bool)
@@ -55,13 +59,13 @@ type Request struct {
 	Body     attendance.CheckIn
 	Key      string    // idempotency key
 	Received time.Time // when this node finished reading the request
-	Proofs   Proofs
+	Proofs   Proofs    // the gate code and the phone's signature, not verified yet
 
 	Scan   string                // raw text from a kiosk's reader; Body.Badge is zero unless it is a card
 	Format attendance.CardFormat // how the reader encodes card numbers
 
 	IsResent bool   // a kiosk is resending a scan that a restore has lost
-	Holder   uint64 // with IsResent: the holder from the scan's Receipt
+	Holder   uint64 // with IsResent: the user whom the card belonged to when it was first decided
 }
 
 // CheckIn authorizes a check-in, attaches its evidence, and returns the decision or the queued entry. A duplicate or a
@@ -71,6 +75,7 @@ type Request struct {
 // [problem.Problem] that contains the key.
 func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) (queue.Answer, error) {
 	svc.noteDevice(c, req)
+	// A resent scan may need no new command.
 	if req.IsResent {
 		answer, isAnswered, err := answerResent(ctx, c, req)
 		if err != nil {
@@ -84,8 +89,9 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) 
 		return queue.Answer{}, err
 	}
 
+	// Complete the check-in, and check that the caller may make it.
 	draft := svc.gatherEvidence(ctx, c, req)
-	if draft.body.Subject() == 0 {
+	if draft.body.Subject() == 0 { // It names neither a user nor a badge.
 		draft.body.UserID = c.User.ID
 	}
 	if err := checkSubject(ctx, c, draft.body); err != nil {
@@ -181,9 +187,10 @@ func resolveDirection(ctx context.Context, c *access.Caller, req *Request, body 
 // followSchedule asks the state machine to derive a badge's direction from the holder's schedule, and sets Kind to an
 // estimate, which pages show while the check-in is queued.
 //
-// Below [attendance.DirectionLevel], the estimate is final. A retry therefore repeats the direction of the first
-// request; with a new estimate, it could be rejected for reusing the key.
+// Until all nodes support that ([attendance.DirectionLevel]), the estimate is final. A retry therefore repeats the
+// direction of the first request; with a new estimate, it could be rejected for reusing the key.
 func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, b *attendance.CheckIn) error {
+	// For a retry, copy the direction of the first request.
 	row, known, err := tx.Key(sender, req.Key)
 	if err != nil {
 		return err
@@ -251,7 +258,8 @@ func checkCard(ctx context.Context, c *access.Caller, badge attendance.Identifie
 	return err
 }
 
-// checkBadgeLevel returns an error if a node at the given command level could not decode the badge.
+// checkBadgeLevel returns an error if some node could not decode the badge. level is the version of the command format
+// that all nodes understand.
 //
 // If only this kind of badge is unsupported, the error is permanent. A device retries after cluster.ErrUpgrading, so
 // one such card would block all the cards behind it.
@@ -267,7 +275,8 @@ func checkBadgeLevel(badge attendance.Identifier, level uint32) error {
 	return nil
 }
 
-// submit locates a check-in, and passes it on if it carries the proof of place that the school requires.
+// submit determines whether a check-in's location is inside the school. It passes the check-in to the queue if it
+// carries the proof of place that the school requires.
 func (svc *Service) submit(
 	ctx context.Context, c *access.Caller, req Request, draft draftCheckIn,
 ) (queue.Answer, error) {

@@ -15,17 +15,22 @@ import (
 // A phone without a connection stores its user's check-in, and delivers it later with the time at which it was made.
 // That time is only a claim, because the user controls the phone's clock. This file collects the evidence with which a
 // person decides such a claim. It also groups the claims that a common network outage probably explains.
+//
+// An attendance.Tap describes a check-in. Its field At is the claimed time, and its field Claim, despite the name, is
+// the time of delivery. A Review is a claim that waits for a decision.
 
-// withClaim adds two facts to a user's offline check-in: the school session that it belongs to, and a later time at
-// which the phone was online, if any. Other check-ins are returned unchanged, and so is b after an error.
+// withClaim adds two pieces of evidence to a user's offline check-in: the school session (the user's hours on that day)
+// that it belongs to, and a later time at which the phone was online, if any. Other check-ins are returned unchanged,
+// and so is b after an error.
 func (svc *Service) withClaim(
 	ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn,
 ) (attendance.CheckIn, error) {
-	at := min(b.ClientTime, received)
+	at := min(b.ClientTime, received) // A claim cannot lie in the future.
 	if !b.Offline || c.Device != nil {
 		return b, nil
 	}
 	user := cmp.Or(b.UserID, c.User.ID)
+	// Read the user's schedule for the claimed day, unless the claim is older than cutoff.
 	var level uint32
 	var cutoff attendance.Millis
 	var facts attendance.JudgeInput
@@ -41,7 +46,7 @@ func (svc *Service) withClaim(
 		if err != nil {
 			return err
 		}
-		register.LettersOnly = true // a session depends only on the times
+		register.LettersOnly = true // Skip the places of check-ins, because a session depends only on times.
 		_, facts, err = register.Read(user)
 		return err
 	})
@@ -83,6 +88,7 @@ const othersMargin attendance.Millis = 60_000
 // high number suggests that the network worked. The claims must be of one day, ascending by time, and at least one.
 func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
 	first, last := claims[0].Tap, claims[len(claims)-1].Tap
+	// Read the day's records newest first, from just after the margin of the last claim.
 	q := store.Query{From: last.Day, To: last.Day, Before: store.Cursor{Day: last.Day, At: last.At + othersMargin + 1}, Limit: 50}
 	for !q.Before.IsZero() {
 		var page []attendance.Record
@@ -110,7 +116,7 @@ type Outage struct {
 	Others      int               // see [Others]
 }
 
-// Seqs returns the seqs of the claims.
+// Seqs returns the sequence numbers of the claims' events, which identify their reviews.
 func (o Outage) Seqs() (seqs []uint64) {
 	for _, r := range o.Claims {
 		seqs = append(seqs, r.Event.Seq)
@@ -129,9 +135,12 @@ const (
 // their own: the caller's, and those with evidence against them.
 func Outages(s *access.Scope, reviews []Review) (all []Outage, err error) {
 	claims := slices.DeleteFunc(slices.Clone(reviews), func(r Review) bool {
+		// The evidence against a claim: the phone was online or the user checked in before the delivery, or the
+		// location or the phone is suspect.
 		doubted := r.Tap.OnlineAt != 0 || r.Record != nil || r.Event.Evidence().IsDoubtful()
 		return !r.IsPhoneClaim() || r.Tap.UserID == s.Viewer.ID || doubted
 	})
+	// Split the claims by the time of delivery, and then by the claimed time. An outage needs at least two users.
 	for _, delivered := range runs(claims, deliveryGap, func(r Review) attendance.Millis { return r.Tap.Claim }) {
 		for _, run := range runs(delivered, claimGap, func(r Review) attendance.Millis { return r.Tap.At }) {
 			if !slices.ContainsFunc(run, func(r Review) bool { return r.Tap.UserID != run[0].Tap.UserID }) {

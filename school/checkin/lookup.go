@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// While the cluster cannot decide, a check-in waits in a node's outbox, a queue on its disk. This file answers
+// questions about such check-ins: "has this pupil checked in?", and "what became of the check-in with this idempotency
+// key?".
+
 // LikelyDuplicate reports whether a queued check-in will probably be a duplicate, because this node knows an accepted
 // one within the duplicate window. The result is only a hint, so it is false if the state cannot be read.
 func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry) (likely bool) {
@@ -37,7 +41,7 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 	if b.HasOwnTime() {
 		return b.ClientTime
 	}
-	return e.Receipt.Wall
+	return e.Receipt.Wall // when the node received it
 }
 
 // waitingEntries yields all entries that wait in this node's outbox, in order. It ends after an error.
@@ -72,6 +76,7 @@ func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (ma
 		if err != nil {
 			return nil, err
 		}
+		// Skip unknown cards, times outside the interval, and check-ins before the user's latest one so far.
 		if at := queuedAt(e, b); user != 0 && max(from, latest[user].At) <= at && at < until {
 			remoteness := evidenceOf(e.Command.Principal, b).Remoteness()
 			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline, Remoteness: remoteness}
@@ -94,11 +99,13 @@ func (svc *Service) Decision(
 		decided.Outcome = shownTo(c, who, out)
 		return nil
 	}
+	// Look for the decision in this node's state.
 	fresh, err := c.Read(ctx, how, read)
 	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {
 		return decided, fresh, err
 	}
 
+	// Look in the queues of all nodes. Unless the check-in still waits there, catch up and read the state again.
 	found, queueErr := svc.Queue.FindAnywhere(ctx, who, key)
 	isQueued := queueErr == nil && found.State != store.OutboxDecided
 	if !isQueued && c.CatchUp(ctx) == nil { // another node may have answered it
@@ -110,6 +117,7 @@ func (svc *Service) Decision(
 	if queueErr != nil {
 		return found, fresh, queueErr
 	}
+	// Only a queue knows the check-in, so the caller's permission is still unchecked.
 	found.Outcome = shownTo(c, who, found.Outcome)
 	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		return mayRead(s, who, found.CheckIn().UserID)
@@ -136,6 +144,8 @@ func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
 	return s.Need(user)
 }
 
+// decision returns the stored outcome of the check-in that who has sent under an idempotency key, if the caller may
+// read it.
 func decision(s *access.Scope, who attendance.Principal, key string) (out attendance.Outcome, err error) {
 	if who.Kind == attendance.UserPrincipal {
 		if err := s.Need(who.ID); err != nil {

@@ -24,6 +24,7 @@ var (
 // NeedsProof reports whether the caller's check-ins need a gate code or a location inside the school's area. A hosted
 // server cannot distinguish school from home, so it requires proof for each person's own check-in.
 func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
+	// A tunnel carries the requests from the internet to a server that stands in the school.
 	if !c.ThroughTunnel() {
 		return c.Hosting().IsOn() && c.HasSession(), nil
 	}
@@ -39,6 +40,8 @@ func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 // A retry needs no proof. For example, a check-in with a gate code is accepted at 06:50, but the response is lost. When
 // the phone retries at 06:53, the code has expired, and the phone still gets the first decision.
 func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string, b attendance.CheckIn) error {
+	// On the school's own server, only a check-in from the internet can lack proof. On a hosted server, any check-in
+	// that users make for themselves can.
 	evidence, refusal := evidenceOf(c.Principal(), b), errUnprovenPlace
 	isUnproven := evidence.IsRemote()
 	if c.Hosting().IsOn() {
@@ -57,6 +60,7 @@ func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string
 		return err
 	}
 
+	// Refuse the check-in unless it is a retry.
 	_, _, err = svc.Decision(ctx, c, cluster.Read{}, c.Principal(), key)
 	if problem.IsCode(err, problem.CodeNotFound) {
 		return refusal

@@ -11,7 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Proofs contains the unverified gate code and signature that a phone sends with a check-in. Either may be empty.
+// Proofs contains the unverified gate code and signature that a phone sends with a check-in. Either may be empty. A
+// gate code is a short-lived code that the phone scans from a screen at the school's gate, and so proves the place. The
+// signature identifies the phone, which reveals a pupil who checks in for friends.
 type Proofs struct{ GateCode, Signature string }
 
 // withProofs verifies the proofs, and returns b with its GateCode and Phone set. Proofs count only for the caller's own
@@ -20,6 +22,7 @@ func withProofs(
 	ctx context.Context, c *access.Caller, received attendance.Millis, key string, b attendance.CheckIn, p Proofs,
 ) (attendance.CheckIn, error) {
 	code, signature := p.GateCode, p.Signature
+	// A check-in that names neither a user nor a card is the caller's own.
 	own := c.Device == nil && (b.Subject() == 0 || b.UserID == c.User.ID)
 	if !own || code == "" && signature == "" {
 		return b, nil
@@ -39,6 +42,7 @@ func withProofs(
 	}
 
 	b.Phone = proof.Signer(signature, key, code)
+	// The code must be fresh on receipt. For an offline check-in, it must also be fresh at the claimed time.
 	b.GateCode = screenKey != nil && proof.IsFresh(code, screenKey, received) &&
 		(!b.Offline || proof.IsFresh(code, screenKey, b.ClientTime))
 	return b, nil
@@ -55,6 +59,7 @@ func ExpectsEvidence(s *access.Scope) (bool, error) {
 
 // HasGateCode reports whether the school has a gate screen whose codes count for the caller.
 func HasGateCode(s *access.Scope) (bool, error) {
+	// Each screen has a device token, and token ids are consecutive.
 	for id := uint64(1); id < s.Meta().NextToken; id++ {
 		key, err := keyOfScreen(s, id)
 		if err != nil || key != nil {
@@ -72,7 +77,7 @@ func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
 		return nil, nil
 	case err != nil || screen.Scope != attendance.GateScope || screen.Revoked:
 		return nil, err
-	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups):
+	case len(screen.Groups) > 0 && !s.TakesPart(s.Viewer.ID, screen.Groups): // The screen is for other groups.
 		return nil, nil
 	}
 	return ScreenKey(s.ReadTx, screen)

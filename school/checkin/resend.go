@@ -10,15 +10,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Receipt is the decision about a card scan, as a kiosk stores it. If a restore loses the event, the kiosk resends the
-// scan with these values. A departure at 10:00 thus stays a departure, even if the backup lacks that day's shortened
-// hours.
+// Receipt is the decision about a card scan, as a kiosk (a browser with a card reader) stores it. Restoring a backup
+// loses all check-ins since that backup. The kiosk then resends each lost scan with these values. A departure at 10:00
+// thus stays a departure, even if the backup lacks that day's shortened hours.
 type Receipt struct {
 	History string // id of the event history that contains Seq; a restore begins a new history
-	Seq     uint64
+	Seq     uint64 // sequence number of the decision's event
 	At      attendance.Millis
-	Holder  uint64          // 0 for an unknown card
-	Kind    attendance.Kind // 0 for an unknown card, whose direction depends on its future holder
+	Holder  uint64          // id of the card's user; 0 for an unknown card
+	Kind    attendance.Kind // in or out; 0 for an unknown card, whose direction depends on its future holder
 }
 
 // ReadReceipt returns the receipt for an outcome. ok is false if the card must not be resent: it was rejected, or its

@@ -24,9 +24,10 @@ import (
 type Review struct {
 	Event attendance.Event
 	Tap   attendance.Tap // the check-in; for a card that was unknown, UserID is its current holder
-	Claim bool           // a claimed time is to be decided
-	// Record is the user's first online record between the claimed time and the delivery, or nil. For a claim from
-	// below attendance.SchoolDayLevel, it is instead the record of the claim, unless that was pruned.
+	Claim bool           // the review is about a claimed time, rather than a whole check-in
+	// Record is the user's first online check-in between the claimed time and the delivery, or nil. Old releases (below
+	// attendance.SchoolDayLevel) accepted an offline check-in at once, and reviewed only its time. For such a claim,
+	// Record is the accepted check-in, unless that was pruned.
 	Record *attendance.Record
 }
 
@@ -48,7 +49,7 @@ func (r Review) Kind() string {
 func (r Review) IsPhoneClaim() bool { return r.Tap.Reason == attendance.OfflineClaim }
 
 // wasAtDesk reports whether the review is about a card without a holder that arrived on the day of its check-in. The
-// front desk's page has then listed the card.
+// page of the front desk (the teacher on duty) has then already listed the card.
 func (r Review) wasAtDesk(zone attendance.Zone) bool {
 	delivered, _ := zone.Day(r.Event.At)
 	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
@@ -77,6 +78,7 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 		if err != nil {
 			return nil, 0, err
 		}
+		// Unless all is set, drop the reviews that need no attention.
 		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
 		if listed && !all && r.IsPhoneClaim() {
 			if listed, err = needsPerson(s.ReadTx, registers, r); err != nil {
@@ -107,6 +109,7 @@ func AllReviews(s *access.Scope, after uint64) ([]Review, error) {
 func needsPerson(tx *store.ReadTx, registers map[attendance.Day]*store.Register, r Review) (bool, error) {
 	day := r.Tap.Day
 	if registers[day] == nil {
+		// NeedsPerson also looks at the two adjacent days.
 		register, err := tx.Register(day.Only().Widen(1))
 		if err != nil {
 			return false, err
@@ -128,18 +131,22 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 		return r, false, err
 	}
 	tap, is := e.Detail.(attendance.Tap)
+	// A card that was unknown may have a holder by now.
 	if tap.UserID == 0 {
 		tap.UserID, err = s.HolderID(tap.Badge)
 	}
 	if err != nil || !is {
 		return r, false, err
 	}
+	// A teacher sees only the reviews about days that the person spent in her groups.
 	if !s.Everyone() {
 		if days, err := s.DaysOf(tap.UserID); err != nil || !days.Overlaps(tap.Day.Only()) {
 			return r, false, err
 		}
 	}
 	r = Review{Event: e, Tap: tap, Claim: tap.Reason == attendance.OfflineClaim}
+	// If the check-in already has a record, only its time is under review. That record is the one that the check-in
+	// duplicates (Winner), or the event itself.
 	record := tap.Winner
 	if e.Type.MakesRecord() {
 		record = seq
@@ -236,6 +243,7 @@ func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64
 	if _, err := c.AuditChange(ctx, key, note); err != nil {
 		return nil, err
 	}
+	// Decide the open reviews, and then read all of them again to find those that did not get the decision.
 	var opposite []uint64
 	err = resolveEach(ctx, c, open, body)
 	if err == nil {
@@ -247,6 +255,7 @@ func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64
 	return slices.Concat(open, opposite), nil
 }
 
+// resolveEach proposes the decision for each review, several at a time. A refusal is not an error.
 func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body attendance.Resolve) error {
 	_, err := access.Batch(ctx, c, access.PeopleAtOnce, seqs, func(seq uint64) error {
 		result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
@@ -338,14 +347,14 @@ func unresolved(ctx context.Context, c *access.Caller, seq uint64, result cluste
 	return access.Refusal(result.Outcome)
 }
 
-// Became returns the type of the event that resolved a review with an outcome.
+// Became returns the type of the event that a decision (body) with the outcome o has produced.
 func Became(body attendance.Resolve, o attendance.Outcome) attendance.EventType {
 	switch {
 	case o.Status == attendance.AcceptedStatus:
 		return attendance.ReviewAccepted
 	case o.Status == attendance.DuplicateStatus:
 		return attendance.ReviewDuplicate
-	case o.Record == nil:
+	case o.Record == nil: // With a record, the decision was only about that record's claimed time.
 		return attendance.ReviewRejected
 	case body.Accept:
 		return attendance.ClaimAccepted

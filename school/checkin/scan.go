@@ -10,8 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A kiosk's reader types what it has scanned as plain text. This file determines which badge that text stands for. It
-// may be a card number in decimal or hexadecimal, or the barcode of a pupil number (NIS or NISN).
+// A kiosk is a browser with a card or barcode reader, which types what it has scanned as plain text. This file
+// determines which badge (identifier of a person) that text stands for. It may be a card number in decimal or
+// hexadecimal, or the barcode of a pupil number (NIS or NISN).
 
 // inEitherBase returns the card of a scan. A reader whose format is untested may write decimal or hexadecimal digits.
 // So if the usual interpretation, req.Body.Badge, has no holder, inEitherBase tries both bases, and returns the first
@@ -19,6 +20,7 @@ import (
 func inEitherBase(tx *store.ReadTx, req Request) (attendance.Identifier, error) {
 	usual := req.Body.Badge
 	digits := len(attendance.BareCard(req.Scan))
+	// Only a number of 8 or 10 digits is tried in both bases.
 	if req.Format != attendance.UntestedFormat || digits != 8 && digits != 10 {
 		return usual, nil
 	}
@@ -34,8 +36,8 @@ func inEitherBase(tx *store.ReadTx, req Request) (attendance.Identifier, error) 
 	return usual, nil
 }
 
-// minNewCardDigits is the length from which an unknown number counts as a new card, which the front desk may link to a
-// pupil. A shorter one counts as an unknown pupil number.
+// minNewCardDigits is the length from which an unknown number counts as a new card, which the front desk (the teacher
+// on duty) may link to a pupil. A shorter one counts as an unknown pupil number.
 const minNewCardDigits = 7
 
 // badgeOf returns the badge that a kiosk's text stands for. card is the text as a card number in the reader's format,
@@ -49,6 +51,7 @@ func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none at
 		return none, err
 	}
 	barcode, notBarcode := attendance.ParseIdentifier(attendance.Barcode, text)
+	// Look the text up both as a pupil number and as a card. A code that hadir has printed is never a pupil number.
 	if admits && notBarcode == nil && card.Kind != attendance.PrintedCard {
 		byNumber, err := tx.HolderID(barcode)
 		if err != nil {
@@ -64,7 +67,7 @@ func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none at
 		switch {
 		case byNumber != 0 && byCard != 0 && byNumber != byCard:
 			return attendance.Identifier{Kind: attendance.Ambiguous, Value: barcode.Value}, nil
-		case byNumber != 0, isNumber && !mayBeCard:
+		case byNumber != 0, isNumber && !mayBeCard: // a known pupil number, or an unknown number that cannot be a card
 			return barcode, nil
 		}
 	}

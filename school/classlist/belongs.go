@@ -5,16 +5,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A report about 5A in July should list only the pupils who went to school in 5A in July. Dates of membership alone
+// would also list pupils who were members only during the holidays. This file defines who belongs to a group in a
+// period.
+
 // Calendar reports whether a day is a school day.
 type Calendar func(attendance.Day) bool
 
-// CalendarOf returns the calendar of the person whom f describes.
+// CalendarOf returns the calendar of a person. f contains the person's groups, schedules and holidays.
 func CalendarOf(f *attendance.JudgeInput) Calendar {
 	return func(day attendance.Day) bool { return len(f.Sessions(day)) > 0 }
 }
 
 // GroupCalendar returns the calendar of a group. It is valid within the period.
 func GroupCalendar(tx *store.ReadTx, group uint64, period attendance.DayRange) (Calendar, error) {
+	// Read the school's schedules and holidays, and apply them to an imaginary person who is always in the group.
 	f, err := tx.SiteFacts(period.Widen(1))
 	if err != nil {
 		return nil, err

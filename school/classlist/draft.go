@@ -10,7 +10,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Draft holds memberships as they would be after some changes. It is valid as long as its transaction.
+// Draft holds memberships as they would be after some changes, so that a page can preview their effect on past days.
+// For example, it shows which days change if a pupil moves to 7B as of last month. Nothing is stored. A Draft is valid
+// as long as its transaction.
+//
+// A group is a class or a department, such as a club. A stay is a range of days in one group. A store.Part is the role
+// in the group: Member, or Responsible for a teacher in charge.
 type Draft struct {
 	tx          *store.ReadTx
 	past        attendance.DayRange // the days before today on which attendance counts
@@ -24,9 +29,11 @@ type daysByGroup = map[uint64]attendance.DaySet
 
 // Person is one person in a [Draft].
 type Person struct {
-	user          attendance.User
-	departments   []uint64 // ids of all departments of the school
-	newGroups     []string // names of the joined groups that are not stored yet, and so share the id 0
+	user        attendance.User
+	departments []uint64 // ids of all departments of the school
+	newGroups   []string // names of the joined groups that are not stored yet, and so share the id 0
+
+	// before contains the stored memberships, and after the memberships with the draft's changes.
 	before, after map[store.Part]daysByGroup
 }
 
@@ -92,6 +99,7 @@ func (p *Person) Join(g attendance.Group, part store.Part, stay attendance.DayRa
 		p.newGroups = append(p.newGroups, g.Name)
 	}
 	groups := p.after[part]
+	// Joining a class removes a pupil from all other classes on those days.
 	if g.Kind == attendance.Class && part == store.Member {
 		for id, days := range groups {
 			if p.isClass(id) {
@@ -159,7 +167,7 @@ func (d *Draft) join(b attendance.Join) error {
 // promote drafts a promotion, which moves a class's pupils to the next class. It moves only the stored members, so
 // pupils whom the draft has moved into the class stay there.
 func (d *Draft) promote(b attendance.Promote) error {
-	if _, err := d.tx.Group(b.To); err != nil && b.To != 0 {
+	if _, err := d.tx.Group(b.To); err != nil && b.To != 0 { // To is 0 for a class that graduates.
 		return err
 	}
 	users, err := d.tx.PromotedUsers(b)
@@ -169,6 +177,7 @@ func (d *Draft) promote(b attendance.Promote) error {
 	return d.transfer(users, b.From, b.To, b.On)
 }
 
+// undoPromotion drafts the return of the pupils whom the last promotion of a class has moved.
 func (d *Draft) undoPromotion(class uint64) error {
 	all, err := d.tx.Promotions()
 	if err != nil {

@@ -11,6 +11,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Attendance codes, such as present or late, are computed from check-ins, hours and leave. So editing last week's hours
+// can make pupils late after the fact, even in a closed month, whose report is final. This file finds such effects
+// before the edit is saved: it computes each person's days (attendance.Judge) with and without the edit. An
+// attendance.JudgeInput contains one person's data for that, and an attendance.Mark is the result for one session, that
+// is, one period of school hours.
+
 // SchoolDays counts the past days on which an [Edit] changes a person's attendance code or minutes.
 type SchoolDays struct {
 	attendance.Dates
@@ -45,11 +51,12 @@ func (e Edit) Impact(ctx context.Context, tx *store.ReadTx, now attendance.Milli
 	if err != nil || len(users) == 0 {
 		return Impact{}, err
 	}
-	register, err := tx.Register(days.Widen(2)) // See attendance.Worked.
+	// A register loads each person's data. The hours that staff have worked also depend on the two previous days.
+	register, err := tx.Register(days.Widen(2))
 	if err != nil {
 		return Impact{}, err
 	}
-	register.LettersOnly = true
+	register.LettersOnly = true // Skip the places of check-ins, which affect neither codes nor minutes.
 
 	for some := range slices.Chunk(users, usersPerFetch) {
 		if err := ctx.Err(); err != nil {
@@ -85,6 +92,7 @@ func (e Edit) reach(tx *store.ReadTx, today attendance.Day) (users []uint64, day
 		return nil, days, err
 	}
 
+	// Collect all members of those groups, and the first day on which any of them is a member.
 	first := days.Until
 	for _, g := range groups {
 		all, err := tx.MembershipsIn(g.ID)
@@ -103,7 +111,8 @@ func (e Edit) reach(tx *store.ReadTx, today attendance.Day) (users []uint64, day
 	return attendance.Union(users, nil), days, nil
 }
 
-// endOfClosedDays returns today, or the first day of the next month if a group has already closed this month.
+// endOfClosedDays returns the first day on which a change needs no confirmation. That is today, or the first day of the
+// next month if a group has already closed this month.
 func endOfClosedDays(tx *store.ReadTx, today attendance.Day) attendance.Day {
 	end := today
 	for row := range tx.FactRows(attendance.ClosingFact, 0) {
@@ -118,7 +127,7 @@ type comparison struct {
 	now   attendance.Millis
 	today attendance.Day
 
-	people         int
+	people         int                     // number of people with a past day that changes
 	days           map[attendance.Day]bool // the past days that change; true if attendance was recorded
 	codes, minutes map[report]bool         // the reports in which codes change, and those in which minutes do
 }
@@ -128,6 +137,7 @@ type comparison struct {
 func (c *comparison) add(u attendance.User, before, after attendance.JudgeInput, days attendance.DayRange) {
 	sameCode := func(a, b attendance.Mark) bool { return a.Code == b.Code }
 	sameMinutes := func(a, b attendance.Mark) bool { return a.Late == b.Late && a.LeftEarly == b.LeftEarly }
+	// present is the first day that is not past yet.
 	isAffected, present := false, min(c.today, before.Running(c.now).Day)
 	for day := days.Since; day < days.Until; day++ {
 		old, changed := attendance.Judge(before, day, c.now).Marks, attendance.Judge(after, day, c.now).Marks
@@ -163,11 +173,14 @@ func (c *comparison) worksOtherHours(u attendance.User, before, after attendance
 	return old != attendance.MinutesOn(after, day, c.now, attendance.Edition)
 }
 
+// isRecorded reports whether a session has an entry such as an arrival or leave, rather than the lack of one.
 func isRecorded(m attendance.Mark) bool {
 	return m.Code != attendance.Absent && m.Code != attendance.NotYet && m.Code != attendance.NoSchool
 }
 
+// impact returns the collected differences.
 func (c *comparison) impact() (Impact, error) {
+	// A change of minutes alters a closed report only if its last revision includes minutes.
 	for r := range c.minutes {
 		revisions, err := c.tx.Closings(r.group, r.month)
 		if err != nil {

@@ -11,18 +11,20 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Impact describes what a [Draft] or an [Edit] changes before today. A pupil's days off are ignored, because they
-// change no closed report.
+// Impact describes what a [Draft] (a change of memberships) or an [Edit] (any other change) alters before today. For
+// example, moving a pupil to 7B as of last month takes school days out of 7A's report for that month. If the month is
+// closed, that report is final and may be signed, so the user must confirm the change. A pupil's days off are ignored,
+// because they change no closed report.
 type Impact struct {
-	People []PastDays    `json:"past_days,omitempty"`     // of a Draft, by name
-	School SchoolDays    `json:"-"`                       // of an Edit
+	People []PastDays    `json:"past_days,omitempty"`     // set for a Draft; sorted by name
+	School SchoolDays    `json:"-"`                       // set for an Edit
 	Closed []ClosedMonth `json:"closed_months,omitempty"` // ascending
 }
 
 // PastDays describes the past school days of one person that change. A day is added if the person only joins groups on
 // it, removed if the person only leaves groups, and moved if both apply.
 type PastDays struct {
-	ID      uint64 `json:"id,omitempty"` // 0 for a newcomer
+	ID      uint64 `json:"id,omitempty"` // 0 for a person who is not stored yet
 	Name    string `json:"name"`
 	Login   string `json:"login,omitempty"`
 	First   string `json:"first"` // a date, like Last
@@ -74,6 +76,7 @@ type Confirmation struct {
 
 // Covers reports whether a change with an impact may be saved.
 func (c Confirmation) Covers(i Impact) bool {
+	// Past days may change only from the announced date on. Dates are in ISO form, so they compare as strings.
 	if first := i.Since(); first != "" && (c.Since == "" || first < c.Since) {
 		return false
 	}
@@ -123,7 +126,7 @@ func (d *Draft) namesOfSurplus(p *Person, a, b daysByGroup) (all []string, _ err
 		if !minus(days, b[id]).Overlaps(d.past) {
 			continue
 		}
-		if id == 0 {
+		if id == 0 { // The groups are not stored yet.
 			all = append(all, p.newGroups...)
 			continue
 		}
@@ -172,11 +175,13 @@ func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error
 	if err != nil {
 		return PastDays{}, err
 	}
+	// Collect the past days on which the person is active, and gains or loses a group.
 	var all attendance.DaySet
 	for group := range p.after[store.Member] {
 		for _, days := range minus(d.changedDays(p, store.Member, group), inactive) {
 			all = all.With(days)
-			// The report of a department also contains the hours that staff have worked on days off.
+			// The report of a department also contains the hours that staff have worked on days off. So for staff (any
+			// role above Student), each month with a changed day counts, even without a school day.
 			for day := days.Since; day < days.Until && p.user.Role > attendance.Student; day = day.Month().Until {
 				changed[report{group, day.Month()}] = true
 			}
@@ -233,7 +238,7 @@ func groupsAtSchool(f *attendance.JudgeInput, day attendance.Day) ([]uint64, []a
 	return f.GroupsOn(day), hours
 }
 
-// schedules returns the facts that determine a person's hours on some days, with the old and with the new groups.
+// schedules returns the inputs that determine a person's hours on some days, with the old and with the new groups.
 func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after attendance.JudgeInput, err error) {
 	if before, err = d.tx.ScheduleOf(p.user, days); err != nil {
 		return before, after, err
@@ -247,6 +252,8 @@ func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after at
 	after = before
 	after.Groups, after.Classless = p.after[store.Member], nil
 	after.Entered = slices.Clone(before.Entered)
+	// Add the stored schedule assignments and holidays that name one of the new groups. Entered must stay sorted by
+	// Seq.
 	isOwn := func(group uint64) bool { return len(after.Groups[group]) > 0 }
 	bySeq := func(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 	for _, fact := range site.Entered {

@@ -18,6 +18,7 @@ func Locate(l attendance.Location, places []attendance.Place) attendance.Placeme
 		return 0
 	}
 	nearest := flatDistance(l.Point(), places)
+	// The true position lies in a circle with the radius accuracy, in metres. nearest is negative inside a place.
 	switch accuracy := float64(l.AccuracyCM) / 100; {
 	case nearest <= -accuracy:
 		return attendance.Inside
@@ -74,8 +75,8 @@ func Corners(p attendance.Place) []Offset {
 }
 
 const (
-	earthRadius = 6_371_000 // metres
-	radiansE7   = math.Pi / 180 / 1e7
+	earthRadius = 6_371_000           // metres
+	radiansE7   = math.Pi / 180 / 1e7 // radians in 10⁻⁷ degrees, the unit of stored coordinates
 )
 
 // Project returns the position of a point on the plane that touches the earth at origin.

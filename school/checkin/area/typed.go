@@ -39,7 +39,8 @@ const (
 	// angle requires a fraction or a degree sign, because "6,106" could be one number or two.
 	angle = `([-+]?)(\d+[.,]\d+|\d+\s*°)\s*°?(?:\s*(` + number + `)\s*')?(?:\s*(` + number + `)\s*")?`
 
-	// The Indonesian hemispheres are lintang utara and selatan, and bujur timur and barat.
+	// Indonesian abbreviates the hemispheres as LU (north), LS (south), BT (east) and BB (west). The first letter may
+	// be omitted.
 	northSouth = `(L?[US]|N)`
 	eastWest   = `(B?[TB]|E|W)`
 )
@@ -60,13 +61,15 @@ func parsePair(text string) (_ attendance.Point, ok bool) {
 	return attendance.Point{LatE7: lat, LonE7: lon}, isLat && isLon
 }
 
-// angleE7 converts the groups of one angle in pairPattern to units of 10⁻⁷ degrees.
+// angleE7 converts the groups of one angle in pairPattern to units of 10⁻⁷ degrees. ok is false if the angle exceeds
+// limit, or is inconsistent.
 func angleE7(groups []string, limit float64) (_ int32, ok bool) {
 	sign, hemisphere := groups[1], groups[0]+groups[5]
 	if groups[0] != "" && groups[5] != "" {
 		return 0, false
 	}
 
+	// Add up degrees, minutes and seconds. Minutes and seconds must be below 60.
 	degrees, unit := 0.0, 1.0
 	for i, part := range groups[2:5] {
 		if part != "" {
@@ -81,6 +84,7 @@ func angleE7(groups []string, limit float64) (_ int32, ok bool) {
 
 	isSouthOrWest := strings.HasSuffix(hemisphere, "S") || hemisphere == "W" || strings.HasSuffix(hemisphere, "B")
 	e7 := math.Round(degrees * 1e7)
+	// A minus sign contradicts the hemispheres north and east.
 	if e7 > limit || (sign == "-" && hemisphere != "" && !isSouthOrWest) {
 		return 0, false
 	}

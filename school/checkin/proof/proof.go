@@ -1,5 +1,6 @@
-// Package proof verifies the gate code and the signature that a phone sends with its user's check-in. Both are
-// created by ui/src/lib/proof.ts. All functions are pure.
+// Package proof verifies the gate code and the signature that a phone sends with its user's check-in. A gate code is a
+// short-lived code that the phone scans from a screen at the school's gate, and so proves the place. The signature
+// identifies the phone. Both are created by ui/src/lib/proof.ts. All functions are pure.
 //
 // # Invariants
 //
