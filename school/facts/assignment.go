@@ -8,6 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// assignments apply a schedule to a person, a group or the whole school (the site) for a range of days. For example,
+// grade 1 gets the schedule with shorter days from July on. This file reads an assignment from a request.
 var assignments = Kind{
 	Of:         attendance.AssignmentFact,
 	Collection: "assignments",
@@ -19,6 +21,7 @@ var assignments = Kind{
 
 var targets = []attendance.Target{attendance.ToSite, attendance.ToGroup, attendance.ToPerson}
 
+// readAssignment returns old, which is nil for a new assignment, with the fields of a request.
 func readAssignment(r reader, old attendance.Content) attendance.Content {
 	a := as[attendance.Assignment](old)
 	var to attendance.Target
@@ -41,8 +44,8 @@ func readAssignment(r reader, old attendance.Content) attendance.Content {
 	return a
 }
 
-// classWeek reads the field replaces_class: whether the hours of a department override the class schedule of its
-// members who are also in a class.
+// classWeek reads the field replaces_class: whether the hours of a department, such as a club, override the class
+// schedule of its members who are also in a class.
 func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
 	switch replaces := r.Bool("replaces_class"); {
 	case len(groups) == 0:
@@ -58,9 +61,9 @@ func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
 	}
 }
 
-// defaultClassWeek returns the ClassWeek for a change that does not specify it. The default is KeepClass. It is 0 for a
-// fact without groups, below [attendance.HoursLevel], and for a fact that already had groups, whose effect must not
-// change.
+// defaultClassWeek returns the ClassWeek for a change that does not specify it. The default is KeepClass. The result is
+// 0 (unset) in three cases: the change names no group; the stored version already named groups, and its effect must
+// stay the same; or some node is too old to know the field ([attendance.HoursLevel]).
 func defaultClassWeek(s *access.Scope, old, changed attendance.Content) attendance.ClassWeek {
 	isOld := old != nil && len(old.NamedGroups()) > 0
 	if isOld || len(changed.NamedGroups()) == 0 || s.Meta().Level < attendance.HoursLevel {
@@ -69,6 +72,7 @@ func defaultClassWeek(s *access.Scope, old, changed attendance.Content) attendan
 	return attendance.KeepClass
 }
 
+// completeAssignment fills in the default ClassWeek. c is nil for a deletion.
 func completeAssignment(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	a, ok := c.(attendance.Assignment)
 	if !ok {

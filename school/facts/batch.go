@@ -18,11 +18,14 @@ import (
 )
 
 // Batch is leave that is entered once for many people, such as a team that travels to a contest. It is stored as one
-// note per person.
+// note (a record of leave) per person.
+//
+// In this file, a seq is the sequence number of an event, and identifies a version. A closed month has a final report,
+// of which a later change stores a revision. A problem is an error that can be shown to the caller.
 type Batch struct {
 	ID    uint64
-	Seq   uint64          // of the last change
-	Note  attendance.Note // what all notes share
+	Seq   uint64          // seq of the last change to any of the notes
+	Note  attendance.Note // the fields that all notes share
 	Notes []attendance.Fact
 }
 
@@ -79,6 +82,7 @@ func PutBatchForm(ctx context.Context, c *access.Caller, key string, id, seq uin
 	})
 }
 
+// readBatch reads the fields of a request into b. The people can be chosen only for a new batch.
 func readBatch(in *input.Body, b *attendance.PutBatch) error {
 	r := reader{Body: in, isNew: b.ID == 0}
 	if r.isNew {
@@ -104,6 +108,8 @@ func DeleteBatch(ctx context.Context, c *access.Caller, key string, id uint64) e
 func changeBatch(
 	ctx context.Context, c *access.Caller, key string, id uint64, edit func(*attendance.PutBatch) error,
 ) (Batch, error) {
+	// Build the command from the current state. Unless the request is a retry, check the permissions, and the caller's
+	// confirmation of changes to past days.
 	var b attendance.PutBatch
 	var result cluster.Result
 	var users []uint64
@@ -134,6 +140,7 @@ func changeBatch(
 		users, closed, err = closedForBatch(s, old, b)
 		return err
 	})
+	// Propose the command, and then revise the closed months that it changes.
 	if err == nil && !result.Outcome.Replayed {
 		result, err = c.Change(ctx, key, b)
 	}
@@ -144,6 +151,7 @@ func changeBatch(
 		return Batch{}, err
 	}
 
+	// Read the result from the command's events.
 	var decided Batch
 	if _, err := c.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
 		decided, err = decidedBatch(s.ReadTx, result.Outcome.Seq)
@@ -155,7 +163,8 @@ func changeBatch(
 	return decided, nil
 }
 
-// batchReplacement returns what a completed command does to the notes of a batch.
+// batchReplacement returns the notes that a completed command removes and adds, so that its effect on past days can be
+// previewed.
 func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r replacement) {
 	for _, f := range old.Notes {
 		if b.Delete {
@@ -171,7 +180,8 @@ func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r repl
 }
 
 // batchBase returns the batch that a request changes, with all its notes. For a retry, that is the result of the first
-// request. A new batch contains only the defaults: it is approved, and has Yields set from [attendance.SpanLevel] on.
+// request. A new batch contains only the defaults. It is approved and, once all nodes support that
+// ([attendance.SpanLevel]), it yields: other notes, such as a sick note, take precedence over it.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil {
@@ -218,6 +228,7 @@ func decidedBatch(tx *store.ReadTx, seq uint64) (Batch, error) {
 			return Batch{}, err
 		}
 		f, _ := e.Detail.(attendance.Fact)
+		// Stop at an event of another command: it has its own key, another Raft index, or another batch.
 		if e.Key != "" || e.Index != decision.Index || as[attendance.Note](f.Content).Batch != id {
 			break
 		}
@@ -237,6 +248,7 @@ func completeBatch(s *access.Scope, c *access.Caller, old Batch, b *attendance.P
 		}
 		b.Members = attendance.Union(b.Members, attendance.Minus(members, b.Users))
 	}
+	// Building a command validates it.
 	if _, err := c.Command("", *b); err != nil {
 		return err
 	}

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// A special day is an entry in the school's calendar: a holiday, or one or more days with other hours, as in Ramadan.
+// This file saves special days from forms. A session is one period of school hours, and a day has at most two. Seq is
+// the version of a stored entry.
+
 // CalendarChange is the form that adds or edits a special day. The form has at most one session.
 type CalendarChange struct {
 	ID, Seq uint64 // of the special day that the form has shown; both are 0 for a new one
@@ -20,8 +24,8 @@ type CalendarChange struct {
 }
 
 // SaveSpecialDay stores a change with one command, and returns the special day. An edit keeps the values that the form
-// does not show: the second session, and the margins of the first (Opens, Closes and EarlyTolerance). If the hours
-// lengthen a day, the error is [LongerDays], unless the change confirms them.
+// does not show: the second session, and the margins of the first (Opens, Closes and EarlyTolerance), which determine
+// when check-ins count. If the hours lengthen a day, the error is [LongerDays], unless the change confirms them.
 func SaveSpecialDay(
 	ctx context.Context, c *access.Caller, key string, change CalendarChange,
 ) (attendance.SpecialDay, error) {
@@ -48,7 +52,7 @@ func SaveSpecialDay(
 type HoursChange struct {
 	Name    string
 	Day     attendance.Day
-	Session uint8 // from 1
+	Session uint8 // number of the session, counted from 1
 	Hours   attendance.Hours
 
 	Confirmed string // see [CalendarChange]
@@ -88,7 +92,8 @@ func CloseSchool(
 	return day, CalendarChange{}.put(ctx, c, key, attendance.Fact{}, day)
 }
 
-// onOneDay returns a day off that the front desk may store on that day.
+// onOneDay returns a special day for one date, without sessions. It has the form that the front desk (the teacher on
+// duty) may store on that date: it gives no school to people who have the day off.
 func onOneDay(name string, day attendance.Day) attendance.SpecialDay {
 	return attendance.SpecialDay{Name: name, Dates: attendance.Dates{First: day, Last: day}, KeepDaysOff: true}
 }
@@ -125,6 +130,7 @@ func (change CalendarChange) put(
 		return problem.Of(err)
 	}
 
+	// Unless the request is a retry, check the version and the permissions, and find the days that would get longer.
 	var longer LongerDays
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		s.MarkChecked() // callers may repeat their own request
@@ -153,19 +159,21 @@ func (change CalendarChange) put(
 }
 
 // Overridden returns the special days that take precedence over entry, and that entry would override if it were saved
-// again. Where two special days cover the same people, the one that was changed last applies. site must cover the days
-// of entry.
+// again. Where two special days cover the same people, the one that was changed last applies. site contains the
+// school's stored calendar, and must cover the days of entry.
 func Overridden(site *attendance.JudgeInput, entry attendance.Fact) (all []attendance.SpecialDay) {
 	edited := as[attendance.SpecialDay](entry.Content)
 	isShared := func(group uint64) bool { return slices.Contains(edited.Groups, group) }
 	for _, f := range site.Entered {
 		other, ok := f.Content.(attendance.SpecialDay)
+		// Consider only the special days that were changed later, and that overlap entry.
 		if !ok || f.Seq <= entry.Seq || other.Days().Within(edited.Days()).IsEmpty() {
 			continue
 		}
 		if len(other.Sessions) == 0 && (edited.KeepDaysOff || len(edited.Sessions) == 0) { // The day stays free.
 			continue
 		}
+		// They cover the same people if both are for the whole school, or if they share a group.
 		if len(other.Groups)+len(edited.Groups) == 0 || slices.ContainsFunc(other.Groups, isShared) {
 			all = append(all, other)
 		}

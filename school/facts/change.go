@@ -13,6 +13,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A fact is a stored record such as a sick note, a schedule or a holiday. This file contains the steps that every
+// change to a fact takes: read the stored version, apply the request to it, check the caller's permissions, and propose
+// the command. The command carries the version (Seq) that was checked, so it is refused if the fact has changed
+// meanwhile.
+//
+// A closed month has a final report. A change that affects it is followed by a revision of that report.
+
 // Ref identifies a fact. ID is 0 for a new fact.
 type Ref struct {
 	Kind attendance.FactKind
@@ -93,6 +100,7 @@ func firstEvent(s *access.Scope, p attendance.Principal, key string) (attendance
 	return s.Event(row.Seq)
 }
 
+// findBase implements base within a read.
 func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (attendance.Fact, error) {
 	first, err := firstEvent(s, p, key)
 	if err != nil {
@@ -111,8 +119,8 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 	return Find(s, ref)
 }
 
-// decide checks the caller's permissions and confirmation, proposes a command, revises closed months and returns the
-// fact in its event.
+// decide checks the caller's permissions, and that the caller has confirmed any effect on past days. It then proposes
+// the command, revises closed months, and returns the fact as the command's event contains it.
 func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	return decideWith(ctx, c, key, old, b, func(s *access.Scope) (attendance.Body, error) {
 		completed, err := complete(s, old, b)
@@ -154,6 +162,8 @@ func decideWith(
 	put, _ := b.(attendance.PutFact)
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.MarkChecked() // callers may see their own earlier decision
+		// Only an administrator may change closed months. They are also found for a retry, whose revisions may be
+		// missing.
 		if s.Viewer.Role == attendance.Admin {
 			if user, closed, err = closedMonths(s, old.Content, put.Content); err != nil {
 				return err
@@ -168,6 +178,7 @@ func decideWith(
 		completed, err = finish(s)
 		return err
 	})
+	// A retry already has its decision, and proposes nothing.
 	if err == nil && !result.Outcome.Replayed {
 		result, err = c.Change(ctx, key, completed)
 	}

@@ -12,8 +12,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file protects closed months, whose reports are final. Only an administrator may change a note or a correction in
-// such a month, and must give a new reason for each change.
+// This file protects closed months, whose reports are final. Only an administrator may change a note (a record of
+// leave) or a correction (attendance that was set by hand) in such a month, and must give a new reason for each change.
+//
+// Notes and corrections are facts, that is, stored records. They set attendance codes, such as sick or absent, for
+// sessions. A session is one period of school hours in a day.
 
 var (
 	errClosed        = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
@@ -26,7 +29,7 @@ var (
 // and any of them may be nil.
 func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, months []recap.Selection, err error) {
 	for _, c := range all {
-		if !attendance.SetsLetters(c) {
+		if !attendance.SetsLetters(c) { // Only corrections and approved leave set attendance codes.
 			continue
 		}
 		user = c.Subject()
@@ -48,7 +51,7 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 }
 
 // daysOf returns the days whose attendance codes a fact sets. A night session belongs to the day on which it begins, so
-// continuous leave from 1 December at 02:00 can also affect 30 November.
+// continuous leave (one span over several days) from 1 December at 02:00 can also affect 30 November.
 func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) {
 	days, n := c.Days(), as[attendance.Note](c)
 	if !n.Continuous {
@@ -73,6 +76,7 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	if err != nil {
 		return err
 	}
+	// A note may reach into a closed month and still be changed, as long as its effect on that month stays the same.
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	isNote, isAffected := after.UserID != 0, len(months) > 0
 	if isNote {
@@ -123,6 +127,7 @@ func differIn(s *access.Scope, months []recap.Selection, before, after attendanc
 // no part applies.
 type noteParts [attendance.MaxSessions]attendance.Note
 
+// partsOn returns the parts of a note that apply on a day. f contains the person's schedule.
 func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (parts noteParts) {
 	n.Text = ""
 	for i := range parts {

@@ -2,5 +2,6 @@ package facts
 
 import "github.com/hadir-school/hadir/attendance"
 
-// closings have neither a reader nor routes here: package recap computes and stores them.
+// closings are the final monthly reports of groups, which the school prints and signs. Callers cannot enter them, so
+// this Kind defines no input fields and no API routes. Package recap computes and stores them.
 var closings = Kind{Of: attendance.ClosingFact}

@@ -14,6 +14,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A correction sets a person's arrival, departure or attendance code by hand, for one session (period of school hours).
+// For example, a teacher enters 06:55 for a pupil who forgot to check in. This file reads and checks corrections.
+//
+// A correction is partial or whole. A partial one changes only the values that it sets. A whole one replaces the
+// earlier corrections, and is stored only until all nodes support partial ones ([attendance.SequenceLevel]).
+
 var corrections = Kind{
 	Of:         attendance.CorrectionFact,
 	Collection: "corrections",
@@ -30,6 +36,7 @@ var corrections = Kind{
 	complete: completeCorrection,
 }
 
+// allCodes lists the codes that a correction may set. With 0, the code is computed from the times.
 var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
 
 var errLaterDay = problem.Forbidden(problem.RuleFutureDay, "Only an administrator corrects a day that has not begun.")
@@ -50,10 +57,12 @@ func readCorrection(r reader, old attendance.Content) attendance.Content {
 	return c
 }
 
+// override reads a corrected time: "keep" leaves the time unchanged, and "none" removes it.
 func (r reader) override(field string, to *attendance.Override) {
 	parse(r, to, attendance.ParseOverride, invalid.New(field, invalid.Choice, "keep, none, a time such as 07:00"))
 }
 
+// parts reads which values of earlier corrections to undo.
 func (r reader) parts(field string, to *attendance.Parts) {
 	names, present := r.Texts(field, maxParts)
 	if present {
@@ -68,7 +77,7 @@ func (r reader) parts(field string, to *attendance.Parts) {
 	}
 }
 
-// maxParts is the number of attendance.Parts.
+// maxParts is the number of values that can be undone: in, out, code and discards.
 const maxParts = 4
 
 // completeCorrection fills in the fields that depend on the state. From [attendance.SequenceLevel] on, a new correction
@@ -80,16 +89,18 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 	c, isPut := changed.(attendance.Correction)
 	isNew := old.Content == nil && s.Meta().Level >= attendance.SequenceLevel
 	switch {
-	case !isPut:
+	case !isPut: // a deletion
 		return changed, nil
-	case old.Content != nil && !before.IsPartial() && c.Clears != 0:
+	case old.Content != nil && !before.IsPartial() && c.Clears != 0: // A whole correction cannot undo single values.
 		return nil, problem.InvalidField("clear", invalid.Unknown)
 	case isNew || (old.Content == nil && c.Clears != 0): // Clears is refused below SequenceLevel.
-		c.After = s.Meta().Seq
-	case !before.IsPartial():
+		c.After = s.Meta().Seq // This makes the correction partial, and orders it after the existing ones.
+	case !before.IsPartial(): // A whole correction needs no Discards.
 		return c, nil
 	}
 
+	// Forget the discarded check-ins of a direction if the correction has moved to another session, or if that time has
+	// changed to or from "none".
 	none := attendance.Override{Set: true, At: attendance.NoTime}
 	moved := old.Content != nil && (c.Day != before.Day || c.Session != before.Session)
 	isStale := map[attendance.Kind]bool{
@@ -100,6 +111,7 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 	if c.In != none && c.Out != none {
 		return c, nil
 	}
+	// Discard the check-ins that would otherwise provide the removed times.
 	m, err := markWith(s, old.ID, c)
 	if err != nil {
 		return nil, err
@@ -135,6 +147,8 @@ func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.M
 	return attendance.Mark{}, nil
 }
 
+// checkCorrection returns an error unless the caller may correct that person on that day. The day must be recent
+// enough, and must have begun.
 func checkCorrection(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.Correction](c).Day
 	if earliest := s.EarliestDayOf(c.Subject()); day < earliest {
@@ -154,8 +168,8 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 	return s.NeedAll(c.Subject(), c.Days())
 }
 
-// Correction returns a new correction from the form. person contains the person's facts for that day. discards lists
-// the check-ins to discard; only a form can choose them, the API cannot.
+// Correction returns a new correction from the form. person contains the person's schedule, check-ins and corrections
+// for that day. discards lists the check-ins to discard; only a form can choose them, the API cannot.
 //
 // The form contains clock times, which are converted to times within the session: after a night session from 22:00 to
 // 06:00, a departure at 06:10 becomes 30:10. Unlike the API, a form refuses a departure before the arrival. Below
@@ -195,6 +209,7 @@ func checkOrder(f attendance.JudgeInput, c attendance.Correction) error {
 	if c.Session == 0 || (!c.In.Set && !c.Out.Set) {
 		return nil
 	}
+	// Compute the session's attendance with c as the newest correction.
 	c.After = math.MaxUint64
 	f.Entered = append(slices.Clip(f.Entered), attendance.Fact{Content: c})
 	marks := attendance.Judge(f, c.Day, 0).Marks
@@ -202,6 +217,7 @@ func checkOrder(f attendance.JudgeInput, c attendance.Correction) error {
 		return nil
 	}
 	out, arrived := f.Corrections(c.Day, c.Session).Out(), marks[c.Session-1].ArrivedAt
+	// The order is right if there is no corrected departure, or if the arrival lies in or before its minute.
 	if !out.Set || out.At == attendance.NoTime || arrived < f.Zone.At(c.Day, out.At+1) {
 		return nil
 	}

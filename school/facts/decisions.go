@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A person who has requested leave should learn whether it was approved. This file selects the recent decisions that
+// the person's start page shows. The request is stored as a note, which is one kind of fact (stored record).
+
 // decisionDays is the number of days for which a decision on a leave request stays recent. A decision on Friday is
 // still recent on Monday.
 const decisionDays = 3
@@ -23,7 +26,7 @@ func IsRecentDecision(s *access.Scope, n attendance.Note, decidedAt attendance.M
 		return false
 	}
 	if n.State == attendance.Approved {
-		return n.Last >= s.Today() || day > n.Last
+		return n.Last >= s.Today() || day > n.Last // The leave has not ended, or was approved after its end.
 	}
 	return n.State == attendance.Refused
 }
@@ -38,6 +41,8 @@ func OwnDecisions(s *access.Scope) (decided []attendance.Fact, _ error) {
 
 	for _, f := range all {
 		n, ok := f.Content.(attendance.Note)
+		// Skip what the caller cannot have requested, such as a note about a late arrival, and what the caller may not
+		// see.
 		if !ok || n.Code == attendance.Late || !mayHaveBeenRequested(n) || !Sees(s, f) {
 			continue
 		}
@@ -52,6 +57,7 @@ func OwnDecisions(s *access.Scope) (decided []attendance.Fact, _ error) {
 			break
 		}
 
+		// A decision is an update of the note by another person.
 		isByOther := change.Principal.Kind != attendance.UserPrincipal || change.Principal.ID != s.Viewer.ID
 		if change.Type == attendance.FactUpdated && isByOther && IsRecentDecision(s, n, change.At) {
 			decided = append(decided, f)

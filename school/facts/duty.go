@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// duties give a teacher extra permissions on certain days: as the front desk (the teacher who handles the day's
+// arrivals), the principal, the counsellor, or a stand-in (a substitute for another teacher's class). Administrators
+// enter all duties, and the principal may enter stand-ins.
 var duties = Kind{
 	Of:         attendance.DutyFact,
 	Collection: "duties",
@@ -32,16 +35,19 @@ var dutyKinds = []attendance.DutyKind{
 var errOtherDuty = problem.Forbidden(problem.RuleAdminsOnly,
 	"The principal names stand-ins. Only administrators change the other duties.")
 
+// readDuty returns old, which is nil for a new duty, with the fields of a request.
 func readDuty(r reader, old attendance.Content) attendance.Content {
 	d := as[attendance.Duty](old)
 	r.subject(&d.UserID)
 	r.Require("user_id", d.UserID != 0)
 	r.requireIfNew("kind", choice(r, "kind", &d.Post, dutyKinds))
 	r.dates(&d.Dates)
+	// The weekday is 1 for Monday to 7 for Sunday, or 0 for every day.
 	if n, ok := r.Int("weekday", 0, len(attendance.Week{})); ok {
 		d.Weekday = uint8(n)
 	}
 
+	// Only a stand-in has the remaining fields: the class, and the note that records the absent teacher's leave.
 	if d.Post != attendance.StandInDuty {
 		d.Cover = attendance.Cover{}
 		return d
@@ -53,7 +59,8 @@ func readDuty(r reader, old attendance.Content) attendance.Content {
 	return d
 }
 
-// checkDuty lets the principal name stand-ins.
+// checkDuty returns an error unless the duty is a stand-in's, and the caller may name stand-ins. It is not called for
+// administrators.
 func checkDuty(s *access.Scope, c attendance.Content) error {
 	if as[attendance.Duty](c).Post != attendance.StandInDuty || !s.MayNameStandIns() {
 		return errOtherDuty

@@ -95,7 +95,7 @@ type EarlierRow struct {
 
 	stored   attendance.Fact // zero if the pupil has no totals in the semester
 	semester attendance.DayRange
-	calendar *attendance.JudgeInput
+	calendar *attendance.JudgeInput // the pupil's schedule and holidays
 }
 
 func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayRange) (EarlierRow, error) {
@@ -113,6 +113,7 @@ func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayR
 		row.stored = stored[0]
 	}
 	x := as[attendance.EarlierTotals](row.stored.Content)
+	// If the semester begins with days that have no data, extend the totals over them, but at most to yesterday.
 	if lacking := f.Lacking(semester, x); !lacking.IsEmpty() {
 		x.Last = max(x.Last, min(lacking.Until, s.Today())-1)
 	}
@@ -124,12 +125,13 @@ func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayR
 // IsStored reports whether the pupil has earlier totals in the semester.
 func (row EarlierRow) IsStored() bool { return row.stored.ID != 0 }
 
-// StoredLast returns the last day of the stored totals, or 0. The row lacks days if that precedes Totals.Last.
+// StoredLast returns the last day of the stored totals, or 0. If it precedes Totals.Last, the teacher still has to
+// enter the days in between.
 func (row EarlierRow) StoredLast() attendance.Day {
 	return as[attendance.EarlierTotals](row.stored.Content).Last
 }
 
-// SchoolDays returns the highest possible sum of the row's totals.
+// SchoolDays returns the number of school days that the row covers, which is the highest possible sum of its totals.
 func (row EarlierRow) SchoolDays() int {
 	return row.calendar.PlannedDays(row.Totals.Days(), row.semester.Until-1)
 }

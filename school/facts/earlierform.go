@@ -15,7 +15,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// EarlierForm selects the form with which a teacher copies the earlier totals of a class.
+// EarlierForm selects the form with which a teacher copies the earlier totals of a class. These are each pupil's
+// numbers of sick, excused and absent days from before the school began to use hadir. For example, a school that starts
+// in October copies July to September from its paper register.
 type EarlierForm struct {
 	GroupID  uint64
 	Semester attendance.DayRange
@@ -25,8 +27,8 @@ type EarlierForm struct {
 type EarlierEntry struct {
 	UserID       uint64
 	Last         attendance.Day // the last day that the form asked about
-	Typed, Shown TypedDays
-	IsConfirmed  bool // the teacher states that the shown numbers are complete until Last
+	Typed, Shown TypedDays      // the fields as they were submitted, and as the form first showed them
+	IsConfirmed  bool           // the teacher states that the shown numbers are complete until Last
 }
 
 // TypedDays contains the texts of the fields for sick, excused and absent days.
@@ -107,10 +109,12 @@ func (f EarlierForm) Save(ctx context.Context, c *access.Caller, key string, ent
 	var wrong []invalid.Field
 	for _, e := range entries {
 		i := slices.IndexFunc(rows, func(row EarlierRow) bool { return row.ID == e.UserID })
+		// The entry must match a current row, and its last day must be one that the row covers.
 		if i < 0 || e.Last < f.Semester.Since || e.Last > rows[i].Totals.Last {
 			return refusal(attendance.FactChanged) // The class or its first counted day has changed.
 		}
 		row, isValid := rows[i].with(e)
+		// Skip a row that would store nothing new, or that the teacher has neither changed nor confirmed.
 		if isValid && (row.Totals == row.stored.Content || !e.appliesTo(rows[i])) {
 			continue
 		}

@@ -13,8 +13,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Form contains the fields of a page's form about a fact, under their API names. The kind's reader accepts both a form
-// and an API request body. A value is a string as it was typed, any JSON value, or a list of forms.
+// Form contains the fields of a page's form about a fact, which is a stored record such as a note (leave) or a holiday.
+// The fields have their API names. A form is converted to an API request body, so that one parser handles both. A value
+// is a string as it was typed, any JSON value, or a list of forms.
 //
 // A form differs from an API request body only as follows:
 //
@@ -56,7 +57,7 @@ func (f Form) Note() (attendance.Note, error) {
 	return as[attendance.Note](n), nil
 }
 
-// Hours returns the session of a form. The caller checks it, with [CheckFormHours].
+// Hours returns the school hours (one session) that a form contains. The caller checks them, with [CheckFormHours].
 func (f Form) Hours() (attendance.Hours, error) {
 	in, err := f.body()
 	if err != nil {
@@ -71,6 +72,7 @@ func (f Form) content(k Kind, old attendance.Content, caller uint64) (attendance
 	if k.Of == attendance.NoteFact {
 		f = f.forNote(as[attendance.Note](old))
 	}
+	// For a kind such as a duty, an empty last day means that the fact has no end.
 	if k.lasts && f.text("first") != "" && f.text("last") == "" {
 		f = maps.Clone(f)
 		f["last"] = attendance.NoEnd.String()
@@ -125,6 +127,7 @@ func (f Form) spelled() Form {
 		number, errNumber := strconv.ParseUint(text, 10, 63)
 		minute, isMinute := attendance.ParseTypedMinute(text)
 		switch {
+		// An empty session or weekday counts as omitted. So does an empty last day, if the form has a first day.
 		case isText && text == "" && (name == "session" || name == "weekday" || name == "last" && f["first"] != nil):
 			delete(fields, name)
 		case errNumber == nil && slices.Contains(numberFields, name):
@@ -142,6 +145,8 @@ func (f Form) spelled() Form {
 // unchanged, and sets the default for the field continuous.
 func (f Form) forNote(n attendance.Note) Form {
 	changed := maps.Clone(f)
+	// Continuous leave is one span, as from Monday 10:00 to Wednesday 12:00, instead of the same hours on each day. It
+	// is the default, unless the note already has hours over several days.
 	if f["continuous"] == nil && (n.First == n.Last || !n.HasHours()) {
 		changed["continuous"] = true
 	}

@@ -12,6 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// guardians are the contact details of a pupil's parents or other carers, to whom the school sends messages about
+// absences. Each is stored as a fact, a record whose subject is the pupil.
 var guardians = Kind{
 	Of:         attendance.GuardianFact,
 	Collection: "guardians",
@@ -51,7 +53,7 @@ func readGuardian(r reader, old attendance.Content) attendance.Content {
 // errors are more specific than the state machine's.
 func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	switch {
-	case changed == nil:
+	case changed == nil: // a deletion
 		return nil, nil
 	case old.Content != nil && old.Subject() != changed.Subject(): // Erasure finds old events by the pupil's id.
 		return nil, problem.InvalidField("user_id", invalid.Choice, old.Subject())
@@ -87,6 +89,7 @@ func (l List) guardianPage(s *access.Scope) (page []attendance.Fact, next uint64
 	}
 
 	for row := range s.FactRows(attendance.GuardianFact, l.After+1) {
+		// Apply the filters by pupil and by group.
 		if l.UserID != 0 && row.Subject != l.UserID ||
 			l.GroupID != 0 && !s.Belongs(l.GroupID, store.Member, row.Subject) {
 			continue

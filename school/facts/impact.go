@@ -9,9 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/classlist"
 )
 
-// A change of facts can alter attendance that is already recorded. For example, moving the start of school from 07:30
-// to 07:00 for last week makes some pupils late. This file computes that impact, so that the caller can confirm it
-// first.
+// A change of facts (stored records such as schedules, holidays and leave) can alter attendance that is already
+// recorded. For example, moving the start of school from 07:30 to 07:00 for last week makes some pupils late. This file
+// computes that impact, so that the caller can confirm it first.
 
 // replacement is a change of facts that is about to be proposed.
 type replacement struct {
@@ -21,7 +21,8 @@ type replacement struct {
 
 // replace adds one fact to the replacement. old is zero for a new fact, and changed is nil for a deletion.
 func (r *replacement) replace(s *access.Scope, old attendance.Fact, changed attendance.Content) {
-	seq := s.Meta().Seq + 1
+	seq := s.Meta().Seq + 1 // the sequence number that the change would get, which makes it the newest fact
+	// Where notes of leave overlap, their Rank decides. Compute it as the state machine would.
 	before, wasNote := old.Content.(attendance.Note)
 	if n, isNote := changed.(attendance.Note); wasNote && isNote {
 		n.Rank = before.RankAfter(n.Entered(), old.Seq, seq)
@@ -38,6 +39,7 @@ func (r *replacement) replace(s *access.Scope, old attendance.Fact, changed atte
 	}
 }
 
+// include extends r.days to cover days.
 func (r *replacement) include(days attendance.DayRange) {
 	if r.days.IsEmpty() {
 		r.days = days
@@ -65,10 +67,11 @@ func replacementOf(s *access.Scope, old attendance.Fact, b attendance.Body) (r r
 	return r
 }
 
-// users returns the people whom the facts are about, or nil if one of the facts is about a group or the site.
+// users returns the people whom the facts are about, or nil if one of the facts is about a group or the whole school.
 func (r replacement) users() (users []uint64) {
 	for _, f := range slices.Concat(r.removed, r.added) {
-		if f.Kind() == attendance.ScheduleFact && f.Seq == 0 { // It applies only through its new assignment.
+		// A schedule that is not stored yet applies only through its new assignment, which is also among the facts.
+		if f.Kind() == attendance.ScheduleFact && f.Seq == 0 {
 			continue
 		}
 		if f.Subject() == 0 {
@@ -86,6 +89,7 @@ func (r replacement) apply(user uint64, f attendance.JudgeInput) attendance.Judg
 	})
 	for _, x := range r.added {
 		if day, ok := x.Content.(attendance.SpecialDay); ok {
+			// A holiday or a day with other hours may have different dates for this person.
 			x.Content = day.For(user)
 		}
 		if x.Subject() == 0 || x.Subject() == user {
@@ -95,8 +99,9 @@ func (r replacement) apply(user uint64, f attendance.JudgeInput) attendance.Judg
 	return f
 }
 
-// check returns a [classlist.UnconfirmedError] if the replacement alters past days or closed months that the caller has
-// not accepted. The leave and the corrections of one person need a confirmation only in a closed month.
+// check returns a [classlist.UnconfirmedError] if the replacement alters past days or closed months (whose reports are
+// final) that the caller has not accepted. The leave and the corrections of one person need a confirmation only in a
+// closed month.
 func (r replacement) check(ctx context.Context, s *access.Scope, c *access.Caller) error {
 	if c.Confirmation == nil {
 		return nil
@@ -108,6 +113,7 @@ func (r replacement) check(ctx context.Context, s *access.Scope, c *access.Calle
 		return err
 	}
 
+	// IsAboutLetters matches notes and corrections.
 	isLeave := slices.ContainsFunc(slices.Concat(r.removed, r.added), attendance.Fact.IsAboutLetters)
 	if isLeave && len(edit.Users) == 1 && len(impact.Closed) == 0 {
 		return nil

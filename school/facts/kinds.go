@@ -8,7 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// kinds has a row for each attendance.FactKind.
+// kinds has a row for each kind of fact. A fact is a stored record other than a person, a group or a check-in, such as
+// a sick note or a schedule. The code that lists, creates and changes facts is shared, and takes from this table
+// whatever differs between kinds.
 var kinds = []Kind{
 	schedules,
 	assignments,
@@ -30,7 +32,7 @@ var kinds = []Kind{
 // Kind describes how callers read and change the facts of one kind. An omitted field grants no access.
 type Kind struct {
 	Of         attendance.FactKind
-	Collection string // its name in the API
+	Collection string // the kind's name in API paths, such as "notes"
 	Rights     Rights
 
 	// filters lists the query parameters of the list operation, other than limit and cursor. ReadList reads them.
@@ -39,8 +41,8 @@ type Kind struct {
 	read func(r reader, old attendance.Content) attendance.Content
 	// lasts leaves a fact open-ended if its form has a first day and no last one.
 	lasts bool
-	// check returns a problem unless the caller may enter a fact. The scope has the permissions for the fact's days.
-	// Without check, only administrators may.
+	// check returns a problem unless the caller may enter a fact. s has the caller's permissions for the fact's days.
+	// If check is nil, only administrators may enter the fact.
 	check func(s *access.Scope, c attendance.Content) error
 	// complete validates a change against the state, and returns it with the fields that this node fills in. changed is
 	// nil for a deletion. A retry may fill in other values, so those fields must not be part of the request hash that

@@ -16,6 +16,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A teacher records each lesson with its topic and the pupils who were present, late or missing. This file reads,
+// checks and stores such a lesson. The command also carries reports, which are the teacher's statements that a missing
+// pupil is sick or excused, and observations, which record whom the teacher saw and so affect the day's attendance.
+//
+// A seq is the version of a stored lesson. A level is the version of the command format that all nodes understand, and
+// a field is filled in only from the level that introduced it.
+
 // lessons has no Collection or Rights, because lessons have their own API routes. Package lessons reads them.
 var lessons = Kind{
 	Of:           attendance.LessonFact,
@@ -73,10 +80,11 @@ func PutLesson(
 
 func readLesson(r reader, old attendance.Content) attendance.Content {
 	l := as[attendance.Lesson](old)
-	l.At = 0
+	l.At = 0 // The time of saving is not an input. See completeLesson.
 	l.GroupID = cmp.Or(r.ID("group_id"), l.GroupID)
 	r.Require("group_id", l.GroupID != 0)
 	l.TeacherID = cmp.Or(r.ID("teacher_id"), l.TeacherID, r.caller)
+	// for_id is the teacher whom a substitute replaces.
 	if id, ok := r.Int("for_id", 0, input.MaxID); ok {
 		l.ForID = uint64(id)
 	}
@@ -129,6 +137,7 @@ func (r reader) pupils(l *attendance.Lesson) {
 		r.Wrong("excused", invalid.Overlap, "sick")
 	}
 
+	// named collects the pupils whom the body lists, and kept the stored lists that it omits.
 	named := reported
 	var kept []*[]uint64
 	for i, list := range []*[]uint64{&l.Present, &l.Late, &l.Missing} {
@@ -156,6 +165,7 @@ func (r reader) pupils(l *attendance.Lesson) {
 // checkLesson checks only the permission, so that a lesson that a wrong clock has dated ahead can still be deleted.
 func checkLesson(s *access.Scope, c attendance.Content) error {
 	l := as[attendance.Lesson](c)
+	// For a caller who sees everyone, the unknown group is left to the later checks.
 	if _, err := s.AnyGroup(l.GroupID); errors.Is(err, store.ErrNotFound) && !s.Everyone() {
 		return refusal(attendance.UnknownGroup)
 	}
@@ -192,7 +202,8 @@ func completeLesson(
 	return l, err
 }
 
-// completeReports returns the reports of a lesson with their sessions, and with whether each pupil had come.
+// completeReports returns the reports of a lesson with two additions for each pupil: the session (period of school
+// hours) that contains the lesson, and whether the pupil had come to school when the form was saved.
 func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]attendance.LeaveReport, error) {
 	register, err := s.Register(l.Days())
 	if err != nil {
@@ -212,6 +223,7 @@ func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]a
 
 		session, _ := f.SessionOf(l.Slot)
 		report.Session, report.InNight = session.Number, session.Day < l.Day
+		// The pupil had come if the form showed that, or if the day's computed attendance does.
 		report.AtSchool = form.Shown[report.UserID] == attendance.ExpectInside ||
 			slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
 	}
@@ -267,6 +279,7 @@ func checkPupils(s *access.Scope, before, l attendance.Lesson) error {
 	}
 
 	for _, id := range addedPupils(before, l) {
+		// u stays zero for a user who is not a member, and so fails the test below.
 		var u attendance.User
 		if slices.Contains(members, id) {
 			if u, err = s.User(id); err != nil {

@@ -14,11 +14,12 @@ import (
 // LessonForm describes the form on which a teacher entered a lesson. A form that was saved offline waits on the
 // teacher's phone, and may reach the server much later. The zero value represents an API request.
 type LessonForm struct {
-	// TakenAt is when the teacher saved the form, by the clock of the site; 0 for now.
+	// TakenAt is when the teacher saved the form, by the school's clock; 0 for now.
 	TakenAt attendance.Millis
 	// ChangedAt contains, by user, the time at which the teacher edited that user's row while the form waited.
 	ChangedAt map[uint64]attendance.Millis
-	// Shown contains, by user, what the form of a new lesson showed before the teacher changed anything.
+	// Shown contains, by user, what the form of a new lesson showed before the teacher changed anything: at school,
+	// away, or unknown.
 	Shown map[uint64]attendance.Expectation
 	// SkipsLeavers leaves out the pupils who are no longer in the group, instead of refusing the lesson.
 	SkipsLeavers bool
@@ -31,8 +32,8 @@ func (f LessonForm) savedAt(s *access.Scope, slot attendance.Slot, user uint64) 
 	return min(max(cmp.Or(f.ChangedAt[user], f.TakenAt, now), earliest), now)
 }
 
-// checkMonth returns a problem if the month of a lesson was closed while its form waited. The month's lesson journal
-// was finalized without that lesson, and a delayed upload must not change it silently.
+// checkMonth returns a problem if the month of a lesson was closed while its form waited. Closing made the month's list
+// of lessons final without that lesson, and a delayed upload must not change it silently.
 func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
 	if f.TakenAt == 0 {
 		return nil
@@ -47,7 +48,8 @@ func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
 	return problem.New(problem.CodeMonthClosed, "The month was closed while this lesson waited. Ask an administrator.")
 }
 
-// rewind returns the facts of a user up to the time at which the teacher saved that user's row.
+// rewind returns a user's attendance data (all) as it was when the teacher saved that user's row. Check-ins and leave
+// from later times are left out.
 func (f LessonForm) rewind(
 	s *access.Scope, slot attendance.Slot, user uint64, all attendance.JudgeInput,
 ) (attendance.JudgeInput, error) {
@@ -71,6 +73,7 @@ func skipLeavers(
 		if err != nil {
 			return err
 		}
+		// For a retry, skip the pupils whom the stored lesson lacks.
 		if stored, ok := first.Detail.(attendance.Fact); ok {
 			skipped = attendance.Minus(l.Pupils(), as[attendance.Lesson](stored.Content).Pupils())
 			return nil

@@ -2,5 +2,6 @@ package facts
 
 import "github.com/hadir-school/hadir/attendance"
 
-// links give parents access to their child's page. They have no reader or routes here; see package parents/link.
+// links are the secret URLs at which guardians view their child's attendance. Package parents/link manages them, so
+// this Kind defines no input fields and no API routes.
 var links = Kind{Of: attendance.LinkFact}

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file reads facts for a caller, and hides those that the caller may not see. A fact is a stored record such as a
+// sick note or a holiday. Its subject is the person whom it is about, or 0. For example, a teacher who lists the notes
+// of last week gets only those of her own pupils.
+
 // Find returns a fact that the caller may see.
 func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
 	f, err := s.Fact(ref.Kind, ref.ID)
@@ -22,6 +26,7 @@ func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
 // Sees reports whether the caller may see a fact.
 func Sees(s *access.Scope, f attendance.Fact) bool { return checkView(s, f) == nil }
 
+// checkView returns an error unless the caller may see a fact. Guardians and lessons have rules of their own.
 func checkView(s *access.Scope, f attendance.Fact) error {
 	if f.Kind() == attendance.GuardianFact {
 		return s.NeedGuardians(f.Subject())
@@ -29,7 +34,9 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 	if l, ok := f.Content.(attendance.Lesson); ok {
 		return s.NeedLesson(l)
 	}
-	days := s.Narrow(f.Days()) // as in the list of today
+	// The teacher on front desk duty sees everyone, but only for today. Narrow lets her open a longer fact that
+	// includes today, as her list of today shows it.
+	days := s.Narrow(f.Days())
 	return needDays(s.ToView(days), f, f.Days())
 }
 
@@ -41,7 +48,7 @@ func needDays(s *access.Scope, f attendance.Fact, days attendance.DayRange) erro
 	if f.Subject() == 0 {
 		return nil
 	}
-	if f.Kind() == attendance.EarlierTotalsFact { // They follow the pupil to another class.
+	if f.Kind() == attendance.EarlierTotalsFact { // The pupil's present teacher sees these totals of earlier absences.
 		if may, err := s.ChangesEarlierTotals(f.Subject()); may || err != nil {
 			return err
 		}
@@ -54,9 +61,9 @@ type List struct {
 	Kind    Kind
 	Days    attendance.DayRange  // a fact must cover at least one of these days
 	UserID  uint64               // 0 for all
-	GroupID uint64               // of facts about a group; 0 for all
-	State   attendance.NoteState // 0 for all
-	After   uint64
+	GroupID uint64               // only facts about this group; 0 for all
+	State   attendance.NoteState // only notes in this state; 0 for all
+	After   uint64               // only facts with a greater id
 	Limit   int
 }
 
@@ -79,6 +86,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 	if l.Kind.Of == attendance.GuardianFact {
 		return l.guardianPage(s)
 	}
+	// Check the permissions for the filters. people contains a teacher's pupils during l.Days, including former ones.
 	s = s.ToView(l.Days)
 	var people []uint64
 	if l.Kind.Rights.List.Subject == access.People {
@@ -97,16 +105,19 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 			return nil, 0, err
 		}
 	}
+	// Scan the index, and read only the facts that may match. The page also ends after a bounded number of rows, so it
+	// may be short although more follow.
 	examined := 0
 	for row := range s.FactRows(l.Kind.Of, l.After+1) {
 		if row.Until <= l.Days.Since || (l.UserID != 0 && row.Subject != l.UserID) || (l.GroupID != 0 && row.Group != l.GroupID) {
-			continue // without a read
+			continue // The fact ends before l.Days, or is about another person or group.
 		}
 		if len(page) == l.Limit || examined == input.MaxPages*store.MaxPage {
 			return page, next, nil
 		}
 		examined++
 		next = row.ID
+		// Skip the facts about people whom the caller sees on no day. needDays makes the exact check.
 		if _, known := slices.BinarySearch(people, row.Subject); row.Subject != 0 && !known && !s.Sees(row.Subject) {
 			continue
 		}

@@ -12,6 +12,14 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// A note records a person's leave, such as sick from Monday to Wednesday, or explains a late arrival. People request
+// leave for themselves, and another person approves or refuses it. This file reads notes, checks who may enter them,
+// and lists the actions that a page offers.
+//
+// A note's code is the attendance code that it sets. A session is one period of school hours. A continuous note is one
+// span over several days, rather than the same hours on each day. A level, such as attendance.LeaveLevel, is a version
+// of the command format, and applies once all nodes understand it.
+
 var notes = Kind{
 	Of:         attendance.NoteFact,
 	Collection: "notes",
@@ -44,6 +52,8 @@ var (
 		"Pupils of this school cannot request leave themselves. Ask a teacher.")
 )
 
+// readNote returns old, which is nil for a new note, with the fields of a request. Unless the request sets the state, a
+// new note about the caller is a request, and a new note about another person is approved.
 func readNote(r reader, old attendance.Content) attendance.Content {
 	n := as[attendance.Note](old)
 	r.subject(&n.UserID)
@@ -83,6 +93,8 @@ func (r reader) hoursOfLeave(n *attendance.Note) {
 	n.PlaceUntil()
 }
 
+// checkNote returns an error unless the caller may enter a note. Callers may only request their own leave, and the note
+// must not begin too far in the past.
 func checkNote(s *access.Scope, c attendance.Content) error {
 	n := as[attendance.Note](c)
 	own := n.UserID == s.Viewer.ID
@@ -179,13 +191,14 @@ func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []Not
 }
 
 // mayHaveBeenEdited reports whether the last change to an approved note may have been an edit, rather than its creation
-// or approval. An edit sets the note's Rank. Below [attendance.LeaveLevel], notes have no Rank, so any update may have
-// been an edit.
+// or approval. An edit sets the note's Rank, its precedence among overlapping notes. Below [attendance.LeaveLevel],
+// notes have no Rank, so any update may have been an edit.
 func mayHaveBeenEdited(s *access.Scope, n attendance.Note, change attendance.Event) bool {
 	return n.Rank != 0 || (change.Type == attendance.FactUpdated && s.Meta().Level < attendance.LeaveLevel)
 }
 
-// mayHaveBeenRequested reports whether a note is neither group leave nor a departure, which only staff enter.
+// mayHaveBeenRequested reports whether a note may have begun as a request. Only staff enter leave for a group, or for a
+// person who leaves school during the day.
 func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
 
 // LateNote returns an approved note for a user's late arrival in a session. Its text is copied from the last approved
@@ -251,6 +264,7 @@ func departsAt(s *access.Scope, p attendance.Principal, key string, n attendance
 		return attendance.Bound{}, err
 	}
 	day, minute := s.Params().Zone.Day(s.Now())
+	// Minutes count from the start of the note's first day, so 02:00 in a session that began yesterday is 26:00.
 	at := attendance.Minute(day-n.First)*attendance.DayMinutes + attendance.Minute(minute)
 	return attendance.Bound{Set: true, At: max(at, 0)}, nil
 }

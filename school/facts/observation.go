@@ -12,8 +12,13 @@ import (
 // An observation records that a teacher saw, or did not see, a person at a certain time. This file derives observations
 // from a lesson form. For example, a pupil who forgot to check in but is marked present in the 08:45 lesson gets an
 // observation, and so counts as having come to school.
+//
+// The form has one row per pupil. A tick is a row that is marked present or late, and a miss is one that is marked
+// absent. A look (attendance.Look) is the moment for which the teacher takes attendance. An expectation is what was
+// known about the pupil at that moment: inside the school, away, or unknown. An attendance.JudgeInput, usually f,
+// contains one person's schedule, check-ins, leave and observations, and a store.Register loads it.
 
-// Only roll calls and lessons store this kind, so it has no routes.
+// observations are stored only by roll calls and lessons, so this Kind has no API routes.
 var observations = Kind{Of: attendance.ObservationFact}
 
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
@@ -41,6 +46,8 @@ func observeLesson(
 			return attendance.ObservationChanges{}, err
 		}
 	}
+	// If the teacher has only accepted what was prefilled, keep just the confirmed absences. A form that newly marks
+	// many pupils absent is deliberate, because the page asks about it first.
 	if !x.mustStore && !x.rows.MissesMany() {
 		x.changes.Added = x.confirmed
 	}
@@ -51,13 +58,13 @@ func observeLesson(
 type lessonObserver struct {
 	s              *access.Scope
 	register       *store.Register
-	id             uint64
-	before, lesson attendance.Lesson
+	id             uint64            // id of the stored lesson; 0 for a new one
+	before, lesson attendance.Lesson // the stored version, and the new one
 	form           LessonForm
 
 	changes   attendance.ObservationChanges
-	rows      attendance.Rows
-	mustStore bool
+	rows      attendance.Rows          // counts the rows, for MissesMany
+	mustStore bool                     // the teacher has entered something new, so all added observations are stored
 	confirmed []attendance.Observation // absent marks that are always stored; see [attendance.JudgeInput.Confirms]
 }
 
@@ -72,16 +79,18 @@ func (x *lessonObserver) observe(user uint64) error {
 	isSameRow := before.Listed(user) == l.Listed(user)
 	isSameClass := before.Day == l.Day && before.GroupID == l.GroupID && before.HasPeriods == l.HasPeriods
 	isSameHours := before.From == l.From && before.Until == l.Until
+	// An unchanged row needs nothing, unless the lesson's hours have changed and the row has an observation to move.
 	if isSameRow && isSameClass && (isSameHours || earlier.ID == 0) {
 		return nil
 	}
 
+	// Editing a stored lesson is always deliberate.
 	x.mustStore = x.mustStore || (x.id != 0 && isSameClass)
 	if earlier.ID != 0 {
 		x.changes.Deleted = attendance.Union(x.changes.Deleted, []uint64{earlier.ID})
 	}
 	savedAt := x.form.savedAt(x.s, l.Slot, user)
-	if isSameRow {
+	if isSameRow { // The teacher has not looked again, so the row keeps its time.
 		savedAt = max(before.At, earlier.At)
 	}
 	return x.add(user, savedAt)
@@ -93,9 +102,11 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	if err != nil {
 		return err
 	}
+	// Ignore the observations that this change deletes.
 	f.Observations = attendance.ObservationChanges{Deleted: x.changes.Deleted}.Apply(user, f.Observations)
 	l, saw := &x.lesson, x.lesson.Listed(user)
 	look, isDuring := f.LookAtLesson(l.Slot, savedAt)
+	// Add nothing for a pupil who was removed from the lesson or erased, or who has no school at that time.
 	if saw == 0 || u.Erased || !isDuring {
 		return nil
 	}
@@ -123,12 +134,14 @@ func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInp
 	}
 	x.rows.Add(shown, true)
 	x.mustStore = x.mustStore || shown == attendance.ExpectInside
-	if !x.lesson.HasPeriods {
+	if !x.lesson.HasPeriods { // Missing an activity outside the timetable, such as a prayer, is no absence.
 		return
 	}
 
 	x.changes.Added = append(x.changes.Added, o)
-	// After a restore, the absence that the form has shown may still be on another phone.
+	// A prefilled absence is still stored if it confirms what was uncertain: an absent mark from before the deadline
+	// for arrivals, or an absence that a restore has put in doubt. After a restore, the mark that the form has shown
+	// may also still wait on another phone, so that the server knows nothing about the overdue pupil.
 	mayConfirm := f.Confirms(look) || (known == attendance.ExpectUnknown && f.IsOverdue(look))
 	if shown == attendance.ExpectAway && (mayConfirm || f.ResolvesDoubt(look.Session, look.At)) {
 		x.confirmed = append(x.confirmed, o)
@@ -138,13 +151,16 @@ func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInp
 // addTick adds the observation of a pupil who is present or late. f has the facts up to the time of saving.
 func (x *lessonObserver) addTick(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
 	shown, isOnForm := x.form.Shown[o.UserID]
-	if isOnForm && shown == attendance.ExpectUnknown { // Another teacher may take back what this form has not shown.
+	// If the form showed nothing about the pupil, ignore other teachers' observations. They may be taken back later,
+	// and this teacher's mark must then still count.
+	if isOnForm && shown == attendance.ExpectUnknown {
 		f.Observations = nil
 	}
 
 	// The form may have been open since the lesson began. Its present mark does not override a later departure.
 	start, _ := f.LookAtLesson(x.lesson.Slot, 0)
 	wasInside := f.Expect(look) == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
+	// The mark is news if the form (or, without a form, the state) did not have the pupil inside the school.
 	isNews := !wasInside
 	if isOnForm {
 		isNews = shown != attendance.ExpectInside
@@ -173,8 +189,9 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 	return none, nil
 }
 
-// ObserveCaller adds to x the observation about the teacher who saved a roll call or a lesson for the slot of, at the
-// time at; see [attendance.JudgeInput.AtWork]. The time 0 and a future time both mean now.
+// ObserveCaller adds to x an observation about the caller, because a teacher who takes attendance is probably at work;
+// see [attendance.JudgeInput.AtWork]. of is the group and time of the roll call or lesson, and at is when it was saved.
+// The time 0 and a future time both mean now. It adds nothing for an API client, or in a closed month.
 func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
 	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
 		return nil
