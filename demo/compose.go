@@ -23,9 +23,17 @@ import (
 	"github.com/hadir-school/hadir/node/sample"
 )
 
+// In the Compose demo, Docker Compose runs three nodes, nginx and MySQL. This file implements one more container, the
+// demo service. It writes the sample school for the nodes, watches them, and runs the "morning": a simulation that
+// sends check-ins while the presenter kills nodes.
+//
+// The "control" is the HTTP handler at which a node requests such a kill. It passes the request to the optional
+// "buttons" service, the only container with access to the container engine. The "audience" are the people in the room,
+// who may check in from their own phones.
+
 // These names and ports match deploy/hadir-demo/docker-compose.yml.
 const (
-	httpPort     = ":8080" // of every service that runs hadir
+	httpPort     = ":8080" // the HTTP port of every service that runs hadir
 	controlPort  = ":8081"
 	audiencePort = ":8082"
 
@@ -47,7 +55,7 @@ var composeNodes = []string{"node-1", "node-2", "node-3"}
 // ComposeConfig is what RunCompose needs.
 type ComposeConfig struct {
 	Dir     string    // receives the files that the nodes and nginx read
-	URL     string    // at which a browser reaches nginx
+	URL     string    // the address at which a browser reaches nginx
 	History int       // days of check-ins in a new school
 	Token   string    // bearer token of the control and of the buttons service
 	Out     io.Writer // must be safe for concurrent use
@@ -66,7 +74,7 @@ type composeDemo struct {
 	control *control
 	servers httpServers
 
-	audience *audience // nil without one
+	audience *audience // nil if the demo has no audience
 }
 
 // RunCompose runs the demo service of the Compose demo until ctx ends. It writes the files for the nodes and
@@ -104,7 +112,7 @@ func composeInfo(dir string) (nodes []InfoNode) {
 	return nodes
 }
 
-// writeNodeFiles writes the sample school, clears the faults, and writes a cluster key unless there is one.
+// writeNodeFiles writes the sample school, clears injected faults, and writes a cluster key if that is missing.
 func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	school, err := sample.New(history)
 	if err != nil {
@@ -120,6 +128,7 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	}
 
 	path := filepath.Join(dir, clusterKeyFile)
+	// An existing key is kept. In that case, err is nil.
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return school, err
 	}
@@ -162,7 +171,8 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 
 func (d *composeDemo) info() []InfoNode { return composeInfo(d.cfg.Dir) }
 
-// serve serves the control to the nodes, and the demo's own routes to nginx.
+// serve starts the HTTP servers: the control for the nodes, the demo's own routes for nginx, and the audience's routes
+// if there is an audience.
 func (d *composeDemo) serve() error {
 	site, err := newSite(d.cfg.Log)
 	if err != nil {
@@ -172,6 +182,8 @@ func (d *composeDemo) serve() error {
 		site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log,
 		repairs: d.nodes.repairAll,
 	}
+
+	// A cut is a simulated network partition of one node.
 	cuts := &cuts{nodes: d.info, client: d.client, control: d.control, morning: d.morning}
 
 	// nginx also passes on the requests of browsers that no node has responded to.
@@ -239,8 +251,8 @@ const composeBanner = `
 ================================================================================
 `
 
-// announce begins the sample day when the nodes and nginx are ready, and prints the URL and the accounts. Until then,
-// it logs what is missing.
+// announce waits for the nodes and nginx, and meanwhile logs what is missing. It then sets today's school hours so that
+// a check-in now is on time, and prints the URL and the accounts.
 func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 	fmt.Fprintln(d.cfg.Out, "The hadir demo is starting at", d.cfg.URL)
 	for {

@@ -12,14 +12,18 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// The demo's pages have buttons that kill, freeze or start a node. Under Docker Compose, that needs the socket of the
+// container engine. Only the optional buttons service gets that socket, and the demo service sends it requests such as
+// POST /node-1/kill.
+
 // buttonTimeout bounds an action on a container. It exceeds the time that Compose gives a node to shut down.
 const buttonTimeout = 20 * time.Second
 
 // ButtonsConfig is what RunButtons needs.
 type ButtonsConfig struct {
-	Socket  string // of the container engine
-	Project string // of Compose
-	Token   string // that each request must carry
+	Socket  string // path of the container engine's socket
+	Project string // name of the Compose project
+	Token   string // bearer token that each request must carry
 	Log     *slog.Logger
 }
 
@@ -36,7 +40,7 @@ func RunButtons(ctx context.Context, cfg ButtonsConfig) error {
 	return servers.close()
 }
 
-// buttonRoutes handles the requests of Parent.Act. Unlike a control, it responds after the action.
+// buttonRoutes handles POST /{node}/{action}, which [Parent.Act] sends. It responds after the action is done.
 func buttonRoutes(nodes *target.Containers, token string) http.Handler {
 	actions := map[string]func(context.Context, string) error{
 		Kill: nodes.Kill, Stop: nodes.Stop, Freeze: nodes.Pause, Thaw: nodes.Resume, Start: nodes.Resume,

@@ -16,8 +16,12 @@ import (
 
 var errNoButtons = errors.New("the demo cannot act on its containers: run docker compose up -d buttons")
 
-// containers implements the interface processes for the nodes of the Compose demo. It learns their states from
-// watchers, and sends actions to the buttons service. A node counts as dead until it first responds.
+// containers tracks whether each node of the Compose demo is running, frozen or dead, and acts on the nodes. It
+// implements the interface processes.
+//
+// The demo service has no access to the container engine. It learns the states from watchers, which probe the nodes'
+// HTTP ports. It sends actions such as Kill to the buttons service, an optional container that has such access. A node
+// counts as dead until it first responds.
 type containers struct {
 	buttons    admin.Demo  // the client of the buttons service
 	hasButtons atomic.Bool // whether that service runs
@@ -39,6 +43,7 @@ func newContainers(nodes []string, buttons admin.Demo) *containers {
 func (c *containers) observe(i int, state proc.State, since time.Time) (e proc.Event, changed bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	// An unreachable node is shown as dead, but its process may still run, so hasEnded stays as it is.
 	if state == unreachable {
 		state = proc.Dead
 	} else {

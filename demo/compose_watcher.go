@@ -79,6 +79,7 @@ func (w watcher) follow(ctx context.Context) (proc.State, time.Time) {
 		if c.send(ctx, w.addr) != nil {
 			return proc.Dead, sent
 		}
+		// A silent container is frozen if its kernel still accepts connections. receive then waits for the thaw.
 		if c.isSilentFor(frozenAfter) {
 			if !w.isReachable(ctx) {
 				return unreachable, sent
@@ -89,6 +90,8 @@ func (w watcher) follow(ctx context.Context) (proc.State, time.Time) {
 			return proc.Dead, time.Now()
 		}
 		w.report(proc.Running, time.Now())
+		// This is the pause between two probes. A node sends nothing unasked, so only a closed connection ends it
+		// early.
 		if !c.isSilentFor(probeEvery) {
 			return proc.Dead, time.Now()
 		}

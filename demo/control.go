@@ -26,11 +26,12 @@ const (
 // FaultsEnv names the file with the faults that a node injects into itself.
 const FaultsEnv = "HADIR_DEMO_FAULTS"
 
-// The actions of a control.
+// These are the actions that a node can request. "The morning" is the demo's simulation of a school morning, which
+// sends a steady stream of check-ins.
 const (
 	Kill   = "kill"
-	Freeze = "freeze"
-	Thaw   = "thaw"
+	Freeze = "freeze" // suspends a node, which keeps its sockets open
+	Thaw   = "thaw"   // resumes a frozen node
 	Start  = "start"
 	Stop   = "stop" // shuts a node down, or ends the morning
 )
@@ -73,7 +74,7 @@ type control struct {
 	// canAct returns an error while no action on a node is possible.
 	canAct func() error
 
-	life context.Context
+	life context.Context // ends with close
 	end  context.CancelFunc
 	mu   sync.Mutex // ensures that no action begins after life has ended
 	wg   sync.WaitGroup
@@ -172,7 +173,7 @@ func (c *control) check(action string, nodes ...string) (func(names ...string) e
 	}
 	a, known := map[string]struct {
 		act  func(names ...string) error
-		from []proc.State
+		from []proc.State // the states in which the action is possible
 	}{
 		Kill:   {c.set.Kill, []proc.State{proc.Running, proc.Frozen}},
 		Stop:   {c.set.Stop, []proc.State{proc.Running}},
@@ -184,6 +185,7 @@ func (c *control) check(action string, nodes ...string) (func(names ...string) e
 		return nil, ErrBadRequest
 	}
 	for i, node := range nodes {
+		// A node that is named twice is refused too, because the first action changes its state.
 		if !slices.Contains(a.from, states[node]) || slices.Contains(nodes[:i], node) {
 			return nil, admin.ErrNotNow
 		}
@@ -215,6 +217,7 @@ func (c *control) controlMorning(action string) error {
 	return ErrBadRequest
 }
 
+// schedule runs act in the background after c.delay, unless the control is closed first.
 func (c *control) schedule(node, action string, act func(names ...string) error) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

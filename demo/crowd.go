@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// roundLength is the time in which each person has one turn to check in. It exceeds restTime, so a turn never
-	// causes a duplicate. It also leaves about a fifth of the people free at any time, for the check-ins that a page
-	// sends.
+	// roundLength is the time in which each person has one turn to check in. It exceeds restTime (5.5 minutes), within
+	// which a second check-in could be a duplicate. It also leaves about a fifth of the people free at any time, for
+	// the check-ins that the presenter sends from a demo page.
 	roundLength = 7 * time.Minute
 
 	absentEvery = 50 // one person in 50 stays at home
@@ -22,14 +22,15 @@ const (
 // crowd simulates the people of a school. They check in one after another at a steady pace, in rounds. A demonstration
 // needs check-ins at every moment, so people who are already at school check in again in later rounds.
 //
-// A crowd knows nothing about earlier mornings. It skips the people whom its ledger reports as not free.
+// Each run of the simulation, called a morning, has a new crowd. The ledger outlasts it, and records recent check-ins.
+// The crowd skips a person who is not free: who has just checked in, or whom a demo page has reserved.
 type crowd struct {
 	ledger    *ledger
 	people    []uint64  // in the order of their turns
 	leaveFrom time.Time // when school has certainly begun
 
 	turn       int     // number of turns so far, including the skipped ones
-	latest     passage // the latest check-in
+	latest     passage // the person and direction of the latest check-in
 	isRepeated bool    // the next check-in repeats the latest one
 }
 
@@ -51,6 +52,7 @@ func newCrowd(people []uint64, l *ledger) *crowd {
 func (c *crowd) passageAt(turn int, at time.Time) passage {
 	i := turn % len(c.people)
 	in, out := passage{c.people[i], "in"}, passage{c.people[i], "out"}
+	// Every fourth person checks out if the latest check-in was an arrival, and so alternates between in and out.
 	mayLeave := i%leavesEvery == 0 && !at.Before(c.leaveFrom)
 	if mayLeave && c.ledger.usedAt(in).After(c.ledger.usedAt(out)) {
 		return out

@@ -29,7 +29,7 @@ type cuts struct {
 	nodes   func() []InfoNode
 	client  *http.Client
 	control *control
-	morning *Morning // records the cuts
+	morning *Morning // lists the cuts in its report, and measures how they delay the simulated check-ins
 	// changed informs the load balancer. It is nil for nginx, which finds a cut with its own probes.
 	changed func(node string, isCutOff bool)
 
@@ -55,6 +55,7 @@ func (c *cuts) routes() http.Handler {
 	return mux
 }
 
+// serveList responds with the nodes that are cut off now, and for how long they have been.
 func (c *cuts) serveList(w http.ResponseWriter, _ *http.Request) {
 	type cut struct {
 		Node  string `json:"node"`
@@ -70,6 +71,7 @@ func (c *cuts) serveList(w http.ResponseWriter, _ *http.Request) {
 	writeJSON(w, map[string][]cut{"cuts": list})
 }
 
+// serveChange cuts a node off for PUT, and reconnects it for DELETE.
 func (c *cuts) serveChange(w http.ResponseWriter, r *http.Request) {
 	// The change is completed even if the browser leaves the page.
 	ctx := context.WithoutCancel(r.Context())
@@ -90,6 +92,7 @@ func (c *cuts) set(ctx context.Context, id string, isCutOff bool) error {
 	if i < 0 {
 		return admin.ErrUnknownNode
 	}
+	// A cut needs other nodes to be cut off from, and a running node that is neither joining nor leaving.
 	if isCutOff && (len(nodes) == 1 || nodes[i].State != Serving || !c.isRunning(id)) {
 		return admin.ErrNotNow
 	}

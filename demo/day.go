@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/node/sample"
 )
 
+// A demo may start at any time of day. With fixed school hours, every pupil who checks in during a presentation at
+// 15:00 would be late or absent. The demo therefore asks the cluster to move today's hours to the present.
+
 const (
 	dayPath    = "/api/v1/demo/" + sample.DayTarget + "/start"
 	dayTimeout = 20 * time.Second
@@ -20,8 +23,8 @@ const (
 func (m *Morning) BeginDay(ctx context.Context) {
 	try, cancel := context.WithTimeout(ctx, dayTimeout)
 	defer cancel()
-	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
-	admin, err := signIn(try, front, sample.Admin().Email, sample.Admin().Password)
+	balancer := api.Client{HTTP: m.http, Base: m.cfg.Front}
+	admin, err := signIn(try, balancer, sample.Admin().Email, sample.Admin().Password)
 	if err == nil {
 		m.beginDayAs(ctx, admin)
 	} else if ctx.Err() == nil {

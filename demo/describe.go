@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// describe prints the addresses and accounts.
+// describe prints the banner that ends the start of hadir demo: the addresses, the optional services, the sample
+// accounts and a first API call. took is the duration of the start.
 func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nhadir demo is ready after %.1f s\n\n", took.Seconds())
@@ -50,6 +51,7 @@ func describeAccounts(school *sample.School) string {
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "  sign in as\t\tpassword\n")
 	for _, a := range school.Accounts {
+		// A duty, such as principal or counsellor, is more specific than the role.
 		fmt.Fprintf(t, "  %s\t%s\t%s\n", cmp.Or(a.Duty, a.Role), a.Email, a.Password)
 	}
 	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
@@ -61,7 +63,8 @@ const firstCall = `  check a pupil in; a second run is a duplicate, from another
   curl %s/api/v1/checkins --oauth2-bearer %s -H 'Content-Type: application/json' -d '{"user_id":%d,"type":"in"}'
 `
 
-// describeFirstCall returns a command that checks in the pupil of the sign-in page, whom no morning uses.
+// describeFirstCall returns a curl command that checks in the pupil whose account the sign-in page offers. The demo's
+// simulated check-ins omit that pupil, so the command's first run is not a duplicate.
 func describeFirstCall(url string, school *sample.School) string {
 	return fmt.Sprintf(firstCall, url, sample.GateToken, school.Groups[0].Members[0])
 }

@@ -24,7 +24,7 @@
 //     after each fault, after each recovery, and at the end (compare.go).
 //   - gateway receives the messages to guardians, and displays them on a page instead of sending them.
 //   - crowd schedules the check-ins: each person has one turn in seven minutes, and none leaves before school begins.
-//   - ledger reserves pupils for the check-ins that a page sends (pupils.go). The crowd skips them.
+//   - ledger reserves pupils for the check-ins that the presenter sends from a page (pupils.go). The crowd skips them.
 //   - senders chooses the source of each check-in: the gate, or a phone with the person's own session and a location.
 //
 // # In containers

@@ -7,6 +7,9 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
+// The demo's pages show when each node was killed, frozen or cut off. This file turns the events of the node processes
+// into such periods. For example, "n2 killed at 09:00:05" and "n2 started at 09:00:20" become one Fault of 15 seconds.
+
 // Fault is a period in which a node did not run, or was cut off from the other nodes.
 type Fault struct {
 	Node string    `json:"node"`
@@ -24,9 +27,9 @@ type FaultKind string
 
 // The kinds of faults.
 const (
-	Killed FaultKind = "killed" // by the demo's control
+	Killed FaultKind = "killed" // a kill was requested from the demo
 	Frozen FaultKind = "frozen"
-	Ended  FaultKind = "ended" // in any other way: a shutdown, a crash, a signal from outside
+	Ended  FaultKind = "ended" // the process ended in another way: a shutdown, a crash, or an external signal
 	Cut    FaultKind = "cut"   // independent of the other kinds: a node that is cut off can also be killed
 )
 
@@ -38,16 +41,18 @@ const maxFaults = 20
 // lasting fault, which is never dropped.
 type faultLog []Fault
 
+// faultKinds contains the changes of a process that begin a fault.
 var faultKinds = map[proc.Change]FaultKind{
 	proc.Killed: Killed, proc.Froze: Frozen, proc.Stopped: Ended, proc.Exited: Ended,
 }
 
-// apply notes an event, and reports whether a fault has begun or ended.
+// apply records an event, and reports whether a fault has begun or ended. An event ends the node's lasting fault, and
+// may begin another: for example, when a frozen node is killed.
 func (l *faultLog) apply(e proc.Event) bool {
 	at, lasting := e.At.UTC(), l.lasting(e.Name)
 	if lasting != nil {
 		if e.Change == proc.Exited && lasting.Kind != Frozen {
-			return false // The fault began with the signal.
+			return false // This exit follows a kill or a stop, which has already begun the fault.
 		}
 		lasting.Until = &at
 	}
@@ -85,8 +90,9 @@ func (l *faultLog) add(f Fault) {
 	*l = append(*l, f)
 	slices.SortStableFunc(*l, func(a, b Fault) int { return a.At.Compare(b.At) })
 	if len(*l) > maxFaults {
-		over := max(0, slices.IndexFunc(*l, func(f Fault) bool { return f.Until != nil }))
-		*l = slices.Delete(*l, over, over+1)
+		// Drop the oldest finished fault.
+		oldest := max(0, slices.IndexFunc(*l, func(f Fault) bool { return f.Until != nil }))
+		*l = slices.Delete(*l, oldest, oldest+1)
 	}
 }
 

@@ -24,11 +24,13 @@ var (
 	}
 )
 
-// gateway stands in for a WhatsApp gateway. It sends nothing, and shows the messages on a page.
+// gateway is a fake of the WhatsApp service through which a school sends messages to parents. It sends nothing, and
+// shows the messages on a page. There the presenter can also switch its mode, to show how hadir handles an outage or a
+// rate limit.
 type gateway struct {
 	mu       sync.Mutex
-	mode     string
-	taken    int
+	mode     string           // one of gatewayModes
+	taken    int              // number of accepted messages, including those that are no longer kept
 	messages []ui.DemoMessage // the newest first
 }
 
@@ -47,6 +49,7 @@ func newGateway(site *site) http.Handler {
 	return http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(routes, maxRequest))
 }
 
+// take accepts a message from a node, unless the request is invalid or the mode simulates a failure.
 func (g *gateway) take(w http.ResponseWriter, r *http.Request) {
 	phone, text := attendance.PhoneNumber(r.FormValue("target")), r.FormValue("message")
 	g.mu.Lock()

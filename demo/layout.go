@@ -112,7 +112,8 @@ func (l *layout) info() (nodes []InfoNode) {
 	return nodes
 }
 
-// ports returns the HTTP, peer and gossip ports of the nodes. It omits the ports that outside returns.
+// ports returns the HTTP, peer and gossip ports of the nodes. It omits the ports for remote access; see
+// [layout.outside].
 func (l *layout) ports(nodes []nodeLayout) (ports []int) {
 	for _, n := range nodes {
 		ports = append(ports, l.httpPort(n), n.Peer, n.Gossip)
@@ -137,6 +138,7 @@ func (l *layout) add(members ...string) (n nodeLayout, err error) {
 
 	taken := l.ports(l.Nodes)
 	for _, port := range []*int{&n.HTTP, &n.Peer, &n.Gossip} {
+		// The search begins after the founders' HTTP ports.
 		if *port, err = freePort(l.front+l.Founders+1, taken...); err != nil {
 			return n, err
 		}
@@ -190,6 +192,8 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 	b, err := os.ReadFile(filepath.Join(dir, layoutFile))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
+		// The directory is new. With three nodes behind 8080, their HTTP ports are 8081 to 8083, and the peer and
+		// gossip ports are the next free ports.
 		l.Founders, l.Last = nodes, nodes
 		last := port + nodes
 		for i := range nodes {
@@ -223,6 +227,7 @@ func loadLayout(dir string, nodes, port int) (*layout, error) {
 // balancer has its default port, n1 gets the default of hadir serve. The node binds the port only after an
 // administrator has enabled remote access on the page "From home".
 func (l *layout) outside(n nodeLayout) string {
+	// Behind port 8080, n1 gets 8480 and n2 gets 8481.
 	return loopback(min(l.front+400+n.number()-1, math.MaxUint16))
 }
 
@@ -231,6 +236,7 @@ func (l *layout) outside(n nodeLayout) string {
 func (l *layout) checkPorts() error {
 	for _, n := range l.list() {
 		for _, port := range []int{l.httpPort(n), n.Peer, n.Gossip} {
+			// A founder's HTTP port follows from --port. All other ports are stored in the directory.
 			dir, flag := " in "+l.dir, "--dir"
 			if n.isFounder() && port == l.httpPort(n) {
 				dir, flag = "", "--port"
@@ -265,6 +271,7 @@ func tryPort(port int, udp bool) error {
 	return packets.Close()
 }
 
+// portTries is the number of ports that freePort tries.
 const portTries = 1000
 
 // freePort returns the first port, starting at from, that is free for TCP and UDP and is not reserved. Ports near the

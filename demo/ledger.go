@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 )
 
-// restTime is the time after which a person can check in again without causing a duplicate. It is the default duplicate
-// window, plus half a minute for the delivery.
+// restTime is the time after which a person can check in again without causing a duplicate. By default, the cluster
+// treats a second check-in within five minutes as a duplicate. Half a minute is added for the delivery.
 const restTime = 5*time.Minute + 30*time.Second
 
 // passage is a person and a direction. Two check-ins can be duplicates of each other only if their passages are equal.
@@ -22,7 +22,7 @@ type passage struct {
 type pupil struct {
 	ID   uint64 `json:"id"`
 	Name string `json:"name"`
-	Type string `json:"type"` // of the check-in to send
+	Type string `json:"type"` // "in" or "out": the check-in that the page should send
 }
 
 // ledger records who has recently checked in, so that the simulated morning and the demonstrations on the pages never
@@ -31,15 +31,16 @@ type pupil struct {
 // concurrently.
 type ledger struct {
 	mu       sync.Mutex
-	used     map[passage]time.Time
-	reserved map[uint64]time.Time // by user
+	used     map[passage]time.Time // time of the latest check-in
+	reserved map[uint64]time.Time  // when a page last reserved each user
 }
 
 func newLedger() *ledger {
 	return &ledger{used: make(map[passage]time.Time), reserved: make(map[uint64]time.Time)}
 }
 
-// note adds the recent records of the cluster. They include check-ins by visitors, and from an earlier run of the demo.
+// note adds the cluster's recent attendance records. They include check-ins by the demo's visitors, and from an earlier
+// run of the demo.
 func (l *ledger) note(records []api.Attendance) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -57,7 +58,8 @@ func (l *ledger) usedAt(p passage) time.Time {
 	return l.used[p]
 }
 
-// isFreeAt reports whether the morning may send a check-in at a time.
+// isFreeAt reports whether the simulated morning may send a check-in at the given time: restTime has passed since both
+// the last such check-in and the last reservation of the person.
 func (l *ledger) isFreeAt(p passage, at time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -27,13 +27,14 @@ const (
 
 // MorningConfig is what NewMorning needs.
 type MorningConfig struct {
-	Front string            // URL that receives the check-ins
+	Front string            // URL of the load balancer, which receives the check-ins
 	Nodes func() []InfoNode // returns the current nodes; only ID, State and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // is called with the final report of each morning
 	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
 	Accounts []admin.Account
-	// SetAside lists the pupils of the audience. The demo never checks them in either. Optional.
+	// SetAside lists the pupils as whom people in the audience check in from their phones. The demo never checks them
+	// in either. Optional.
 	SetAside []uint64
 	// Compose returns the value for Report.Compose. Optional.
 	Compose func() *ComposeReport
@@ -49,19 +50,20 @@ var ErrRunning = errors.New("a morning is already running")
 type Morning struct {
 	cfg    MorningConfig
 	http   *http.Client
-	ledger *ledger
+	ledger *ledger // records who has checked in recently, to avoid duplicates
 
 	mu     sync.Mutex
-	report Report             // without the faults, the gap and the counts of the load
-	faults faultLog           // of the processes, during the whole demo
-	cuts   faultLog           // separate, because a cut overlaps with those faults
-	sent   *checkIns          // of the latest morning; nil before its first check-in
-	outage *outage            // the latest of this morning, or nil
+	report Report             // lacks the faults, the gap and the counts, which the method Report adds
+	faults faultLog           // kills, freezes and exits of nodes during the whole demo
+	cuts   faultLog           // network partitions; separate because a node can be cut off and killed at once
+	sent   *checkIns          // check-ins of the latest morning; nil before its first check-in
+	outage *outage            // the latest outage of this morning, or nil
 	end    context.CancelFunc // ends the check-ins, not the comparison
-	// outdate ends the current comparison. It is called under the lock, so an outdated result is never published.
+	// outdate ends the current comparison of the nodes' state with the decisions. It is called under the lock, so an
+	// outdated result is never published.
 	outdate context.CancelFunc
-	life    context.Context
-	kill    context.CancelFunc
+	life    context.Context    // ends with Close
+	kill    context.CancelFunc // ends life
 	wg      sync.WaitGroup
 }
 
@@ -73,10 +75,10 @@ type checkIns struct {
 	settled time.Time // when the last retry ended; zero until then. The lock of the morning guards it.
 }
 
-// outage is a series of faults without a recorded check-in between them.
+// outage is a series of faults between which the cluster decided no check-in.
 type outage struct {
-	node        string // of the first fault
-	first, last time.Time
+	node        string    // the node of the first fault
+	first, last time.Time // when the first and the last fault began
 }
 
 // NewMorning returns a morning that has not started.
@@ -143,7 +145,8 @@ func (m *Morning) Report() Report {
 	return r
 }
 
-// gap measures the latest outage, or returns nil. The caller holds the lock.
+// gap measures how long decisions paused in the latest outage. It returns nil if there was no outage. The caller holds
+// the lock.
 func (m *Morning) gap() *Gap {
 	o := m.outage
 	if o == nil {
@@ -152,6 +155,7 @@ func (m *Morning) gap() *Gap {
 	r := m.sent.load.Recovery(o.first, o.last)
 	g := &Gap{Node: o.node, At: o.first.UTC(), Recorded: !r.Next.IsZero(), Held: []int64{}}
 	g.Over = g.Recorded && r.Open == 0
+	// The gap ends with the next decision. Without a decision, it ends with the last retry, or still lasts.
 	g.MS = cmp.Or(r.Next, m.sent.settled, time.Now()).Sub(o.first).Milliseconds()
 	for _, at := range r.Held {
 		g.Held = append(g.Held, at.Sub(o.first).Milliseconds())
@@ -184,6 +188,7 @@ func (m *Morning) faultChanged(node string, hasBegun bool, at time.Time) {
 		return
 	}
 	if hasBegun {
+		// The result of the last comparison does not cover this fault.
 		m.report.Lost, m.report.Doubled = nil, nil
 		m.report.Checked, m.report.Unchecked = nil, nil
 		m.measure(node, at)
@@ -197,6 +202,7 @@ func (m *Morning) measure(node string, at time.Time) {
 	if m.report.State != Running {
 		return
 	}
+	// A new outage begins, unless the cluster has yet to recover from the previous one.
 	if g := m.gap(); g == nil || g.Recorded {
 		m.outage = &outage{node: node, first: at}
 	}
@@ -209,6 +215,7 @@ func (m *Morning) measure(node string, at time.Time) {
 	m.sent.load.Hurry()
 }
 
+// set changes the report under the lock.
 func (m *Morning) set(change func(*Report)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -224,7 +231,9 @@ func (m *Morning) Close() {
 	m.http.CloseIdleConnections()
 }
 
+// run runs one morning: it sends check-ins until ctx ends, and then compares the nodes' state with the decisions.
 func (m *Morning) run(ctx context.Context) error {
+	// Set today's school hours, and find the gate's device and the people to check in.
 	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
 	admin, err := signIn(ctx, front, sample.Admin().Email, sample.Admin().Password)
 	if err != nil {
@@ -253,6 +262,7 @@ func (m *Morning) run(ctx context.Context) error {
 	crowd := newCrowd(people, m.ledger)
 	senders := newSenders(gate, users, crowd.people)
 
+	// Start the check-ins. crowd.Pause sets their pace, so Rate is only a placeholder.
 	m.mu.Lock()
 	running := load.Start(load.Config{
 		Rate: 1, Pause: crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Front},
@@ -268,6 +278,7 @@ func (m *Morning) run(ctx context.Context) error {
 	defer endSignIns()
 	m.wg.Go(func() { senders.signInPhones(signIns, front, m.cfg.Log) })
 
+	// At the end, let the open check-ins finish before the comparison.
 	<-ctx.Done()
 	now := time.Now().UTC()
 	m.set(func(r *Report) { r.State, r.StoppedAt = Finishing, &now })

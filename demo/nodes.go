@@ -17,7 +17,11 @@ import (
 	"github.com/hadir-school/hadir/node/serve"
 )
 
-// serveControl creates the set of nodes, still empty, and serves its control.
+// This file runs the demo's nodes as child processes of "hadir demo". It builds their command lines, informs the load
+// balancer when a node starts, freezes or ends, and restarts a node that has crashed.
+
+// serveControl creates the set of node processes, still empty. It also starts the control, the HTTP handler at which a
+// node can ask the demo to kill, freeze or start a node.
 func (s *supervisor) serveControl() error {
 	l, err := net.Listen("tcp", loopback(0))
 	if err != nil {
@@ -93,13 +97,13 @@ func (s *supervisor) handleEvent(e proc.Event) {
 	if stopping {
 		return
 	}
-	// Update the load balancer first, because the morning sends a check-in through it.
+	// Update the load balancer first, because a fault makes the simulated morning send a check-in through it at once.
 	if e.Change == proc.Killed || e.Change == proc.Exited {
 		s.front.MarkDown(e.Name, errors.New("process has ended"))
 	}
 	s.front.SetFrozen(e.Name, e.State == proc.Frozen)
 	if s.layout.node(e.Name).Leaving {
-		return // The roster starts and ends this node, and its end is not a fault.
+		return // This node is being removed (see roster), so its end is not a fault.
 	}
 	s.morning.NodeChanged(e)
 	if e.Change == proc.Started || e.Change == proc.Exited {
@@ -111,7 +115,7 @@ func (s *supervisor) handleEvent(e proc.Event) {
 // node was removed from the cluster or was ended by a signal. started is set once all nodes have been ready.
 func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 	switch {
-	case !started && e.State == proc.Dead:
+	case !started && e.State == proc.Dead: // A node has failed while the demo starts.
 		select {
 		case s.startFailed <- fmt.Errorf("node %s did not start: %s", e.Name, lastLine(s.layout.log(e.Name))):
 		default: // only the first one is reported
@@ -125,7 +129,7 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 		}
 		fmt.Fprintf(s.cfg.Out, "%s %s, pid %d\n", e.Name, verb, e.PID)
 		s.updateInfo()
-	case e.Expected && e.Err == nil:
+	case e.Expected && e.Err == nil: // The demo has asked the node to shut down.
 		fmt.Fprintf(s.cfg.Out, "%s stopped, pid %d\n", e.Name, e.PID)
 	case e.Expected:
 		fmt.Fprintf(s.cfg.Out, "%s killed, pid %d\n", e.Name, e.PID)
@@ -136,6 +140,7 @@ func (s *supervisor) handleStartOrExit(e proc.Event, started bool) {
 		s.crashed = append(s.crashed, crash)
 		s.mu.Unlock()
 		var exit *exec.ExitError
+		// Exited is false after a signal. ExitRetired means that the node was removed from the cluster.
 		if errors.As(e.Err, &exit) && exit.Exited() && exit.ExitCode() != serve.ExitRetired {
 			s.restart(e.Name)
 		}

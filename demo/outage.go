@@ -24,11 +24,12 @@ const (
 	noticeSeconds = "5"
 )
 
-// outagePage is what a browser gets while no node responds. It needs no script and no node.
+// outagePage is what a browser gets while no node responds, for example after the presenter has killed them all. It
+// reloads itself, and lets an administrator start the nodes again. It needs no JavaScript and no node.
 type outagePage struct {
-	site    *site
-	control *control
-	admins  *admins
+	site    *site    // renders the page
+	control *control // knows the states of the nodes, and starts them
+	admins  *admins  // remembers which browsers belong to administrators
 	log     *slog.Logger
 	// repairs returns the commands that make all nodes run again. It is called only while the control cannot act.
 	repairs func() []string
@@ -63,7 +64,8 @@ func (p *outagePage) unanswered(w http.ResponseWriter, r *http.Request) {
 	p.show(w, r, refresh, back)
 }
 
-// show sends the page. form is the address of the page whose form got no response, or "".
+// show sends the page. refresh is the value of the Refresh header. form is the address of the page whose form got no
+// response, or "".
 func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form string) {
 	page := ui.DemoOutage{Form: form, Address: localAddress(r.URL.RequestURI())}
 	if p.admins.remembers(r) {
@@ -72,6 +74,7 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 			page.Commands = p.repairs()
 		}
 	}
+	// The request named one node, as in /n/n2/check-in. Offer the same page on the running nodes.
 	if node, rest, ok := front.SplitNode(r.URL); ok {
 		page.Node, page.Path = node, rest
 		page.Others = slices.DeleteFunc(p.nodes(proc.Running), func(id string) bool { return id == node })

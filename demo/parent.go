@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// Parent is the connection of a node to the control of its parent process.
+// Parent is the client with which a node calls the "hadir demo" process that started it. When an administrator presses
+// a button to kill or freeze a node, only that parent process can do so.
 type Parent struct {
 	url, token string
 	http       *http.Client

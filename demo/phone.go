@@ -62,6 +62,7 @@ func (p pupilPhone) signIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
+	// The sample school always has an account for a pupil.
 	pupil := p.accounts[slices.IndexFunc(p.accounts, func(a admin.Account) bool { return a.Role == "student" })]
 	front := api.Client{HTTP: p.admins.client, Base: p.admins.front}
 	session, err := signIn(r.Context(), front, pupil.Email, pupil.Password)

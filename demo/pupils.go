@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// A demo page can send check-ins itself, such as 30 at once. A pupil whom the simulated school morning has just checked
+// in would be a duplicate. The page therefore first asks for pupils who are free, meaning that they have not checked in
+// recently. The morning then skips those pupils for a few minutes.
+
 const (
 	pupilsPath = "/demo/pupils"
 	maxPupils  = 100 // in one request
@@ -71,7 +75,7 @@ func (m *Morning) reservePupils(ctx context.Context, caller api.Client, n int) (
 	return m.ledger.reserve(n, pupils), nil
 }
 
-// readRecentRecords adds the records that could cause a duplicate to the ledger.
+// readRecentRecords copies the cluster's latest check-ins, which could cause a duplicate, to m.ledger.
 func (m *Morning) readRecentRecords(ctx context.Context, caller api.Client) error {
 	records, err := caller.RecordsSince(ctx, time.Now().Add(-restTime))
 	if err != nil {
@@ -81,8 +85,9 @@ func (m *Morning) readRecentRecords(ctx context.Context, caller api.Client) erro
 	return nil
 }
 
-// simulatedPeople returns the active users whom the demo may check in. It omits administrators, people on leave, the
-// pupils of the audience, and the accounts of the sign-in page, which belong to the visitors.
+// simulatedPeople returns the active users whom the demo may check in. It omits administrators and people on leave. It
+// also omits the accounts that real people use: the sign-in page's accounts, and the pupils for the audience's phones
+// (SetAside).
 func (m *Morning) simulatedPeople(ctx context.Context, caller api.Client) ([]api.User, error) {
 	users, err := caller.Users(ctx)
 	if err != nil {

@@ -22,7 +22,7 @@ import (
 
 const (
 	redisProgram = "redis-server"
-	redisTimeout = 10 * time.Second // for its start
+	redisTimeout = 10 * time.Second // bounds the start of Redis
 )
 
 // redisConfig is the format string of redis.conf, with the port and the password as arguments. It makes Redis sync
@@ -37,13 +37,14 @@ appendfsync always
 maxmemory-policy noeviction
 `
 
-// redisServer is the demo's own Redis process. It has its own proc.Set, so the controls for the nodes cannot kill it.
+// redisServer is the Redis process that hadir demo --full starts. The nodes keep a copy of their queued check-ins in
+// it. It has its own proc.Set, so the buttons that kill nodes cannot kill it.
 type redisServer struct {
 	dir  string
 	addr string
 	set  *proc.Set
 	log  *os.File
-	up   atomic.Bool // it has responded
+	up   atomic.Bool // set once Redis has responded
 }
 
 // startRedis starts Redis with its files in dir, and waits until it responds. It prints to out if Redis ends later by
@@ -68,6 +69,7 @@ func startRedis(ctx context.Context, program, dir string, port int, out io.Write
 
 	ctx, cancel := context.WithTimeout(ctx, redisTimeout)
 	defer cancel()
+	// If Redis exits by itself, stop waiting for its start.
 	r.set = proc.NewSet(func(e proc.Event) {
 		if e.Change != proc.Exited || e.Expected {
 			return

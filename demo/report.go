@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Report is the state of a [Morning]. At any moment, Sent = Accepted + Duplicate + Review + Rejected + Waiting.
+// Report is the state of a [Morning], the demo's simulation that sends check-ins while nodes fail. It shows whether the
+// failures have delayed or lost any check-in. At any moment, Sent = Accepted + Duplicate + Review + Rejected + Waiting.
 type Report struct {
 	Now time.Time `json:"now"` // by the demo's clock
 	// Faults has the latest faults of the nodes, oldest first, also those outside a morning. It is never null.
@@ -22,9 +23,9 @@ type Report struct {
 	Sent      int        `json:"sent"`
 	Accepted  int        `json:"accepted"`
 	Duplicate int        `json:"duplicate"`
-	Review    int        `json:"review"`
+	Review    int        `json:"review"` // check-ins that the cluster has left for a person to decide
 	Rejected  int        `json:"rejected"`
-	Waiting   int        `json:"waiting"` // without a decision
+	Waiting   int        `json:"waiting"` // check-ins without a decision yet
 	Failed    int        `json:"failed"`  // requests that were repeated
 	// LongestGapMS is the longest time between two decisions.
 	LongestGapMS int64 `json:"longest_gap_ms"`
@@ -54,12 +55,12 @@ type ComposeReport struct {
 // Gap is the time after a fault in which no check-in is decided. If another fault occurs before a check-in is decided,
 // the same Gap continues.
 type Gap struct {
-	Node string    `json:"node"` // of the first fault
-	At   time.Time `json:"at"`   // of the first fault
+	Node string    `json:"node"` // the node of the first fault
+	At   time.Time `json:"at"`   // the time of the first fault
 	// MS is the time in milliseconds from At until a check-in was decided. If none was, it is the time until now, or
 	// until the morning stopped retrying.
 	MS int64 `json:"ms"`
-	// Recorded is set when a check-in that began after the faults is recorded. Then MS is final.
+	// Recorded is set when the cluster has decided a check-in that began after the faults. Then MS is final.
 	Recorded bool `json:"recorded"`
 	Over     bool `json:"over"` // Recorded is set, and all check-ins in Held are decided
 	// Held has an element for each check-in that had to wait: the time at which it was sent, in milliseconds after At.
@@ -68,10 +69,10 @@ type Gap struct {
 
 // The states of a morning.
 const (
-	Idle      = "idle"
-	Running   = "running"
-	Finishing = "finishing"
-	Checked   = "checked"
+	Idle      = "idle"      // no morning has been started
+	Running   = "running"   // check-ins are being sent
+	Finishing = "finishing" // the last check-ins are awaited, and the nodes are compared
+	Checked   = "checked"   // the morning is over
 )
 
 // String returns the report as one line.

@@ -20,17 +20,17 @@ import (
 // changePause is the time between two attempts to finish a change.
 const changePause = 250 * time.Millisecond
 
-// roster adds and removes the nodes of a supervisor, one at a time. It implements resizer.
+// roster adds servers to the running demo and removes them, one at a time. It implements resizer.
 //
-// A change is the addition or the removal of one node. The layout records a change before it begins. A goroutine then
-// repeats the remaining steps until they succeed, so the change outlasts a failover, a fault of its node, and a restart
-// of the demo.
+// A change is the addition or the removal of one node. The layout, the demo's saved list of nodes, records a change
+// before it begins. A goroutine then repeats the remaining steps until they succeed, so the change outlasts a failover,
+// a fault of its node, and a restart of the demo.
 //
 // For example, add stores n4 as joining, and starts its process. finishJoining is then retried until n4 is ready and a
-// Raft voter. Only then does n4 get its share of the requests.
+// Raft voter. Only then is n4 "serving": the load balancer (front) sends it a share of the requests.
 type roster struct {
 	*supervisor
-	cuts *cuts
+	cuts *cuts // reconnects a leaving node that the presenter has cut off from the network
 
 	changing sync.Mutex // held while a change begins; guards the following fields
 	isOpen   bool       // the demo has started, and is not stopping
@@ -59,7 +59,7 @@ func (r *roster) close() {
 	r.pause()
 }
 
-// session returns a client of the load balancer.
+// session returns a client of the load balancer that uses a session token. With "", the client is not signed in.
 func (r *roster) session(token string) api.Client {
 	return api.Client{HTTP: r.client, Base: r.url(), Token: token}
 }
@@ -68,6 +68,7 @@ func (r *roster) checkAdd() error { return checkGrowth(r.layout.info()) }
 
 func (r *roster) checkRemove(id string) error { return checkShrinkage(r.layout.info(), id) }
 
+// add implements resizer. It starts a new node, which joins in the background. token is an administrator's session.
 func (r *roster) add(ctx context.Context, token string) error {
 	r.changing.Lock()
 	defer r.changing.Unlock()
@@ -94,6 +95,7 @@ func (r *roster) add(ctx context.Context, token string) error {
 	return nil
 }
 
+// remove implements resizer. It begins the removal of a node, which is finished in the background.
 func (r *roster) remove(ctx context.Context, token, id string) error {
 	r.changing.Lock()
 	defer r.changing.Unlock()
@@ -113,6 +115,7 @@ func (r *roster) remove(ctx context.Context, token, id string) error {
 
 	r.pause() // A node that is joining must not begin to serve from here on.
 	err := r.beginRemoval(ctx, caller, id)
+	// Resume even after an error: if the removal was undone, a joining node must continue to join.
 	n := r.layout.node(id)
 	r.resume(n, caller)
 	return err
@@ -131,8 +134,8 @@ func readMembers(ctx context.Context, caller api.Client) (names []string, err er
 }
 
 // beginRemoval marks a node as leaving, and asks the cluster to remove it. If the cluster has no leader or would lose
-// its quorum, beginRemoval undoes the mark and returns errNoQuorum. After any other error from the cluster, the mark
-// stays, and finishLeaving tries again.
+// its quorum, beginRemoval restores the old state and returns errNoQuorum. After any other error, the node stays
+// leaving, and finishLeaving tries again.
 func (r *roster) beginRemoval(ctx context.Context, caller api.Client, id string) error {
 	before := r.layout.node(id)
 	leaving := before
@@ -287,6 +290,7 @@ func (r *roster) finishLeaving(ctx context.Context, caller api.Client, n nodeLay
 func (r *roster) drain(ctx context.Context, caller api.Client, n nodeLayout) error {
 	isRetired := errors.Is(datadir.CheckRetired(r.layout.data(n.ID)), datadir.ErrRetired)
 	state := r.control.states()[n.ID]
+	// The removal is complete once the retired node has exited.
 	if isRetired && state != proc.Running && state != proc.Frozen {
 		return nil
 	}
@@ -319,6 +323,7 @@ func (r *roster) abandon(ctx context.Context, caller api.Client, n nodeLayout) e
 	if err := expel(ctx, caller, n.ID); err != nil {
 		return err
 	}
+	// A process that has already ended, or was already forgotten, is no error.
 	if err := r.set.Kill(n.ID); err != nil && !errors.Is(err, proc.ErrNotRunning) && !errors.Is(err, proc.ErrUnknown) {
 		return err
 	}

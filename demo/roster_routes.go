@@ -6,6 +6,9 @@ import (
 	"net/http"
 )
 
+// This file contains the HTTP routes with which the presenter resizes the demo's cluster. For example, POST
+// /demo/servers starts a fourth node, and DELETE /demo/servers/n4 removes it again.
+
 const serversPath = "/demo/servers"
 
 // A running demo grows up to maxServers, and shrinks down to minServers.

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/demo/front"
 )
 
+// All requests to the demo arrive at one address. The demo process itself handles a few paths under /demo/, so that
+// they work even when every node is down. It passes all other requests to the load balancer (package front).
+
 // serve starts the load balancer, with the demo's own routes before it.
 func (s *supervisor) serve(l net.Listener) error {
 	site, err := newSite(s.cfg.Log)
@@ -38,22 +41,29 @@ func (s *supervisor) serve(l net.Listener) error {
 	return nil
 }
 
-// routes returns the handler for the demo's address. It avoids ServeMux, which would redirect some paths instead of
-// passing them to the nodes.
+// routes returns the handler for the demo's address. nodes receives every request that is not for the demo itself.
+// routes avoids ServeMux, which would redirect some paths instead of passing them to the nodes.
 func routes(
 	nodes http.Handler, m *Morning, c *cuts, sizer resizer, a audienceReporter, outage *outagePage,
 ) http.Handler {
-	morning := outage.admins.only(m)
-	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))
+	// These routes are only for administrators.
+	morning := outage.admins.only(m)                              // starts and stops the simulated check-ins
+	pupils := outage.admins.only(http.HandlerFunc(m.servePupils)) // reserves pupils for the check-ins of a page
+
+	// These are for administrators too. They kill or start a node, cut it off from the network, add or remove it, and
+	// report on the phones in the room.
 	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
 	cuts := outage.admins.only(c.routes())
 	servers := outage.admins.only(serverRoutes{nodes: m.cfg.Nodes, sizer: sizer}.handler())
 	audience := outage.admins.only(a)
+
+	// These routes are open to every browser. resume checks the role itself.
 	phone := pupilPhone{accounts: m.cfg.Accounts, admins: outage.admins, outage: outage}
 	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
-	gateway := newGateway(outage.site)
+	gateway := newGateway(outage.site) // a fake WhatsApp service
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch path := r.URL.Path; {
+		// The added slash makes a prefix match the path itself and the paths below it, but not /demo/mornings.
 		case strings.HasPrefix(strings.TrimPrefix(path, "/api/v1")+"/", "/demo/morning/"):
 			morning.ServeHTTP(w, r)
 		case path == pupilsPath:

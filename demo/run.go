@@ -22,12 +22,12 @@ import (
 
 // Config is what Run needs. Fields without "optional" are required.
 type Config struct {
-	Nodes   int
-	Port    int       // of the load balancer; node i of the initial nodes listens on Port + i
+	Nodes   int       // number of nodes to start with
+	Port    int       // the load balancer's port; node i of the initial nodes listens on Port + i
 	Dir     string    // optional: the default is a temporary directory that is removed at the end
 	Info    string    // optional: path of a file that receives an [Info] as JSON
 	History int       // optional: days of check-ins in a new school
-	Morning bool      // start a morning at once
+	Morning bool      // start the simulated check-ins of a school morning at once
 	Serve   []string  // more flags for each node
 	Program string    // the hadir binary
 	Env     []string  // environment of the nodes
@@ -55,7 +55,7 @@ const (
 	readyTimeout = 2 * time.Minute // a busy machine stores and exports the sample history slowly
 	readyEvery   = 50 * time.Millisecond
 	stopTimeout  = 5 * time.Second
-	headerLimit  = 10 * time.Second
+	headerLimit  = 10 * time.Second // bounds the reading of an HTTP request
 )
 
 // peopleFile is the name of the file from which the nodes read the sample school.
@@ -64,21 +64,21 @@ const peopleFile = "people.json"
 // supervisor starts and stops the parts of a demo.
 type supervisor struct {
 	cfg     Config
-	layout  *layout
+	layout  *layout // ports and directories of the nodes
 	school  *sample.School
-	temp    bool
-	set     *proc.Set
-	front   *front.Front
-	control *control
+	temp    bool         // the directory is temporary, and is removed at the end
+	set     *proc.Set    // the node processes
+	front   *front.Front // the load balancer
+	control *control     // kills, freezes and starts nodes on request
 	access  *InfoControl // URL and token of control
-	morning *Morning
-	roster  *roster
+	morning *Morning     // sends simulated check-ins
+	roster  *roster      // adds and removes nodes
 	servers httpServers
 	client  *http.Client
 
-	audience    *audience // nil without one
-	services    services
-	startFailed chan error // receives an error when a node ends before started
+	audience    *audience  // serves the phones of the people in the room; nil if that is off
+	services    services   // SQL exports and Redis
+	startFailed chan error // receives an error if a node ends before all nodes are ready
 
 	mu       sync.Mutex
 	started  bool // all nodes have been ready
@@ -111,6 +111,8 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	if err := s.serve(l); err != nil {
 		return errors.Join(err, l.Close())
 	}
+
+	// Start the processes, and wait until every node is ready.
 	started := time.Now()
 	if err := s.startServices(ctx); err != nil {
 		return err
@@ -124,6 +126,8 @@ func Run(ctx context.Context, cfg Config) (err error) {
 		}
 		return err
 	}
+
+	// Set today's school hours, and announce the demo.
 	s.mu.Lock()
 	s.started = true
 	s.mu.Unlock()
@@ -176,6 +180,8 @@ func (s *supervisor) prepare() error {
 			return fmt.Errorf("--info: %w", err)
 		}
 	}
+
+	// Write the ports of the nodes, and the sample school that the nodes load.
 	l, err := loadLayout(dir, s.cfg.Nodes, s.cfg.Port)
 	if err != nil {
 		return err
@@ -234,6 +240,8 @@ func (s *supervisor) close() error {
 	s.mu.Lock()
 	s.stopping = true
 	s.mu.Unlock()
+
+	// First stop the parts that use or start nodes. After a failed start, any part may be nil.
 	if s.roster != nil {
 		s.roster.close()
 	}
@@ -243,6 +251,8 @@ func (s *supervisor) close() error {
 	if s.control != nil {
 		s.control.close()
 	}
+
+	// The processes get stopTimeout to shut down, unless Abort cuts that short.
 	ctx, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
 	go func() {

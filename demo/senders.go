@@ -17,14 +17,15 @@ import (
 )
 
 // signInPause is the time between the sign-ins of two simulated phones, because each sign-in costs a node one password
-// hash. The crowd sends check-ins from phones at less than half of this rate, so a phone is signed in before its turn.
+// hash. Phones check in at less than half of this rate, so each phone is signed in before its turn.
 const signInPause = 250 * time.Millisecond
 
-// senders chooses the client of each check-in of a morning: the person's own phone, or the gate.
+// senders chooses who sends each check-in of the demo's simulated school morning. One person in five uses a phone, with
+// a session and a location of their own. The others use the card reader at the school's gate.
 type senders struct {
 	gate   api.Client
 	phones map[uint64]*phone
-	queue  []*phone // in the order of their first check-ins
+	queue  []*phone // the phones to sign in, in the order of their first check-ins
 }
 
 // phone is the phone of one person.
@@ -57,6 +58,7 @@ func findGate(ctx context.Context, admin api.Client) (api.Client, error) {
 	gate := admin
 	gate.Token = sample.GateToken
 	err := api.Await(ctx, func() error {
+		// Test the token by looking up a check-in that does not exist. Only status 401 means that it is invalid.
 		r, err := gate.Do(ctx, http.MethodGet, "/api/v1/checkins/"+api.NewKey(), "", nil)
 		if err != nil {
 			return err
@@ -73,10 +75,10 @@ func findGate(ctx context.Context, admin api.Client) (api.Client, error) {
 }
 
 // signInPhones signs in one phone after another, until all are ready or ctx ends.
-func (s *senders) signInPhones(ctx context.Context, front api.Client, log *slog.Logger) {
+func (s *senders) signInPhones(ctx context.Context, balancer api.Client, log *slog.Logger) {
 	for _, p := range s.queue {
 		account := sample.Person{Email: p.owner.Email, Role: p.owner.Role}.Account()
-		session, err := signIn(ctx, front, account.Email, account.Password)
+		session, err := signIn(ctx, balancer, account.Email, account.Password)
 		if ctx.Err() != nil {
 			return
 		}
@@ -94,9 +96,9 @@ func (s *senders) signInPhones(ctx context.Context, front api.Client, log *slog.
 }
 
 // signIn returns a client with a session.
-func signIn(ctx context.Context, front api.Client, login, password string) (session api.Client, err error) {
+func signIn(ctx context.Context, balancer api.Client, login, password string) (session api.Client, err error) {
 	err = retry(ctx, func(ctx context.Context) error {
-		session, err = front.SignIn(ctx, login, password)
+		session, err = balancer.SignIn(ctx, login, password)
 		return err
 	})
 	return session, err
@@ -127,6 +129,7 @@ func (s *senders) prepare(ctx context.Context, op *load.Op) (api.Client, api.Che
 	l := sample.PhoneLocation(op.User, 0, kind)
 	body := api.CheckIn{Type: op.Type, LocationError: l.Error.String()}
 	if l.Known {
+		// The API takes degrees and metres.
 		body.Latitude, body.Longitude = new(float64(l.LatE7)/1e7), new(float64(l.LonE7)/1e7)
 		body.AccuracyM = new(float64(l.AccuracyCM) / 100)
 	}

@@ -23,9 +23,9 @@ import (
 // services are what the nodes use besides each other: the SQL exports and Redis.
 type services struct {
 	flags   []string        // command-line flags for each node
-	urlFile string          // has passwords, so it is removed at the end; "" without one
-	targets []export.Target // those in urlFile
-	redis   *redisServer    // nil without one
+	urlFile string          // the file with the export URLs, or ""; removed at the end because of its passwords
+	targets []export.Target // the databases in urlFile
+	redis   *redisServer    // nil unless the demo has started Redis
 	noRedis string          // why the demo has not started Redis although Config.Full is set
 }
 
@@ -63,7 +63,7 @@ func (s *supervisor) startServices(ctx context.Context) error {
 func (s *supervisor) prepareExports() error {
 	urls := slices.Clone(s.cfg.Exports)
 	if s.cfg.Full {
-		// Each node writes a full copy of its own, so a change of leader does not concern SQLite.
+		// Each node replaces {node} with its name, and writes a full copy to its own file.
 		urls = append(urls, SQLiteURL(s.layout.sqlite("{node}")))
 	}
 	if len(urls) == 0 {
@@ -85,7 +85,7 @@ func (s *supervisor) prepareExports() error {
 // SQLiteURL returns the export URL of a file, whose path may contain spaces or percent signs.
 func SQLiteURL(path string) string { return "sqlite://" + (&url.URL{Path: path}).EscapedPath() }
 
-// close stops Redis, at once when ctx ends, and removes the passwords of the exports.
+// close stops Redis, or kills it when ctx ends. It also removes the file with the passwords of the exports.
 func (s *services) close(ctx context.Context) (err error) {
 	if s.redis != nil {
 		err = s.redis.close(ctx)
@@ -96,7 +96,8 @@ func (s *services) close(ctx context.Context) (err error) {
 	return err
 }
 
-// describeServices returns a name and a state for each service. For one that is absent, the state is how to get it.
+// describeServices returns a name and a state for each service, for the demo's banner. For a service that is off, the
+// state explains how to enable it.
 func (s *supervisor) describeServices(ctx context.Context) (rows [][2]string) {
 	switch {
 	case !s.cfg.Full:
@@ -145,12 +146,13 @@ func (s *supervisor) describeExport(ctx context.Context, target string) string {
 	}
 }
 
-// awaitExport waits until a node has tried to write to a target, and returns its view.
+// awaitExport waits until the leader has tried to write to a database, and returns the leader's status of that export.
+// The other nodes report report.Standby.
 func (s *supervisor) awaitExport(ctx context.Context, target string) (state api.Export, err error) {
 	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
 	defer cancel()
-	front := api.Client{HTTP: s.client, Base: s.url()}
-	admin, err := front.SignIn(ctx, sample.Admin().Email, sample.Admin().Password)
+	balancer := api.Client{HTTP: s.client, Base: s.url()}
+	admin, err := balancer.SignIn(ctx, sample.Admin().Email, sample.Admin().Password)
 	if err != nil {
 		return state, err
 	}

@@ -14,13 +14,15 @@ import (
 // nodeHeader names the node that has made a response.
 const nodeHeader = "X-Hadir-Node"
 
-// site sends the demo's own pages. The demo and its nodes are the same binary, so they have the same assets.
+// site renders the pages that the demo process serves itself, such as the page that appears while every node is down.
+// The demo and its nodes are the same binary, so they have the same assets.
 type site struct {
 	web   web.Config
 	pages pages.Plain
 }
 
 func newSite(log *slog.Logger) (*site, error) {
+	// The zero Hosting means that no hosting provider runs this installation.
 	plain, err := pages.NewPlain(hosting.Hosting{})
 	config := web.Config{Node: "demo", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: headerLimit}
 	return &site{web: config, pages: plain}, err

@@ -53,9 +53,9 @@ type Front struct {
 	browserTurns, otherTurns atomic.Uint64
 
 	proxy       *httputil.ReverseProxy
-	quick, slow *http.Transport
+	quick, slow *http.Transport // wait for a response for RetryTimeout and slowTimeout
 
-	life context.Context
+	life context.Context // ends with Close
 	end  context.CancelFunc
 	wg   sync.WaitGroup
 
@@ -167,6 +167,7 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 	}
 	last := errNoNode
 	order, up := f.order(f.turn(req))
+	// The body is too large to keep, so only one node can be tried.
 	if !complete && len(order) > 0 {
 		order, up = order[:1], 1
 	}
@@ -178,6 +179,7 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 		case err != nil:
 			f.markDown(n, err)
 			last = err
+		// The node responds but cannot serve the request, and an equally healthy node is still untried.
 		case i < up-1 && (resp.StatusCode == http.StatusBadGateway || resp.StatusCode == http.StatusServiceUnavailable):
 			// Read to the end, so that the connection can be used again.
 			io.CopyN(io.Discard, resp.Body, 4<<10) //nolint:errcheck // best effort
@@ -195,6 +197,7 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 // With a single rotation, polls and the simulated morning would use up turns in between. A page's 30 check-ins would
 // then not reach three nodes ten times each, and two check-ins from curl might reach the same node.
 func (f *Front) turn(req *http.Request) uint64 {
+	// A cookie indicates a browser. A missing key indicates a client such as curl.
 	isByHand := req.Header.Get("Cookie") != "" || req.Header.Get("Idempotency-Key") == ""
 	if req.URL.Path == checkInsPath && isByHand {
 		return f.browserTurns.Add(1)
@@ -203,7 +206,8 @@ func (f *Front) turn(req *http.Request) uint64 {
 }
 
 // order returns the nodes to try: first the connected nodes, then those that are cut off, then those that are down.
-// Within each of these three sets, turn selects the first node. Nodes that are frozen or not serving are omitted.
+// "Cut off" means separated from the rest of the cluster. Within each of these three sets, turn selects the first node.
+// Nodes that are frozen (suspended) or not serving (still joining, or leaving) are omitted.
 //
 // up is the size of the first set that is not empty. A 502 or 503 is retried only within that set. The later nodes are
 // tried only after an error, such as a refused connection or a timeout.
@@ -235,6 +239,7 @@ func rotate(nodes []*node, turn uint64) []*node {
 	return slices.Concat(nodes[first:], nodes[:first])
 }
 
+// sendTo sends a request for /n/{id}/… to that node only. path is the escaped rest of the URL.
 func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, error) {
 	n := f.node(id)
 	if n == nil {

@@ -19,13 +19,13 @@ type Node struct {
 // node is a Node with its state.
 type node struct {
 	Node
-	down    atomic.Bool // a goroutine probes it
-	cutOff  atomic.Bool
-	serving atomic.Bool
+	down    atomic.Bool // a request has failed, and a goroutine probes the node until it is healthy
+	cutOff  atomic.Bool // the node cannot reach the rest of the cluster
+	serving atomic.Bool // the node takes part in the round robin
 
 	mu     sync.Mutex
-	awake  context.Context // ends when the node is frozen
-	freeze context.CancelFunc
+	awake  context.Context    // ends when the node is frozen: its process is suspended, and never responds
+	freeze context.CancelFunc // ends awake
 }
 
 // Add adds a node with a new id. Until SetServing includes it, it receives only requests that address it by id.
@@ -106,6 +106,7 @@ func (f *Front) SetCutOff(id string, isCutOff bool) {
 // try sends a request that may be retried. It gives up when the node is frozen before it has responded.
 func (f *Front) try(req *http.Request, n *node) (*http.Response, error) {
 	ctx, cancel := context.WithCancel(req.Context()) // ends with the request, after the body was read
+	// A freeze cancels the request only until try returns, because the deferred call unregisters cancel.
 	defer context.AfterFunc(n.untilFrozen(), cancel)()
 	return f.quick.RoundTrip(withHost(req, n.URL).WithContext(ctx))
 }

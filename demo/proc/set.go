@@ -12,7 +12,8 @@ import (
 	"time"
 )
 
-// Set is a set of children. Its methods may be called concurrently.
+// Set manages child processes by name. It starts, stops, kills, freezes and thaws them, and reports each change as an
+// Event. Its methods may be called concurrently.
 type Set struct {
 	notify func(Event)
 	starts chan func() // runs on the thread that starts processes
@@ -25,11 +26,12 @@ type Set struct {
 	children []*child
 }
 
+// child is a program of a Set, which can be started again after its process has ended.
 type child struct {
 	spec     Spec
 	cmd      *exec.Cmd
 	state    State
-	expected bool
+	expected bool          // the Set has asked the process to end
 	exited   chan struct{} // closed when the process has been waited for
 }
 
@@ -104,6 +106,7 @@ func (s *Set) start(name string) (Info, error) {
 	cmd.Env, cmd.Stdout, cmd.Stderr = c.spec.Env, c.spec.Out, c.spec.Out
 	cmd.SysProcAttr = ownGroup()
 	dieWithParent(cmd.SysProcAttr)
+	// The kernel ties the child to the thread that starts it, so a long-lived thread must do that; see starter.
 	done := make(chan error)
 	s.starts <- func() { done <- cmd.Start() }
 	if err := <-done; err != nil {
@@ -118,6 +121,7 @@ func (s *Set) start(name string) (Info, error) {
 	return info, nil
 }
 
+// wait waits for the end of a process, and reports it.
 func (s *Set) wait(c *child, cmd *exec.Cmd) {
 	err := cmd.Wait()
 	// A call to signal holds mu while it signals several children, and its events precede this one. Reading the time

@@ -12,4 +12,5 @@ const (
 	sigContinue = syscall.SIGCONT
 )
 
+// ownGroup puts a child into its own process group, so that Ctrl-C in the terminal reaches only the parent.
 func ownGroup() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: true} }

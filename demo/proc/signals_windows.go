@@ -11,6 +11,7 @@ const (
 	sigContinue = syscall.Signal(-2)
 )
 
+// ownGroup puts a child into its own process group, so that Ctrl-C in the terminal reaches only the parent.
 func ownGroup() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP}
 }

@@ -29,7 +29,7 @@ type State string
 // States of a child.
 const (
 	Running State = "running"
-	Frozen  State = "frozen"
+	Frozen  State = "frozen" // suspended with SIGSTOP
 	Dead    State = "dead"
 )
 
