@@ -11,14 +11,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Before a runner writes to a target, it attaches: it reads the target's watermark, the seq of the last exported event,
-// and checks that this cluster can continue from there. For example, a database that contains events up to 900 cannot
-// follow a cluster that was restored from a backup with 800 events. The export then stops until an administrator resets
-// the target.
+// A target is an SQL database to which a runner copies the cluster's events. Before the runner writes, it attaches: it
+// reads the target's watermark, the sequence number (seq) of the last exported event, and checks that this cluster can
+// continue from there. For example, a database that contains events up to 900 cannot follow a cluster that was restored
+// from a backup with 800 events. The export then stops until an administrator resets the target.
 
 // head is the part of this node's state that a target's watermark is compared with.
 type head struct {
-	history
+	history // the cluster, and its epoch, which rises with each restore
+
 	first, seq uint64 // oldest kept event and newest event
 	hash       string // hash of the requested event; "" if it cannot be compared
 	mark       uint64 // the copy of the target's watermark in the replicated state
@@ -32,12 +33,13 @@ func (h head) descendsFrom(cluster string) bool {
 		slices.ContainsFunc(h.former, func(id attendance.ClusterID) bool { return id.String() == cluster })
 }
 
-// readHead reads the head, the mark of a target, and the hash of the event at seq.
+// readHead reads the head, including the replicated copy of the target's watermark and the hash of the event at seq.
 func readHead(ctx context.Context, from Cluster, how cluster.Read, target string, seq uint64) (h head, err error) {
 	_, err = from.Read(ctx, how, func(tx *store.ReadTx) error {
 		m := tx.Meta()
 		h = head{history: historyOf(m), first: m.FirstSeq, seq: m.Seq, former: tx.Former()}
 		h.mark, h.hasMark = tx.Watermarks()[target]
+		// A pruned event has no hash. An unchained event was erased in a way that has changed its hash.
 		if b, err := tx.EventBytes(seq); err == nil && !attendance.Unchained(b) {
 			h.hash = hashOf(b)
 		}
@@ -51,9 +53,8 @@ func readHead(ctx context.Context, from Cluster, how cluster.Read, target string
 
 var noCluster = store.Meta{}.Cluster.String()
 
-// compareWatermark returns why a target cannot continue with this history, or nil. It compares the
-// target's watermark with this node's head, which must be a strong read if the target is ahead of it.
-// top is the highest seq of any row.
+// compareWatermark returns why a target cannot continue with this cluster's events, or nil. If the target is ahead of
+// this node, h must come from a strong read. top is the highest seq of any row in the target.
 func compareWatermark(w watermark, h head, top uint64) *stopError {
 	switch {
 	case w.history != h.history:
@@ -114,6 +115,8 @@ func (r *runner) attach(ctx context.Context, term uint64) (err error) {
 	if err != nil {
 		return err
 	}
+
+	// The target may have changed, so everything that the runner remembers about it is determined again.
 	r.pos, r.expired = &position{w.history, w.seq}, 0
 	r.days, r.isMasked = nil, false
 	r.publish(func(s *report.Status) { s.Watermark, s.Known = w.seq, true })
@@ -123,6 +126,7 @@ func (r *runner) attach(ctx context.Context, term uint64) (err error) {
 // findWatermark returns the watermark to continue from. It creates the watermark if the target has none. If an
 // administrator has requested a reset, it performs the reset first.
 func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, error) {
+	// A reset takes up to two passes, to empty the target and to write the current users. The third finds the result.
 	for range 3 {
 		w, known, top, err := r.readProgress(ctx)
 		if err != nil {
@@ -132,6 +136,7 @@ func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, err
 		if err != nil {
 			return w, err
 		}
+		// A new target gets a watermark before the first event.
 		if !known {
 			if top > 0 {
 				return w, stopErrorf(report.Ahead, "target has rows up to event %d, but no watermark", top)
@@ -145,9 +150,12 @@ func (r *runner) findWatermark(ctx context.Context, term uint64) (watermark, err
 				return w, fmt.Errorf("%w: %w", errMoved, err)
 			}
 		}
+		// The fence is the highest Raft term that has written. A higher one means that this node is no longer the
+		// leader.
 		if w.fence > term && w.history == h.history {
 			return w, errFenced
 		}
+		// A decision is a pending step of a reset.
 		if w.decision != "" {
 			if err := r.applyDecision(ctx, w, h, term); err != nil {
 				return w, err

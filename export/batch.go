@@ -16,9 +16,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file writes one batch: the rows of some events and the new watermark, in one SQL transaction. An event that the
-// database refuses, for example because of a constraint, must not block the export. It is parked instead: recorded in
-// export_failures, until an administrator requests a retry.
+// This file writes one batch to a target, an SQL database: the rows of some events and the new watermark, in one
+// transaction. The watermark is the sequence number (seq) of the last exported event.
+//
+// An event that the database refuses, for example because of a constraint, must not block the export. It is parked
+// instead: recorded in export_failures, until an administrator requests a retry.
 
 const (
 	// maxBatch is the maximum number of events in one transaction.
@@ -46,18 +48,18 @@ type position struct {
 // chunk is the content of one batch.
 type chunk struct {
 	history
-	level    uint32 // command level of the cluster
+	level    uint32 // the cluster's command level (feature version), which determines how payloads are written
 	events   []attendance.Event
-	lastHash string // hash of the last event; "" without events
-	retries  []retryItem
-	expired  uint64 // the retention policy has deleted all events up to this seq
+	lastHash string      // hash of the last event; "" without events
+	retries  []retryItem // parked events to write again
+	expired  uint64      // the retention policy has deleted all events up to this seq
 }
 
 // to returns the watermark after the chunk, given the watermark before it.
 func (c *chunk) to(from uint64) uint64 { return from + uint64(len(c.events)) }
 
 // hashOf returns the hash of a stored event without its personal data, so that erasing a user does not change the hash.
-// That does not hold for an erased event for which attendance.Unchained reports true.
+// The exception is an event that was stored without a salt; see attendance.Unchained.
 func hashOf(event []byte) string {
 	sum := sha256.Sum256(attendance.Erase(event))
 	return hex.EncodeToString(sum[:])
@@ -126,6 +128,7 @@ func (w *writer) writeBatch(ctx context.Context, from position, term uint64, c *
 		return from, result{}, errMoved
 	}
 	res, err := w.tryBatch(ctx, from, to, term, c, false)
+	// The database has refused some event. Repeat the batch in the slower mode that finds and parks it.
 	if kind, _ := w.classify(err); err != nil && kind == refusedData {
 		res, err = w.tryBatch(ctx, from, to, term, c, true)
 	}
@@ -173,6 +176,7 @@ func (w *writer) tryBatch(ctx context.Context, from, to position, term uint64, c
 // longer at from, if a leader of a later term has written, or if a reset is pending. With an empty chunk, it makes the
 // same checks and only records the term.
 func advance(ctx context.Context, tx *sql.Tx, from, to position, term uint64, c *chunk) error {
+	// fence is the highest Raft term that has written. decision is empty unless a reset is pending.
 	const move = `UPDATE hadir_watermark SET seq = ?, fence = ?, last_hash = ?, as_of = ? ` +
 		`WHERE cluster = ? AND epoch = ? AND seq = ? AND fence <= ? AND decision = ''`
 	const stay = `UPDATE hadir_watermark SET fence = ? ` +
@@ -249,10 +253,12 @@ func (w *writer) withSavepoint(ctx context.Context, tx *sql.Tx, f func() error) 
 	return cause, err
 }
 
+// maxReason is the maximum number of bytes that are stored in export_failures.reason.
 const maxReason = 500
 
 // park records an event that the database refuses.
 func park(ctx context.Context, tx *sql.Tx, e attendance.Event, cause error) error {
+	// The last two columns mean: one attempt so far, and no retry requested.
 	row := []any{int64(e.Seq), e.Type.String(), sqlTime(e.At), reasonText(cause), int64(1), int64(0)}
 	_, err := tx.ExecContext(ctx, failuresTable.insertSQL(1), row...)
 	return err

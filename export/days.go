@@ -11,8 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file maintains the table attendance_days, which contains the attendance code of each user, day and session. A
-// day is exported once it is finished, but its codes can still change: a sick note on Friday may excuse an absence on
+// This file maintains the table attendance_days, which contains the attendance code (present, late, sick and so on) of
+// each user, day and session. A session is a part of the school day with its own check-in, such as the morning.
+//
+// A day is exported once it is finished, but its codes can still change: a sick note on Friday may excuse an absence on
 // Monday. Each step therefore examines new events for changes to the past, and then continues the sweep, which computes
 // the finished days in order. A change for one user recomputes only that user's rows. A change that may affect others
 // moves the sweep back.
@@ -53,8 +55,8 @@ type dayKey struct {
 // dayCode is an attendance code with its details: the non-key columns of attendance_days.
 type dayCode struct {
 	code     string
-	late     attendance.Minute
-	notTaken bool
+	late     attendance.Minute // minutes late
+	notTaken bool              // the code is "unknown", because attendance was not taken in the class
 }
 
 // dayRange contains the correct rows for a part of attendance_days.
@@ -91,8 +93,11 @@ func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
 	}); err != nil {
 		return err
 	}
+	// Write if there are rows to compare, or if the sweep has moved. Otherwise, save the cursor only once in
+	// maxDayEvents events, which bounds the events to examine again after a restart.
 	if len(step.ranges) > 0 || step.next.through != r.days.through || step.next.seq/maxDayEvents != r.days.seq/maxDayEvents {
 		err = inTransaction(ctx, r.db, func(tx *sql.Tx) error {
+			// This does not move the watermark. It fails if a newer leader has taken over, or a reset is pending.
 			if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
 				return err
 			}
@@ -138,23 +143,32 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 	if err != nil {
 		return step, err
 	}
+	// Start again from the first day after a restore, a change of the rules, or a deletion by the retention policy. Do
+	// the same if the cursor's next event was pruned, or if the cursor is ahead of this node.
 	if c.history != historyOf(m) || c.basis != basisOf(tx) || c.seq+1 < m.FirstSeq || c.seq > m.Seq {
 		c = daysCursor{history: historyOf(m), seq: m.Seq, basis: basisOf(tx), oldest: c.oldest}
 	}
 	if step.ranges, err = c.examine(tx, cal); err != nil {
 		return step, err
 	}
+
+	// Keep the sweep between the day before the oldest row and the last finished day. Single users are recomputed only
+	// as far as the sweep has come.
 	last := cal.lastFinished(m.Clock)
 	c.oldest = min(c.oldest, cal.first)
 	c.through = min(max(c.through, c.oldest-1), last)
 	for i := range step.ranges {
 		step.ranges[i].days.Until = c.through + 1
 	}
+
+	// Sweep as many days as fit into maxDayRows: for example, 8 days for 1,000 users.
 	if c.through < last {
 		until := min(c.through+attendance.Day(max(1, maxDayRows/m.NextUser)), last) + 1
 		step.ranges = append(step.ranges, dayRange{days: attendance.DayRange{Since: c.through + 1, Until: until}})
 		c.through = until - 1
 	}
+
+	// Compute the rows of all ranges.
 	step.next, step.asOf, step.unfinished = c, m.Seq, (last + 1).Onwards()
 	finished := attendance.DayRange{Since: cal.first, Until: last + 1}
 	for i, part := range step.ranges {
@@ -174,14 +188,17 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange,
 		return nil, err
 	}
 	for _, e := range events {
-		own, all := cal.firstChange(e)
-		if own <= c.through && own < all {
+		forUser, forAll := cal.firstChange(e)
+		// The event changes exported days of its user, which the repeated sweep would not cover.
+		if forUser <= c.through && forUser < forAll {
 			if len(ranges) == maxDayUsers {
 				return ranges, nil
 			}
-			ranges = append(ranges, dayRange{user: e.Effect(cal.zone).Users[0], days: max(own, cal.first).Onwards()})
+			ranges = append(ranges, dayRange{
+				user: e.Effect(cal.zone).Users[0], days: max(forUser, cal.first).Onwards(),
+			})
 		}
-		c.seq, c.through = e.Seq, min(c.through, max(0, all-1))
+		c.seq, c.through = e.Seq, min(c.through, max(0, forAll-1))
 	}
 	return ranges, nil
 }
@@ -193,6 +210,8 @@ type calendar struct {
 	latest attendance.Minute // latest end of any session
 }
 
+// readCalendar derives the calendar from the weekly schedules, and from the special days, which override a schedule on
+// certain dates.
 func readCalendar(tx *store.ReadTx) (calendar, error) {
 	cal := calendar{zone: tx.Params().Zone, first: attendance.Forever}
 	add := func(since attendance.Day, sessions []attendance.Hours) {
@@ -201,11 +220,12 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 			cal.latest = max(cal.latest, h.End)
 		}
 	}
-	site, err := tx.FactsAbout(0, attendance.Always())
+	// Facts are what the school enters. Those that are about no user, such as schedules, have the subject 0.
+	general, err := tx.FactsAbout(0, attendance.Always())
 	if err != nil {
 		return calendar{}, err
 	}
-	for _, f := range site {
+	for _, f := range general {
 		switch c := f.Content.(type) {
 		case attendance.SpecialDay:
 			week := c.Week()
@@ -227,20 +247,21 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 // That is yesterday, unless one of yesterday's sessions may still run past midnight.
 func (cal calendar) lastFinished(at attendance.Millis) attendance.Day {
 	day, minute := cal.zone.Day(at)
+	// Minutes count from the midnight before the session, so a session that ends at 01:00 has the end 25:00.
 	if attendance.DayMinutes+attendance.Minute(minute) <= cal.latest {
 		day--
 	}
 	return max(0, day-1)
 }
 
-// firstChange returns the first day whose rows an event may change. own applies to the user whom the event is about,
-// and all applies to every user. Forever means that no day changes.
+// firstChange returns the first day whose rows an event may change. forUser applies to the user whom the event is
+// about, and forAll applies to every user. Forever means that no day changes.
 //
 // A sweep over all days may take minutes, so frequent kinds of events get a later day than Event.Effect reports.
-func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
+func (cal calendar) firstChange(e attendance.Event) (forUser, forAll attendance.Day) {
 	const none = attendance.Forever
 	effect := e.Effect(cal.zone)
-	if !effect.Letters {
+	if !effect.Letters { // The event changes no attendance code.
 		return none, none
 	}
 
@@ -256,11 +277,12 @@ func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 			return none, cal.lastFinished(e.At)
 		}
 	case attendance.Fact:
-		// Observations, notes and corrections never change a classmate's code; see attendance.Turnout.
+		// A teacher's mark for a pupil (an observation), a leave note and a manual correction never change a
+		// classmate's code; see attendance.Turnout.
 		if d.Kind() == attendance.ObservationFact {
 			return d.Days().Since, none
 		}
-		if d.IsAboutLetters() {
+		if d.IsAboutLetters() { // It is a note or a correction.
 			return effect.Days.Since, none
 		}
 	}
@@ -273,11 +295,13 @@ func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[d
 	if days.IsEmpty() {
 		return rows, nil
 	}
+	// The register reads each user's schedules, notes and check-ins. LettersOnly skips what the codes do not need.
 	register, err := tx.Register(days)
 	if err != nil {
 		return nil, err
 	}
 	register.LettersOnly = true
+	// turnouts.Judge computes a day, with one mark for each session. It also considers how many classmates came.
 	turnouts := tx.Turnouts(days, m.Clock)
 	first, last := user, user
 	if user == 0 {
@@ -323,6 +347,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	if part.user != 0 {
 		where, args = where+` AND user_id = ?`, append(args, int64(part.user))
 	}
+	// No user has a row on these days, so there is nothing to compare.
 	if len(part.rows) == 0 && part.user == 0 {
 		_, err := tx.ExecContext(ctx, `DELETE FROM attendance_days`+where, args...)
 		return err
@@ -335,6 +360,8 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	columns := func(s *stored) []any {
 		return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late, &s.notTaken}
 	}
+
+	// Compare with the stored rows. What remains in changed is new or different, and gone lists the obsolete rows.
 	changed := part.rows
 	var gone []dayKey
 	for s, err := range queryRows(ctx, tx, columns, query+where, args...) {

@@ -8,10 +8,10 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// dialect covers the differences between databases.
+// dialect covers the differences between MySQL and SQLite, the databases to which hadir exports its events.
 type dialect interface {
-	// open returns a database handle. Statements on a longRunning one may take longTimeout: it is
-	// for migrations and verification.
+	// open returns a database handle. If longRunning is set, a statement may take up to longTimeout, as migrations and
+	// verification need.
 	open(t Target, longRunning bool) (*sql.DB, error)
 	// lock prevents other nodes from migrating until release is called.
 	lock(ctx context.Context, db *sql.DB) (release func(), err error)
@@ -28,7 +28,7 @@ type dialect interface {
 // Timeouts of a connection to a database.
 const (
 	dialTimeout = 5 * time.Second
-	// ioTimeout is longer than lockTimeout.
+	// ioTimeout bounds each read and write. It exceeds lockTimeout, so that MySQL reports a lock wait first.
 	ioTimeout = 10 * time.Second
 	// longTimeout bounds the statements of a long-running connection.
 	longTimeout = 10 * time.Minute

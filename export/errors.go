@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
+// An export copies the cluster's events to a target, an SQL database. The target stores a watermark, the sequence
+// number of the last exported event. This file defines the ways in which an export fails, and what the administrator
+// should do about each.
+
 // advice is what an administrator should do for each reason. It is stored in a replicated event, so
 // it must be the same on all nodes and depend on the reason alone.
 var advice = map[report.Reason]string{
@@ -59,8 +63,8 @@ var errNotMigrated = fmt.Errorf("%w: its tables are not all created yet; the sta
 type class uint8
 
 const (
-	unknownError class = iota // connection lost or unknown: attach again
+	unknownError class = iota // connection lost or unknown: reconnect, and read the watermark again
 	retryable                 // deadlock, lock timeout, busy: retry the whole batch
-	refusedData               // the database refuses a row: park its event
+	refusedData               // the database refuses a row: record its event in export_failures, and go on
 	stopsTarget               // stop the target with a reason
 )

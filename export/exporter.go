@@ -35,13 +35,16 @@ type Config struct {
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Targets []Target
-	// Hooks are the webhooks of this node. The mark of any other webhook is listed, and can be retired.
+	// Hooks are the webhooks of this node. If the cluster stores a delivery position (a mark) for any other webhook,
+	// Status lists it, and Reset can remove it.
 	Hooks []webhook.Hook
-	// IsCopy reports whether the state belongs to a restored copy, which writes to no target.
+	// IsCopy reports whether this cluster was restored from a backup, and is not yet confirmed as the replacement of
+	// the original. Such a cluster writes to no target.
 	IsCopy func(*store.ReadTx) (bool, error)
 }
 
-// Exporter exports the events of this node to its targets. Its methods may be called concurrently.
+// Exporter copies this node's events to its targets, which are SQL databases. Each target stores a watermark, the
+// sequence number (seq) of the last event that it has received. The methods may be called concurrently.
 type Exporter struct {
 	cfg     Config
 	runners []*runner
@@ -107,14 +110,17 @@ func (e *Exporter) hasHook(mark string) bool {
 	return slices.ContainsFunc(e.cfg.Hooks, func(h webhook.Hook) bool { return webhook.MarkPrefix+h.Name == mark })
 }
 
-// Reset writes an administrator's decision into a target and returns a description of it. The node
-// that exports to the target applies it within seconds: this one for SQLite, the leader for MySQL.
+// Reset lets a stopped export continue, for example after the cluster was restored from a backup. It writes the
+// administrator's decision into the target, and returns a description of it. The node that exports to the target
+// applies it within seconds: this node for SQLite, the leader for MySQL. report.ResetRetire instead makes the cluster
+// forget a target that is no longer configured.
 //
-// Errors: ErrUnknownTarget, ErrNothingToDo, ErrNeedsEmpty, ErrConfigured, or ErrTarget when the
-// target does not respond.
+// Errors: ErrUnknownTarget, ErrNothingToDo, ErrNeedsEmpty, ErrConfigured, or ErrTarget when the target does not
+// respond.
 func (e *Exporter) Reset(ctx context.Context, target string, how report.Reset) (string, error) {
 	r, err := e.find(target)
 	if how == report.ResetRetire {
+		// Only a name that this node does not know can be retired.
 		if err == nil || e.hasHook(target) {
 			return "", report.ErrConfigured
 		}
@@ -138,8 +144,8 @@ func (e *Exporter) Reset(ctx context.Context, target string, how report.Reset) (
 	return summary, nil
 }
 
-// Retry marks parked events for a retry, all of them if seqs is empty, and returns their number.
-// The node that exports to the target retries them within seconds.
+// Retry requests another attempt for parked events, which the database has refused, and returns their number. An empty
+// seqs selects all parked events. The node that exports to the target retries them within seconds.
 //
 // Errors: ErrUnknownTarget, or ErrTarget when the target does not respond.
 func (e *Exporter) Retry(ctx context.Context, target string, seqs []uint64) (int, error) {

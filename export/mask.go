@@ -11,8 +11,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
-// Exports of older releases contain whole card numbers and PINs (badges). Once the cluster's command level has reached
-// attendance.MaskLevel, no node can roll back to such a release. From then on, new rows are masked, and the runner also
+// Card numbers and PINs (badges) identify a person at a device, so the SQL export masks them. Older releases exported
+// them whole. The cluster's command level is the feature version that all its nodes support. Once it has reached
+// attendance.MaskLevel, no node can roll back to such a release. From then on, new rows are masked, and this file also
 // masks the existing rows.
 
 // payloadOf returns the JSON for the column attendance_logs.payload. level is the cluster's command level.

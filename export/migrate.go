@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
+// This file creates and updates the tables in the SQL databases that hadir exports to. Each file in migrations/ is one
+// version of the schema, and the table hadir_schema records the applied versions.
+
 //go:embed migrations/*.sql
 var migrations embed.FS
 
@@ -30,6 +33,7 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	case err != nil:
 		return err
 	case have == newestSchema:
+		// The schema is complete if it also has the one column that no version covers; see addNotTaken.
 		if has, err := hasNotTaken(ctx, d, db); has || err != nil {
 			return err
 		}
@@ -52,9 +56,12 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	return addNotTaken(ctx, d, longDB)
 }
 
-// addNotTaken adds the column attendance_days.not_taken if it is missing. This step has no schema version, because
-// 0.3.0 stops at an unknown version. That release names the columns that it uses, so it tolerates the extra column. The
-// rows that it writes get the default value until a newer leader recomputes all days; see rulesVersion.
+// addNotTaken adds the column attendance_days.not_taken if it is missing. The column flags a session in which a class's
+// attendance was not taken.
+//
+// This step has no schema version, because hadir 0.3.0 stops at an unknown version. That release names the columns that
+// it uses, so it tolerates the extra column. The rows that it writes get the default value until a newer leader
+// recomputes all days; see rulesVersion.
 func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
 	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
 		return err
@@ -68,6 +75,7 @@ func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
 	return err
 }
 
+// hasNotTaken reports whether the column exists. A query for a missing column fails with the reason report.Drift.
 func hasNotTaken(ctx context.Context, d dialect, db *sql.DB) (bool, error) {
 	var n int
 	err := db.QueryRowContext(ctx, `SELECT COUNT(not_taken) FROM attendance_days WHERE 1 = 0`).Scan(&n)

@@ -105,7 +105,9 @@ func (mysqlDialect) upsertClause(t *table) string {
 	return " ON DUPLICATE KEY UPDATE " + t.assignments("VALUES(%s)")
 }
 
-// mysqlErrors classifies the error numbers of both servers.
+// mysqlErrors classifies the error numbers of MySQL and MariaDB. After a retryable error, the export repeats its
+// transaction. After refusedData, it sets the refused event aside and continues. After stopsTarget, it stops until the
+// database is repaired. report.Drift means that the tables differ from hadir's schema.
 var mysqlErrors = map[uint16]struct {
 	class  class
 	reason report.Reason
@@ -116,11 +118,11 @@ var mysqlErrors = map[uint16]struct {
 	1412: {retryable, ""}, // table definition changed, retry the transaction
 	3572: {retryable, ""}, // lock not available at once
 
-	1366: {refusedData, ""}, // incorrect string or number for a column
-	3819: {refusedData, ""}, // check constraint
-	1369: {refusedData, ""}, // check option of a view
-	1526: {refusedData, ""}, // no partition for the value
-	1364: {stopsTarget, report.Drift},
+	1366: {refusedData, ""},           // incorrect string or number for a column
+	3819: {refusedData, ""},           // check constraint
+	1369: {refusedData, ""},           // check option of a view
+	1526: {refusedData, ""},           // no partition for the value
+	1364: {stopsTarget, report.Drift}, // a column has no default value
 
 	1051: {stopsTarget, report.Drift}, // unknown table
 	1054: {stopsTarget, report.Drift}, // unknown column
@@ -134,9 +136,9 @@ var mysqlErrors = map[uint16]struct {
 	1049: {stopsTarget, report.Privileges}, // unknown database
 	1142: {stopsTarget, report.Privileges}, // command denied
 	1143: {stopsTarget, report.Privileges}, // column denied
-	1227: {stopsTarget, report.Privileges},
-	1370: {stopsTarget, report.Privileges},
-	1698: {stopsTarget, report.Privileges},
+	1227: {stopsTarget, report.Privileges}, // a special privilege is needed
+	1370: {stopsTarget, report.Privileges}, // routine denied
+	1698: {stopsTarget, report.Privileges}, // access denied without a password
 	1820: {stopsTarget, report.Privileges}, // the password has to be changed first
 	1862: {stopsTarget, report.Privileges}, // the password has expired
 	3118: {stopsTarget, report.Privileges}, // the account is locked
@@ -145,17 +147,17 @@ var mysqlErrors = map[uint16]struct {
 	1290: {stopsTarget, report.ReadOnly}, // --read-only
 	1792: {stopsTarget, report.ReadOnly}, // read-only transaction
 	1836: {stopsTarget, report.ReadOnly}, // read-only mode
-	1015: {stopsTarget, report.ReadOnly},
+	1015: {stopsTarget, report.ReadOnly}, // cannot lock a file
 
-	1021: {stopsTarget, report.DiskFull},
+	1021: {stopsTarget, report.DiskFull}, // disk is full
 	1114: {stopsTarget, report.DiskFull}, // table is full
 
-	1153: {stopsTarget, report.Packet},
+	1153: {stopsTarget, report.Packet}, // packet exceeds max_allowed_packet
 
-	1033: {stopsTarget, report.Damaged},
-	1034: {stopsTarget, report.Damaged},
-	1194: {stopsTarget, report.Damaged},
-	1195: {stopsTarget, report.Damaged},
+	1033: {stopsTarget, report.Damaged}, // incorrect information in a file
+	1034: {stopsTarget, report.Damaged}, // incorrect key file
+	1194: {stopsTarget, report.Damaged}, // table is marked as crashed
+	1195: {stopsTarget, report.Damaged}, // table is marked as crashed, and its repair failed
 }
 
 func (mysqlDialect) classify(err error) (class, report.Reason) {

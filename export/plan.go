@@ -15,21 +15,23 @@ import (
 // plan collects the changes to the SQL tables that a sequence of events causes, so that a batch needs few statements.
 // Planning many events at once has the same result as planning them one by one.
 //
-// A record is an accepted check-in, and is a row of attendances. Its id is the seq of the event that created it.
+// A record is an accepted check-in, and is a row of attendances. Its id is the sequence number (seq) of the event that
+// created it.
 type plan struct {
-	logs     [][]any              // rows of attendance_logs
-	records  [][]any              // rows of attendances
-	recordAt map[uint64]int       // index into records, by record id
-	lowered  map[uint64]firstSeen // changes to records of earlier batches, by record id
-	users    map[uint64][]any
-	touched  map[uint64]attendance.Millis // users with a new updated_at only
-	groups   map[uint64][]any             // nil row: deleted
-	members  map[member]bool              // false: removed
-	erased   []erasure
+	logs     [][]any                      // rows of attendance_logs
+	records  [][]any                      // rows of attendances
+	recordAt map[uint64]int               // index into records, by record id
+	lowered  map[uint64]firstSeen         // changes to records of earlier batches, by record id
+	users    map[uint64][]any             // rows of users, by id
+	touched  map[uint64]attendance.Millis // new updated_at of users without another change
+	groups   map[uint64][]any             // rows of user_groups, by id; nil for a deleted group
+	members  map[member]bool              // true if added, false if removed
+	erased   []erasure                    // personal data to remove from earlier rows
 
 	withdrawn map[uint64]bool // ids of the records to delete
 }
 
+// member is a row of user_group_members.
 type member struct {
 	group, user uint64
 	role        string
@@ -62,6 +64,8 @@ func newPlan() *plan {
 	}
 }
 
+// planOf returns the plan for some events. level is the cluster's command level (its feature version), which determines
+// whether card numbers are masked.
 func planOf(events []attendance.Event, level uint32) *plan {
 	p := newPlan()
 	for _, e := range events {
@@ -74,14 +78,16 @@ func planOf(events []attendance.Event, level uint32) *plan {
 // apply adds the changes of an event, except its row in attendance_logs.
 func (p *plan) apply(e attendance.Event) {
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
-		if record, ok := e.Record(); ok {
+	case attendance.Tap: // any event about a check-in
+		if record, ok := e.Record(); ok { // The check-in was accepted.
 			p.recordAt[e.Seq] = len(p.records)
 			p.records = append(p.records, recordRow(record, d))
 		}
+		// Winner is the id of the existing record that the event refers to, for example as its duplicate. If this event
+		// has set that record's UpdatedAt, it has lowered its first_seen_at. The record's own time is At - Delta.
 		if e.Type == attendance.RecordWithdrawn {
 			p.withdrawn[d.Winner] = true
-		} else if d.Winner != 0 && d.UpdatedAt == e.At { // the event has lowered the first_seen_at of another record
+		} else if d.Winner != 0 && d.UpdatedAt == e.At {
 			p.lowerFirstSeen(d.Winner, newFirstSeen(d.At-d.Delta, d.FirstSeenAt, d.UpdatedAt))
 		}
 	case attendance.UserChange:
@@ -90,9 +96,9 @@ func (p *plan) apply(e attendance.Event) {
 		if d.User.Erased {
 			p.erased = append(p.erased, erasure{eraseUserSQL, d.User.ID, e.Seq})
 		}
-	case attendance.EventRange:
+	case attendance.EventRange: // The coordinates of these events have expired.
 		p.erased = append(p.erased, erasure{eraseLocationsSQL, d.First, d.Last})
-	case attendance.SessionsChange:
+	case attendance.SessionsChange: // A user was signed out everywhere. UserID is 0 for all users.
 		if d.UserID == 0 {
 			return
 		}
@@ -106,8 +112,8 @@ func (p *plan) apply(e attendance.Event) {
 	}
 }
 
-// newFirstSeen returns the first_seen_at of a record with a given time. Offsets from UTC are whole
-// minutes, so the difference in local minutes is that in UTC.
+// newFirstSeen returns the change that sets first_seen_at to first, for a record whose own time is record. Offsets from
+// UTC are whole minutes, so the difference in minutes is the same in local time and in UTC.
 func newFirstSeen(record, first, updated attendance.Millis) firstSeen {
 	const minute = 60_000
 	return firstSeen{at: first, updated: updated, minutes: floorDiv(int64(first), minute) - floorDiv(int64(record), minute)}
@@ -137,6 +143,7 @@ func (p *plan) lowerFirstSeen(record uint64, s firstSeen) {
 func (s firstSeen) applyTo(row []any) {
 	t := attendancesTable
 	first := t.index("first_seen_at")
+	// Times are compared as text, which has the same order. An earlier stored time stays.
 	if old, ok := row[first].(string); !ok || old <= fmt.Sprint(sqlTime(s.at)) {
 		return
 	}
@@ -149,6 +156,7 @@ func (s firstSeen) applyTo(row []any) {
 const lowerFirstSeenSQL = `UPDATE attendances SET first_seen_at = ?, first_seen_minute = local_minute + ?, updated_at = ? ` +
 	`WHERE id = ? AND first_seen_at > ?`
 
+// group adds the change of a group and its members.
 func (p *plan) group(typ attendance.EventType, d attendance.GroupChange) {
 	if typ == attendance.GroupDeleted {
 		p.groups[d.Group.ID] = nil
@@ -253,7 +261,7 @@ func sortedRows(rows map[uint64][]any) (out [][]any) {
 	return out
 }
 
-// logRow returns the row of attendance_logs for an event. level is the cluster's command level.
+// logRow returns the row of attendance_logs for an event. level is as in planOf.
 func logRow(e attendance.Event, level uint32) []any {
 	var kind, reason, date, proposed any
 	switch d := e.Detail.(type) {

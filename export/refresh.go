@@ -9,9 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file retries parked events, which the database has refused earlier. A retry cannot simply write the event's
-// original rows. For example, if a parked event renames a user, and a later event has renamed that user again, the old
-// name would come back. A retry therefore writes the current state of the event's user, group or record.
+// This file retries parked events: events whose rows the SQL database has refused earlier. A retry cannot simply write
+// the event's original rows. For example, if a parked event renames a user, and a later event has renamed that user
+// again, the old name would come back. A retry therefore writes the current state of the event's user, group or record
+// (accepted check-in).
 
 // retryItem is a parked event with the rows to write for it.
 type retryItem struct {
@@ -31,6 +32,7 @@ func readRetries(tx *store.ReadTx, seqs []uint64) (items []retryItem, err error)
 	return items, nil
 }
 
+// readRetryItem plans the rows for the parked event seq from the current state.
 func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 	item := retryItem{seq: seq}
 	e, err := tx.Event(seq)
@@ -43,14 +45,14 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 	item.rows = newPlan()
 	item.rows.logs = [][]any{logRow(e, tx.Meta().Level)}
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
+	case attendance.Tap: // any event about a check-in
 		err = item.rows.readRecord(tx, e, d)
 	case attendance.UserChange:
 		item.rows.apply(e) // The event may erase the user's personal data.
 		err = item.rows.readUser(tx, d.User.ID)
-	case attendance.EventRange:
+	case attendance.EventRange: // The coordinates of these events have expired.
 		item.rows.apply(e)
-	case attendance.SessionsChange:
+	case attendance.SessionsChange: // A sign-out everywhere changes the user's updated_at.
 		if d.UserID != 0 {
 			err = item.rows.readUser(tx, d.UserID)
 		}
@@ -92,8 +94,9 @@ func (p *plan) readGroup(tx *store.ReadTx, id uint64) error {
 	return nil
 }
 
-// readRecord adds the record that an event created, with its user, or the first_seen_at that the
-// event lowered. A record whose own event is parked has no row yet: it is written with that event.
+// readRecord adds the record that a check-in event has created, with its user. If the event instead refers to an
+// existing record (checkIn.Winner), for example as its duplicate, readRecord adds that record's first_seen_at. If that
+// record's own event is parked too, the update finds no row, and the later retry writes the current value.
 func (p *plan) readRecord(tx *store.ReadTx, e attendance.Event, checkIn attendance.Tap) error {
 	id := checkIn.Winner
 	if e.Type.MakesRecord() {
@@ -140,6 +143,8 @@ func (w *writer) retry(ctx context.Context, tx *sql.Tx, items []retryItem) (done
 	return done, nil
 }
 
+// unpark removes an event from export_failures, and writes its rows. For an event about a group, it replaces all
+// members. Otherwise item.group is 0, which matches no row.
 func (w *writer) unpark(ctx context.Context, tx *sql.Tx, item retryItem) error {
 	res, err := tx.ExecContext(ctx, `DELETE FROM export_failures WHERE seq = ?`, int64(item.seq))
 	if err != nil {

@@ -11,10 +11,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file resets a target that cannot continue, for example after the cluster was restored from a backup. A reset has
-// two halves, because any node may receive the request, but only one node writes to the target. The receiving node
-// chooses what to do, and stores that decision in the target's watermark row (reset, decide). The exporting node finds
-// the decision there, and carries it out (applyDecision).
+// This file resets a target, an SQL database whose export cannot continue, for example after the cluster was restored
+// from a backup. The target's watermark row names the last exported event, and its history: the cluster and the epoch,
+// which rises with each restore. The head is this node's side of that comparison.
+//
+// A reset has two halves, because any node may receive the request, but only one node writes to the target. The
+// receiving node chooses what to do, and stores that decision in the watermark row (reset, decide). The exporting node
+// finds the decision there, and carries it out (applyDecision).
 
 // reset writes a decision into the target and returns a description of it.
 func (r *runner) reset(ctx context.Context, how report.Reset) (string, error) {
@@ -52,15 +55,19 @@ func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, ho
 	next := watermark{decision: decisionEmpty}
 	summary := "emptied: exports all kept events again"
 	stop := compareWatermark(w, h, top)
-	// Whether the target's newest event belongs to this history.
+	// same reports whether the target's rows are a prefix of this cluster's events: the target is not ahead, has no row
+	// beyond its watermark, and either is empty or ends with an event that has the same hash here.
 	same := w.seq <= h.seq && top <= w.seq && (w.seq == 0 || (w.lastHash != "" && w.lastHash == h.hash))
 	if how == report.ResetAuto {
 		switch {
 		case known && stop == nil, !known && top == 0:
+			// The target can continue, or is new.
 			return "", report.ErrNothingToDo
 		case known && stop.reason == report.Gap:
+			// The next events were pruned. Keep the rows, and skip those events.
 			next, summary, err = skipPruned(ctx, tx, w, h)
 		case known && same:
+			// Only the history differs, as after a restore from a current backup. Keep the rows.
 			next = watermark{history: h.history, seq: w.seq, lastHash: w.lastHash}
 			summary = fmt.Sprintf("kept: goes on after event %d", w.seq)
 		case h.first > 1, !h.descendsFrom(w.cluster) && w.decision != decisionEmpty:
@@ -126,6 +133,7 @@ func inTransaction(ctx context.Context, db *sql.DB, f func(*sql.Tx) error) error
 // empty deletes all rows in the order of foreign keys, and resets the watermark. Each transaction first checks that the
 // watermark is still w, so a former leader that resumes after a pause deletes nothing.
 func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) error {
+	// Empty the two large tables in steps, to keep the transactions short.
 	for _, t := range []*table{attendancesTable, logsTable} {
 		for {
 			var first sql.NullInt64
@@ -146,6 +154,8 @@ func (r *runner) empty(ctx context.Context, w watermark, h head, term uint64) er
 			}
 		}
 	}
+
+	// Empty the other tables, and move the watermark to just before the oldest event that the cluster has kept.
 	err := inTransaction(ctx, r.db, func(tx *sql.Tx) error {
 		next := watermark{history: h.history, fence: term}
 		for _, del := range []string{
@@ -211,7 +221,8 @@ func (r *runner) seed(ctx context.Context, w watermark, term uint64) error {
 	})
 }
 
-// retire removes the mark of a target that is no longer configured, so that the cluster stops keeping events for it.
+// retire makes the cluster stop keeping events for a target that is no longer configured. It removes the target's mark,
+// the copy of its watermark in the replicated state.
 func (e *Exporter) retire(ctx context.Context, name string) (string, error) {
 	h, err := readHead(ctx, e.cfg.Cluster, cluster.Read{}, name, 0)
 	if err != nil {

@@ -5,8 +5,8 @@ import (
 	"database/sql"
 )
 
-// Data that the cluster deletes must also disappear from the targets: the personal data of an erased user, expired
-// coordinates, and events that are older than the retention policy allows.
+// Data that the cluster deletes must also disappear from the SQL databases that it exports to: the personal data
+// of an erased user, expired coordinates, and events that are older than the retention policy allows.
 
 const (
 	clearColumns = `UPDATE attendances SET latitude = NULL, longitude = NULL, accuracy_m = NULL `
@@ -51,9 +51,11 @@ func erase(ctx context.Context, tx *sql.Tx, all []erasure) error {
 func (r *runner) expire(ctx context.Context, through, term uint64) error {
 	var to uint64
 	err := inTransaction(ctx, r.db, func(tx *sql.Tx) error {
+		// This changes no progress. It fails if a newer leader has taken over the export, or a reset is pending.
 		if err := advance(ctx, tx, *r.pos, *r.pos, term, &chunk{}); err != nil {
 			return err
 		}
+		// Find how far earlier calls have come. If that is far enough, err is nil and nothing is left to do.
 		const gap = `SELECT COALESCE(MAX(last_seq), 0) FROM export_gaps WHERE first_seq = 1`
 		if err := tx.QueryRowContext(ctx, gap).Scan(&to); err != nil || to >= through {
 			return err
@@ -69,6 +71,7 @@ func (r *runner) expire(ctx context.Context, through, term uint64) error {
 				return err
 			}
 		}
+		// Replace the deleted rows with one gap from 1 to "to". A gap that reaches beyond it keeps only its later part.
 		const shorten = `UPDATE export_gaps SET first_seq = ? WHERE first_seq <= ?`
 		if _, err := tx.ExecContext(ctx, shorten, int64(to+1), int64(to)); err != nil {
 			return err

@@ -23,7 +23,7 @@ const (
 	batchPause      = 500 * time.Millisecond // between two batches, unless the first was full
 	standbyPause    = 250 * time.Millisecond // between two checks for leadership
 	watchEvery      = 2 * time.Second        // how often a standby node reads the watermark
-	checkEvery      = 5 * time.Second        // how often schema, parked events and decisions are read
+	checkEvery      = 5 * time.Second        // how often schema, parked events and resets are checked
 	markEvery       = 10 * time.Second       // how often the mark is proposed …
 	markEvents      = 5_000                  // … or after how many events
 	minPause        = 250 * time.Millisecond // after the first failure
@@ -32,11 +32,13 @@ const (
 	maxConflicts    = 20                     // conflicts in a row after which a target counts as down
 )
 
-// runner exports to one target. Every node has a runner for each target, but only the leader's runner writes to MySQL.
-// The others are on standby, and only read the target's status.
+// runner copies the cluster's events to one target, an SQL database. Every node has a runner for each target, but only
+// the leader's runner writes to MySQL. The others are on standby, and only read the target's status.
 //
-// The watermark is the seq of the last exported event, and is stored in the target. The mark is its copy in the
-// replicated state, which keeps later events from being pruned. A parked event is one that the database has refused.
+// The watermark is the sequence number (seq) of the last exported event, and is stored in the target. The mark is its
+// copy in the replicated state, which keeps later events from being pruned. To attach is to read and check the
+// watermark before writing. A parked event is one that the database has refused. A target is down if it is unreachable,
+// and stopped if it responds but cannot be written to.
 //
 // Only the goroutine of run uses the fields above mu.
 type runner struct {
@@ -49,20 +51,21 @@ type runner struct {
 	// term returns the Raft term for this node's writes, and whether it may write. For SQLite, it returns 0 and true.
 	term func() (term uint64, ok bool)
 
-	opened        os.FileInfo // the SQLite file that db has open
-	pos           *position   // nil: not attached
-	days          *daysCursor // nil: not read yet
-	conflicts     int         // consecutive batches that met a lock or a moved watermark
-	pause         time.Duration
-	retry         []uint64 // parked events to retry
-	marked        uint64   // last mark that the cluster has accepted
-	expired       uint64   // the target has no rows up to this event
-	tooManyParked bool
-	isMasked      bool         // maskBadges has run since the runner attached
-	registered    bool         // the cluster keeps events for this target
-	unsent        *targetEvent // failure event that the cluster has yet to accept
-	outage        logs.Outage
+	opened        os.FileInfo   // the SQLite file that db has open
+	pos           *position     // the watermark as last read or written; nil until attached
+	days          *daysCursor   // progress of the table attendance_days; nil until it is read
+	conflicts     int           // consecutive batches that met a lock or a moved watermark
+	pause         time.Duration // the current backoff after failures
+	retry         []uint64      // parked events to retry
+	marked        uint64        // last mark that the cluster has accepted
+	expired       uint64        // the target has no rows up to this event
+	tooManyParked bool          // the target was stopped because it refused maxParked events
+	isMasked      bool          // maskBadges has run since the runner attached
+	registered    bool          // the cluster keeps events for this target
+	unsent        *targetEvent  // failure event that the cluster has yet to accept
+	outage        logs.Outage   // ensures that each failure is logged once
 
+	// These are the last times of the tasks that markEvery, checkEvery and watchEvery schedule.
 	markedAt, checkedAt, watchedAt time.Time
 
 	mu        sync.Mutex
@@ -191,6 +194,8 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 			return false, err
 		}
 	}
+
+	// Notice a newer schema, and the retries and resets that an administrator has requested on any node.
 	if r.cfg.Clock.Now().Sub(r.checkedAt) >= checkEvery {
 		if err := migrate(ctx, r.dialect, r.target, r.db); err != nil {
 			return false, err
@@ -199,6 +204,8 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 			return false, err
 		}
 	}
+
+	// Read the next events.
 	limit := maxBatch
 	if r.tooManyParked && len(r.retry) > 0 {
 		limit = 0 // retry parked events first, although their state is newer than the watermark
@@ -207,6 +214,9 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 	if err != nil {
 		return false, err
 	}
+
+	// Clean up old rows: mask card numbers once all nodes support that, and delete what the retention policy has
+	// deleted in the cluster.
 	if c.level >= attendance.MaskLevel && !r.isMasked {
 		if err := maskBadges(ctx, r.db); err != nil {
 			return false, err
@@ -218,6 +228,8 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 			return false, err
 		}
 	}
+
+	// Write the batch, and publish the progress.
 	if len(c.events) == 0 && len(c.retries) == 0 {
 		return false, nil
 	}
@@ -310,6 +322,7 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 		r.close() // a session keeps the privileges that it began with
 	}
 	r.publish(func(s *report.Status) {
+		// A stopError means that the target has responded, but contains the events of another cluster or epoch.
 		_, isForeign := errors.AsType[*stopError](err)
 		s.State, s.Connected = report.Standby, err == nil || isForeign
 		if err == nil {
@@ -366,16 +379,20 @@ func (r *runner) handleError(ctx context.Context, err error) time.Duration {
 	kind, reason := r.classify(err)
 	switch {
 	case errors.Is(err, errFenced), errors.Is(err, errBehind):
+		// The target is fine: a newer leader has taken over, or this node must catch up first.
 		r.publish(func(s *report.Status) { s.State, s.Connected, s.LastError = report.Standby, true, nil })
 		return batchPause
 	case errors.Is(err, errReplaced):
 		return 0 // the next step opens the new file
 	case errors.Is(err, errMoved), kind == retryable:
+		// Another writer was in the way. Retry after 0, 10, 20 ms and so on.
 		r.conflicts++
 		if r.conflicts < maxConflicts {
 			return time.Duration(r.conflicts-1) * 10 * time.Millisecond
 		}
 	}
+
+	// The target has failed. Back off, and report the failure unless it is the same as before.
 	state, limit := report.Down, maxPause
 	if kind == stopsTarget {
 		state, limit = report.Stopped, maxStoppedPause
@@ -468,8 +485,9 @@ func (r *runner) mark(ctx context.Context) {
 		return
 	}
 	now := r.cfg.Clock.Now()
-	soon := r.pos.seq > r.marked && r.pos.seq-r.marked < markEvents && now.Sub(r.markedAt) < markEvery
-	if r.pos.seq == r.marked || soon {
+	// A rising mark waits for markEvents or markEvery. A falling mark is proposed at once.
+	tooSoon := r.pos.seq > r.marked && r.pos.seq-r.marked < markEvents && now.Sub(r.markedAt) < markEvery
+	if r.pos.seq == r.marked || tooSoon {
 		return
 	}
 	r.markedAt = now

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// sqliteDialect is the dialect of SQLite, for a file that only this node writes.
+// sqliteDialect implements the export of events to a SQLite file, which only this node writes.
 type sqliteDialect struct{ guard *driverGuard }
 
 // open creates the file and its directory, readable by this account only.
@@ -31,7 +31,8 @@ func (d sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 	return d.guard.openDB(sqliteConnector{sqliteDSN(t)}), nil
 }
 
-// ensureFile creates a file if it is missing, and returns an error if it cannot be read.
+// ensureFile creates a file if it is missing, and returns an error if it cannot be read. It does not open a readable
+// file on Unix, where closing it again would release the locks of other connections.
 func ensureFile(path string) error {
 	if closeMayUnlock(path) {
 		return nil
@@ -52,8 +53,8 @@ func (c sqliteConnector) Connect(context.Context) (driver.Conn, error) { return 
 // Driver implements driver.Connector.
 func (sqliteConnector) Driver() driver.Driver { return &sqlite.Driver{} }
 
-// sqliteDSN returns the driver's name of the file. Transactions take the write lock when they
-// begin, because one that needs it later fails instead of waiting.
+// sqliteDSN returns the driver's name of the file. Transactions take the write lock when they begin, because a
+// transaction that requests it later fails instead of waiting.
 func sqliteDSN(t Target) string {
 	path := "/" + strings.TrimPrefix(t.path, "/") // a path of Windows begins with its drive
 	return (&url.URL{Scheme: "file", Path: path, RawQuery: url.Values{
@@ -80,6 +81,7 @@ func (sqliteDialect) classify(err error) (class, report.Reason) {
 		return stopsTarget, report.Privileges
 	}
 	e, ok := errors.AsType[*sqlite.Error](err)
+	// A file that was moved counts as a lost connection, so the export opens the path again.
 	if !ok || e.Code() == sqlite3.SQLITE_READONLY_DBMOVED {
 		return unknownError, report.Unreachable
 	}

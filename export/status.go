@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file reports how far the export to each SQL database (a target) has come. A target's watermark is the sequence
+// number of its last event, and its mark is a lagging copy of that in the replicated state. Parked events are those
+// that the database has refused. They wait in export_failures until an administrator requests a retry.
+
 // maxListed is the maximum number of parked events in a status.
 const maxListed = 50
 
@@ -112,6 +116,7 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 		for i := range list {
 			s := &list[i]
 			s.Mark = marks[s.Target]
+			// This node has not read the watermark, so the mark is the best estimate.
 			if !s.Known {
 				s.Watermark = s.Mark
 			}
@@ -119,6 +124,7 @@ func (e *Exporter) addLag(ctx context.Context, list []report.Status) ([]report.S
 				continue
 			}
 			s.LagEvents = m.Seq - s.Watermark
+			// The lag is the age of the oldest event that is neither exported nor pruned.
 			next, err := tx.Event(max(s.Watermark+1, m.FirstSeq))
 			if err != nil {
 				return err

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
+// This file describes the tables that hadir exports to MySQL or SQLite, builds their statements, and converts values
+// for them. A row is a []any with its values in the order of the table's columns.
+
 // kind determines how the values of a column are compared.
 type kind uint8
 
@@ -126,6 +129,7 @@ const maxRows = 500
 func (w *writer) insertRows(ctx context.Context, tx *sql.Tx, t *table, rows [][]any, suffix string) error {
 	limit := max(1, min(maxRows, w.dialect.maxPlaceholders()/len(t.columns)))
 	for len(rows) > 0 {
+		// Take as many rows as fit into one statement.
 		n, bytes := 0, 0
 		for n < len(rows) && n < limit {
 			size := sizeOf(rows[n])
@@ -155,6 +159,7 @@ func (w *writer) upsertRows(ctx context.Context, tx *sql.Tx, t *table, rows [][]
 	return w.insertRows(ctx, tx, t, rows, w.dialect.upsertClause(t))
 }
 
+// sizeOf estimates the bytes that a row takes in a statement: 12 for each value, plus the length of each text.
 func sizeOf(row []any) int {
 	n := 0
 	for _, v := range row {
@@ -172,8 +177,7 @@ const (
 	lastDay       = attendance.Day(2932896) // 9999-12-31
 )
 
-// sqlTime returns a DATETIME, or NULL if m is outside of its range, as the client's time of a
-// check-in may be.
+// sqlTime returns a DATETIME, or NULL if m is out of range. A phone with a wrong clock may report such a time.
 func sqlTime(m attendance.Millis) any {
 	if m < 0 || m > attendance.MaxMillis {
 		return nil

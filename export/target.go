@@ -26,7 +26,7 @@ type Target struct {
 	user, password string
 	addr, database string
 	tls            string
-	path           string // of the file
+	path           string // path of the SQLite file
 }
 
 // String returns the name, so that printing a target shows no secret.
@@ -98,6 +98,7 @@ func parseMySQL(raw string) (Target, error) {
 		return Target{}, errOptions
 	}
 	for name, values := range options {
+		// The only option is tls, which may appear once.
 		if name != "tls" || len(values) != 1 || !slices.Contains([]string{"true", "false", "preferred", "skip-verify"}, values[0]) {
 			return Target{}, errOptions
 		}
@@ -111,6 +112,7 @@ func parseSQLite(raw, node string) (Target, error) {
 	// The path is cut out by hand because {node} is not valid in a URL.
 	path := strings.TrimPrefix(raw, "sqlite://")
 	path, err := url.PathUnescape(path)
+	// The path must be absolute, must name a file rather than a directory, and must have no query or fragment.
 	if err != nil || !strings.HasPrefix(path, "/") || strings.ContainsAny(path, "?#\x00") || strings.HasSuffix(path, "/") {
 		return Target{}, errPath
 	}
@@ -132,6 +134,7 @@ func targetName(s string) string {
 	if len(s) <= attendance.MaxTarget {
 		return s
 	}
+	// The tail is "~" and 32 hexadecimal digits.
 	tail := fmt.Sprintf("~%x", sha256.Sum256([]byte(s)))[:1+32]
 	return s[:attendance.MaxTarget-len(tail)] + tail
 }

@@ -21,8 +21,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Verification detects rows that were changed, added or deleted outside of hadir. It computes the expected rows from
-// this node's events, with the same code as the export, and compares them with the target's rows column by column.
+// Verification detects rows of an exported SQL database (a target) that were changed, added or deleted outside of
+// hadir. It computes the expected rows from this node's events, with the same code as the export, and compares them
+// with the target's rows column by column. It stops at the target's watermark, the last exported event.
+//
+// A record is an accepted check-in, and a row of attendances. A parked event was refused by the database, so it has no
+// rows. The rows of events that the cluster has pruned cannot be checked, and are only counted.
 
 // maxDifferences is the maximum number of differences in a report.
 const maxDifferences = 100
@@ -62,6 +66,8 @@ func (r *runner) verify(ctx context.Context) (report.Verification, error) {
 		if err != nil {
 			return err
 		}
+		// Rows can be compared only if they come from this cluster, since its last restore, and from events that it
+		// has.
 		if !known || w.history != h.history || w.seq > h.seq {
 			top, err := highestSeq(ctx, tx)
 			if err != nil {
@@ -78,15 +84,16 @@ func (r *runner) verify(ctx context.Context) (report.Verification, error) {
 	return v.report, nil
 }
 
+// verification is the state of one comparison.
 type verification struct {
 	report  report.Verification
 	cluster Cluster
 	tx      *sql.Tx
 	first   uint64 // oldest event that is kept
-	level   uint32 // the cluster's command level when the current page was read
+	level   uint32 // the cluster's command level (feature version) when the current page was read
 	parked  map[uint64]bool
-	days    map[string]*dayCount
-	plan    *plan // expected users and groups, and later changes to records
+	days    map[string]*dayCount // by UTC date
+	plan    *plan                // expected users and groups, and later changes to records
 }
 
 // dayCount accumulates the counts and checksums of one day's expected (want) and actual (got) rows.
@@ -95,6 +102,7 @@ type dayCount struct {
 	want, got hash.Hash
 }
 
+// run compares all tables, and completes v.report.
 func (v *verification) run(ctx context.Context) error {
 	for seq, err := range queryRows(ctx, v.tx, scanSeq, `SELECT seq FROM export_failures`) {
 		if err != nil {
@@ -166,6 +174,8 @@ func (v *verification) compareDays(ctx context.Context) error {
 		}
 		v.report.Unchecked += pruned
 	}
+
+	// Each event must have its row in attendance_logs, and its record unless that was withdrawn later.
 	err := v.eachPage(ctx, func(events []attendance.Event) error {
 		logs, err := v.rowsOf(ctx, logsTable, events)
 		if err != nil {
@@ -196,6 +206,8 @@ func (v *verification) compareDays(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
+	// No row may exist beyond the watermark.
 	for _, t := range []*table{logsTable, attendancesTable} {
 		at := t.index("created_at")
 		for row, err := range tableRows(ctx, v.tx, t, ` WHERE id > ? ORDER BY id`, int64(max(v.first-1, v.report.Watermark))) {
@@ -323,6 +335,7 @@ func (v *verification) compareUsersAndGroups(ctx context.Context) error {
 			}
 			t.Rows++
 			key := keyOf(part.table, canonicalRow(part.table, row))
+			// Events were pruned, and one of them may have created this row.
 			if v.first > 1 && want[key] == nil {
 				v.report.Unchecked++
 				continue
@@ -330,6 +343,7 @@ func (v *verification) compareUsersAndGroups(ctx context.Context) error {
 			v.compare(part.table, want[key], row, nil)
 			delete(want, key)
 		}
+		// The remaining rows are missing from the target.
 		for _, key := range slices.Sorted(maps.Keys(want)) {
 			v.compare(part.table, want[key], nil, nil)
 		}
@@ -379,7 +393,7 @@ func canonical(k kind, v any) string {
 		switch {
 		case k == document:
 			return canonicalJSON(v)
-		case v == null:
+		case v == null: // The text "NULL" must differ from SQL's NULL.
 			return "'" + null + "'"
 		}
 		return v

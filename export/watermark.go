@@ -7,13 +7,15 @@ import (
 	"iter"
 )
 
-// watermark is the single row of hadir_watermark, in which a target records how far it has been exported.
+// watermark is the single row of hadir_watermark, in which an exported SQL database records how far the export has
+// come. It is updated in the same transaction as the rows, so a new leader knows exactly where to continue.
 type watermark struct {
-	history
-	seq      uint64 // last exported event
-	fence    uint64 // highest term of a leader that has written
+	history // the cluster that the events come from, and its epoch, which rises with each restore
+
+	seq      uint64 // sequence number of the last exported event
+	fence    uint64 // highest Raft term that has written; leaders of earlier terms are locked out
 	lastHash string // hash of the event at seq; "" if it was not exported
-	decision string // pending step of a reset; "" for none
+	decision string // pending step of a reset that an administrator has requested; "" for none
 }
 
 // These are the values of watermark.decision; see reset.go.

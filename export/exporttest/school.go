@@ -203,13 +203,14 @@ func (s *School) AddEvents(n int) error {
 		if _, err := s.do(bodies); err != nil {
 			return err
 		}
-		s.now += 240_000
+		s.now += 240_000 // four minutes
 		n -= size
 	}
 	return nil
 }
 
-// next returns the next generated command.
+// next returns the next generated command. The first commands create 20 users and 2 groups. After that, remainders of
+// the counter choose the command and its details. The divisors are mostly primes, so that many combinations occur.
 func (s *School) next() attendance.Body {
 	s.commands++
 	i := s.commands
@@ -229,6 +230,7 @@ func (s *School) next() attendance.Body {
 			Name: fmt.Sprintf("X-%d", s.groups), Kind: attendance.Class, AddMembers: []uint64{2, 3}, AddTeachers: []uint64{1},
 		}
 	}
+	// About 9 in 43 commands are administrative. They never change user 1, who teaches the groups.
 	user := uint64(2 + i*7%(s.users-1))
 	switch i % 43 {
 	case 1:
@@ -262,6 +264,7 @@ func (s *School) next() attendance.Body {
 			UserID: user, Name: "Kembali", Email: fmt.Sprintf("k%d@sekolah.example", i), Role: attendance.Student, Active: new(true),
 		}
 	}
+	// The other commands are check-ins, which vary in direction, location and delay.
 	checkIn := attendance.CheckIn{UserID: user, Kind: attendance.In, Age: attendance.Millis(i * 37 % 900)}
 	if i%2 == 0 {
 		checkIn.Kind = attendance.Out
@@ -275,7 +278,7 @@ func (s *School) next() attendance.Body {
 		}
 	}
 	switch i % 17 {
-	case 0: // delivered late by an outbox: a duplicate with an earlier time, or accepted
+	case 0: // delivered late from a queue: a duplicate with an earlier time, or accepted
 		checkIn.Recorded, checkIn.Age = true, attendance.Millis(i%13)*60_000
 	case 1: // from a phone that was offline: held for review
 		checkIn.Offline, checkIn.ClientTime = true, s.now-attendance.Millis(i%600)*1_000
@@ -296,7 +299,7 @@ func (s *School) Prune(through uint64) error {
 	if _, err := s.do([]attendance.Body{attendance.SetParams{Params: params}}); err != nil {
 		return err
 	}
-	// Prune keeps the events of open reviews.
+	// A review is a check-in that waits for a person's decision. Prune keeps those events, so reject them first.
 	var open []uint64
 	if err := s.state.View(func(tx *store.ReadTx) error { open = tx.Open(0, store.MaxPage); return nil }); err != nil {
 		return err
@@ -329,6 +332,7 @@ func (s *School) Prune(through uint64) error {
 	return fmt.Errorf("event %d is still kept", s.first())
 }
 
+// first returns the seq of the oldest event that is kept.
 func (s *School) first() (seq uint64) {
 	if err := s.state.View(func(tx *store.ReadTx) error { seq = tx.Meta().FirstSeq; return nil }); err != nil {
 		return 0

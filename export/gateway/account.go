@@ -21,8 +21,8 @@ const (
 // AccountGuard stops messages while a WhatsApp Cloud API account is blocked, for example after a failed payment. A
 // blocked account may accept messages without delivering them. The zero value is ready for use by one goroutine.
 type AccountGuard struct {
-	checked Endpoint
-	at      time.Time
+	checked Endpoint  // the endpoint whose account last passed the check
+	at      time.Time // the time of that check
 }
 
 // Send is like [Endpoint.Send], but checks the account first, at most once a minute while it works.
@@ -55,6 +55,7 @@ func (e Endpoint) isBlocked(ctx context.Context, m Message) bool {
 	if err != nil || !strings.HasSuffix(post.URL.Path, "/messages") {
 		return false
 	}
+	// The account's URL is the URL for messages without its last element.
 	account, query := *post.URL, post.URL.Query()
 	query.Set("fields", "health_status")
 	account.Path, account.RawQuery = strings.TrimSuffix(account.Path, "/messages"), query.Encode()

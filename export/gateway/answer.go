@@ -12,14 +12,15 @@ import (
 	"strings"
 )
 
-// answer is a gateway's response to a message. Every gateway has its own format, so the body is flattened into a list
-// of fields, which regular expressions can search. For example, {"data": {"status": true}} becomes data.status=true.
+// answer is the response of a gateway, a service that delivers WhatsApp or text messages for the school. Every gateway
+// has its own format, so the body is flattened into a list of fields, which regular expressions can search. For
+// example, {"data": {"status": true}} becomes data.status=true.
 type answer struct {
 	status  int
 	header  http.Header
 	text    string // the body, unless it is JSON
 	fields  []field
-	message Message
+	message Message // the message that was sent
 }
 
 // field is one value of an answer. Its path joins the keys that lead to it, without list indexes: {"Data": [{"status":
@@ -49,6 +50,8 @@ var (
 // words compiles a pattern that ignores case, and in which ^ and $ match at each line.
 func words(pattern string) *regexp.Regexp { return regexp.MustCompile("(?im)" + pattern) }
 
+// readAnswer parses the response to m. A body that is not JSON becomes the single field "message", and a web page has
+// no fields. An empty body becomes a field such as empty=201, so that a pattern can match it.
 func readAnswer(resp *http.Response, body []byte, m Message) answer {
 	a := answer{status: resp.StatusCode, header: resp.Header, message: m}
 	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff")))

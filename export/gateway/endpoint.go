@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/export/outbound"
 )
 
-// Endpoint describes the POST request that sends a message. All its templates may contain the placeholders {token} and
-// {id}. URL and Body may also contain message placeholders, such as {phone} and {text}.
+// Endpoint describes the POST request that sends a message through a gateway, a service that delivers WhatsApp or text
+// messages. Gateways share no API, so the school enters the request as templates. All templates may contain the
+// placeholders {token} and {id}. URL and Body may also contain message placeholders, such as {phone} and {text}.
 type Endpoint struct {
 	URL string `json:"url"`
 	// Headers has one "Name: value" in each line. Without a Content-Type, the form of Body decides it.
@@ -37,7 +38,8 @@ type Endpoint struct {
 	// the URL, the headers or the body change.
 	Shape string `json:"shape,omitempty"`
 
-	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template of 0.3.0 keeps sending.
+	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template that hadir 0.3.0 has accepted
+	// keeps working.
 	isStrict bool
 }
 
@@ -80,12 +82,14 @@ func (e Endpoint) Check() error {
 		return invalid.New("token", invalid.Control)
 	}
 
+	// Build a request for a message with awkward characters, to find a template that would be malformed.
 	e.isStrict = true
 	_, err := e.request(Message{ID: "a-1", Phone: "6281200000000", Text: "\"a\" & b\n", Kind: Trial})
 	return err
 }
 
-// withoutParameters removes {parameters} from the places in a body that may have it.
+// withoutParameters removes {parameters} wherever it is allowed: in a JSON body, outside of strings. Any other use
+// remains, and is then reported as an unknown placeholder.
 func withoutParameters(body string) string {
 	if !isJSON(body) {
 		return body
@@ -95,6 +99,7 @@ func withoutParameters(body string) string {
 	})
 }
 
+// checkTemplate checks the length of a template and, if known is not empty, that it has no other placeholders.
 func checkTemplate(field, text string, known ...string) error {
 	if len(text) > maxTemplate {
 		return invalid.New(field, invalid.TooLong, maxTemplate)
@@ -166,6 +171,7 @@ func (e Endpoint) body(contentType string, m Message) (string, error) {
 		}
 	case formType:
 		body, ok := e.fillForm(strings.TrimSpace(e.Body), m)
+		// A form must parse, must fit on one line, and must not be JSON with the wrong Content-Type.
 		if _, err := url.ParseQuery(body); ok && err == nil && !isJSON(body) && !strings.ContainsAny(body, "\r\n") {
 			return body, nil
 		}

@@ -9,11 +9,15 @@ import (
 	"time"
 )
 
-// The classes of a failed attempt. The comment of the package explains them.
+// These are the classes of a failed attempt to send a message through a gateway, such as a WhatsApp service. They
+// determine whether a retry is safe.
 var (
+	// ErrUnavailable means that the message was not sent, and that the next message would probably fail too.
 	ErrUnavailable = errors.New("gateway is unavailable")
-	ErrRefused     = errors.New("gateway refused the message")
-	ErrUnknown     = errors.New("gateway may have taken the message")
+	// ErrRefused means that the message was not sent, but that other messages are unaffected.
+	ErrRefused = errors.New("gateway refused the message")
+	// ErrUnknown means that the message may have been sent, so a retry could deliver it twice.
+	ErrUnknown = errors.New("gateway may have taken the message")
 )
 
 // Fault is an error code that identifies why an attempt failed. Each code has its own remedy.
@@ -48,7 +52,7 @@ func (f Fault) IsAccepted() bool { return f == Unconfirmed || f == PlainText }
 type Error struct {
 	Class      error // ErrUnavailable, ErrRefused or ErrUnknown
 	Fault      Fault
-	Status     int           // of the response; 0 without one
+	Status     int           // HTTP status; 0 if there was no response
 	Detail     string        // the reason in the words of the gateway or the network; may be empty
 	RetryAfter time.Duration // the pause that the gateway has asked for, or 0
 }

@@ -26,12 +26,12 @@ const (
 	Absence         Kind = "absence"
 	AbsenceWithLink Kind = "absence_link" // A separate kind, because a template cannot have an optional part.
 	Lateness        Kind = "lateness"
-	Retraction      Kind = "retraction"
-	Confirmation    Kind = "confirmation" // of a request for leave
+	Retraction      Kind = "retraction"   // takes back an earlier message
+	Confirmation    Kind = "confirmation" // confirms a request for leave
 	Arrival         Kind = "arrival"
 	Departure       Kind = "departure"
 	SentHome        Kind = "sent_home"
-	GuardianKey     Kind = "key"
+	GuardianKey     Kind = "key"   // sends a guardian a link that opens the pupil's page
 	Trial           Kind = "trial" // a test message
 )
 
@@ -69,6 +69,7 @@ func (m Message) withoutEcho(value string) string {
 	}
 
 	value = strings.NewReplacer(m.Text, "", oneLine(m.Text), "").Replace(value)
+	// Cut at the start of a shortened copy of the text. A first line below 10 bytes could match by chance.
 	if first, _, _ := strings.Cut(m.Text, "\n"); len(first) >= echoLength/2 {
 		value, _, _ = strings.Cut(value, first[:min(len(first), echoLength)])
 	}

@@ -6,7 +6,9 @@ import (
 	"strings"
 )
 
-// Preset is the endpoint of a known gateway, without the token.
+// Preset is the ready-made endpoint of a known gateway, without the token. A gateway is a service that sends WhatsApp
+// messages for a school, such as Fonnte, Wablas or WAHA. A preset also knows the gateway's sign of success, because
+// status 200 alone does not prove that a message was accepted.
 type Preset struct {
 	Key string
 	Endpoint
@@ -17,6 +19,7 @@ type Preset struct {
 	sign *regexp.Regexp
 }
 
+// presets lists the key, the endpoint, the request pattern and the sign of each known gateway.
 var presets = []Preset{
 	// The country code 0 keeps a foreign number as it is.
 	{"fonnte", Endpoint{
@@ -61,7 +64,8 @@ func PresetOf(key string) (e Endpoint, ok bool) {
 }
 
 // presetSign returns the success pattern of the preset that the endpoint was made from, or nil. An unrelated gateway
-// may use the same request format. If NeedsSign is false, the endpoint must therefore also be at the preset's host.
+// may use the same request format. An endpoint that was not entered on the settings page (NeedsSign is false) must
+// therefore also be at the preset's host.
 func (e Endpoint) presetSign() *regexp.Regexp {
 	for _, p := range presets {
 		if p.request.MatchString(e.URL+"\n"+e.Body) && (e.NeedsSign || p.hosts(e)) {

@@ -5,9 +5,10 @@ import (
 	"net/http"
 )
 
-// Many gateways run behind a proxy or a tunnel, such as nginx, Cloudflare or ngrok. If the proxy responds with an
-// error, the question is whether the request has reached the gateway. If it has not, a retry is safe (ErrUnavailable).
-// If it may have, a retry could deliver the message twice (ErrUnknown).
+// A gateway is a service that delivers WhatsApp or text messages. Many gateways run behind a proxy or a tunnel, such as
+// nginx, Cloudflare or ngrok. If the proxy responds with an error, the question is whether the request has reached the
+// gateway. If it has not, a retry is safe (ErrUnavailable). If it may have, a retry could deliver the message twice
+// (ErrUnknown).
 
 // The statuses that only proxies use. All but the first are Cloudflare's.
 const (

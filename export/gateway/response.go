@@ -9,9 +9,10 @@ import (
 	"time"
 )
 
-// This file decides whether a gateway has refused a message, and why. Gateways share no error codes, and many refuse
-// with status 200, as in {"status": false, "reason": "insufficient quota"}. The patterns below therefore search the
-// response for known English and Indonesian phrases.
+// This file decides whether a gateway, a service that delivers WhatsApp or text messages, has refused a message, and
+// why. Gateways share no error codes, and many refuse with status 200, as in {"status": false, "reason": "insufficient
+// quota"}. The patterns below therefore search the response for known English and Indonesian phrases. A pattern with
+// "=" matches a field of the response in the form path=value, such as status=false.
 
 const maxRetryAfter = time.Hour
 
@@ -32,9 +33,12 @@ var (
 // A known reason, such as "insufficient quota", is enough unless a status field contradicts it. For example, with
 // "status": 1 beside that reason, the gateway may still send the message, and each retry would send it again.
 func (a answer) isRefusal() bool {
+	// A flag such as status=false is a refusal. So is a field "error", unless it has a value such as "none", or a
+	// status flag is present, which takes precedence.
 	if a.has(failedFlag) || (a.has(errorText) && !a.has(noError) && !a.has(anyFlag)) {
 		return true
 	}
+	// a.own returns the gateway's status fields, without any text that they repeat from the message.
 	isPositive := func(f field) bool { return f.isGood() || maybeGood.MatchString(f.String()) }
 	return a.namesFault() && !slices.ContainsFunc(a.own(statusPath), isPositive)
 }
@@ -114,9 +118,9 @@ func (e Endpoint) judge(a answer) *Error {
 		return a.failure(fault, class)
 	case a.status/100 != 2 || a.isRefusal():
 		return a.failure(e.classify(a))
-	case e.SendsPlainText():
+	case e.SendsPlainText(): // WhatsApp's Cloud API accepts plain text, but usually drops it.
 		return a.failure(PlainText, ErrUnknown)
-	case e.hasSign(a):
+	case e.hasSign(a): // The response contains a sign of success.
 		return nil
 	}
 	return a.failure(Unconfirmed, ErrUnknown)
@@ -132,6 +136,7 @@ func (a answer) failure(fault Fault, class error) *Error {
 
 // classify returns the cause and the error class of a gateway's refusal or error.
 func (e Endpoint) classify(a answer) (_ Fault, class error) {
+	// The most specific evidence comes first: a code of WhatsApp's Cloud API, then known phrases, then the HTTP status.
 	fault := cmp.Or(e.cloudFault(a), a.unlinkedFault(), faultIn(a.cause(), knownReasons), faultOfStatus(a.status))
 	if fault == "" && a.has(noSuchNumber) {
 		fault = WrongNumber

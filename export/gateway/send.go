@@ -21,9 +21,11 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 	return err
 }
 
-// Try is like Send, but is meant for a test message. If a person should confirm that the message has arrived, Try also
-// returns the shape of the response, to be stored in [Endpoint.Shape]. That applies after the error Unconfirmed, and
-// after a success from a gateway without a preset.
+// Try is like Send, but is meant for a test message, from which hadir learns how an unknown gateway reports success.
+//
+// If a person should confirm that the message has arrived, Try also returns the shape of the response: a digest of its
+// status values, to be stored in [Endpoint.Shape]. That applies after the error Unconfirmed, and after a success from a
+// gateway that is not among the [Presets].
 func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
 	a, failure := e.post(ctx, m)
 	if failure == nil {
@@ -31,7 +33,7 @@ func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) 
 	}
 
 	switch {
-	case failure == nil && e.presetSign() != nil:
+	case failure == nil && e.presetSign() != nil: // The gateway is known, so there is nothing to learn.
 		return "", nil
 	case failure == nil:
 		return e.shapeOf(a), nil
@@ -41,11 +43,13 @@ func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) 
 	return shape, e.redacted(m, failure)
 }
 
+// post sends the request, and returns the response without evaluating it.
 func (e Endpoint) post(ctx context.Context, m Message) (none answer, failure *Error) {
 	r, err := e.request(m)
 	if err != nil {
 		return none, &Error{Class: ErrUnavailable, Fault: Misconfigured, Detail: err.Error()}
 	}
+	// Once a connection exists, the gateway may have received the message, whatever fails afterwards.
 	var connected atomic.Bool
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
 
@@ -61,6 +65,8 @@ func (e Endpoint) post(ctx context.Context, m Message) (none answer, failure *Er
 	return readAnswer(resp, body, m), nil
 }
 
+// reach returns which addresses the request may go to: also private networks, only other machines on the internet, or
+// any public address.
 func (e Endpoint) reach() outbound.Reach {
 	switch {
 	case e.Private:

@@ -57,13 +57,15 @@ var (
 func (e Endpoint) hasSign(a answer) bool {
 	sign := e.presetSign()
 	switch {
-	case e.Shape == e.shapeOf(a):
+	case e.Shape == e.shapeOf(a): // The response looks like that of the confirmed trial.
 		return true
-	case sign != nil:
+	case sign != nil: // The preset's sign counts, unless a status field contradicts it.
 		return a.has(sign) && !slices.ContainsFunc(a.own(statusPath), field.isBad)
-	case e.isConfirmed():
+	case e.isConfirmed(): // The shape of a success is known, and this response differs.
 		return false
 	}
+	// Nothing is known about the gateway. An endpoint that needs no sign passes with any response except HTML. Others
+	// need a word such as "sent". Either way, the response must not indicate a failure.
 	isTrusted := !e.NeedsSign && !markup.MatchString(a.text)
 	return (isTrusted || a.claimsSuccess()) && !a.has(failedSign) && !a.namesFault()
 }
@@ -94,8 +96,10 @@ func digest(parts ...string) string {
 	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q", parts)))
 }
 
+// isBad reports whether a field has a word for failure. error=false and the like do not count.
 func (f field) isBad() bool { return bad.MatchString(f.value) && !noError.MatchString(f.String()) }
 
+// isGood reports whether a field indicates success: by the absence of an error, by a code, or by a word.
 func (f field) isGood() bool {
 	return noError.MatchString(f.String()) || goodCode.MatchString(f.String()) || f.namesSuccess()
 }
@@ -119,31 +123,33 @@ func (a answer) claimsSuccess() bool {
 // For example, {"code": 200, "id": "A1", "info": "Sent to Ani"} has the same shape as {"code": 200, "id": "B2", "info":
 // "Sent to Budi"}. The shape differs with the code 1005, with an empty id, or with "Not sent".
 func (e Endpoint) shapeOf(a answer) string {
-	var marks []string
-	mark := func(f field, gist string) { marks = append(marks, steadyWords(f.path)+"="+gist) }
+	var parts []string
+	add := func(f field, gist string) { parts = append(parts, steadyWords(f.path)+"="+gist) }
 
 	for _, f := range a.own(outcomePath) {
-		mark(f, f.outcome())
+		add(f, f.outcome())
 	}
 	for _, f := range a.own(causePath) {
-		mark(f, f.gist())
+		add(f, f.gist())
 	}
 	for _, f := range a.own(idPath) {
-		mark(f, strconv.FormatBool(slices.Contains([]string{"0", "-1", "false"}, f.value)))
+		// An id differs for each message, so the shape records only whether it stands for "no id".
+		add(f, strconv.FormatBool(slices.Contains([]string{"0", "-1", "false"}, f.value)))
 	}
-	isBare := len(marks) == 0
+	// isBare is true if the response has no status field, explanation or id.
+	isBare := len(parts) == 0
 	for _, f := range a.fields {
 		switch {
 		case outerFlag.MatchString(f.String()), isBare && (f.value == "true" || f.value == "false"):
-			mark(f, f.outcome())
+			add(f, f.outcome())
 		case isBare:
 			top, _, _ := strings.Cut(f.path, ".")
-			mark(field{path: top}, "")
+			add(field{path: top}, "")
 		}
 	}
 
-	slices.Sort(marks)
-	return e.requestDigest() + digest(append(slices.Compact(marks), strconv.Itoa(a.status))...)
+	slices.Sort(parts)
+	return e.requestDigest() + digest(append(slices.Compact(parts), strconv.Itoa(a.status))...)
 }
 
 // outcome returns the value of a status field as a shape records it. All words for success become "+", because a
@@ -165,8 +171,8 @@ func (f field) gist() string {
 		return "+"
 	}
 	hasDigit := func(w string) bool { return strings.ContainsAny(w, "0123456789") }
-	letters := slices.DeleteFunc(word.FindAllString(f.value, -1), hasDigit)
-	return codeInText.FindString(f.value) + strings.Join(letters, " ")
+	plainWords := slices.DeleteFunc(word.FindAllString(f.value, -1), hasDigit)
+	return codeInText.FindString(f.value) + strings.Join(plainWords, " ")
 }
 
 // steadyWords returns a status or a path without ids and times.

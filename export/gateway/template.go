@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// This file replaces the placeholders in an endpoint's templates. Each value is escaped for its context. For example,
-// the text A & "B" becomes A%20%26%20%22B%22 in a form, and has its quotes escaped in a JSON string.
+// A school describes the HTTP request to its messaging service as templates, such as target={phone}&message={text}.
+// This file replaces the placeholders. Each value is escaped for its context. For example, the text A & "B" becomes
+// A%20%26%20%22B%22 in a form, and has its quotes escaped in a JSON string.
 
 var (
 	// innerJSON matches the start of a value that is JSON itself. It matches neither {text} nor [School] {text}.
@@ -18,7 +19,8 @@ var (
 	jsonPart = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\{[a-z]+\}`)
 )
 
-// parametersPlaceholder stands for a JSON list, so only a JSON body may have it, outside of its strings.
+// parametersPlaceholder stands for the JSON list of variables that WhatsApp's Cloud API takes. Only a JSON body may
+// contain it, outside of its strings.
 const parametersPlaceholder = "{parameters}"
 
 var (

@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// Most schools send messages through a third-party gateway. This file handles the alternative, Meta's own WhatsApp
+// Cloud API, which needs approved templates and has its own error codes.
+
 // cloudTemplate matches a request body for WhatsApp's Cloud API that sends a template, a text that WhatsApp has
 // approved. The API also responds to plain text with 200, but drops it unless the recipient has written to the school
 // in the last 24 hours.

@@ -1,5 +1,8 @@
 // Package report defines the types that describe export targets: their status, verification results, and the actions
 // available to an administrator. It imports no database driver.
+//
+// A target is an SQL database to which hadir copies its events, so that a school can query attendance with SQL. Events
+// are numbered in sequence, and the cluster prunes (deletes) old ones.
 package report
 
 import (
@@ -26,7 +29,7 @@ type State string
 // The states.
 const (
 	Running State = "running" // this node exports to it
-	Standby State = "standby" // another node does
+	Standby State = "standby" // another node exports to it
 	Down    State = "down"    // cannot be reached
 	Stopped State = "stopped" // answers, but cannot be written to
 	Unknown State = "unknown" // not configured on this node, but the cluster keeps events for it
@@ -38,9 +41,9 @@ type Status struct {
 	Kind      Kind
 	State     State
 	Connected bool
-	Watermark uint64 // every event up to it is in the target
-	Known     bool   // the watermark has been read since this node started
-	LagEvents uint64
+	Watermark uint64        // sequence number of the last exported event
+	Known     bool          // the watermark has been read since this node started
+	LagEvents uint64        // number of events after Watermark
 	Lag       time.Duration // age of the oldest event that is not in the target
 	LastError *Failure      // why it is down or stopped; nil otherwise
 
@@ -83,9 +86,9 @@ const (
 	Packet      Reason = "packet"      // max_allowed_packet is less than one event
 	Damaged     Reason = "damaged"     // the file is damaged, or is not a database
 	Gap         Reason = "gap"         // the next events were pruned
-	Ahead       Reason = "ahead"       // the target holds another history than this cluster
+	Ahead       Reason = "ahead"       // the target has events that this cluster lacks, as after a restore
 	Parked      Reason = "parked"      // too many events were refused
-	Copy        Reason = "copy"        // this cluster is a restored copy
+	Copy        Reason = "copy"        // this cluster was restored, and is not confirmed as the replacement
 )
 
 // Reset selects how an administrator resets a target.
@@ -93,9 +96,9 @@ type Reset string
 
 // The decisions.
 const (
-	// ResetAuto keeps the rows of the target where its newest event belongs to this
-	// history or only pruned events are missing. Otherwise it empties the target if the rows
-	// are this school's and the cluster still has all events, so that nothing is lost.
+	// ResetAuto loses no data. It keeps the target's rows if its newest event is also an event of this cluster, or if
+	// only pruned events are missing. Otherwise it empties the target, provided that the rows are this school's and
+	// that the cluster can export all events again.
 	ResetAuto Reset = ""
 	// ResetEmpty empties the target and exports all events that are kept.
 	ResetEmpty Reset = "empty"
@@ -151,7 +154,7 @@ func (d Day) Equal() bool { return d.Want == d.Got }
 // Table is the verification result for a table that is compared as a whole.
 type Table struct {
 	Table      string
-	Want, Rows int
+	Want, Rows int // expected and actual number of rows
 	Equal      bool
 }
 

@@ -106,6 +106,7 @@ func parseLine(words []string) (h Hook, err error) {
 
 // wants reports whether the hook receives an event.
 func (h *Hook) wants(e attendance.Event) bool {
+	// Events about failed deliveries are never delivered, because each new failure would create another event.
 	if note, ok := e.Detail.(attendance.AuditNote); ok && strings.HasPrefix(note.Action, auditPrefix) {
 		return false
 	}

@@ -15,11 +15,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// runner delivers events to one hook while this node is the leader. It keeps its position in memory, and regularly
-// stores it in the replicated state as the hook's mark, from which the next leader resumes.
+// runner delivers events to one webhook while this node is the leader. It keeps its position in memory, and regularly
+// stores it in the replicated state as the hook's mark, from which the next leader resumes. An event that the endpoint
+// keeps refusing is handed to a background job, so that it does not block later events.
 //
-// A position is valid only within one history. A restore from a backup begins a new history, in which the same seq may
-// belong to another event.
+// A position is valid only within one history. A restore from a backup begins a new history, in which the same sequence
+// number (seq) may belong to another event.
 //
 // Only the goroutine of run uses the fields above mu.
 type runner struct {
@@ -33,9 +34,9 @@ type runner struct {
 	pos      uint64 // every event up to this seq was delivered, handed to a job, or not wanted
 	marked   uint64 // value of the mark
 	markedAt time.Time
-	refused  int // how often the next event was refused
-	pause    time.Duration
-	outage   logs.Outage
+	refused  int           // how often the next event was refused
+	pause    time.Duration // the current backoff after failures
+	outage   logs.Outage   // ensures that each failure is logged once
 
 	mu   sync.Mutex
 	view Status
@@ -96,9 +97,10 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	if err != nil {
 		return r.failed(err)
 	}
-	if !r.leads {
+	if !r.leads { // next has found a new history, so the next step must read the mark again.
 		return minPause
 	}
+
 	for _, e := range events {
 		if !r.leading() || ctx.Err() != nil {
 			return idle
@@ -107,10 +109,12 @@ func (r *runner) step(ctx context.Context) time.Duration {
 			return r.failed(err)
 		}
 		r.settled(e.Seq)
+		// mark clears r.leads if the term or the history has changed.
 		if r.mark(ctx); !r.leads {
 			return minPause
 		}
 	}
+	// Skip the unwanted events at the end of the page.
 	if last > r.pos {
 		r.settled(last)
 	}
@@ -222,7 +226,9 @@ func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 	if r.refused++; r.refused < refusals {
 		return err
 	}
+	// Record the refusal in the audit log, and hand the event to a job.
 	name := r.sender.hook.Name
+
 	// The idempotency key creates one audit record, even if several leaders hand the event to a job. The text omits the
 	// response, because a key cannot be reused with different content.
 	note := attendance.Audit{Action: auditPrefix + "refused", Subject: fmt.Sprintf("%s %d", name, e.Seq), Note: "the endpoint refuses it"}
@@ -268,7 +274,7 @@ func (r *runner) mark(ctx context.Context) {
 	}
 	r.markedAt = now // also after a failure
 	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		r.isSameHistory(tx)
+		r.isSameHistory(tx) // After a restore, this clears r.leads, which r.leading checks below.
 		return nil
 	})
 	if err == nil {

@@ -70,7 +70,9 @@ func newSender(h Hook, timeout time.Duration) *sender {
 	return &sender{hook: h, client: outbound.NewClient(reach, timeout)}
 }
 
-// send delivers an event. Errors other than errRefused are about the endpoint.
+// send posts an event with its signatures. The id of the delivery contains epoch, which changes when the cluster is
+// restored from a backup, because sequence numbers are then used again. errRefused concerns only this event. Any other
+// error means that the endpoint is unavailable.
 func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now time.Time) error {
 	body := eventjson.Append(nil, e)
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, s.hook.URL.String(), bytes.NewReader(body))

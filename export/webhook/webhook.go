@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ErrUnknown means that this node has no hook of that name, or that the event is not kept any more, is of another
-// history, or is not wanted by the hook.
+// ErrUnknown means that an event cannot be delivered again. Either this node has no hook of that name, the hook does
+// not want the event, the event was pruned, or it dates from before a restore.
 var ErrUnknown = errors.New("no such webhook or event")
 
 // Cluster is the part of a *cluster.Node that webhooks use.
@@ -37,10 +37,12 @@ type Config struct {
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Hooks   []Hook
-	// Defer creates a job for an event that an endpoint refuses. The job calls Redeliver. The epoch identifies the history of
-	// the event.
+	// Defer creates a background job for an event that an endpoint refuses. The job calls Redeliver. seq is the event's
+	// sequence number. epoch identifies its history: a restore from a backup begins a new history, in which the numbers
+	// are used again.
 	Defer func(ctx context.Context, hook, epoch string, seq uint64) error
-	// IsCopy reports whether the state belongs to a restored copy, whose events are not delivered yet. Optional.
+	// IsCopy reports whether this cluster was restored from a backup, and is not yet confirmed as the replacement of
+	// the original. Such a cluster delivers nothing. Optional.
 	IsCopy func(*store.ReadTx) (bool, error)
 	// Pace divides pauses, for tests. Optional: 1.
 	Pace int
@@ -59,6 +61,7 @@ const (
 	askTimeout     = 500 * time.Millisecond
 	auditPrefix    = "webhook."
 
+	// questionStatus names the request with which a follower asks the leader for the status of the hooks.
 	questionStatus = "webhook.status"
 )
 
@@ -102,11 +105,11 @@ func New(c Config) *Hooks {
 		})
 	}
 	c.Cluster.Answer(questionStatus, func(ctx context.Context, _ []byte) ([]byte, error) {
-		own, err := h.own(ctx)
+		all, err := h.localStatus(ctx)
 		if err != nil {
 			return nil, err
 		}
-		return json.Marshal(own)
+		return json.Marshal(all)
 	})
 	return h
 }
@@ -163,10 +166,11 @@ func (h *Hooks) Status(ctx context.Context) ([]Status, error) {
 		}
 		h.cfg.Log.Debug("cannot ask the leader for the state of webhooks", "leader", s.Leader, "error", err)
 	}
-	return h.own(ctx)
+	return h.localStatus(ctx)
 }
 
-func (h *Hooks) own(ctx context.Context) (all []Status, err error) {
+// localStatus returns the state of the hooks as this node sees it.
+func (h *Hooks) localStatus(ctx context.Context) (all []Status, err error) {
 	_, err = h.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		marks, newest := tx.Watermarks(), tx.Meta().Seq
 		for _, r := range h.runners {
@@ -176,6 +180,7 @@ func (h *Hooks) own(ctx context.Context) (all []Status, err error) {
 			for _, kind := range r.sender.hook.Kinds {
 				s.Kinds = append(s.Kinds, kind.String())
 			}
+			// This node is not delivering. Use the position that the leader last stored in the replicated state.
 			if s.Seq == 0 {
 				s.Seq = marks[r.target]
 			}
