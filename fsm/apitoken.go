@@ -5,6 +5,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// An API token lets a program act as the administrator who created it, its owner. This file ensures that a leaked token
+// is harmless once it is revoked. For example, a token cannot create another administrator, and it is revoked when its
+// owner stops being an administrator.
+
 // admitToken returns the reason to refuse a command that was sent with an API token, or NoReason. It also sets a.via,
 // so that the command's events identify the token.
 func (a *applier) admitToken() (attendance.Reason, error) {
@@ -16,15 +20,15 @@ func (a *applier) admitToken() (attendance.Reason, error) {
 		return attendance.NoReason, err
 	}
 	// The owner must match, because after a restore the id may belong to another token.
-	own := ok && t.Scope == attendance.APIScope && a.sentBy(t.Owner)
-	if own {
+	isOwnersToken := ok && t.Scope == attendance.APIScope && a.sentBy(t.Owner)
+	if isOwnersToken {
 		a.via = attendance.Via{ID: t.ID, Name: t.Name}
 	}
 
 	if a.Body.Op() == attendance.OpCheckIn { // It may have been queued before the revocation.
 		return attendance.NoReason, nil
 	}
-	if !own || t.Revoked {
+	if !isOwnersToken || t.Revoked {
 		return attendance.RevokedToken, nil
 	}
 	if needs, err := a.needsSession(); needs || err != nil {
@@ -49,7 +53,7 @@ func (a *applier) needsSession() (bool, error) {
 		}
 		user = b.UserID
 	case attendance.BumpSessionEpoch:
-		if b.UserID == 0 {
+		if b.UserID == 0 { // The command signs out all users, including the administrators.
 			return true, nil
 		}
 		user = b.UserID
@@ -60,6 +64,7 @@ func (a *applier) needsSession() (bool, error) {
 	case attendance.EndSession:
 		user = b.UserID
 	case attendance.EraseUser:
+		// Log entries from before this command level (rule version) allowed it, and must replay unchanged.
 		if a.level < attendance.ReplaceLevel {
 			return false, nil
 		}
@@ -76,6 +81,7 @@ func (a *applier) needsSession() (bool, error) {
 func (a *applier) includesAdmin(users ...uint64) (bool, error) {
 	for _, id := range users {
 		u, _, err := a.user(id)
+		// The result is true for an administrator, and false with an error.
 		if err != nil || u.Role == attendance.Admin {
 			return err == nil, err
 		}
@@ -98,8 +104,8 @@ func endsAPITokens(old, u attendance.User) bool {
 	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SessionEpoch != old.SessionEpoch)
 }
 
-// revokeAPITokens revokes the valid API tokens of an owner, or of all owners if owner is 0. The revocation events have
-// no idempotency key, and precede the command's decision event.
+// revokeAPITokens revokes the valid API tokens of an owner, or of all owners if owner is 0. Each revocation has its own
+// event, without an idempotency key. These events precede the event of the command that caused them.
 func (a *applier) revokeAPITokens(owner uint64) error {
 	for after := uint64(0); ; {
 		page, err := a.Tokens(after, store.MaxPage)
@@ -108,6 +114,7 @@ func (a *applier) revokeAPITokens(owner uint64) error {
 		}
 		for _, t := range page {
 			after = t.ID
+			// Skip the tokens of devices, tokens that are already revoked, and those of other owners.
 			if t.Scope != attendance.APIScope || t.Revoked || (owner != 0 && t.Owner != owner) {
 				continue
 			}

@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file applies one entry of the Raft log. An entry contains commands, such as check-ins. To decide a command is to
+// accept or refuse it, and to store the result as an event with the next sequence number (seq). Every node must reach
+// the same decisions, so they use only the entry and the state. The current time is the "replicated clock" in the
+// state, which follows the times at which the leader proposed the entries.
+
 // Entry is one entry of the replicated log.
 type Entry struct {
 	Index uint64
@@ -15,8 +20,8 @@ type Entry struct {
 	Data  []byte // encoded by attendance.EncodeEntry
 }
 
-// Each entry does a bounded share of the maintenance. A command adds about one row, so handling two keeps the backlog
-// shrinking.
+// Each entry also does a bounded share of the maintenance, such as deleting expired idempotency keys. A command adds
+// about one row, so handling two rows for each command makes the pending work shrink.
 const (
 	minExpiredRows        = 64 // expired rows that even the smallest entry may delete
 	expiredRowsPerCommand = 2  // expired rows that a larger entry may delete for each command
@@ -82,7 +87,8 @@ func applyCommands(tx *store.Tx, index uint64, content attendance.Entry) ([]atte
 	return outcomes, nil
 }
 
-// checkpointEntry stores the chain hash and a share of the buffered index rows, if the entry has appended events.
+// checkpointEntry does nothing unless the entry has appended events. It then stores the hash over all events so far,
+// with which nodes detect divergence, and writes a share of the buffered index rows.
 func checkpointEntry(tx *store.Tx, newEvents int) error {
 	if newEvents == 0 {
 		return nil
@@ -93,8 +99,11 @@ func checkpointEntry(tx *store.Tx, newEvents int) error {
 	return tx.WriteRows(rowsPerEvent * newEvents)
 }
 
-// lostTime returns the intervals that do not count towards the age limits at a command level. The retention of
-// idempotency keys is the longest of the configurable limits.
+// lostTime returns the recent periods whose data a restore has lost. For example, restoring Monday's backup on Thursday
+// loses Monday to Thursday. Such time does not count towards age limits, so that a check-in that a device sends again
+// is not too old.
+//
+// It looks back as far as the longest age limit. Entries below attendance.LostTimeLevel ignore lost time.
 func lostTime(tx *store.Tx, level uint32) (attendance.LostIntervals, error) {
 	if level < attendance.LostTimeLevel {
 		return nil, nil
@@ -108,6 +117,7 @@ func advanceClock(tx *store.Tx, proposedAt attendance.Millis, lost attendance.Lo
 	retention := tx.Params().KeyRetention
 	tx.SetMeta(func(m *store.Meta) {
 		m.Clock = max(m.Clock, proposedAt)
+		// Keys up to KeyFloor have expired. Elapsed is the clock as if it had never been set back.
 		m.KeyFloor = max(m.KeyFloor, m.Elapsed()-lost.Extend(retention, m.Clock))
 	})
 }
@@ -150,7 +160,7 @@ type applier struct {
 	attendance.Command
 
 	entry      uint64            // Raft index of the log entry
-	level      uint32            // command level of the entry, which selects the rules
+	level      uint32            // the entry's command level: the version of the rules to apply
 	proposedAt attendance.Millis // the leader's time when it proposed the entry
 	salt       attendance.Salt   // for the hashes of personal data
 	via        attendance.Via    // the API token that sent the command; set by admitToken
@@ -170,6 +180,7 @@ func (a *applier) withoutKey() *applier {
 // A retry under a known idempotency key returns the first outcome, even if the sender has lost its permissions since.
 // Any other command appends exactly one event of its own, unless its operation is quiet ([attendance.Op.Quiet]).
 func (a *applier) apply() (attendance.Outcome, error) {
+	// Check the sender's session or token. A refusal applies only if the command is not a retry.
 	refusal, err := a.admit()
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -197,7 +208,8 @@ func (a *applier) apply() (attendance.Outcome, error) {
 	return a.handle()
 }
 
-// needsCurrentMemberships reports whether today's memberships must take effect before a command is decided.
+// needsCurrentMemberships reports whether the group changes that were planned for today must take effect before a
+// command is decided.
 func needsCurrentMemberships(body attendance.Body) bool {
 	switch body.(type) {
 	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
@@ -207,11 +219,11 @@ func needsCurrentMemberships(body attendance.Body) bool {
 	return false
 }
 
-// handle calls the handler of the operation.
+// handle calls the handler of the operation. a.quiet wraps the operations that store no event of their own.
 func (a *applier) handle() (attendance.Outcome, error) {
 	switch body := a.Body.(type) {
 	case attendance.CheckIn:
-		if body.Badge.Kind == attendance.MachinePIN {
+		if body.Badge.Kind == attendance.MachinePIN { // It is a line from the log of a fingerprint reader or the like.
 			return a.checkInLine(body)
 		}
 		return a.checkIn(body)
@@ -245,13 +257,13 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.promote(body)
 	case attendance.UndoPromotion:
 		return a.undoPromotion(body)
-	case attendance.BeginDay: // apply has begun it
+	case attendance.BeginDay: // apply has already called beginDay.
 		return a.quiet(attendance.NoReason, nil)
-	case attendance.PutFact:
+	case attendance.PutFact: // A fact is an entered input, such as a schedule or a leave note.
 		return a.putFact(body)
 	case attendance.PutBatch:
 		return a.putBatch(body)
-	case attendance.PutRoll:
+	case attendance.PutRoll: // a roll call
 		return a.putRoll(body)
 	case attendance.ReplaceSecrets:
 		return a.replaceSecrets(body)
@@ -263,7 +275,7 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.revokeToken(body)
 	case attendance.RotateSecret:
 		return a.rotateSecret(body)
-	case attendance.PutItem:
+	case attendance.PutItem: // a shared named value, such as the logo
 		return a.putItem(body)
 	case attendance.PutPhotoPart:
 		return a.quiet(a.putPhotoPart(body))
@@ -274,7 +286,7 @@ func (a *applier) handle() (attendance.Outcome, error) {
 	case attendance.SetClock:
 		return a.setClock(body)
 	case attendance.PutShift:
-		return a.quiet(a.putShift(body))
+		return a.quiet(a.putShift(body)) // corrects times that a wrong clock has recorded
 	case attendance.PutClockRun:
 		return a.quiet(a.putClockRun(body))
 	case attendance.Audit:
@@ -301,6 +313,7 @@ func (a *applier) refuseKey() (attendance.Outcome, error) {
 	if !isCheckIn {
 		return a.refuse(attendance.KeyReused, 0)
 	}
+	// A refused check-in is stored like any other check-in event, as a Tap.
 	tap, err := a.newTap(in)
 	if err != nil {
 		return attendance.Outcome{}, err

@@ -13,8 +13,8 @@ import (
 // maxAcceptedPerCommand limits the check-ins that one call of acceptBadges accepts. The rest need a manual review.
 const maxAcceptedPerCommand = 16
 
-// acceptBadges accepts today's waiting check-ins with the badges that u has and old, its previous version, lacks. It
-// accepts nothing for users who assign a badge to themselves.
+// acceptBadges accepts today's waiting check-ins for each badge that was just assigned to u. old is the user before the
+// change. It accepts nothing for users who assign a badge to themselves.
 func (a *applier) acceptBadges(u, old attendance.User) error {
 	if !u.Active || a.sentBy(u.ID) {
 		return nil
@@ -24,6 +24,7 @@ func (a *applier) acceptBadges(u, old attendance.User) error {
 		if !id.Kind.IsBadge() || old.Has(id) {
 			continue
 		}
+		// The loop sets id.Value to each spelling in turn.
 		for _, id.Value = range a.spellings(id) {
 			for _, seq := range a.UnknownBadges(a.today(), id) {
 				if len(reviews) == maxAcceptedPerCommand {
@@ -42,9 +43,10 @@ func (a *applier) acceptBadges(u, old attendance.User) error {
 	return nil
 }
 
-// spellings returns the values that a device may have sent for a badge. A machine may send the PIN 7 as 007, so a PIN
-// has one spelling for each number of leading zeros. If another user's PIN differs only by such zeros, only the exact
-// value counts.
+// spellings returns the values that a device may have sent for a badge. A fingerprint reader may send the PIN 7 as 007,
+// so a PIN has one spelling for each number of leading zeros. Only the exact value counts for a card, for a PIN that
+// differs from another user's only by such zeros, and in log entries from before attendance.MemoryLevel introduced this
+// rule.
 func (a *applier) spellings(id attendance.Identifier) []string {
 	if id.Kind != attendance.MachinePIN || a.level < attendance.MemoryLevel || len(a.PINHolders(id.Value)) > 1 {
 		return []string{id.Value}
@@ -60,7 +62,8 @@ func (a *applier) userOf(b attendance.CheckIn) (uint64, error) {
 	return a.HolderIDFor(a.level, b.Badge)
 }
 
-// acceptIfServed accepts the waiting check-in seq, provided that the device that read the badge serves the user.
+// acceptIfServed accepts the waiting check-in with the event number seq, provided that the device that read the badge
+// may check the user in.
 func (a *applier) acceptIfServed(seq, user uint64) error {
 	e, err := a.Event(seq)
 	if err != nil {

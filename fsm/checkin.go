@@ -7,9 +7,15 @@ import (
 )
 
 // This file decides check-ins. The event of a decision contains an attendance.Tap, and an accepted check-in is an
-// attendance record. A check-in that a person must decide opens a review. A claim is a check-in that a user's phone
-// made offline, so that only the phone vouches for its time. The field Tap.Claim is unrelated: it is the time at which
-// a node received the check-in.
+// attendance record. A check-in that a person must decide opens a review. A badge is a card or a PIN that a device has
+// read. The duplicate rule accepts only one check-in per user and direction within Params.Window, by default five
+// minutes.
+//
+// A claim is a check-in that a user's phone made offline, so that only the phone vouches for its time. The field
+// Tap.Claim is unrelated: it is the time at which a node received the check-in, its receipt.
+//
+// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
+// unchanged.
 
 // checkIn decides a check-in and stores the decision as an event. A rejection is an outcome; an error comes from the
 // database and aborts the transaction.
@@ -32,7 +38,7 @@ func (a *applier) checkIn(in attendance.CheckIn) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if a.sentBy(user.ID) {
+	if a.sentBy(user.ID) { // It is the user's own check-in, so note which phone sent it.
 		if err := a.usePhone(in.Phone, user, &tap.Proof); err != nil {
 			return attendance.Outcome{}, err
 		}
@@ -49,11 +55,12 @@ func (a *applier) checkIn(in attendance.CheckIn) (attendance.Outcome, error) {
 	if tap.Reason == attendance.TooOld {
 		return outcome, nil // No time correction is offered, because the reviewer can set the time.
 	}
+	// If the server's clock was just changed, the device may have used the old time. Propose a correction for that.
 	return outcome, a.offerIfByOldClock(tap, outcome.Seq)
 }
 
-// isExpiredClaim reports whether tap is a claim that reached a node too late. Time that a restore has lost does not
-// count towards its age.
+// isExpiredClaim reports whether tap is a claim that reached a node too late. session is the part of the school day
+// that the claim is for. A period whose data was lost in a restore from a backup does not count towards its age.
 func (a *applier) isExpiredClaim(tap attendance.Tap, session attendance.Span) bool {
 	if !tap.IsClaim() || a.level < attendance.ClaimLevel {
 		return false
@@ -66,6 +73,7 @@ func (a *applier) isExpiredClaim(tap attendance.Tap, session attendance.Span) bo
 func (a *applier) decideFor(
 	user attendance.User, exists bool, tap attendance.Tap, in attendance.CheckIn,
 ) (attendance.Outcome, error) {
+	// newTap has found an implausible time, or a badge without a holder.
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}
@@ -100,8 +108,9 @@ func (a *applier) isOutsideDeviceGroups(tap attendance.Tap, userID uint64) (bool
 	return !isServed, nil
 }
 
-// rejectOrReview rejects a check-in, or opens a review if a queue or the client stored it first. In that case the
-// person has already seen a confirmation, and would never learn of a rejection.
+// rejectOrReview rejects a check-in. It opens a review instead if the check-in has waited in a node's queue (Recorded)
+// or on the client (OwnTime). In that case the person has already seen a confirmation, and would never learn of a
+// rejection.
 func (a *applier) rejectOrReview(
 	tap attendance.Tap, in attendance.CheckIn, reason attendance.Reason,
 ) (attendance.Outcome, error) {
@@ -186,6 +195,7 @@ func (a *applier) newTap(in attendance.CheckIn) (attendance.Tap, error) {
 
 // directionOf returns whether a check-in is an arrival or a departure.
 func (a *applier) directionOf(in attendance.CheckIn, userID uint64, at attendance.Millis) (attendance.Kind, error) {
+	// BySchedule means that the device names no direction, so that the user's hours determine it.
 	if !in.BySchedule {
 		return in.Kind, nil
 	}
@@ -202,6 +212,7 @@ func (a *applier) directionOf(in attendance.CheckIn, userID uint64, at attendanc
 //	stored at 06:40, the node's clock in doubt   06:40
 func (a *applier) timeOf(in attendance.CheckIn) (attendance.Millis, attendance.Reason) {
 	clock := a.Meta().Clock
+	// received is the time of receipt. reason is set if that time is in the future, or too far in the past.
 	received, reason := a.timeLimits().DecisionTime(in.Claim(a.proposedAt), clock, a.floor())
 	if !a.usesClientTime(in) {
 		if in.InDoubt {
@@ -246,7 +257,8 @@ func (a *applier) trustsClientTime(in attendance.CheckIn) bool {
 	return a.Principal.Kind == attendance.DevicePrincipal
 }
 
-// timeLimits returns the parameters with a Deferral that is extended by the time that restores have lost.
+// timeLimits returns the parameters for checking times. It extends Deferral, the age up to which a check-in needs no
+// review, by the periods whose data was lost in a restore.
 func (a *applier) timeLimits() attendance.Params {
 	p := a.Params()
 	p.Deferral = a.lost.Extend(p.Deferral, a.Meta().Clock)
@@ -258,6 +270,7 @@ func (a *applier) timeLimits() attendance.Params {
 // goes to review anyway, so the floor matters only after that parameter was raised.
 func (a *applier) floor() attendance.Millis {
 	m := a.Meta()
+	// KeyFloor ignores that the clock was ever set back. Subtracting SetBack converts it to the clock's time.
 	expired := m.KeyFloor - m.SetBack
 	// After a backup from below LostTimeLevel is restored, KeyFloor may lie inside the lost interval. The state has no
 	// keys from that interval, so the history is complete from the interval's start.
@@ -302,6 +315,7 @@ func (a *applier) setWinner(tap *attendance.Tap, recordID uint64, seenAt attenda
 // indexCheckIn updates the counters, the attendance records and the open reviews for a check-in event.
 func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error {
 	a.CountCheckIn(tap.Day, event.Type)
+	// Claims and unknown badges have their own lists of open reviews.
 	switch tap.Reason {
 	case attendance.OfflineClaim:
 		return a.OpenClaim(event.Seq, tap)
@@ -319,6 +333,7 @@ func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error
 			return err
 		}
 	}
+	// Winner is the existing record that the event refers to. That record's history (its trail) lists the event.
 	if tap.Winner != 0 {
 		if err := a.AddTrail(tap.Winner, event.Seq); err != nil {
 			return err
@@ -345,7 +360,8 @@ func (a *applier) indexResolution(seq uint64, tap attendance.Tap) error {
 }
 
 // needsReview reports whether an event opens a manual review. Besides TapReview, this applies to an offline check-in
-// from below [attendance.SchoolDayLevel]: it counts at its receipt, and a reviewer decides about the client's time.
+// from below [attendance.SchoolDayLevel]: it counts at its receipt, and a reviewer decides about the client's time. If
+// it is a duplicate, the review is needed only if the client's time is earlier than the record's.
 func needsReview(typ attendance.EventType, tap attendance.Tap) bool {
 	atReceipt := tap.Offline && !tap.OwnTime
 	switch typ {

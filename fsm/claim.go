@@ -11,16 +11,19 @@ import (
 // departure in each session of the school day. For example, a pupil claims an arrival at 06:50 and another at 07:30.
 // The first opens a review, and the second is rejected.
 
-// claim decides a claim. It opens a review if the session has no open claim of the same kind. Otherwise, the new claim
-// replaces the open one, counts as an ordinary check-in, or is rejected.
+// claim decides a claim. It opens a review if the session has no open claim in the same direction. Otherwise, the new
+// claim replaces the open one, counts as an ordinary check-in, or is rejected.
+//
+// tap describes the check-in. tap.At is the phone's time, and tap.Claim, despite its name, is when a node received it.
 func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance.Outcome, error) {
-	w := a.Params().Window
+	// Two check-ins in the same direction are duplicates if they are less than window apart, by default five minutes.
+	window := a.Params().Window
 	// The command names no session, or a node with a wrong clock has chosen the wrong session.
-	if tap.At < session.From-w || tap.At >= session.Until+w {
+	if tap.At < session.From-window || tap.At >= session.Until+window {
 		return a.claimOfDay(tap)
 	}
-	// As in the duplicate rule, claims less than Params.Window apart conflict, even across the session's bounds.
-	open, err := a.Claims(tap.UserID, min(session.From, tap.At-w+1), max(session.Until, tap.At+w))
+	// Claims less than window apart conflict too, even across the bounds of the session.
+	open, err := a.Claims(tap.UserID, min(session.From, tap.At-window+1), max(session.Until, tap.At+window))
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -31,13 +34,14 @@ func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance
 	}
 	old, received := open[len(open)-1], a.receipt(tap)
 	switch {
-	case tap.Kind == attendance.Out && tap.At >= old.At+w && received < session.Until:
-		// The last departure counts.
+	case tap.Kind == attendance.Out && tap.At >= old.At+window && received < session.Until:
+		// The pupil has left again, clearly later, and the claim arrived before the session ended. The last departure
+		// counts.
 		return a.replaceClaim(old, tap)
 	case tap.Kind == attendance.In && tap.At < old.At && tap.Claim < old.Delivered:
 		// This arrival is earlier, and was received first, but it waited in a queue while the open claim was decided.
 		return a.replaceClaim(old, tap)
-	case received-tap.At < w:
+	case received-tap.At < window:
 		// The claim arrived almost at once, so it counts as an online check-in at its time of receipt. The record then
 		// remains even if a reviewer rejects the open claim.
 		day, minute := a.Params().Zone.Day(received)
@@ -66,8 +70,9 @@ func (a *applier) replaceClaim(old attendance.Claim, tap attendance.Tap) (attend
 	return out, err
 }
 
-// claimOfDay opens the review of a claim without a session. All claims below attendance.ClaimLevel lack one. If the
-// user already has attendance.MaxClaims open claims on that day, the review gets the reason TooMany.
+// claimOfDay opens the review of a claim without a session. That includes all claims in log entries from before
+// attendance.ClaimLevel. If the user already has attendance.MaxClaims open claims on that day, the review gets the
+// reason TooMany.
 func (a *applier) claimOfDay(tap attendance.Tap) (attendance.Outcome, error) {
 	zone := a.Params().Zone
 	open, err := a.Claims(tap.UserID, zone.StartFor(a.level, tap.Day), zone.StartFor(a.level, tap.Day+1))

@@ -8,9 +8,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A membership is stored as a set of days, which may lie in the future. Permission checks instead read the current
-// member lists, which are the memberships "in effect". This file updates those lists when the day changes. For example,
-// a pupil who is planned to join class 8A on 15 July is added to its list when that day begins.
+// A membership in a group is stored as a set of days, which may lie in the future. Permission checks instead read the
+// current member lists, which are the memberships "in effect". This file updates those lists when the day changes. For
+// example, a pupil who is planned to join class 8A on 15 July is added to its list when that day begins.
+//
+// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
+// unchanged.
 
 // today returns the local day of the replicated clock.
 func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }
@@ -19,14 +22,19 @@ func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }
 // attendance.PeopleLevel on instead converts the member lists to sets of days.
 func (a *applier) beginDay() error {
 	today := a.today()
+	// last is the day that is in effect. dated is false while the state has only member lists, without days.
 	last, dated := a.Day()
 	switch {
 	case !dated && a.level < attendance.PeopleLevel, dated && last == today:
+		// The state needs no days yet, or today is already in effect.
 		return nil
 	case !dated:
+		// Storing each membership again, with unchanged days, converts it.
 		return a.rewritePeriods(func(d attendance.Day) attendance.Day { return d })
 	case today < last && a.level < attendance.ClockLevel:
-		// The clock was set back, or the time zone changed. What has taken effect stays so, and is dated today.
+		// The clock was set back, or the time zone changed. Under this older rule, changes that have taken effect stay
+		// in effect, and are dated today. The records of previous groups and kinds for the days after today are
+		// dropped.
 		_, err := a.DropListChanges((today + 1).Onwards(), math.MaxInt)
 		if err := errors.Join(err, a.EndOtherKinds(today)); err != nil {
 			return err
@@ -38,6 +46,8 @@ func (a *applier) beginDay() error {
 			return d
 		})
 	}
+
+	// The day has changed, so any group may gain or lose members.
 	groups, err := a.AllGroups()
 	if err != nil {
 		return err
@@ -86,7 +96,8 @@ func moveDays(all attendance.DaySet, move func(attendance.Day) attendance.Day) (
 	return moved
 }
 
-// movePromotions replaces the day d of each chosen promotion by move(d).
+// movePromotions replaces the day d of each chosen promotion by move(d). A promotion moves the pupils of one class to
+// the next, as at the start of a school year.
 func (a *applier) movePromotions(
 	move func(attendance.Day) attendance.Day, chosen func(attendance.Promotion) bool,
 ) error {

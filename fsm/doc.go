@@ -1,6 +1,16 @@
 // Package fsm implements the replicated state machine. It applies the commands in the Raft log to the store, in order,
 // and returns their outcomes. It uses neither the network nor the system clock, and only raft.go imports the Raft
-// library. Package attendance defines the terms used here.
+// library. Package attendance defines the terms in full. In short:
+//
+//   - The replicated clock is the time in the state. It follows the times at which the leader proposed the entries.
+//   - A command level is a version of the rules. Each entry names its level, so old entries replay unchanged.
+//   - A record is an accepted check-in. A review is a check-in that waits for a person's decision. The duplicate rule
+//     accepts only one check-in per user and direction within a few minutes.
+//   - A badge is a card or a PIN. A claim is a check-in that a user's phone made offline.
+//   - An attendance code, such as present, late or sick, applies to one person and session (a part of the school day).
+//   - A fact is an entered input of those codes: for example, a schedule, its assignment to a group, a leave note, a
+//     manual correction, or an observation, which is a teacher's mark for one pupil in a roll call or a lesson.
+//   - A closing is a group's finalized monthly report.
 //
 // # Applying entries
 //

@@ -8,8 +8,10 @@ import (
 )
 
 // putFact creates or updates a fact. A fact is an entered input of attendance, such as a schedule, a leave note or a
-// roll call. Its subject is the user whom it is about, or 0.
+// roll call. Its subject is the user whom it is about, or 0. Its Seq is the number of the event that last changed it,
+// and serves as its version.
 func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
+	// These kinds have their own rules. A notice is a message to a guardian, and a link is a guardian's secret URL.
 	switch c := b.Content.(type) {
 	case attendance.RollCall:
 		return a.putRollCall(c)
@@ -22,6 +24,8 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	case attendance.Link:
 		return a.putLink(c)
 	}
+
+	// An update must name the stored version. For a schedule, it contains only the changed versions of the hours.
 	f, typ := attendance.Fact(b), attendance.FactCreated
 	var old attendance.Fact
 	var err error
@@ -37,6 +41,8 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 		}
 		typ = attendance.FactUpdated
 	}
+
+	// Some fields are set by the state machine instead of the sender.
 	if n, ok := b.Content.(attendance.Note); ok {
 		f.Content = a.storedNote(old, n)
 	}
@@ -58,7 +64,8 @@ func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 	if !ok {
 		return a.refuse(attendance.UnknownGroup, 0)
 	}
-	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser { // users are never deleted
+	// The lines are sorted by user, and users are never deleted, so checking the highest id is enough.
+	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser {
 		return a.refuse(attendance.UnknownUser, 0)
 	}
 	if int(x.Revision) != a.CountClosings(x.GroupID, x.Days())+1 {
@@ -68,6 +75,8 @@ func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 	return a.saveFact(attendance.FactCreated, attendance.Fact{Content: x})
 }
 
+// deleteFact deletes a fact. A schedule has versions, each with the hours from a certain day on. If b.Since is set,
+// only the version that begins on that day is deleted, and it must exist.
 func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error) {
 	f, reason, err := a.changeableFact(b.Kind, b.ID, b.Seq)
 	if err != nil || reason != attendance.NoReason {
@@ -85,6 +94,7 @@ func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error
 			f.Content = rest
 			return a.saveFact(attendance.FactUpdated, f)
 		}
+		// The whole schedule is deleted, because no version was named, or because the only version was.
 		if assigned, err := a.isAssigned(b.ID); err != nil || assigned {
 			return a.refuseOrFail(attendance.ScheduleInUse, b.ID, err)
 		}
@@ -129,6 +139,7 @@ func (a *applier) changeableFact(kind attendance.FactKind, id, seq uint64) (atte
 	case f.Seq != seq:
 		return f, attendance.FactChanged, nil
 	case a.sentBy(f.Subject()) && attendance.IsRuling(f.Content):
+		// Users cannot change a decision about themselves, such as the approval of their leave.
 		return f, attendance.OwnCase, nil
 	}
 	return f, attendance.NoReason, nil
@@ -143,10 +154,12 @@ func (a *applier) sentBy(user uint64) bool {
 func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	switch {
 	case a.sentBy(f.Subject()) && attendance.IsRuling(f.Content):
+		// Users cannot decide about themselves, for example by approving their own leave.
 		return attendance.OwnCase, nil
 	case a.exceedsLimit(f):
 		return attendance.TooMany, nil
 	}
+	// An assignment applies a schedule to a user, a group or the school. That schedule must exist.
 	if c, ok := f.Content.(attendance.Assignment); ok {
 		_, ok, err := found(a.Fact(attendance.ScheduleFact, c.ScheduleID))
 		if err != nil {
@@ -156,6 +169,7 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 			return attendance.UnknownSchedule, nil
 		}
 	}
+	// Earlier totals are a person's absences from before the school used hadir. Their periods must not overlap.
 	if f.Kind() == attendance.EarlierTotalsFact {
 		stored, err := a.EarlierTotals(f.Subject(), f.Days())
 		if err != nil {
@@ -185,6 +199,7 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 	if err != nil {
 		return attendance.NoReason, err
 	}
+	// A duty, such as principal or counsellor, grants permissions that a pupil must not have.
 	if f.Kind() == attendance.DutyFact && reason == attendance.NoReason && u.Role == attendance.Student {
 		return attendance.NotATeacher, nil
 	}
@@ -208,6 +223,7 @@ func (a *applier) exceedsLimit(f attendance.Fact) bool {
 	if !a.sentBy(f.Subject()) && a.Principal.Kind != attendance.GuardianPrincipal {
 		return all >= attendance.MaxFacts
 	}
+	// Recent facts are those that apply in the last week, or in the future.
 	recent := a.CountFacts(f.Subject(), a.today()-attendance.NoteDaysBack)
 	return recent >= attendance.MaxRequests || all >= attendance.MaxFacts/2 // The rest is for the staff.
 }

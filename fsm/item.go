@@ -15,11 +15,11 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 	}
 	note := attendance.AuditNote{Action: attendance.ItemSetAction, Subject: b.Name}
 	switch {
-	case b.Compare && b.Version != old.Version:
+	case b.Compare && b.Version != old.Version: // The item has changed since the sender read it.
 		return a.refuse(attendance.FactChanged, 0)
 	case len(b.Value) == 0:
 		note.Action = attendance.ItemDeletedAction
-	case old.Version == 0 && len(a.ItemNames("")) >= attendance.MaxItems:
+	case old.Version == 0 && len(a.ItemNames("")) >= attendance.MaxItems: // Version 0 means that the item is new.
 		return a.refuse(attendance.TooMany, 0)
 	}
 
@@ -27,6 +27,8 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
+	// A secret was replaced or deleted. PurgeIndex makes the nodes discard earlier log entries and snapshots, which
+	// contain the old value. Entries from before SecretLevel (a version of the rules) did not do that.
 	if old.Version != 0 && strings.HasPrefix(b.Name, attendance.SecretPrefix) && a.level >= attendance.SecretLevel {
 		r := a.Retention()
 		r.PurgeIndex = a.entry
@@ -34,6 +36,7 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 	}
+	// While NoStaffItem exists, the school takes no attendance of its staff. Record when that begins or ends.
 	if exists := len(b.Value) > 0; b.Name == attendance.NoStaffItem && exists != (old.Version != 0) {
 		if err := a.pauseStaff(exists); err != nil {
 			return attendance.Outcome{}, err

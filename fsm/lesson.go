@@ -7,15 +7,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A lesson is a teacher's journal entry for one group, with the pupils who were present, late or missing. It comes with
-// two other kinds of fact. An observation is the teacher's mark for one pupil. A report says that a missing pupil is
-// sick or excused, and is stored as a leave request that the homeroom teacher decides.
+// A lesson is a teacher's journal entry for one group, with the pupils who were present, late or missing. It is stored
+// as a fact, the general form of everything that people enter. Two other kinds of fact come with it. An observation is
+// the teacher's mark for one pupil. A report says that a missing pupil is sick or excused. It is stored as a leave
+// request: a note that the homeroom teacher has yet to approve.
 
 // putLesson stores a lesson, its observations and its leave requests, or refuses all of them. Each gets its own event.
 // The lesson's event comes last, and is the decision.
 func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendance.Outcome, error) {
 	var before attendance.Lesson
 	typ := attendance.FactCreated
+	// A new lesson cannot be dated in the future. An update keeps the original time.
 	l.At = min(cmp.Or(l.At, a.Meta().Clock), a.Meta().Clock)
 	if b.ID != 0 {
 		old, reason, err := a.changeableFact(attendance.LessonFact, b.ID, b.Seq)
@@ -26,6 +28,7 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 		typ, l.At = attendance.FactUpdated, before.At
 	}
 
+	// Check everything first, because a refusal must change nothing.
 	if reason, err := a.checkLesson(before, l); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, b.ID, err)
 	}
@@ -41,6 +44,7 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 		return a.refuseOrFail(reason, b.ID, err)
 	}
 
+	// Store the leave requests, then the observations, and then the lesson itself.
 	if err := a.withdrawRequests(outdated); err != nil {
 		return attendance.Outcome{}, err
 	}
@@ -59,7 +63,7 @@ func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendan
 	if err := a.changeObservations(l.Observations, id); err != nil {
 		return attendance.Outcome{}, err
 	}
-	l.Reports, l.Observations = nil, attendance.ObservationChanges{}
+	l.Reports, l.Observations = nil, attendance.ObservationChanges{} // They were stored as separate facts.
 	return a.saveFact(typ, attendance.Fact{ID: id, Content: l})
 }
 
@@ -70,8 +74,9 @@ func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendan
 		return attendance.Outcome{}, err
 	}
 
-	isOwn := func(o attendance.Observed) bool { return o.LessonID == f.ID }
-	if err := a.deleteObservations(l.Pupils(), l.Days().Widen(1), isOwn); err != nil {
+	// The search includes the adjacent days, because a night session may count for another day than its lesson.
+	isOfLesson := func(o attendance.Observed) bool { return o.LessonID == f.ID }
+	if err := a.deleteObservations(l.Pupils(), l.Days().Widen(1), isOfLesson); err != nil {
 		return attendance.Outcome{}, err
 	}
 	if err := a.withdrawRequests(outdated); err != nil {
@@ -93,6 +98,7 @@ func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, e
 		}
 	}
 
+	// ForID is the teacher for whom this teacher substituted, or 0.
 	people := append(l.Pupils(), l.TeacherID, l.ForID)
 	if slices.Max(people) >= a.Meta().NextUser || a.namesUnknownUser(l.Observations) { // Users are never deleted.
 		return attendance.UnknownUser, nil
@@ -168,13 +174,16 @@ func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (
 
 		for _, f := range entered {
 			n, isNote := f.Content.(attendance.Note)
+			// Consider only a request that is exactly as this lesson would have made it, and so is still pending.
 			if !isNote || n != before.Request(reportOf(n, before.Day)) {
 				continue
 			}
 
+			// If the pupil is still missing, only a report with another code outdates the request.
 			isOutdated := slices.ContainsFunc(after.Reports, func(r attendance.LeaveReport) bool {
 				return r.UserID == user && r.Code != n.Code
 			})
+			// The lesson no longer lists the pupil as missing on that day.
 			if after.Day != before.Day || after.Listed(user) != attendance.Absent {
 				isShared, err := a.isMissedElsewhere(id, before.Slot, n)
 				if err != nil {

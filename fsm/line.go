@@ -9,6 +9,10 @@ import (
 // the person by a PIN. A line with a plausible time is decided like any check-in. Other lines, such as last month's,
 // wait in the machine's bundle until a person accepts or discards them. The machine's "memory" is its full log, which
 // the server can ask it to send again.
+//
+// A machine is identified by its token, and a line by an idempotency key that is derived from its content. To close a
+// line is to record that it is decided. The command level (a.level) is the version of the rules that a log entry was
+// written for, so that old entries replay unchanged.
 
 // checkInLine decides a line as a check-in. A machine may send a line again years later, so decided lines are
 // remembered for longer than idempotency keys.
@@ -33,10 +37,12 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 		return attendance.UnknownToken, nil
 	}
 	state, err := a.Machine(token.ID)
+	// A full bundle takes no more lines. An upload without lines may still update the cursor.
 	if err != nil || len(b.Lines) > 0 && state.Waiting >= attendance.MaxBundle {
 		return attendance.TooMany, err
 	}
 	for _, line := range b.Lines {
+		// The same line may already be stored with another spelling of its PIN, such as 007 for 7.
 		if line, err = a.AsKnown(a.level, token, line); err != nil {
 			return attendance.NoReason, err
 		}
@@ -48,6 +54,7 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 			return attendance.NoReason, err
 		}
 	}
+	// An empty stamp keeps the stored cursor.
 	if err := a.advanceMemory(token.ID, state.Memory, b.Memory); err != nil || b.Stamp == "" {
 		return attendance.NoReason, err
 	}
@@ -58,9 +65,11 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 // the same request, which may come from a node that is behind.
 func (a *applier) advanceMemory(machine uint64, old, reported attendance.Memory) error {
 	same := reported.Request == old.Request && reported.AccessControl == old.AccessControl
+	// Request is 0 if the upload reports no progress.
 	if reported.Request == 0 || same && reported.Stage <= old.Stage {
 		return nil
 	}
+	// The machine was told to start from the beginning, so the stored cursor is cleared.
 	if reported.Stage >= attendance.MemoryRewound {
 		if err := a.PutStamp(machine, ""); err != nil {
 			return err
@@ -127,8 +136,9 @@ func (a *applier) discardLine(machine uint64, key string) error {
 	return a.CloseLine(machine, key)
 }
 
-// acceptLine adds shift to the time of a line, and decides it under the duplicate rule. It reports false, and stores
-// nothing, if the time is unacceptable, if the PIN has no holder, or if the holder is the sender.
+// acceptLine decides a line like a check-in, which may turn out to be a duplicate. shift corrects the machine's wrong
+// clock, and is added to the line's time. acceptLine reports false, and stores nothing, if the time is unacceptable, if
+// the PIN has no holder, or if the holder is the sender.
 func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Millis) (bool, error) {
 	line.Wall += shift
 	if line.Check() != nil {
@@ -136,6 +146,7 @@ func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Milli
 	}
 	at := a.Params().Zone.InstantFor(a.level, line.Wall)
 	tap, err := a.newTap(attendance.CheckIn{Badge: line.Badge(), Kind: line.Kind, ClientTime: at, ClaimTrusted: true})
+	// tap.Claim is the present time. CanAccept refuses a time after it, or before the history that is still kept.
 	if err != nil || tap.UserID == 0 || a.sentBy(tap.UserID) ||
 		!a.Params().CanAccept(a.level, at, tap.Claim, a.Meta().Floor) {
 		return false, err

@@ -8,7 +8,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// putLink applies a change to the link of a pupil. Tries are counted here, so all nodes together have one limit.
+// Guardians have no accounts. Each pupil instead has a link, a secret URL at which the guardians view attendance and
+// request leave. To open it on a new device, a guardian enters digits of their phone number, which is called a try.
+// This file stores links, and limits what a guardian's device may change. Links, guardians and leave requests are all
+// stored as facts, the general form of entered data.
+
+// putLink applies a change to a pupil's link, such as a new secret or a try. Tries are counted in the replicated state,
+// so a guesser gains nothing by using several nodes.
 func (a *applier) putLink(command attendance.Link) (attendance.Outcome, error) {
 	if _, reason, err := a.changeableUser(command.UserID); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, 0, err)
@@ -29,14 +35,16 @@ func (a *applier) putLink(command attendance.Link) (attendance.Outcome, error) {
 	return a.saveFact(typ, attendance.Fact{ID: id, Content: link})
 }
 
-// admitGuardian returns the reason to refuse a command of a guardian. Command.Check has limited it to a try, which has
-// the secret in the place of a session, a choice, a request for leave, a withdrawal, or a photo.
+// admitGuardian returns the reason to refuse a guardian's command, or NoReason. Command.Check has already limited it to
+// a try, a choice of messages, a request for leave, the withdrawal of a request, or a photo of a letter.
 func (a *applier) admitGuardian() (attendance.Reason, error) {
 	put, _ := a.Body.(attendance.PutFact)
+	// A try has no session yet. It carries the link's secret instead.
 	if _, isTry := put.Content.(attendance.Link); isTry {
 		return attendance.NoReason, nil
 	}
 	reason, err := CheckGuardian(a.ReadTx, a.Principal.ID, a.Sender)
+	// With a valid session, only the update of an existing fact needs further checks.
 	if err != nil || reason != attendance.NoReason || put.ID == 0 {
 		return reason, err
 	}
@@ -49,9 +57,10 @@ func (a *applier) admitGuardian() (attendance.Reason, error) {
 		return a.admitChoice(old, g)
 	}
 
+	// The command withdraws a request for leave. That may change only the state, and only of a pending request.
 	note, _ := put.Content.(attendance.Note)
 	note.State = attendance.Requested
-	if old.Content != attendance.Content(note) { // a withdrawal changes only the state of an open request
+	if old.Content != attendance.Content(note) {
 		return attendance.FactChanged, nil
 	}
 	return attendance.NoReason, nil
@@ -100,6 +109,8 @@ func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attenda
 
 	for _, f := range guardians {
 		g, _ := f.Content.(attendance.Guardian)
+		// The session must derive from the current link and from one of the guardians' current numbers, and must be
+		// signed with the current secret.
 		if ok && g.Phone != "" && link.Session(g.Phone) == s.Session && s.Secret == secret.ID {
 			return attendance.NoReason, nil
 		}

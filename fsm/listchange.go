@@ -12,6 +12,9 @@ import (
 // the morning, and is moved to 7B at 11:00. That morning's attendance must not disappear from 7A's report. This file
 // therefore records the previous groups with each change that takes effect today, as an attendance.ListChange. Readers
 // use those records to determine which groups the day counts for.
+//
+// This applies from the command level attendance.ListsLevel on. A command level is the version of the rules that a log
+// entry was written for.
 
 // undated is passed as the first day of a change whose command specifies no day. Such a change takes effect today.
 const undated attendance.Day = 0
@@ -20,6 +23,7 @@ const undated attendance.Day = 0
 // previous groups. If it is an earlier day, it rewrites the existing records to agree with the new memberships.
 func (a *applier) storeMemberships(changes []store.Membership, since attendance.Day) (err error) {
 	today := a.today()
+	// A change that begins in the future needs no record.
 	switch {
 	case a.level < attendance.ListsLevel || since > today:
 	case since == today || since == undated:
@@ -47,6 +51,7 @@ func (a *applier) recordMemberships(changes []store.Membership, named bool) erro
 		if err != nil {
 			return err
 		}
+		// Only members count, not the teachers of the group, and only if the change affects today.
 		if m.Part == store.Member && old.Days.Overlaps(today) != m.Days.Overlaps(today) {
 			users = append(users, m.User)
 		}
@@ -69,7 +74,8 @@ func (a *applier) recordMembers(users []uint64, named bool) error {
 	return nil
 }
 
-// recordAccount records a change if a member of any group is being activated or deactivated.
+// recordAccount records the previous groups of a user who is being activated or deactivated, and belongs to any group.
+// old is the user before the change, and has the id 0 for a new user.
 func (a *applier) recordAccount(u, old attendance.User) error {
 	if a.level < attendance.ListsLevel || old.ID == 0 || u.Active == old.Active {
 		return nil

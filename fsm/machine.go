@@ -38,7 +38,7 @@ type Options struct {
 type Commit struct {
 	Index    uint64   // applied raft index
 	Term     uint64   // term of that index
-	FirstSeq uint64   // seq of the first of Events, which have no gaps
+	FirstSeq uint64   // sequence number of the first of Events, which have no gaps
 	Events   [][]byte // stored form, in order; read only
 	Restored bool     // a snapshot replaced the whole state
 }
@@ -56,11 +56,11 @@ type Machine struct {
 	// disk: virtual time (testing/synctest) stands still while a goroutine waits for a mutex.
 	writing chan struct{}
 	open    *store.Tx     // contains the applied but uncommitted entries; nil if there are none
-	urgent  bool          // open contains more than check-ins
+	urgent  bool          // open contains a change other than a check-in, which must be committed soon
 	writes  atomic.Uint64 // see Writes
 
 	applying  chan struct{} // held during raft's calls, and by the last step of a repair
-	suspended atomic.Bool
+	suspended atomic.Bool   // the state is corrupt, and waits for a repair
 
 	mu          sync.Mutex // guards the fields below
 	halted      error
@@ -123,8 +123,9 @@ func decodeEntries(entries []Entry) ([]attendance.Entry, error) {
 	return contents, nil
 }
 
-// onlyCheckIns reports whether entries contain only check-ins and uploads, whose commit may be deferred. Other commands
-// are committed immediately, or at the end of a backlog, so that a change such as a revoked permission takes effect.
+// onlyCheckIns reports whether entries contain only check-ins and uploads from attendance machines, whose commit may be
+// deferred. Other commands are committed immediately, or when a follower has caught up, so that a change such as a
+// revoked permission takes effect.
 func onlyCheckIns(entries []attendance.Entry) bool {
 	for _, e := range entries {
 		for _, c := range e.Commands {
@@ -196,6 +197,7 @@ func (m *Machine) write(mayDefer bool, change func(*store.Tx) error) error {
 
 	m.urgent = m.urgent || !mayDefer
 	index := m.open.Meta().Applied
+	// Defer the commit if the transaction has only check-ins, or if this follower is still catching up.
 	if m.opts.Later != nil && (!m.urgent || m.opts.Backlog != nil && m.opts.Backlog(index)) {
 		m.opts.Later(index)
 		return nil

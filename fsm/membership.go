@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A membership is the set of days on which a user belongs to a group, either as a member or as a responsible teacher
+// (store.Part). The days may lie in the past or the future. This file changes memberships by date. For example,
+// promoting class 7A to 8A on 15 July ends each pupil's days in 7A on 14 July, and begins their days in 8A.
+
 // join replaces the users' memberships in a group from b.Since on. A pupil who joins a class leaves all other classes
 // for those days, unless b.KeepsClasses is set.
 func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
@@ -29,6 +33,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 		if err != nil {
 			return attendance.Outcome{}, err
 		}
+		// Days before b.Since stay. All later days are replaced by the command's range.
 		m.Days = m.Days.Without(b.Since.Onwards()).With(b.DayRange)
 		changes = append(changes, m)
 		if g.Kind != attendance.Class || b.AsTeachers || b.KeepsClasses {
@@ -74,6 +79,7 @@ func (a *applier) decideMemberships(
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, subject, err)
 	}
+	// Update the member lists in the order of the ids, so that every node appends the same events.
 	groups := make(map[uint64]bool)
 	for _, m := range changes {
 		if !a.IsArchived(m.Group) {
@@ -98,6 +104,7 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 		group uint64
 		part  store.Part
 	}
+	// before contains each group's people from today on. growth is how much the changes so far add to each list.
 	before, growth := make(map[uint64]map[store.Part][]uint64), make(map[list]int)
 	future := a.today().Onwards()
 	for _, m := range changes {
@@ -112,6 +119,7 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 			}
 		}
 		people := before[m.Group][m.Part]
+		// The new membership replaces the user's old one, so the user must not count twice.
 		if _, counted := slices.BinarySearch(people, m.User); counted {
 			growth[l]--
 		}
@@ -163,7 +171,7 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 	switch err := errors.Join(errFrom, errTo, err); {
 	case err != nil:
 		return attendance.Outcome{}, err
-	case from.Kind != attendance.Class:
+	case from.Kind != attendance.Class: // A group that does not exist has no kind, and is refused here too.
 		return a.refuse(attendance.UnknownGroup, b.From)
 	case to.Kind != attendance.Class && b.To != 0:
 		return a.refuse(attendance.UnknownGroup, b.To)
@@ -192,6 +200,7 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 	return out, a.PutPromotion(p)
 }
 
+// undoPromotion moves the pupils of the stored promotion of class b.From back, from the day on which it took effect.
 func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome, error) {
 	all, err := a.Promotions()
 	if err != nil {

@@ -6,13 +6,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// A note explains why a person is away on some days, for example because of sickness. A batch is the same note for many
-// people, as for a class trip. Each person has a separate note, whose Batch is the id of the batch's first note.
+// A note explains why a person is away on some days, for example because of sickness. It is stored as a fact, the
+// general form of entered data. A batch is the same note for many people, as for a class trip. Each person has a
+// separate note, whose Batch is the id of the batch's first note.
 
 // storedNote returns n with the fields that the state machine sets: Batch and Rank. old is the version that n replaces,
 // or zero for a new note. A note that is edited on its own leaves its batch.
+//
+// Rank determines which of two overlapping notes applies. Log entries from before attendance.LeaveLevel set neither
+// field.
 func (a *applier) storedNote(old attendance.Fact, n attendance.Note) attendance.Note {
-	n = n.Entered()
+	n = n.Entered() // Entered clears Batch and Rank.
 	before, exists := old.Content.(attendance.Note)
 	if !exists || a.level < attendance.LeaveLevel {
 		return n
@@ -62,8 +66,10 @@ func (a *applier) notesOf(b attendance.PutBatch) ([]attendance.Fact, attendance.
 	case err != nil || len(notes) == 0:
 		return nil, attendance.UnknownFact, err
 	case slices.ContainsFunc(notes, func(f attendance.Fact) bool { return f.Seq > b.Seq }):
+		// A note was changed after the sender read the batch.
 		return nil, attendance.FactChanged, nil
 	case slices.ContainsFunc(notes, func(f attendance.Fact) bool { return a.sentBy(f.Subject()) }):
+		// Users cannot change their own leave.
 		return nil, attendance.OwnCase, nil
 	case b.Delete:
 		return notes, attendance.NoReason, nil

@@ -7,8 +7,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// putNotice creates or updates a notice, which is the state of one message to a guardian's phone. There is at most one
-// notice per [attendance.NoticeKey], and [attendance.Notice.MayBecome] limits the changes of its state.
+// A notice is the stored state of one message to a guardian's phone, such as "your child is absent today". It is
+// replicated so that a new leader knows which messages were already sent. A retraction is a notice that takes an
+// earlier message back. Notices are stored as facts, the general form of versioned data in the state.
+
+// putNotice creates or updates the notice n. f has the id and the version (Seq) that the sender expects to replace, or
+// zeros for a new notice. There is at most one notice per [attendance.NoticeKey].
 func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.Outcome, error) {
 	if _, reason, err := a.changeableUser(n.UserID); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, f.ID, err)
@@ -26,8 +30,10 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 
 	switch old := find(n.NoticeKey); {
 	case old.ID != f.ID || old.Seq != f.Seq || !old.MayBecome(n.State):
+		// The sender's version is outdated, or the change of state is not allowed.
 		return a.refuse(attendance.FactChanged, f.ID)
 	case n.Retracts && !find(n.Original()).MayHaveArrived():
+		// The original message was never sent, so there is nothing to take back.
 		return a.refuse(attendance.UnknownFact, f.ID)
 	}
 	typ := attendance.FactUpdated

@@ -6,13 +6,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// An observation is a teacher's mark for one person in one session (a part of the school day): present, late or absent.
+// Roll calls and lessons create observations, and each is stored as a separate fact. A month is closed once its report
+// is finalized, and its observations then never change.
+
 // namesUnknownUser reports whether an observation is about a user who does not exist. Users are never deleted.
 func (a *applier) namesUnknownUser(x attendance.ObservationChanges) bool {
 	return slices.ContainsFunc(x.Added, func(o attendance.Observation) bool { return o.UserID >= a.Meta().NextUser })
 }
 
-// changeObservations deletes and adds the observations of a roll call or a lesson, each with its own event. An
-// observation is a teacher's mark for one person in one session. lesson is the lesson's id, or 0 for a roll call.
+// changeObservations deletes and adds the observations of a roll call or a lesson, each with its own event. lesson is
+// the lesson's id, or 0 for a roll call.
 //
 // It leaves the days of a closed month unchanged, so a lesson that is entered late changes no attendance code in a
 // signed report.
@@ -31,6 +35,7 @@ func (a *applier) changeObservations(x attendance.ObservationChanges, lesson uin
 	}
 
 	for _, o := range x.Added {
+		// An "own" observation records that the teacher was at work. It does not belong to the lesson.
 		if !o.IsOwn() {
 			o.LessonID = lesson
 		}

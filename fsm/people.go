@@ -9,6 +9,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file decides the commands that manage users, their passwords and sign-in sessions, groups, and the tokens of
+// devices and API clients. Each handler either refuses its command and changes nothing, or stores the change with an
+// event (a.decide).
+//
+// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
+// unchanged.
+
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }
 
@@ -55,6 +62,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	}
 	u := b.Apply(old)
 	u.UpdatedAt = now
+
+	// No other user may have the same email or identifier, an administrator must remain, and a pupil cannot teach.
 	teaches, err := a.Teaches(u.ID)
 	switch taken := a.Taken(u); {
 	case err != nil:
@@ -68,6 +77,8 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	case teaches && u.Role == attendance.Student:
 		return a.refuse(attendance.NotATeacher, b.UserID)
 	}
+
+	// Raising the epoch invalidates all existing sign-ins of the user.
 	if endsSessions(old, u, b.PasswordHash) {
 		u.SessionEpoch++
 	}
@@ -86,6 +97,7 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	}
 	out, err := a.decide(typ, attendance.UserChange{User: u})
 	if err == nil {
+		// A card that was just assigned may already have been scanned today. Those check-ins are accepted.
 		err = a.acceptBadges(u, old)
 	}
 	return out, err
@@ -127,6 +139,7 @@ func (a *applier) saveUser(u, old attendance.User) error {
 
 // saveInactiveDays stores the days on which a user was deactivated, because those days get no attendance code.
 func (a *applier) saveInactiveDays(u, old attendance.User) error {
+	// Only a user who was inactive until this change has new days to store.
 	if old.ID == 0 || old.Active || a.level < attendance.SchoolDayLevel {
 		return nil
 	}
@@ -152,6 +165,8 @@ func (a *applier) savePassword(user uint64, hash string) error {
 	)
 }
 
+// bumpSessionEpoch signs a user out on all devices, by raising the epoch that a valid session must have. If b.UserID is
+// 0, it signs out all users, and revokes all API tokens.
 func (a *applier) bumpSessionEpoch(b attendance.BumpSessionEpoch) (attendance.Outcome, error) {
 	if b.UserID == 0 {
 		if err := a.revokeAPITokens(0); err != nil {
@@ -180,7 +195,8 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	if err := a.savePassword(id, passwordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if typ == attendance.SessionsEnded && !a.sentBy(id) { // The user's phone may be lost or replaced.
+	// If another person signs the user out, the user's phone may be lost or replaced. Forget the known phones.
+	if typ == attendance.SessionsEnded && !a.sentBy(id) {
 		if err := a.PutPhones(id, attendance.Phones{}); err != nil {
 			return attendance.Outcome{}, err
 		}
@@ -194,6 +210,7 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	return a.decide(typ, attendance.SessionsChange{UserID: id, Epoch: u.SessionEpoch})
 }
 
+// putGroup creates or changes a group, such as a class. Its members and teachers change from today on.
 func (a *applier) putGroup(b attendance.PutGroup) (attendance.Outcome, error) {
 	now := a.Meta().Clock
 	typ := attendance.GroupUpdated
@@ -218,13 +235,14 @@ func (a *applier) putGroup(b attendance.PutGroup) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		case !ok:
 			return a.refuse(attendance.UnknownUser, id)
-		case u.Role == attendance.Student && i >= len(b.AddMembers):
+		case u.Role == attendance.Student && i >= len(b.AddMembers): // The ids after AddMembers are teachers.
 			return a.refuse(attendance.NotATeacher, id)
 		}
 	}
 	var change attendance.GroupChange
 	change.AddedMembers, change.RemovedMembers = a.changes(b.GroupID, store.Member, b.AddMembers, b.RemoveMembers)
 	change.AddedTeachers, change.RemovedTeachers = a.changes(b.GroupID, store.Responsible, b.AddTeachers, b.RemoveTeachers)
+	// If more people leave than join, the unsigned difference wraps around, and the sum is still correct.
 	g.Members += uint64(len(change.AddedMembers)) - uint64(len(change.RemovedMembers))
 	g.Teachers += uint64(len(change.AddedTeachers)) - uint64(len(change.RemovedTeachers))
 	if g.Members > attendance.MaxGroupMembers || g.Teachers > attendance.MaxGroupTeachers {
@@ -310,6 +328,7 @@ func (a *applier) saveGroup(c attendance.GroupChange) error {
 	return nil
 }
 
+// deleteGroup deletes a group. A large group must be emptied first, which bounds the work of one log entry.
 func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, error) {
 	if a.level >= attendance.ListsLevel {
 		if err := a.beginDay(); err != nil {
@@ -332,19 +351,22 @@ func (a *applier) deleteGroup(b attendance.DeleteGroup) (attendance.Outcome, err
 	return a.decide(attendance.GroupDeleted, attendance.GroupChange{Group: g})
 }
 
-// putToken creates or updates the token of a device, a machine or an API client.
+// putToken creates or updates a token. Its scope is the kind of client: for example, a kiosk, an attendance machine
+// such as a fingerprint reader, or an API client. Only the hash of its secret is stored.
 func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 	now := a.Meta().Clock
 	typ := attendance.TokenUpdated
 	var old attendance.Token
 	token := b.NewToken(now)
 	if b.TokenID == 0 {
+		// Remember how far the clock was set back so far, so that setting it back again cannot extend a pairing code.
 		token.SetBack = a.Meta().SetBack
 		if b.Scope == attendance.MachineScope {
 			// Events derive their salts from their seqs, which start at 1, so this salt differs from all of theirs.
 			token.Salt = a.salt.Of(0)
 		}
 		if b.Scope == attendance.APIScope {
+			// An API token acts as its creator, who must be an administrator.
 			if admin, err := a.sentByAdmin(); err != nil || !admin {
 				return a.refuseOrFail(attendance.NeedsSession, 0, err)
 			}
@@ -356,14 +378,18 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 		if err != nil {
 			return attendance.Outcome{}, err
 		}
+		// Revoked tokens and API tokens cannot be changed.
 		if !ok || t.Revoked || t.Scope == attendance.APIScope {
 			return a.refuse(attendance.UnknownToken, b.TokenID)
 		}
+		// A new hash for such a device means that it exchanges its pairing code for a secret.
 		if t.Scope.NeedsPairing() && len(b.Hash) > 0 {
 			return a.pair(t, [32]byte(b.Hash))
 		}
 		old, token = t, t
 	}
+
+	// The groups that the token is limited to must exist, and no other token may have the same hash.
 	for _, id := range b.Groups {
 		if _, ok, err := found(a.Group(id)); err != nil {
 			return attendance.Outcome{}, err
@@ -391,6 +417,7 @@ func (a *applier) putToken(b attendance.PutToken) (attendance.Outcome, error) {
 		})
 	}
 	if b.TokenID == 0 {
+		// A new attendance machine is asked to send its full log.
 		if err := a.wantMemory(token); err != nil {
 			return attendance.Outcome{}, err
 		}
