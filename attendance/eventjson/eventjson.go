@@ -2,6 +2,12 @@ package eventjson
 
 import "github.com/hadir-school/hadir/attendance"
 
+// This file writes the envelope of an event, and the data of each type of event. The order of the calls is the order of
+// the JSON fields, and must not change.
+//
+// A record is an accepted check-in, and an attendance.Tap is the detail of any event about a check-in. An
+// attendance.Fact is other stored data, such as a schedule or a leave note; fact.go writes those.
+
 // Append appends the JSON object of an event.
 func Append(dst []byte, e attendance.Event) []byte {
 	w := writer{dst}
@@ -78,8 +84,8 @@ func UserID(e attendance.Event) uint64 {
 	return 0
 }
 
-// AttendanceID returns the record that an event created, the existing record of a duplicate, or the
-// record whose claim was decided; 0 for none.
+// AttendanceID returns the id of the record that an event is about, or 0. That is the record that the event created or
+// withdrew, the existing record of a duplicate, or the record whose offline time staff have accepted or rejected.
 func AttendanceID(e attendance.Event) uint64 {
 	if e.Type.MakesRecord() {
 		return e.Seq
@@ -90,6 +96,7 @@ func AttendanceID(e attendance.Event) uint64 {
 	return 0
 }
 
+// detail writes the object "data", whose fields depend on the type of the event.
 func (w *writer) detail(e attendance.Event) {
 	w.open()
 	switch d := e.Detail.(type) {
@@ -154,12 +161,14 @@ func (w *writer) detail(e attendance.Event) {
 	w.close()
 }
 
+// checkIn writes the data of an event about a check-in.
 func (w *writer) checkIn(t attendance.Tap) {
 	w.uint("user_id", t.UserID)
 	w.string("type", t.Kind.String())
 	w.time("timestamp", t.At)
 	w.string("day", t.Day.String())
 	w.int("minute", int64(t.Minute))
+	// These fields are the evidence of where the check-in was made, and with which phone.
 	w.location(t.Location)
 	if t.Place != 0 {
 		w.string("place", t.Place.String())
@@ -171,6 +180,7 @@ func (w *writer) checkIn(t attendance.Tap) {
 	if t.Proof.Phone != 0 { // omits SharedWith: the reader may not be permitted to see that user
 		w.string("device", t.Proof.Phone.String())
 	}
+	// These are the times of the receiving node, the leader and the client.
 	w.time("received_at", t.Claim)
 	w.time("proposed_at", t.ProposedAt)
 	if t.ClientTime != 0 {
@@ -190,6 +200,8 @@ func (w *writer) checkIn(t attendance.Tap) {
 	w.flag("recorded", t.Recorded)
 	w.flag("wall_clock", t.WallClock)
 	w.flag("time_given", t.TimeGiven)
+	// These fields describe the decision. Winner is the existing record that it refers to, and ReviewOf the event of a
+	// doubtful check-in that staff have decided.
 	if t.Reason != attendance.NoReason {
 		w.string("reason", t.Reason.String())
 	}

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A fact is stored data other than a user, a group or a check-in, such as a schedule, a leave note or a roll call. This
+// file has one method for each kind, which writes the fields of the attendance type of the same name. The order of the
+// calls is the order of the JSON fields, and must not change.
+
 // AppendFact appends the JSON object of a fact, as it appears in the API and in events.
 func AppendFact(dst []byte, f attendance.Fact) []byte {
 	w := writer{dst}
@@ -61,8 +65,9 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 	return w.b
 }
 
-// kindOf returns the kind under which a fact appears in events. A bulletin has its own kind, because API clients assume
-// that every notice is a message about an attendance code.
+// kindOf returns the kind under which a fact appears in events. A notice is a message to a guardian. A notice about
+// anything but an absence or a lateness, such as "your child has arrived", has the kind bulletin, because API clients
+// assume that every notice reports one of those two.
 func kindOf(f attendance.Fact) string {
 	if n, _ := f.Content.(attendance.Notice); n.IsBulletin() {
 		return "bulletin"
@@ -97,6 +102,7 @@ func (w *writer) breaks(b attendance.Break) {
 	})
 }
 
+// sessions writes the blocks of school hours of one day, such as a morning and an afternoon.
 func (w *writer) sessions(sessions []attendance.Hours) {
 	list(w, sessions, func(h attendance.Hours) {
 		w.open()
@@ -128,6 +134,7 @@ func (w *writer) classWeek(week attendance.ClassWeek) {
 	}
 }
 
+// specialDay writes a holiday, or days with other hours than the weekly schedule.
 func (w *writer) specialDay(s attendance.SpecialDay) {
 	w.string("name", s.Name)
 	w.dates(s.Dates)
@@ -247,6 +254,7 @@ func (w *writer) lesson(l attendance.Lesson) {
 	w.time("at", l.At)
 }
 
+// observation writes a teacher's mark about one person, from a roll call or a lesson.
 func (w *writer) observation(o attendance.Observation) {
 	w.string("date", o.Day.String())
 	w.uint("session", uint64(o.Session))
@@ -264,6 +272,7 @@ func (w *writer) observation(o attendance.Observation) {
 	}
 }
 
+// closing writes the header of a finalized monthly report, without the people in it.
 func (w *writer) closing(x attendance.Closing) {
 	w.uint("group_id", x.GroupID)
 	w.string("month", x.Month.Time().Format(attendance.MonthLayout))
@@ -273,6 +282,7 @@ func (w *writer) closing(x attendance.Closing) {
 	w.string("reason", x.Reason)
 }
 
+// earlierTotals writes the days that a pupil missed before hadir recorded the pupil's attendance.
 func (w *writer) earlierTotals(x attendance.EarlierTotals) {
 	w.dates(x.Dates)
 	w.int("sick", int64(x.Sick))
@@ -280,6 +290,7 @@ func (w *writer) earlierTotals(x attendance.EarlierTotals) {
 	w.int("absent", int64(x.Absent))
 }
 
+// place writes a geofence: a polygon, or a circle around its single point.
 func (w *writer) place(p attendance.Place) {
 	w.string("name", p.Name)
 	w.string("shape", p.Shape())
@@ -291,7 +302,7 @@ func (w *writer) place(p attendance.Place) {
 	w.uint("radius_m", uint64(p.RadiusM))
 }
 
-// notice omits the phone number.
+// notice writes a message to a guardian about an absence or a lateness. It omits the phone number.
 func (w *writer) notice(n attendance.Notice) {
 	w.uint("group_id", n.GroupID)
 	w.string("date", n.Day.String())
@@ -313,7 +324,7 @@ func (w *writer) notice(n attendance.Notice) {
 	w.time("updated_at", n.At)
 }
 
-// bulletin omits the phone number.
+// bulletin writes any other message to a guardian. It omits the phone number.
 func (w *writer) bulletin(n attendance.Notice) {
 	w.string("date", n.Day.String())
 	w.string("topic", n.Topic.String())

@@ -6,6 +6,7 @@ import "github.com/hadir-school/hadir/attendance"
 // number starts with a plus sign, so that a foreign number is not parsed as Indonesian when it is read back.
 func AppendGuardian(dst []byte, f attendance.Fact, g attendance.Guardian) []byte {
 	object := AppendFact(dst, f)
+	// Remove the closing brace, to add two more fields.
 	w := writer{object[:len(object)-len("}")]}
 	w.string("name", g.Name)
 	w.string("phone", g.Phone.International())

@@ -1,4 +1,7 @@
 // Package grade parses and sorts class names by the grade that they contain, as in X-1, XI IPA 2, VIIA or Kelas 7B.
+//
+// Indonesian schools write the grade in Roman or Arabic numerals. "Kelas" means class, and abbreviations such as IPA
+// (science) and TKJ (computer networks) name a course of study.
 package grade
 
 import (
@@ -40,6 +43,7 @@ func words(name string) []string {
 		return nil
 	}
 	for _, pattern := range joined {
+		// Split a joined word, unless the whole word is a Roman number: XII is not class I of grade XI.
 		if m := pattern.FindStringSubmatch(all[0]); m != nil && !slices.Contains(roman, all[0]) {
 			all = slices.Replace(all, 0, 1, m[1], m[2])
 			break
@@ -69,8 +73,8 @@ func Sort[T any](items []T, name func(T) string) {
 
 // Class is a parsed class name. Different spellings, such as 7a and VII-A, yield equal values.
 type Class struct {
-	Year int // the grade; 0 if the name does not begin with one
-	rest string
+	Year int    // the grade; 0 if the name does not begin with one
+	rest string // the normalized name after the grade, such as "a" for VII-A
 }
 
 // Parse parses a class name.

@@ -42,9 +42,9 @@ const (
 	TooMany    Code = "too_many"  // maximum number of items
 	Choice     Code = "choice"    // the choices
 	OutOfRange Code = "out_of_range"
-	Range      Code = "range" // minimum, maximum
-	After      Code = "after" // another field
-	Conflict   Code = "conflict"
+	Range      Code = "range"    // minimum, maximum
+	After      Code = "after"    // another field
+	Conflict   Code = "conflict" // the other field
 	Requires   Code = "requires" // the other field
 	OneOf      Code = "one_of"   // fields of which exactly one is needed
 	Overlap    Code = "overlap"  // the other field
@@ -78,9 +78,9 @@ const (
 	BadItem    Code = "bad_item"
 )
 
-// Codes for templates.
+// Codes for templates with placeholders such as {phone}.
 const (
-	Placeholder Code = "placeholder" // the unknown one, the known ones
+	Placeholder Code = "placeholder" // the unknown placeholder, the known placeholders
 	NotURL      Code = "not_url"
 	NotHeaders  Code = "not_headers"
 	NotBody     Code = "not_body"
@@ -109,7 +109,7 @@ const (
 	SessionOrder Code = "session_order"
 )
 
-// Codes about earlier totals.
+// Codes about earlier totals: the days that a pupil missed before hadir recorded the pupil's attendance.
 const (
 	ManyMissed Code = "many_missed" // number of school days
 	Counted    Code = "counted"     // first day that needs no totals
@@ -129,7 +129,7 @@ const (
 	NeedsUpgrade  Code = "needs_upgrade"
 )
 
-// Codes about places.
+// Codes about places, the geofences of the school.
 const (
 	NotPolygon Code = "not_polygon" // maximum number of corners
 	FarApart   Code = "far_apart"
@@ -178,7 +178,8 @@ const (
 	NoTableOnSheet Code = "no_table_on_sheet"
 )
 
-// Codes for user imports.
+// Codes for user imports. NIS and NISN are a pupil's numbers within the school and nationally, and NIP is an
+// employee's number.
 const (
 	EmptyFile    Code = "empty_file"
 	Encoding     Code = "encoding"
@@ -204,7 +205,8 @@ const (
 	Refused      Code = "refused"    // reason
 )
 
-// Codes for the column titles and cells of a user import.
+// Codes for the column titles and cells of a user import. A post is an employee's job title, and a leaver is a
+// deactivated person.
 const (
 	NoNameColumn   Code = "no_name_column"
 	NoLetter       Code = "no_letter"
@@ -260,7 +262,7 @@ const (
 	UnseenAdmin    Code = "unseen_admin"
 )
 
-// Codes for files exported by an attendance machine.
+// Codes for files exported by an attendance machine: a fingerprint or face terminal, which knows people by a PIN.
 const (
 	NoLines     Code = "no_lines"
 	NoLineTime  Code = "no_line_time"
@@ -273,6 +275,7 @@ const (
 	OtherOrder  Code = "other_order"  // line, date
 )
 
+// texts contains the English message of each code, as a format string. The message explains what the code means.
 var texts = map[Code]string{
 	NoLines:     "has no line with a PIN and a time, as 1_attlog.dat and AGL_001.TXT have: export the attendance log",
 	NoLineTime:  "has no readable date and time",

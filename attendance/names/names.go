@@ -18,7 +18,8 @@ import (
 // apostrophes are the signs that people and their keyboards write in a name such as Ma'ruf.
 const apostrophes = "'`´‘’‛′ʹʻʼʽʾʿ＇"
 
-// plain has the small letters that Unicode does not split into a plain letter and an accent.
+// plain maps the lower-case letters that Unicode does not split into a base letter and an accent to their spelling in a
+// key.
 var plain = map[rune]string{
 	'ß': "ss", 'æ': "ae", 'œ': "oe", 'þ': "th", 'ø': "o", 'đ': "d", 'ð': "d", 'ħ': "h", 'ı': "i", 'ł': "l", 'ς': "σ",
 }
@@ -45,11 +46,13 @@ func appendRune(key []byte, r rune) []byte {
 	case 'a' <= r && r <= 'z', '0' <= r && r <= '9':
 		return append(key, byte(r))
 	case unicode.IsSpace(r), strings.ContainsRune(".,_/", r), unicode.Is(unicode.Dash, r):
+		// Spaces and punctuation separate words, with a single space.
 		if len(key) == 0 || key[len(key)-1] == ' ' {
 			return key
 		}
 		return append(key, ' ')
 	case strings.ContainsRune(apostrophes, r), unicode.In(r, unicode.Mn, unicode.Cf):
+		// Drop apostrophes, accents (Mn) and invisible formatting characters (Cf).
 		return key
 	case plain[r] != "":
 		return append(key, plain[r]...)
@@ -100,6 +103,7 @@ func Find(search, name string) Fit {
 	case name:
 		return Whole
 	}
+	// Try the name from the start of each of its words.
 	for rest, more := name, true; more; _, rest, more = strings.Cut(rest, " ") {
 		if beginsWith(rest, search) {
 			return WordStart
@@ -139,6 +143,7 @@ func beginsWith(s, prefix string) bool {
 		case a == b:
 			s, prefix = s[1:], prefix[1:]
 			if isDigit(a) && s != "" && prefix != "" && isDigit(s[0]) != isDigit(prefix[0]) {
+				// A number ends here in one string, and continues in the other.
 				return false
 			}
 		case a == ' ':

@@ -66,6 +66,7 @@ func plainRune(r rune) rune {
 }
 
 var (
+	// separator matches what people put between two numbers. "dan" and "atau" are Indonesian for "and" and "or".
 	separator = regexp.MustCompile(`[/;,&|]|\b(dan|atau|and|or)\b`)
 	// amount matches a whole number with separators of thousands, or with decimals.
 	amount = regexp.MustCompile(`^[1-9](\d{0,2}(,\d{3})+(\.00?)?|\d{0,2}(\.\d{3})+(,00?)?|\d{8,}([.,]00?)?)$`)
@@ -109,6 +110,7 @@ func split(text string) []string {
 	return parts
 }
 
+// isWhole reports whether a text is a complete Indonesian number.
 func isWhole(text string) bool {
 	number, _ := parseOne(text)
 	return strings.HasPrefix(string(number), attendance.Indonesia)
@@ -125,16 +127,18 @@ func isPlaceholder(text string) bool {
 	if noneWords.MatchString(key) {
 		return true
 	}
+	// Dummy numbers are placeholders, too: a prefix with only zeros or x, such as 08xxxx, or one repeated character.
 	rest := strings.TrimLeft(strings.TrimPrefix(key, attendance.Indonesia), "0")
 	return strings.TrimRight(strings.TrimPrefix(rest, "8"), "0x") == "" || strings.Trim(key, key[:1]) == ""
 }
 
-// parseOne returns the number in a text, or why it has none. Both are empty for a placeholder.
+// parseOne returns the number in a text, or the code of the error. Both are empty for a placeholder.
 func parseOne(text string) (attendance.PhoneNumber, invalid.Code) {
 	text = strings.TrimSpace(text)
 	if isPlaceholder(text) {
 		return "", ""
 	}
+	// First undo the formatting of a spreadsheet. 8.12E+11 is usable only if it still shows all of its digits.
 	if m := scientific.FindStringSubmatch(text); m != nil {
 		if exponent, _ := strconv.Atoi(m[3]); len(m[2]) != exponent { // The pattern admits only digits.
 			return "", invalid.LostDigits
@@ -152,6 +156,7 @@ func parseOne(text string) (attendance.PhoneNumber, invalid.Code) {
 		return "", invalid.NotPhone
 	}
 
+	// Then read the number as Indonesian. A foreign number must have a plus sign.
 	digits, hasPlus := digitsOf(text), strings.Contains(text, "+")
 	if rest, found := cutIndonesia(digits, hasPlus); found {
 		if !national.MatchString(rest) || hasDecimals(text) {

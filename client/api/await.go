@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Await calls f until it returns nil. When ctx ends, it returns the last error.
+// Await calls f every 20 ms until it returns nil, for example to wait until a node has started. If ctx ends first,
+// Await returns the last error of f, wrapped as a timeout.
 func Await(ctx context.Context, f func() error) error {
 	ticker := time.NewTicker(20 * time.Millisecond)
 	defer ticker.Stop()
