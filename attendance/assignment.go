@@ -6,7 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Target is the scope of a schedule assignment. A higher value takes precedence.
+// A school has several weekly schedules, and an assignment determines who follows which. For example, the whole school
+// (the "site") starts at 07:00, class XII-1 at 06:30, and the night guard at 22:00. An assignment is stored as a
+// [Fact]. A name that ends in Level is a command level: the version of the Raft log's commands that introduced a
+// feature.
+
+// Target is whom a schedule is assigned to: the whole school, a group or a person. A higher value takes precedence.
 type Target uint8
 
 // Assignment targets.
@@ -40,8 +45,8 @@ func (w ClassWeek) check(groups []uint64) error {
 	return nil
 }
 
-// chosen returns the value as the client chose it, for the body hash. The receiving node fills in KeepClass as the
-// default, so KeepClass is hashed like the zero value.
+// chosen returns the value as the client chose it, for the hash that recognizes a retry ([Command.BodyHash]). The
+// receiving node fills in KeepClass as the default, so KeepClass is hashed like the zero value.
 func (w ClassWeek) chosen() ClassWeek {
 	if w == KeepClass {
 		return 0
@@ -90,6 +95,7 @@ func (a Assignment) To() Target {
 // rank orders assignments by precedence: site, group, group with ReplaceClass, person. The highest rank wins.
 func (a Assignment) rank() int {
 	if a.ClassWeek == ReplaceClass {
+		// The ranks of the targets are doubled, which leaves room for this rank between a group and a person.
 		return 2*int(ToGroup) + 1
 	}
 	return 2 * int(a.To())
@@ -109,6 +115,8 @@ func (a Assignment) check() error {
 	)
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (a Assignment) canon(c codec) Content {
 	c.fields(&a.ScheduleID, &a.GroupID, &a.UserID, (*int32)(&a.Since), (*int32)(&a.Until))
 	return a

@@ -21,17 +21,19 @@ func (c Command) BodyHash() BodyHash {
 	return BodyHash(sum[:16])
 }
 
-// The canon methods of command bodies write the input of [Command.BodyHash]. A field from a later command level is
+// The canon methods of command bodies write the input of [Command.BodyHash]. A field that a later release added is
 // written only if it is set, so that a retry of an older request still has the same hash after an upgrade.
 
 func (b CheckIn) canon(c codec) {
-	if b.BySchedule { // Kind is then the node's estimate, which may differ in a retry.
+	if b.BySchedule {
+		// The schedule decides between arrival and departure. Kind is only an estimate, which may differ in a retry.
 		b.Kind = 0
 	}
 	c.fields(&b.UserID, (*uint8)(&b.Kind))
 	b.Location.canon(c)
 	c.fields(&b.ClientTime, &b.Offline)
-	if b.Badge.Value != "" { // The value is also empty after an erasure.
+	if b.Badge.Value != "" {
+		// The badge is the card number or PIN that a device has read. It is empty after an erasure of personal data.
 		c.fields(&b.Badge.Value)
 	}
 }
@@ -51,6 +53,7 @@ func (b PutUser) canon(c codec) {
 		c.w.Bool(b.Active != nil && *b.Active)
 	}
 	if b.extended() {
+		// The command sets a field that the first release lacked.
 		c.fields((*uint8)(&b.Sex))
 	}
 	for _, id := range b.Identifiers {

@@ -2,6 +2,12 @@ package attendance
 
 import "github.com/hadir-school/hadir/attendance/invalid"
 
+// A timesheet must not count the lunch break as work: a teacher who stays from 07:00 to 15:00, with a break from 12:00
+// to 13:00, has worked seven hours. This file finds the break of a day, and deducts it.
+//
+// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
+// departure.
+
 // Break is a part of the day that is deducted from the hours worked. It does not affect attendance codes. The zero
 // value means no break.
 type Break struct{ Start, End Minute }
@@ -49,8 +55,8 @@ func (v *Version) checkBreaks() error {
 	return nil
 }
 
-// Break returns the person's break on a day. On a special day, the weekday's usual break applies if it lies within the
-// special hours.
+// Break returns the break on a day of the person whose data f holds. On a special day, which has other hours than the
+// weekly schedule, the weekday's usual break applies if it lies within those hours.
 func (f *JudgeInput) Break(day Day) Break {
 	v := f.Version(day)
 	if v == nil {
@@ -67,17 +73,20 @@ func (f *JudgeInput) Break(day Day) Break {
 // more are deducted. An errand at 09:00 does not count as a break. For a person who goes home at 12:20, 20 minutes are
 // deducted.
 func deductBreak(all []Work, pause Span) {
+	// First compute due, the time to deduct. leftAt is the end of the previous stay, or 0 before the first stay.
 	var due, leftAt Millis
 	for _, w := range all {
 		for _, stay := range w.Stays {
 			due += stay.overlap(pause)
 			if away := (Span{leftAt, stay.From}); leftAt != 0 && away.From <= pause.Until && pause.From <= away.Until {
+				// The absence before this stay touches the break. Its part outside the break is break already taken.
 				due -= away.Until - away.From - away.overlap(pause)
 			}
 			leftAt = stay.Until
 		}
 	}
 
+	// Then deduct due from the stays that overlap the break, the earliest first.
 	for i, w := range all {
 		for _, stay := range w.Stays {
 			part := max(0, min(due, stay.overlap(pause)))

@@ -8,10 +8,13 @@ import (
 	"slices"
 )
 
-// The canonical encoding: fields in a fixed order, integers as minimal varints (signed ones zigzag), strings and byte
-// strings after their length, one byte for a bool. A value has exactly one encoding and an encoding exactly one value,
-// so equal bytes mean equal content. Every stored layout starts with a version byte. A new field is appended in a new
-// version, and all earlier versions stay readable (tests/compat).
+// Nodes compare their histories by hashes, so a value must have the same bytes on every node and in every release.
+// Protobuf does not guarantee that. This file defines the canonical encoding, which does: a value has exactly one
+// encoding, and an encoding exactly one value.
+//
+// Fields are written in a fixed order. An integer is a minimal varint (zigzag if signed), a string follows its length,
+// and a bool is one byte. Every stored layout starts with a version byte. A new field is appended in a new version, and
+// all earlier versions stay readable (tests/compat).
 
 // ErrCanon reports that stored bytes are not a canonical encoding: the file is damaged or is from a newer version.
 var ErrCanon = errors.New("not a canonical encoding")
@@ -121,6 +124,7 @@ func (r *Reader) Uint32() uint32 { return narrow[uint32](r, r.Uint()) }
 // Int reads a signed integer.
 func (r *Reader) Int() int64 {
 	u := r.Uint()
+	// Undo the zigzag encoding, which keeps the sign in the lowest bit.
 	v := int64(u >> 1)
 	if u&1 != 0 {
 		v = ^v
@@ -131,6 +135,7 @@ func (r *Reader) Int() int64 {
 // Int32 reads a signed integer of at most 32 bits.
 func (r *Reader) Int32() int32 { return narrow[int32](r, r.Int()) }
 
+// narrow converts v to a smaller type, and fails the reader if v does not fit.
 func narrow[T uint8 | uint32 | int32, V uint64 | int64](r *Reader, v V) T {
 	if v != V(T(v)) {
 		r.fail("integer is out of range")
@@ -165,6 +170,7 @@ func (r *Reader) Bytes() []byte {
 	return slices.Clone(b)
 }
 
+// take reads a byte string without copying it.
 func (r *Reader) take() []byte {
 	n := r.Uint()
 	if n > uint64(len(r.b)) {
@@ -269,6 +275,7 @@ func (c codec) fields(pointers ...any) {
 	}
 }
 
+// field writes or reads one field, with the given methods of Writer and Reader.
 func field[T any](c codec, p *T, write func(*Writer, T), read func(*Reader) T) {
 	if c.r != nil {
 		*p = read(c.r)
@@ -318,7 +325,7 @@ type Hash [sha256.Size]byte
 func (h Hash) String() string { return fmt.Sprintf("%x", h[:]) }
 
 // Chain returns the chain hash after an event. It covers the event's bytes and, through prev, all earlier events, so
-// nodes with the same chain hash at the same seq have the same history. Personal data is included only as a hash.
+// nodes with the same chain hash after the same event have the same history. Personal data is included only as a hash.
 func Chain(prev Hash, event []byte) Hash {
 	h := sha256.New()
 	h.Write([]byte("hadir-chain-1"))
@@ -329,12 +336,14 @@ func Chain(prev Hash, event []byte) Hash {
 	return out
 }
 
+// encode returns the bytes that a canon method writes.
 func encode(canon func(codec)) []byte {
 	w := NewWriter(make([]byte, 0, 240))
 	canon(codec{w: w})
 	return w.Data()
 }
 
+// decode reads a value with its canon method. It fails if any bytes remain.
 func decode[T any](b []byte, canon func(*T, codec)) (T, error) {
 	var state struct { // Both fields escape to the heap, and one struct needs only one allocation.
 		value  T

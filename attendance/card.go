@@ -53,7 +53,8 @@ const (
 	Wiegand     CardFormat = "wiegand" // 18824910 for 188,24910
 )
 
-// CardFormats returns the formats that scanning a test card can detect at a command level, simplest first.
+// CardFormats returns the formats that scanning a test card can detect, simplest first. level is the cluster's command
+// level, the version of the commands that all of its nodes support.
 func CardFormats(level uint32) []CardFormat {
 	formats := []CardFormat{Decimal, DecimalReversed, Hex, HexReversed}
 	if level >= LongCardLevel {
@@ -108,29 +109,32 @@ func (f CardFormat) number(text string) []byte {
 	case !f.IsKnown():
 		return nil
 	case f == UntestedFormat && len(text) == 2*shortCardBytes && hexCard(text) != nil:
+		// Nothing is known about the reader. Eight digits are four bytes in hexadecimal, even without a letter.
 		return hexCard(text)
 	case f == UntestedFormat:
 		return writtenCard(text)
 	case f.Writes(text):
-		return f.ownCard(text)
+		return f.strictCard(text)
 	}
 	return evidentCard(text)
 }
 
 // Writes reports whether text is valid output of a reader with this format. Parse is more lenient: it also accepts text
 // whose format is evident, such as a number with the prefix 0x.
-func (f CardFormat) Writes(text string) bool { return f.ownCard(BareCard(text)) != nil }
+func (f CardFormat) Writes(text string) bool { return f.strictCard(BareCard(text)) != nil }
 
-// ownCard parses text strictly in the format f. It returns nil if text does not have that format.
-func (f CardFormat) ownCard(text string) (b []byte) {
+// strictCard parses text strictly in the format f. It returns nil if text does not have that format.
+func (f CardFormat) strictCard(text string) (b []byte) {
 	switch {
 	case f.IsHex():
 		b = hexCard(text)
 	case f == Decimal && strings.Contains(text, ","):
+		// A decimal reader may also type the Wiegand notation with its comma.
 		b = commaCard(text)
 	case f != Wiegand:
 		b = decimalCard(text)
 	case len(text) > wiegandDigits:
+		// A Wiegand reader omits the comma before the last five digits.
 		b = commaCard(text[:len(text)-wiegandDigits] + "," + text[len(text)-wiegandDigits:])
 	}
 
@@ -138,6 +142,7 @@ func (f CardFormat) ownCard(text string) (b []byte) {
 	case f.IsReversed():
 		slices.Reverse(b)
 	case (f == DecimalTail || f == HexTail) && len(b) == shortCardBytes+1:
+		// Drop the first of five bytes, so that the number matches that of a reader which types only four.
 		return b[1:]
 	}
 	return b
@@ -180,7 +185,8 @@ func writtenCard(text string) []byte {
 		return b
 	case len(text) <= 10: // Ten digits above 32 bits are ambiguous: decimal, hexadecimal, or a typo.
 		return nil
-	case len(text) == 14, len(text) == 20 && !strings.HasPrefix(text, "000"): // 7 or 10 bytes in hexadecimal
+	case len(text) == 14, len(text) == 20 && !strings.HasPrefix(text, "000"):
+		// These are 7 or 10 bytes in hexadecimal. 20 digits that begin with 000 are a padded decimal number.
 		return hexCard(text)
 	}
 	return b
@@ -188,6 +194,7 @@ func writtenCard(text string) []byte {
 
 func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
+// decimalCard parses a decimal number. It returns nil for any other text, and for a number that is too large.
 func decimalCard(text string) []byte {
 	n, ok := new(big.Int).SetString(text, 10)
 	if !ok || !isDigits(text) {
@@ -208,6 +215,8 @@ func hexCard(text string) []byte {
 	return b
 }
 
+// commaCard parses the Wiegand notation, such as 188,24910, in which each part becomes two bytes. It returns nil for
+// any other text.
 func commaCard(text string) (b []byte) {
 	parts := wiegandCard.FindStringSubmatch(text)
 	if parts == nil {

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file contains the validation helpers that the commands share. An invalid.Field is an error that names the field,
+// and can be shown to a user in the user's language. A plain error is for a mistake of the calling code.
+
+// need returns an error if a required number, such as an id, is 0.
 func need(field string, value uint64) error {
 	if value == 0 {
 		return fmt.Errorf("%s is missing", field)
@@ -61,6 +65,7 @@ func CheckText(field, s string, maxBytes int) error {
 // most MaxEmail printable ASCII characters.
 func CheckEmail(s string) error {
 	name, domain, _ := strings.Cut(s, "@")
+	// Spaces, angle brackets, commas and quotes suggest a display name or a list of addresses.
 	if name == "" || domain == "" || len(s) > MaxEmail || !printable(s) ||
 		strings.Contains(domain, "@") || strings.ContainsAny(s, ` <>,"`) {
 		return invalid.New("email", invalid.Email)
@@ -68,6 +73,7 @@ func CheckEmail(s string) error {
 	return nil
 }
 
+// validAction reports whether s can name an action in the audit trail, such as "backup.taken", or a shared secret.
 func validAction(s string) bool {
 	return s != "" && len(s) <= MaxAction && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz._") == ""
 }
@@ -77,6 +83,7 @@ func printable(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' })
 }
 
+// inRange reports whether m lies between 1970 and the end of the year 9999.
 func inRange(m Millis) bool { return m >= 0 && m <= MaxMillis }
 
 func checkRange[T cmp.Ordered](field string, v, lowest, highest T) error {

@@ -6,8 +6,9 @@ import (
 	"strconv"
 )
 
-// LostReceipt is the CheckIn.ReceivedAt that stands for an unreliable time of receipt in a cluster below DoubtLevel,
-// which lacks CheckIn.InDoubt. It lies in the future, so the check-in is sent to review.
+// LostReceipt is a value of CheckIn.ReceivedAt that means "the time of receipt is unreliable". It is for a cluster
+// whose command level, the version of its commands, is below DoubtLevel, and so lacks CheckIn.InDoubt. The value lies
+// in the future, so the check-in waits for a review by staff.
 const LostReceipt = MaxMillis
 
 // CheckIn is the command that records an arrival or a departure.
@@ -27,11 +28,13 @@ type CheckIn struct {
 
 	// The receiving node sets the following evidence. It is excluded from the body hash, because it may differ in a
 	// retry.
-	Place    Placement
-	GateCode bool    // the user's own check-in included a fresh gate code
-	Phone    PhoneID // the phone that signed the user's own check-in
-	Session  Span    // for a claim: the result of [JudgeInput.SessionSpan]; zero if unknown
-	OnlineAt Millis  // for a claim: when its sender was online between ClientTime and receipt; 0 if unknown
+	Place    Placement // whether Location lies inside the school's area
+	GateCode bool      // the user's own check-in included a fresh gate code
+	Phone    PhoneID   // the phone that signed the user's own check-in
+	// For a claim, Session is the interval around ClientTime that belongs to the same block of school hours; see
+	// [JudgeInput.SessionSpan]. It is zero if unknown.
+	Session  Span
+	OnlineAt Millis // for a claim: when its sender was online between ClientTime and receipt; 0 if unknown
 
 	FromOutside bool // the check-in came from the internet, through a tunnel
 
@@ -47,8 +50,10 @@ type CheckIn struct {
 // HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
 func (b CheckIn) HasOwnTime() bool { return b.Offline || b.ClaimTrusted }
 
+// hasProof reports whether the check-in has evidence from the user's phone: a gate code or a signature.
 func (b CheckIn) hasProof() bool { return b.GateCode || b.Phone != 0 }
 
+// describesClaim reports whether a field is set that only a claim may have.
 func (b CheckIn) describesClaim() bool { return b.Session != Span{} || b.OnlineAt != 0 }
 
 // ByBadge reports whether the check-in has a badge instead of a user.
@@ -64,6 +69,7 @@ func (b CheckIn) Subject() uint64 {
 	if err != nil { // a PIN with letters
 		number = uint64(crc32.ChecksumIEEE([]byte(b.Badge.Value)))
 	}
+	// The top bit keeps the numbers of badges apart from user ids.
 	return 1<<63 | number
 }
 
@@ -83,10 +89,12 @@ func (b CheckIn) check() error {
 	case b.describesClaim() && !b.Offline:
 		return errors.New("only an offline check-in can have a session or a time online")
 	case b.WallClock && b.Age != 0, !b.WallClock && (b.ReceivedAt != 0 || b.InDoubt):
+		// The time of receipt comes either from Age or, with WallClock, from ReceivedAt and InDoubt.
 		return errors.New("needs either an age or a time of receipt, not both")
 	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:
 		return errors.New("an offline check-in needs a client time, and only its claim or that of a badge can be trusted")
 	case b.Place > Uncertain, b.Place != 0 && !b.Location.Known:
+		// Uncertain is the highest Placement.
 		return errors.New("placement is not known, or lacks a location")
 	}
 	return b.Location.check()
@@ -113,10 +121,10 @@ func (l Location) check() error {
 
 // Resolve is the command that accepts or rejects a check-in that awaits a review.
 type Resolve struct {
-	Seq    uint64
+	Seq    uint64 // number of the event that opened the review
 	Accept bool
-	Note   string
-	At     Millis // new time for the accepted check-in, if [Tap.TakesTime]; 0 keeps its time
+	Note   string // the reviewer's remark
+	At     Millis // replaces a doubtful time (see [Tap.TakesTime]) of the accepted check-in; 0 keeps the time
 }
 
 func (b Resolve) check() error {

@@ -10,14 +10,18 @@ import (
 // Its time comes from the phone's clock, which the user can change. A claim therefore counts without a review only if
 // lying about the time would gain nothing. With school from 07:00, a claim for 06:40 that is delivered at 06:55 counts
 // at once. If it is delivered at 07:30, it would turn late into present, so it waits for a reviewer.
+//
+// In this file, a record is an accepted check-in, and a [Sighting] is a record or a claim, reduced to what the rules
+// need. A session is a block of school hours with one arrival, such as a morning. A judge computes one person's result
+// ([Mark]) for each session of a day, from the check-ins of the days j.reach.
 type Claim struct {
 	Seq       uint64 // seq of the claim's event
 	Kind      Kind
 	At        Millis // claimed time, from the phone's clock
-	Delivered Millis
+	Delivered Millis // when a node received the claim
 
-	Remoteness Remoteness
-	IsBare     bool // see [Evidence.IsBare]
+	Remoteness Remoteness // the reason to suspect that it was made away from school; 0 for none
+	IsBare     bool       // it has no evidence of presence at school; see [Evidence.IsBare]
 }
 
 // MaxClaimAge is how long after its time a claim may reach a node.
@@ -42,6 +46,7 @@ func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 	j := newJudge(f, day, t, nil)
 	sessionOf := j.sessionOfArrival
 	if kind == Out {
+		// The session of a departure depends on the sessions for which the person had arrived before it.
 		steps := j.sequence(j.withClaims(), nil)
 		sessionOf = func(at Minute) int {
 			before := sort.Search(len(steps), func(k int) bool { return steps[k].minute >= at })
@@ -49,6 +54,7 @@ func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 		}
 	}
 	at := j.minute(t)
+	// Widen the interval minute by minute while the session stays the same. own is negative outside all sessions.
 	own := sessionOf(at)
 	belongs := func(m Minute) bool { return sessionOf(m) == own && (own >= 0 || 0 <= m && m < DayMinutes) }
 	first, last := at, at
@@ -109,6 +115,7 @@ func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 		gains := false
 		switch claimed, delivered := claimed[i], delivered[i]; {
 		case claimed.ArrivedAt != m.ArrivedAt:
+			// m is the result without c. The three cases are those of the list above, in the same order.
 			gains = delivered.ArrivedAt == m.ArrivedAt || delivered.Code != claimed.Code
 		case c.Kind == Out && claimed.LeftAt != m.LeftAt:
 			gains = m.LeftAt != 0 && delivered.LeftAt == m.LeftAt

@@ -7,6 +7,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// A school's server may have no time source, so its clock can be wrong for hours or days. To repair the affected times
+// later, the cluster records each start of the servers and each jump of the clock. A seq is the sequence number of an
+// event.
+
 // MaxClockRuns is the maximum number of stored clock runs. Adding another drops the oldest.
 const MaxClockRuns = 8
 
@@ -66,8 +70,9 @@ func (all ClockRuns) Offer(i int, by Millis) Shift {
 	return Shift{First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: ShiftOffered}
 }
 
-// After returns the index of the run that follows the run corrected by s, or -1 if there is none. It also returns -1 if
-// s corrects card scans that a device had buffered from an earlier run.
+// After returns the index of the run that begins right after the events that the time correction s covers, or -1 if
+// there is none. It also returns -1 if the times that s corrects precede the run that contains those events. s is then
+// about card scans that a device had buffered during an earlier run.
 func (all ClockRuns) After(s Shift) int {
 	i := slices.IndexFunc(all, func(next ClockRun) bool { return next.First == s.Last+1 })
 	if i > 0 && s.Until <= all[i-1].Began {
@@ -83,6 +88,7 @@ type PutClockRun struct{ ClockRun }
 func (PutClockRun) Op() Op { return OpPutClockRun }
 
 func (b PutClockRun) check() error {
+	// A command with only Checked confirms the time of the current run.
 	if b.ClockRun == (ClockRun{Checked: true}) {
 		return nil
 	}

@@ -11,6 +11,13 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// At the end of a month, a school prints and signs each class's attendance report. Attendance is otherwise computed
+// anew on each read, so a [Closing] stores what was signed, as a [Fact].
+//
+// An attendance code is the result for one person in one session, such as present, late or absent. A day has up to two
+// sessions, such as a morning and an afternoon, and [Letters] holds their codes. A name that ends in Level is a command
+// level: the version of the Raft log's commands that introduced a feature.
+
 // MonthLayout is the form of a month in the API.
 const MonthLayout = "2006-01"
 
@@ -68,14 +75,15 @@ type Closing struct {
 	Revision uint32 // counted from 1
 	At       Millis // time of the decision; 0 in a command
 	Name     string // the group's name
-	Reason   string
+	Reason   string // the explanation that was entered with the revision
 	Lines    []Line // ascending by user
 
 	Edition    uint32 // see [Edition]; 0 below MinutesLevel
 	HasMinutes bool   // the lines include minutes worked; requires an Edition
 
-	// FirstCounted is the [Coverage.Since] of a report that leaves out the start of its month, and otherwise 0. It is
-	// always 0 below FirstCountedLevel, so an older revision prints as it did when it was signed.
+	// FirstCounted is the first day that the report covers, if it leaves out the start of its month, as when the school
+	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 below FirstCountedLevel, so an older
+	// revision prints as it did when it was signed.
 	FirstCounted Day
 }
 
@@ -112,6 +120,7 @@ func (x Closing) Coverage() Coverage { return Coverage{x.Days(), max(x.Month, x.
 
 func (x Closing) isLarge() bool { return len(x.Lines) > maxSmallLines }
 
+// level returns the lowest command level that can store the closing.
 func (x Closing) level() uint32 {
 	if x.isLarge() {
 		return LargeClosingLevel
@@ -123,6 +132,7 @@ func (x Closing) level() uint32 {
 		return MinutesLevel
 	}
 	for _, l := range x.Lines {
+		// Judged replaces the code Unknown (attendance was not taken), so a difference means that a day has it.
 		if slices.ContainsFunc(l.Days, func(day Letters) bool { return day != day.Judged() }) {
 			return NotTakenLevel
 		}
@@ -167,6 +177,7 @@ func (x Closing) check() error {
 	case x.hasLayout4() && (x.FirstCounted <= days.Since || x.FirstCounted > days.Until):
 		return fmt.Errorf("first counted day %v of a closing is not within its month", x.FirstCounted)
 	}
+	// The lines must be ascending by user, and have valid codes for each day of the month.
 	var last uint64
 	for _, l := range x.Lines {
 		if l.UserID <= last || len(l.Days) != days.Len() || slices.ContainsFunc(l.Days, Letters.isInvalid) {
@@ -180,14 +191,18 @@ func (x Closing) check() error {
 	return cmp.Or(CheckDay("month", x.Month), CheckName(x.Name), CheckText("reason", x.Reason, MaxName))
 }
 
+// isInvalid reports whether a code is out of range, or the second session has a code and the first has none.
 func (l Letters) isInvalid() bool { return max(l[0], l[1]) > Unknown || (l[0] == 0 && l[1] != 0) }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (x Closing) canon(c codec) Content {
 	c.fields(&x.Revision, &x.At, &x.Name, &x.Reason)
 	x.canonSheet(c)
 	return x
 }
 
+// canonSheet writes or reads the group, the month and the attendance codes.
 func (x *Closing) canonSheet(c codec) {
 	c.fields(&x.GroupID, (*int32)(&x.Month))
 	items(c, &x.Lines, MaxLines, (*Line).canon)

@@ -7,11 +7,17 @@ import (
 	"slices"
 )
 
+// Every change to the cluster's state, such as a check-in or a new user, is a [Command]. The leader collects commands
+// into an [Entry] of the Raft log, and each node applies them in order.
+//
+// Nodes of different releases must understand the same log. Each feature therefore has a command level, a constant
+// whose name ends in Level, and is used only once every node supports that level; see [Level].
+
 // Limits of entries and commands. They keep an entry far below the size at which Raft's appends delay heartbeats.
 // Decoding rejects an entry that exceeds a limit.
 //
-// Only a PutItem, a PutRoll, a PutPhotoPart or a fact of level 16 or higher may exceed MaxCommandBytes. Only an entry
-// that consists of a single PutItem or Closing may exceed MaxEntryBytes.
+// Only a PutItem, a PutRoll, a PutPhotoPart or a PutFact of level 16 or higher may exceed MaxCommandBytes. Only an
+// entry that consists of a single PutItem or Closing may exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
@@ -19,14 +25,14 @@ const (
 	maxItemCommand  = MaxItemBytes + MaxCommandBytes
 	maxAnyCommand   = max(maxItemCommand, maxClosingCommand)
 
-	MaxKey         = 64
+	MaxKey         = 64 // an idempotency key
 	MaxNodeID      = 64
 	MaxName        = 200
 	MaxEmail       = 254
-	MaxHash        = 256 // an encoded password hash
-	MaxTarget      = 64
-	MaxNote        = 1000
-	MaxAction      = 64
+	MaxHash        = 256  // an encoded password hash
+	MaxTarget      = 64   // the name of an export target
+	MaxNote        = 1000 // the remark of a reviewer, or in the audit trail
+	MaxAction      = 64   // the name of an action in the audit trail
 	MaxSecretValue = 64
 	ClusterIDBytes = 16
 
@@ -52,17 +58,17 @@ type Entry struct {
 	Level      uint32 // lowest level that supports all commands of the entry
 	Cluster    ClusterID
 	ProposedAt Millis // the leader's wall clock
-	Salt       Salt   // see [NewEntry]
+	Salt       Salt   // random data for the hashes of personal data; see [NewEntry]
 	Commands   []Command
 }
 
 // Command is one request for a decision.
 type Command struct {
-	Principal Principal
-	APIToken  uint64 // id of the API token that acts for the user in Principal; 0 for none
-	Sender    Sender // the session of the user in Principal; zero for none
-	Key       string // idempotency key, 1 … 64 printable ASCII characters; "" for none
-	Node      string // the node that received the request
+	Principal Principal // who sent the command: a user, a guardian, a device or a node
+	APIToken  uint64    // id of the API token that acts for the user in Principal; 0 for none
+	Sender    Sender    // the login session of the user in Principal; zero for none
+	Key       string    // idempotency key, 1 … 64 printable ASCII characters; "" for none
+	Node      string    // the node that received the request
 	Body      Body
 }
 
@@ -83,7 +89,8 @@ func (c Command) Level() uint32 {
 	return level
 }
 
-// levelOf returns the lowest command level that has a body.
+// levelOf returns the lowest command level that supports a command's body. Within each case, the newest feature is
+// tested first, because the first match is returned.
 func levelOf(body Body) uint32 {
 	switch b := body.(type) {
 	case PutShift:
@@ -203,9 +210,11 @@ func levelOf(body Body) uint32 {
 		if slices.ContainsFunc(b.Identifiers, Identifier.IsLongCard) {
 			return LongCardLevel
 		}
+		// The identifiers are sorted by kind, so a printed card is the last.
 		if n := len(b.Identifiers); n > 0 && b.Identifiers[n-1].Kind == PrintedCard {
 			return PrintedLevel
 		}
+		// The first release had none of the extended fields, and required an email address for a new user.
 		if b.extended() || (b.UserID == 0 && b.Email == "") {
 			return PeopleLevel
 		}
@@ -221,6 +230,7 @@ func (c Command) AtLevel(level uint32) Command {
 		return c
 	}
 	if b.InDoubt && level < DoubtLevel {
+		// The older way to send a check-in to a review is a time of receipt in the future.
 		b.InDoubt, b.ReceivedAt = false, LostReceipt
 	}
 	if level < OutsideLevel {
@@ -275,6 +285,8 @@ func (c Command) Check() error {
 	if err := c.checkSender(); err != nil {
 		return err
 	}
+	// For any other body, checkIn is zero. A badge is a card or a PIN, and OpUpload carries the PINs in the log of a
+	// fingerprint or face terminal. Each line of that log has an idempotency key, so that it counts only once.
 	checkIn, _ := c.Body.(CheckIn)
 	switch {
 	case (checkIn.ByBadge() || c.Body.Op() == OpUpload) && c.Principal.Kind != DevicePrincipal:

@@ -8,6 +8,13 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// Staff can correct what was recorded, for example with "arrived at 06:55" for a pupil who forgot the card. The
+// check-ins stay unchanged: the [Correction] is stored beside them as a [Fact], and is applied on each read.
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
+// present or late. A name that ends in Level is a command level: the version of the Raft log's commands that introduced
+// a feature.
+
 // Override is the correction of an arrival or a departure. The zero value keeps the recorded time.
 type Override struct {
 	Set bool
@@ -41,6 +48,7 @@ func ParseOverride(s string) (Override, bool) {
 }
 
 func (o Override) check(field string) error {
+	// An override is valid if it survives formatting and parsing.
 	if parsed, ok := ParseOverride(o.String()); !ok || parsed != o {
 		return invalid.New(field, invalid.OutOfRange)
 	}
@@ -50,13 +58,14 @@ func (o Override) check(field string) error {
 // Discard identifies a check-in that a correction excludes from attendance.
 type Discard struct {
 	Kind Kind
-	At   Millis // when it was first seen
+	At   Millis // the time at which the check-in counts ([Record.FirstSeenAt])
 }
 
 // MaxDiscards bounds the check-ins that one correction discards.
 const MaxDiscards = 50
 
-// Parts is a bit set that selects parts of a [Corrections].
+// Parts is a bit set that selects what earlier corrections have set: the arrival, the departure, the attendance code,
+// or the discarded check-ins.
 type Parts uint8
 
 // Parts of a correction. The values are append-only.
@@ -105,9 +114,9 @@ type Correction struct {
 	Reason, Text string
 
 	// The following fields are zero in a whole correction. All corrections from below SequenceLevel are whole.
-	After    uint64    // seq of the newest event when it was entered; orders partial corrections
+	After    uint64    // number of the newest event when the correction was entered; orders partial corrections
 	Clears   Parts     // the parts of earlier corrections to revert
-	Discards []Discard // includes the check-ins that NoTime in In or Out referred to
+	Discards []Discard // check-ins to exclude, including those that a NoTime in In or Out stands for
 }
 
 // IsPartial reports whether the correction changes only the parts that it sets.
@@ -127,8 +136,9 @@ func (x Correction) Days() DayRange { return x.Day.Only() }
 // NamedGroups implements Content.
 func (Correction) NamedGroups() []uint64 { return nil }
 
-func (Correction) isRuling() bool    { return true }
-func (Correction) setsLetters() bool { return true }
+// A correction is a decision that users may not make about themselves, and it sets attendance codes.
+func (Correction) isRuling() bool  { return true }
+func (Correction) setsCodes() bool { return true }
 
 func (x Correction) erase() Content {
 	x.Reason, x.Text = "", ""
@@ -142,6 +152,7 @@ func (x Correction) check() error {
 	case x.Reason == "":
 		return invalid.New("reason", invalid.Missing)
 	case x.Out.Set && x.Out.At != NoTime && x.In.At > x.Out.At:
+		// The corrected arrival is later than the corrected departure.
 		return invalid.New("in", invalid.After, "out")
 	case len(x.Discards) > MaxDiscards:
 		return invalid.New("discards", invalid.TooMany, MaxDiscards)
@@ -158,6 +169,8 @@ func (x Correction) check() error {
 	)
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (x Correction) canon(c codec) Content {
 	c.fields(&x.UserID, (*int32)(&x.Day), &x.Session, (*uint8)(&x.Code))
 	c.fields(&x.In.Set, (*int32)(&x.In.At), &x.Out.Set, (*int32)(&x.Out.At))
@@ -173,8 +186,8 @@ func (x Correction) canonAppended(c codec) Content {
 	return x
 }
 
-// chosen returns the correction as the client sent it, for the body hash. It drops what the receiving node added:
-// After, and the discards into which the node expanded a NoTime.
+// chosen returns the correction as the client sent it, for the hash that recognizes a retry ([Command.BodyHash]). It
+// drops what the receiving node added: After, and the discards into which the node expanded a NoTime.
 func (x Correction) chosen() Content {
 	none := Override{true, NoTime}
 	x.After = 0

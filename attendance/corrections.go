@@ -5,27 +5,31 @@ import (
 	"slices"
 )
 
-// Corrections is the combined effect of all corrections of one session.
+// Staff may correct one session, a block of school hours such as a morning, several times. For example, they first set
+// the arrival to 06:55, and later the departure to 11:00. This file combines those corrections.
 //
-// exists is set if the session has any correction. in and out are the corrected arrival and departure. For the
-// difference between a partial and a whole correction, see [Correction].
-type Corrections struct {
-	Code     Code // with 0, the code is computed from the times
-	Discards []Discard
+// A partial correction changes only the parts that it sets. A whole correction is an older form, which replaces all
+// earlier whole corrections. NoTime is the corrected time that means "no arrival" or "no departure".
 
-	exists    bool
-	in, out   correctedTime
-	codeAfter uint64 // like correctedTime.after, for the correction that set Code
+// Corrections is the combined effect of all corrections of one person's session.
+type Corrections struct {
+	Code     Code      // the corrected attendance code, such as Present; with 0, it is computed from the times
+	Discards []Discard // the check-ins that do not count
+
+	exists    bool          // the session has a correction
+	in, out   correctedTime // the corrected arrival and departure
+	codeAfter uint64        // number of the newest event when Code was corrected
 }
 
 // correctedTime is a corrected arrival or departure. Its time can be NoTime only if final is set, because a partial
 // correction lists the discarded check-ins instead.
 type correctedTime struct {
 	Override
-	after uint64 // seq of the newest event when the correction was entered
+	after uint64 // number of the newest event when the correction was entered
 	final bool   // it comes from a whole [Correction], so no later check-in changes it
 }
 
+// isTime reports whether o sets a time, as opposed to keeping or discarding the recorded time.
 func (o Override) isTime() bool { return o.Set && o.At != NoTime }
 
 // In returns the corrected arrival.
@@ -86,16 +90,18 @@ func (t *correctedTime) apply(o Override, after uint64, clears bool) {
 	}
 }
 
-// Whole converts c to a whole correction, for a cluster below SequenceLevel. The result includes the parts of s that c
-// leaves unchanged. At those levels, discarding one check-in discards all check-ins of its kind.
+// Whole converts c to a whole correction, for a cluster whose command level is below SequenceLevel, and so has no
+// partial corrections. The result includes the parts of s that c leaves unchanged. In such a cluster, discarding one
+// check-in discards all arrivals, or all departures.
 func (s Corrections) Whole(c Correction) Correction {
 	s.apply(c)
-	whole := func(kind Kind, named, earlier Override) Override {
+	whole := func(kind Kind, requested, combined Override) Override {
 		discards := slices.ContainsFunc(c.Discards, func(d Discard) bool { return d.Kind == kind })
-		if !earlier.Set && (named.Set || discards) {
+		if !combined.Set && (requested.Set || discards) {
+			// No corrected time remains, and c requests NoTime or discards a check-in of this kind.
 			return Override{true, NoTime}
 		}
-		return earlier
+		return combined
 	}
 	c.In, c.Out, c.Code = whole(In, c.In, s.In()), whole(Out, c.Out, s.Out()), s.Code
 	c.After, c.Clears, c.Discards = 0, 0, nil

@@ -8,6 +8,9 @@ import "slices"
 // A person's attendance counts from the latest of three days: Params.CountsFrom, the start of the membership, and the
 // first day with a schedule. If those are 4, 25 and 26 January, a report of the semester covers the days from 26
 // January on.
+//
+// A [JudgeInput] holds all the data from which one person's attendance is computed. In its methods, "the person" is
+// that person.
 type Coverage struct {
 	Period DayRange
 	Since  Day // Period.Since unless school days are left out; Period.Until if no day counts
@@ -43,7 +46,9 @@ func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
 	if first == p.Until {
 		return Coverage{p, first}
 	}
-	week := f.Version(first) // The earlier days may have no schedule of their own.
+	// The coverage is partial if a day before first was a school day. Those days may have no schedule of their own, so
+	// the weekly schedule of first is assumed. Without any schedule, every day counts as a school day.
+	week := f.Version(first)
 	for day := p.Since; day < first; day++ {
 		if sessions, _ := f.plannedBy(week, day); week == nil || len(sessions) > 0 {
 			return Coverage{p, first}
@@ -55,13 +60,16 @@ func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
 // Gaps returns the interruptions of the person's attendance within p, in a group or in any group if that is 0. A pupil
 // who leaves one class on 1 March and joins the next on 15 March has a gap from 2 to 14 March.
 //
-// A gap lies between two counted days, includes a school day, and has no day that the earlier totals cover.
+// A gap lies between two counted days, includes a school day, and has no day that earlier covers: the
+// totals of missed days that were copied from a paper register.
 func (f *JudgeInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) DaySet {
 	due, _ := f.dueDays(p, group)
 	if len(due) < 2 {
+		// A gap needs two separate periods of membership.
 		return nil
 	}
 
+	// Start with all days from the first counted day to the last day as a member, and remove what is covered.
 	gaps := DaySet{{f.firstCounted(due, p.Until), due[len(due)-1].Until}}
 	for _, days := range due {
 		gaps = gaps.Without(days)

@@ -4,6 +4,10 @@ import "slices"
 
 // A card reader at a gate has no buttons for "in" and "out". This file infers the direction of a scan from the
 // schedule.
+//
+// A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
+// start, and closes for departures some time after its end. A [JudgeInput] holds all the data from which one person's
+// attendance is computed.
 
 // dawn is the time of day from which a scan can be an early arrival for the new day, instead of a late departure.
 const dawn Minute = 3 * 60
@@ -13,11 +17,12 @@ const dawn Minute = 3 * 60
 // from 07:00 to 14:15, scans are departures from 13:45. Earlier check-ins do not affect the result.
 //
 // f must also cover the two adjacent days. The state machine uses the result, so changing this rule requires a new
-// command level.
+// command level (see [Level]), or a replay of the log would decide differently.
 func (f *JudgeInput) Direction(t Millis) Kind {
 	day, _ := f.Zone.Day(t)
 	all := slices.Concat(f.gateSessions(day-1), f.gateSessions(day), f.gateSessions(day+1))
 	for i, s := range all {
+		// Without a later session, scans stay departures until s closes, and at least until the next dawn.
 		until := max(s.closes, s.dawn+DayMillis)
 		if i+1 < len(all) {
 			until = s.turn(all[i+1])
@@ -29,8 +34,8 @@ func (f *JudgeInput) Direction(t Millis) Kind {
 	return In
 }
 
-// gateSession contains the instants of one session at which the direction of scans may change. See [Hours] for opens
-// and closes, and [Hours.LeavesFrom] for leaves.
+// gateSession contains the instants of one session at which the direction of scans may change. dawn is 03:00 on the
+// session's day. leaves is when a departure becomes more likely than an arrival; see [Hours.LeavesFrom].
 type gateSession struct {
 	dawn, opens, starts, leaves, ends, closes Millis
 
@@ -75,12 +80,14 @@ func (s gateSession) turn(next gateSession) Millis {
 	return max(earliest, min(s.closes, max(halfway, next.opens)))
 }
 
-// Departures returns the intervals within p in which most card scans are departures, for a kiosk that must choose a
-// direction before it knows the card's holder. The intervals are half-open and ascending.
+// Departures returns the intervals within p in which most card scans are departures, for a kiosk (a browser with a
+// card reader) that must choose a direction before it knows the card's holder. They are half-open and ascending.
 //
 // The gap between two sessions is split between them. The arrival times of the given classes are excluded, because an
 // arrival mistaken for a departure would cause an absence.
 func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Millis) {
+	// Add an interval for the end of each session. It shortens the previous interval, which lasts at most until halfway
+	// through the gap or until this session opens, whichever is later.
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {
 		for _, h := range f.Timetable(day) {
@@ -93,6 +100,7 @@ func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Milli
 		}
 	}
 
+	// Remove the time in which each class arrives for its first session. member is a person in only that class.
 	member := *f
 	for _, class := range classes {
 		member.Groups = map[uint64]DaySet{class: {p}}

@@ -19,6 +19,8 @@
 //   - A badge is an identifier that a device reads: a card of any kind, or a PIN in an attendance machine.
 //   - The floor is the decision time below which accepted check-ins may have been deleted. Pruning only raises it. A
 //     change of the clock or the parameters may lower it, so that new check-ins stay above it.
+//   - A [Fact] is any stored entity other than a user, a group or a check-in, such as a schedule or a leave note.
+//   - The command level is the version of the commands in the log, and of the rules that apply them; see [Level].
 //   - The site is the school as a whole. A session is a block of school hours with one arrival, such as a morning.
 //
 // # The duplicate rule

@@ -6,6 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// Some teachers need more permissions than their role has, for some time: for example, the teacher at the front desk on
+// Mondays deals with the late pupils of every class. A duty grants them, and is stored as a [Fact]. A name that ends in
+// Level is a command level: the version of the Raft log's commands that introduced a feature.
+
 // DutyKind is the kind of a duty. Package school/access defines the permissions of each kind. The values are
 // append-only.
 type DutyKind uint8
@@ -35,7 +39,7 @@ var dutyNames = map[DutyKind]string{
 // unless it is a StandInDuty.
 type Duty struct {
 	UserID uint64
-	Post   DutyKind
+	Post   DutyKind // which duty the teacher has
 	Dates
 	Weekday uint8 // 1 for Monday … 7 for Sunday; 0 for every day
 	Cover         // zero unless Post is StandInDuty
@@ -53,7 +57,7 @@ type Cover struct {
 	RunsClass bool
 }
 
-var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, keepsLetters: true}
+var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, changesNoCodes: true}
 
 // Kind implements Content.
 func (Duty) Kind() FactKind { return DutyFact }
@@ -74,6 +78,7 @@ func (d Duty) AppliesOn(day Day) bool {
 	return d.Days().Has(day) && (d.Weekday == 0 || int(d.Weekday) == day.Weekday()+1)
 }
 
+// level returns the lowest command level that can store the duty.
 func (d Duty) level() uint32 {
 	switch {
 	case d.RunsClass:
@@ -113,6 +118,8 @@ func (d Duty) checkCover() error {
 	return d.CheckDates()
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (d Duty) canon(c codec) Content {
 	c.fields(&d.UserID, (*uint8)(&d.Post), (*int32)(&d.First), (*int32)(&d.Last), &d.Weekday)
 	if d.Post == StandInDuty {

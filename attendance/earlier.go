@@ -6,24 +6,29 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// A report card counts the missed days of a whole semester, even if the school began to use hadir in September, or the
+// pupil came from another school. Staff enter the totals for the days before, which are stored as a [Fact]. A
+// [JudgeInput] holds all the data from which one person's attendance is computed.
+
 // Missed counts the whole days on which a pupil was sick, excused or absent.
 type Missed struct{ Sick, Excused, Absent int32 }
 
 // Sum returns the number of all missed days.
 func (m Missed) Sum() int { return int(m.Sick) + int(m.Excused) + int(m.Absent) }
 
-// AddMissed adds missed days to the totals.
+// AddMissed adds missed days to the totals, which count half days.
 func (t *Totals) AddMissed(m Missed) {
 	t[Sick] += Halves(m.Sick) * WholeDay
 	t[Excused] += Halves(m.Excused) * WholeDay
 	t[Absent] += Halves(m.Absent) * WholeDay
 }
 
-// EarlierTotals are the days that a pupil missed before attendance counted for the pupil. They are copied from a paper
-// register, or from the letter of a former school.
+// EarlierTotals are the days that a pupil missed before hadir recorded the pupil's attendance. They are copied from a
+// paper register, or from the letter of a former school.
 //
-// They affect no attendance code. A report card uses them in place of the codes of their dates, so a day counts once
-// even if the school later moves its first counted day back. The dates of one pupil's totals never overlap.
+// They affect no attendance code, the daily result such as present or sick. A report card uses them in place of the
+// codes of their dates, so a day counts once even if the school later enters attendance for those dates. The dates of
+// one pupil's totals never overlap.
 type EarlierTotals struct {
 	UserID uint64
 	Dates
@@ -31,7 +36,7 @@ type EarlierTotals struct {
 }
 
 var earlierTotalsDescriptor = descriptor{
-	name: "earlier_totals", empty: EarlierTotals{}, level: EarlierTotalsLevel, keepsLetters: true, personal: true,
+	name: "earlier_totals", empty: EarlierTotals{}, level: EarlierTotalsLevel, changesNoCodes: true, personal: true,
 }
 
 // Kind implements Content.
@@ -62,9 +67,12 @@ func (f *JudgeInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
 }
 
 // PlannedDays returns how many days of p were school days for the person's groups, even before the person joined them
-// or attendance counted. For a day without a schedule, it uses the schedule that applies on the day given as usual. If
-// there is no schedule then either, the day counts as a school day, unless a special day makes it free.
+// or attendance counted.
+//
+// For a day without a schedule, it uses the schedule that applies on the day usual. If there is no schedule then
+// either, the day counts as a school day, unless it is entered as a holiday ([SpecialDay]).
 func (f *JudgeInput) PlannedDays(p DayRange, usual Day) (n int) {
+	// always is the same person, as a member of each of their groups on every day.
 	always := *f
 	always.Groups = make(map[uint64]DaySet)
 	for group := range f.Groups {

@@ -1,5 +1,11 @@
 package attendance
 
+// Computed attendance is cached, and each event must invalidate what it may have changed. For example, a check-in
+// affects one pupil for a few days, and a new password affects nothing.
+//
+// An attendance code is a result such as present or late. A [Tap] is the detail of an event about a check-in. A [Fact]
+// is other stored data, such as a schedule or a leave note, and its subject is the user that it is about.
+
 // Effect describes which cached results an event invalidates: the people and days whose attendance codes, lesson
 // attendance or class lists may have changed. It may include more than has changed, but never less. The zero value
 // means no change.
@@ -40,7 +46,9 @@ func (e Event) Effect(zone Zone) Effect {
 			everything.Days = around(today.Onwards())
 			return everything
 		}
-		if note.Action != ShiftedAction && note.Subject != NoStaffItem { // Both change the days that count.
+		if note.Action != ShiftedAction && note.Subject != NoStaffItem {
+			// Only two other audit events affect attendance, and they affect everything: the end of a time correction,
+			// and switching staff attendance on or off.
 			return Effect{}
 		}
 	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected,
@@ -75,9 +83,10 @@ func (e Event) Effect(zone Zone) Effect {
 // around returns the range with one more day at each end.
 func around(days DayRange) DayRange { return days.Widen(1).Within(Always()) }
 
-// Span returns a span that includes At, the time of the record Winner, and FirstSeenAt.
+// Span returns an interval that includes all times that the check-in touches: its own time and, for a duplicate, the
+// time of the existing record and that record's FirstSeenAt.
 func (t Tap) Span() Span {
-	record := t.At - t.Delta
+	record := t.At - t.Delta // Delta is 0 without an existing record.
 	span := Span{From: min(t.At, record), Until: max(t.At, record) + 1}
 	if t.FirstSeenAt != 0 {
 		span.From = min(span.From, t.FirstSeenAt)
@@ -85,6 +94,7 @@ func (t Tap) Span() Span {
 	return span
 }
 
+// effect returns the effect of an event about a check-in: its user, and nightReach days on each side.
 func (t Tap) effect(typ EventType, zone Zone) Effect {
 	if t.UserID == 0 { // The card has no holder.
 		return Effect{}
@@ -96,7 +106,8 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 }
 
 // effect returns the effect of an event about a fact. The event of an update does not contain the old version of the
-// fact. That version may have had any days and, unless the kind is personal, any subject.
+// fact, which may have had any days. Unless its kind is personal ([FactKind.IsPersonal]), the old version may also have
+// been about any user.
 func (f Fact) effect(isUpdate bool) Effect {
 	switch c := f.Content.(type) {
 	case RollCall, Closing: // These are never updated, only superseded for the same group and days.

@@ -5,8 +5,13 @@ import (
 	"slices"
 )
 
-// Event is the record of one decision. Events are numbered 1, 2, 3, … by Seq and have the same bytes
+// Event describes one decision. Events are numbered 1, 2, 3, … by Seq and have the same bytes
 // on every node. They are the audit trail; their numbers are also the cursors of streams and exports.
+//
+// In this file, a record is an accepted check-in. A review is a check-in that waits until staff accept or reject it. A
+// badge is a card or a PIN that a device has read. The replicated clock is the latest time at which a leader has
+// proposed a log entry. A name that ends in Level is a command level: the version of the Raft log's commands that
+// introduced a feature.
 type Event struct {
 	Seq       uint64
 	Index     uint64 // index of the Raft log entry that contains the command
@@ -34,7 +39,7 @@ type EventType uint8
 const (
 	TapAccepted     EventType = 1  // [Tap] a new record
 	TapDuplicate    EventType = 2  // [Tap]
-	TapReview       EventType = 3  // [Tap] awaits a review, which is optional for some claims: see OfflineClaim
+	TapReview       EventType = 3  // [Tap] awaits a review; see OfflineClaim for an offline check-in
 	TapRejected     EventType = 4  // [Tap]
 	ReviewAccepted  EventType = 5  // [Tap] a new record: a person accepted the review
 	ReviewDuplicate EventType = 6  // [Tap] a person accepted the review, but it duplicates a record
@@ -66,7 +71,7 @@ const (
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
 	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
-	RecordWithdrawn EventType = 35 // [Tap] the record Winner had a wrong time: see [Shift]
+	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]) has withdrawn the record Winner
 )
 
 // String returns the name used in the API and in streams.
@@ -109,37 +114,40 @@ type Detail interface {
 // tapping a card, but it covers check-ins of every kind.
 type Tap struct {
 	UserID       uint64     // 0 if the badge has no holder
-	Badge        Identifier // zero for none; only its kind if it was erased or ReviewOf is set
-	Kind         Kind
-	At           Millis // decision time
-	Day          Day    // local day of At, in the time zone at the decision
-	Minute       uint16 // local minute of that day
-	Claim        Millis // time of receipt, see [CheckIn.Claim]
-	ProposedAt   Millis // the leader's wall clock
+	Badge        Identifier // zero for none; only the kind remains after an erasure, or if ReviewOf is set
+	Kind         Kind       // arrival or departure
+	At           Millis     // decision time: the time at which the check-in counts
+	Day          Day        // local day of At, in the time zone at the decision
+	Minute       uint16     // local minute of that day
+	Claim        Millis     // time at which a node received the check-in; see [CheckIn.Claim]
+	ProposedAt   Millis     // the leader's wall clock
 	Location     Location
-	Place        Placement
-	Proof        Proof
-	ClientTime   Millis // 0 if the client sent none
-	OnlineAt     Millis // see [CheckIn]
-	FromOutside  bool   // see [CheckIn]
-	Offline      bool
-	ClaimTrusted bool
-	Recorded     bool // waited in an outbox
-	WallClock    bool // Claim is from a wall clock
-	OwnTime      bool // At is from ClientTime; never set below SchoolDayLevel, where the receipt counts
-	TimeGiven    bool // the reviewer entered At; overrides OwnTime
-	BySchedule   bool // Kind follows the holder's schedule, or the site's if there is no holder
-	Reason       Reason
+	Place        Placement // whether Location lies inside the school's area
+	Proof        Proof     // evidence from the user's phone
+	ClientTime   Millis    // 0 if the client sent none
+	OnlineAt     Millis    // when the sender of an offline check-in was online before its receipt; 0 if unknown
+	FromOutside  bool      // the check-in came from the internet
+	Offline      bool      // the client stored the check-in at ClientTime, and sent it later
+	ClaimTrusted bool      // the receiving node trusts ClientTime, as it does for a card reader's browser
+	Recorded     bool      // the check-in waited in a node's queue, because the cluster could not decide it
+	WallClock    bool      // Claim is from the receiving node's wall clock, because a restart lost the age
+	OwnTime      bool      // At is from ClientTime; never set below SchoolDayLevel, where the receipt counts
+	TimeGiven    bool      // the reviewer entered At; overrides OwnTime
+	BySchedule   bool      // Kind follows the schedule of the badge's holder, or the school's without a holder
+	Reason       Reason    // why the check-in was rejected or needs a review
 
-	Winner      uint64 // the existing record of a duplicate, or the record whose claim was decided; 0 for none
+	// The following fields describe an existing record, the winner: the record that this check-in duplicates, the
+	// record whose offline time staff have accepted or rejected, or the record that is withdrawn.
+	Winner      uint64 // id of that record; 0 for none
 	Delta       Millis // At minus the time of the record Winner
 	FirstSeenAt Millis // FirstSeenAt of the record Winner after this event
 	UpdatedAt   Millis // UpdatedAt of the record Winner after this event
 
+	// The following fields are set if the event decides anew about an earlier check-in, as at the end of a review.
 	ReviewOf   uint64    // seq of the reviewed event; 0 for none
-	ReceivedBy string    // with ReviewOf: the node that received the check-in
-	SentBy     Principal // with ReviewOf, from PlaceLevel on: the sender of the check-in
-	Note       string    // with ReviewOf: the person's note
+	ReceivedBy string    // the node that received the check-in
+	SentBy     Principal // the sender of the check-in; zero below PlaceLevel
+	Note       string    // the reviewer's remark
 }
 
 // ByBadge reports whether a device has read a card or a PIN.
@@ -281,8 +289,8 @@ func (e Event) Record() (r Record, ok bool) {
 	return r, true
 }
 
-// Outcome returns the outcome of the event's command. winner is the record that the event names as
-// Winner, if any.
+// Outcome returns the outcome of the event's command. winner is the stored record that Tap.Winner
+// names; it is ignored if the event names none.
 func (e Event) Outcome(winner Record) Outcome {
 	o := Outcome{Status: DoneStatus, Seq: e.Seq, DecidedAt: e.At}
 	switch d := e.Detail.(type) {
@@ -291,6 +299,7 @@ func (e Event) Outcome(winner Record) Outcome {
 		if record, ok := e.Record(); ok {
 			o.Record = new(record)
 		} else if d.Winner != 0 {
+			// The stored record may have changed since, so restore the values that it had after this event.
 			winner.ID, winner.FirstSeenAt, winner.UpdatedAt = d.Winner, d.FirstSeenAt, d.UpdatedAt
 			winner.At = d.At - d.Delta
 			o.Record, o.Delta = new(winner), d.Delta
@@ -379,11 +388,14 @@ func (t Tap) canon(c codec) Detail {
 	t.Claim, t.ProposedAt = t.At+claim, t.At+proposed
 	t.Location.canon(c)
 	c.fields(&t.ClientTime)
+	// One integer holds the booleans, the kind of badge, and which optional fields follow. When reading, c.flags
+	// overwrites the local variables.
 	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
 	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
 	wasOnline, scanned := t.OnlineAt != 0, t.Badge.Kind.IsScanned()
 	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof,
 		&wasOnline, &t.BySchedule, &scanned, &t.FromOutside, &t.TimeGiven)
+	// Each optional field follows only if its flag is set.
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)
@@ -400,6 +412,7 @@ func (t Tap) canon(c codec) Detail {
 		c.requireExtension(t.OnlineAt != 0)
 	}
 	switch {
+	// A card and a PIN have a flag each. The kinds of badge that a scanner reads share a flag, and a number follows.
 	case byCard && byPIN, scanned && (byCard || byPIN):
 		c.r.fail("badge has two kinds")
 	case scanned:
@@ -410,6 +423,7 @@ func (t Tap) canon(c codec) Detail {
 	case byPIN:
 		t.Badge.Kind = MachinePIN
 	}
+	// The decision comes last, with the existing record and the review that it refers to.
 	c.fields((*uint8)(&t.Reason), &t.Winner)
 	if t.Winner != 0 {
 		c.fields(&t.Delta, &t.FirstSeenAt, &t.UpdatedAt)

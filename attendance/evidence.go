@@ -1,5 +1,8 @@
 package attendance
 
+// A pupil can check in by phone from home, or for a friend. hadir counts such a check-in, but keeps evidence that lets
+// staff notice it: where the phone was, and whose phone it is.
+
 // Placement is the result of comparing a check-in's location with the school's geofences ([Place]). The values are
 // append-only.
 type Placement uint8
@@ -23,14 +26,14 @@ type Evidence struct {
 	Proof
 	By Principal // sender of the check-in; a device may lack its id
 
-	FromOutside bool // see [CheckIn]
+	FromOutside bool // the check-in came from the internet, not from the school's network
 }
 
 // Proof is the evidence from the phone of a user's own check-in.
 type Proof struct {
-	GateCode   bool
-	Phone      PhoneStatus
-	SharedWith uint64 // with SharedPhone: another user of the phone
+	GateCode   bool        // the check-in included the changing code that a screen at the school gate shows
+	Phone      PhoneStatus // whether the user's usual phone signed the check-in
+	SharedWith uint64      // if Phone is SharedPhone: another user of that phone
 }
 
 func (p *Proof) canon(c codec) {
@@ -51,8 +54,10 @@ func (e Evidence) OtherUser(subject uint64) uint64 {
 	return e.By.ID
 }
 
-// Evidence returns the evidence of an event about a check-in. The decision of a review from below PlaceLevel names
-// the reviewer as the sender.
+// Evidence returns the evidence of an event about a check-in.
+//
+// The event with which staff decide a doubtful check-in keeps the original sender in Tap.SentBy. Events from before the
+// command level PlaceLevel lack that field, so the reviewer appears as the sender.
 func (e Event) Evidence() Evidence {
 	tap, _ := e.Detail.(Tap)
 	by := e.Principal
@@ -60,15 +65,16 @@ func (e Event) Evidence() Evidence {
 	case tap.SentBy != Principal{}:
 		by = tap.SentBy
 	case tap.ByBadge() && by.Kind != DevicePrincipal:
+		// The event lacks SentBy, but only a device can have read a card or a PIN.
 		by = Principal{Kind: DevicePrincipal}
 	}
 	return Evidence{tap.Place, tap.Proof, by, tap.FromOutside}
 }
 
-// CoordinateDays is the default of [Params.LocationDays].
+// CoordinateDays is for how many days the coordinates of a check-in are kept by default; see [Params.LocationDays].
 const CoordinateDays = 30
 
-// EventRange is an inclusive range of event seqs.
+// EventRange is an inclusive range of event numbers. It records in which events the coordinates were erased.
 type EventRange struct{ First, Last uint64 }
 
 func (r EventRange) canon(c codec) Detail {

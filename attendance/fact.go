@@ -10,9 +10,13 @@ import (
 
 // Fact is a stored entity other than a user, group or check-in, such as a schedule, a leave note or a roll call. It is
 // also the detail of the events that change it.
+//
+// All kinds of fact share two commands, [PutFact] and [DeleteFact], and the encoding in this file. An attendance code
+// is a result such as present or late, which some names call a letter. A name that ends in Level is a command level:
+// the version of the Raft log's commands that introduced a feature.
 type Fact struct {
 	ID  uint64 // unique within its kind
-	Seq uint64 // seq of the event that last changed the fact
+	Seq uint64 // sequence number of the event that last changed the fact
 	Content
 }
 
@@ -20,7 +24,7 @@ type Fact struct {
 type Content interface {
 	// Kind returns the kind of the fact.
 	Kind() FactKind
-	// Subject returns the user that the fact is about, or 0 for a fact about groups or the site.
+	// Subject returns the user that the fact is about, or 0 for a fact about groups or the whole school.
 	Subject() uint64
 	// Days returns the days on which the fact may apply.
 	Days() DayRange
@@ -42,7 +46,7 @@ type GroupContent interface {
 // ruling is content that can be a decision about its subject, such as approved leave. See [IsRuling] and [SetsLetters].
 type ruling interface {
 	isRuling() bool
-	setsLetters() bool
+	setsCodes() bool
 }
 
 // erasable is content with personal data, which its canon method passes to codec.personalFields.
@@ -97,7 +101,7 @@ type layout5 interface {
 
 // completed is content in which the receiving node fills in fields, such as a default or a random secret.
 type completed interface {
-	// chosen returns only what the client chose, so that a retry has the same body hash.
+	// chosen returns only what the client chose, so that a retry has the same [Command.BodyHash].
 	chosen() Content
 }
 
@@ -168,12 +172,12 @@ var descriptors = [...]descriptor{
 type descriptor struct {
 	name  string  // in the API
 	empty Content // the zero value of its type
-	level uint32  // lowest command level that has the kind
+	level uint32  // lowest command level that supports the kind
 
-	keepsLetters bool // no attendance code depends on it
-	personal     bool // see [FactKind.IsPersonal]
-	immutable    bool // a command cannot change it by its id
-	permanent    bool // a command cannot delete it
+	changesNoCodes bool // no attendance code depends directly on a fact of this kind
+	personal       bool // a fact belongs to the user that it is about; see [FactKind.IsPersonal]
+	immutable      bool // a command cannot name a fact's id to change it
+	permanent      bool // a command cannot delete a fact of this kind
 }
 
 func (k FactKind) describe() descriptor {
@@ -203,8 +207,8 @@ func (k FactKind) String() string {
 func (k FactKind) Empty() Content { return k.describe().empty }
 
 // ChangesLetters reports whether facts of this kind directly affect attendance codes. It is false for roll calls and
-// lessons, which act through observations.
-func (k FactKind) ChangesLetters() bool { return !k.describe().keepsLetters }
+// lessons: each of their marks, such as "absent", is stored as an [Observation], and acts through that.
+func (k FactKind) ChangesLetters() bool { return !k.describe().changesNoCodes }
 
 // IsPersonal reports whether a fact of this kind belongs to its subject. If so, an update keeps the subject, the
 // subject may see the fact's events, and the fact affects only the subject's attendance codes.
@@ -234,7 +238,7 @@ func IsRuling(c Content) bool {
 // leave.
 func SetsLetters(c Content) bool {
 	r, ok := c.(ruling)
-	return ok && r.setsLetters()
+	return ok && r.setsCodes()
 }
 
 // Erase returns the fact without personal data.
@@ -245,6 +249,7 @@ func (f Fact) Erase() Fact {
 	return f
 }
 
+// canon writes or reads the header, and then the content's fields of each layout up to the fact's version.
 func (f Fact) canon(c codec) Detail {
 	var kind FactKind
 	if c.r == nil {
@@ -273,6 +278,7 @@ func (f Fact) canon(c codec) Detail {
 		f.Content = l.canonLayout5(c)
 	}
 
+	// The last layout must have a non-zero field. Otherwise the fact has a shorter encoding.
 	switch version {
 	case 2:
 		c.requireExtension(hasAppended(f.Content))
@@ -313,10 +319,12 @@ func (b PutFact) check() error {
 	if b.Kind().Empty() == nil { // no node could decode the command
 		return fmt.Errorf("%T has no row in descriptors", b.Content)
 	}
+	// A new schedule needs hours. An update may change only the name.
 	if s, ok := b.Content.(Schedule); ok && b.ID == 0 && len(s.Versions) == 0 {
 		return invalid.New("week", invalid.Missing)
 	}
 	if call, ok := b.Content.(RollCall); ok && (call.hasAppended() || call.hasLayout3()) {
+		// The later fields of a roll call need the command PutRoll.
 		return errors.New("only the roll call command can enter a roll call afterwards or by name")
 	}
 	if b.Kind() == ObservationFact {
@@ -353,7 +361,7 @@ func (b DeleteFact) check() error {
 	return need("fact id", b.ID)
 }
 
-// canon omits Seq from the body hash, because a retry may read a newer Seq from the state.
+// canon writes the input of [Command.BodyHash]. It omits Seq, because a retry may read a newer Seq from the state.
 func (b PutFact) canon(c codec) {
 	if a, ok := b.Content.(completed); ok {
 		b.Content = a.chosen()

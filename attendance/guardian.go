@@ -31,17 +31,18 @@ func ParseRelation(s string) (Relation, bool) { return parseName(relationNames, 
 
 var relationNames = map[Relation]string{Parent: "parent", Father: "father", Mother: "mother", OtherRelation: "guardian"}
 
-// Guardian is a person whom the school contacts about a pupil. Either the name or the number may be empty.
+// Guardian is a parent or another person whom the school contacts about a pupil. It is stored as a [Fact]. Either the
+// name or the number may be empty.
 type Guardian struct {
 	UserID   uint64 // the pupil
 	Relation Relation
 	Name     string
 	Phone    PhoneNumber
-	Choice   Choice
+	Choice   Choice // whether the guardian wants a message at each arrival and departure
 }
 
 // A guardian is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
-var guardianDescriptor = descriptor{name: "guardian", empty: Guardian{}, level: GuardianLevel, keepsLetters: true}
+var guardianDescriptor = descriptor{name: "guardian", empty: Guardian{}, level: GuardianLevel, changesNoCodes: true}
 
 // Kind implements Content.
 func (Guardian) Kind() FactKind { return GuardianFact }
@@ -72,6 +73,7 @@ func (g Guardian) check() error {
 	return cmp.Or(checkRange("relation", g.Relation, Parent, OtherRelation), CheckText("name", g.Name, MaxName))
 }
 
+// level returns the lowest command level, the version of the Raft log's commands, that can store the guardian.
 func (g Guardian) level() uint32 {
 	if g.hasLayout3() {
 		return BulletinLevel
@@ -79,6 +81,7 @@ func (g Guardian) level() uint32 {
 	return GuardianLevel
 }
 
+// hasLayout3 reports whether the stored form needs layout 3, which appends Choice to the fields that canon lists.
 func (g Guardian) hasLayout3() bool { return g.Choice != Choice{} }
 
 func (g Guardian) canonLayout3(c codec) Content {

@@ -7,6 +7,10 @@ import (
 
 // This file finds a person's sessions on a day. An [Assignment] selects a [Schedule], whose current [Version] lists the
 // sessions of each weekday. A [SpecialDay], such as a holiday, may replace those sessions.
+//
+// A session is a block of school hours with one arrival, such as a morning. The site is the school as a whole. A
+// department is any group that is not a class, such as the staff or a club. A [JudgeInput] holds all the data from
+// which one person's attendance is computed. Its field Entered lists the schedules, assignments and special days.
 
 // sameShift is the largest difference between a person's usual start and the site's usual start at which school-wide
 // special hours still apply to the person; see [JudgeInput.KeepsOwnHours].
@@ -26,6 +30,8 @@ func (f *JudgeInput) Assignment(day Day) Assignment { return f.assignmentUpTo(To
 func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
+		// Skip an assignment for other days, for a target above the limit, or for a group that the person does not
+		// follow. f.Entered contains no assignments to other people.
 		if !ok || !a.Has(day) || a.To() > limit || (a.GroupID != 0 && !f.follows(day, a.ClassWeek, a.GroupID)) {
 			continue
 		}
@@ -38,7 +44,8 @@ func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 }
 
 // follows reports whether an assignment or a special day for the given groups applies to the person on a day. The
-// person must be in one of the groups. With KeepClass, a department does not count for a person who is in a class.
+// person must be in one of the groups. With KeepClass, a department does not count for a person who is in a class,
+// so a pupil in a club keeps the hours of the class.
 func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	for _, g := range groups {
 		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(day, g) || !f.hasClass(day)) {
@@ -50,6 +57,7 @@ func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 
 // isDepartment reports whether the group was a department on that day. Its kind may have changed since.
 func (f *JudgeInput) isDepartment(day Day, group uint64) bool {
+	// Departments has the current kind, and OtherKind the days on which the group was of the opposite kind.
 	return slices.Contains(f.Departments, group) != f.OtherKind[group].Overlaps(day.Only())
 }
 
@@ -62,7 +70,8 @@ func (f *JudgeInput) hasClass(day Day) bool {
 	return false
 }
 
-// DaysAsClass returns the subset of days on which the group is a class.
+// DaysAsClass returns the subset of days on which the group is a class. f.OtherKind lists the days on which a current
+// department was a class, or a current class a department.
 func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 	if slices.Contains(f.Departments, group) {
 		for _, p := range f.OtherKind[group] {
@@ -104,8 +113,8 @@ func (f *JudgeInput) Schedule(id uint64) Schedule {
 // Counts reports whether attendance counts on a day.
 func (f *JudgeInput) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
 
-// Sessions returns the sessions for which the person gets attendance codes on a day. This is the
-// [JudgeInput.Timetable], or nil before CountsFrom.
+// Sessions returns the sessions for which the person gets attendance codes, such as present or absent, on a day. This
+// is the [JudgeInput.Timetable], or nil before CountsFrom, the day on which the school began to count attendance.
 func (f *JudgeInput) Sessions(day Day) []Hours {
 	if sessions, ok := f.known.on(day); ok {
 		return sessions
@@ -156,6 +165,7 @@ func (f *JudgeInput) plan(v *Version, day Day) (sessions []Hours, source *Fact) 
 	for _, target := range []Target{ToSite, ToGroup} {
 		for i, fact := range f.Entered {
 			s, ok := fact.Content.(SpecialDay)
+			// With KeepDaysOff, special hours do not turn a free day, such as a Sunday, into a school day.
 			if !ok || !s.Days().Has(day) || (s.KeepDaysOff && len(sessions) == 0) {
 				continue
 			}

@@ -8,19 +8,20 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// IdentifierKind is the kind of an identifier. A user has at most one of each kind.
+// IdentifierKind is the kind of an identifier: a name or a number by which a user signs in, checks in, or is found in
+// an import. A user has at most one identifier of each kind.
 type IdentifierKind uint8
 
 // The kinds of identifier. The numbers are stored: they are append-only.
 const (
 	Email      IdentifierKind = 1
 	Login      IdentifierKind = 2
-	NIS        IdentifierKind = 3 // number of a pupil in the school
-	NISN       IdentifierKind = 4 // national number of a pupil
-	NIP        IdentifierKind = 5 // number of an employee
+	NIS        IdentifierKind = 3 // a pupil's number within the school
+	NISN       IdentifierKind = 4 // a pupil's national number
+	NIP        IdentifierKind = 5 // an employee's number
 	Card       IdentifierKind = 6 // 32 bits as ten decimal digits, or more as 0x and hexadecimal ones
-	MachinePIN IdentifierKind = 7 // number of a person in an attendance machine
-	Dapodik    IdentifierKind = 8 // peserta_didik_id in the national register
+	MachinePIN IdentifierKind = 7 // a person's number in a fingerprint or face terminal
+	Dapodik    IdentifierKind = 8 // a pupil's id (peserta_didik_id) in Dapodik, the national school database
 
 	PrintedCard IdentifierKind = 9  // random code on a card that the school has printed; see [User.Indexed]
 	Barcode     IdentifierKind = 10 // check-ins only: the user's NIS or NISN
@@ -49,7 +50,7 @@ var identifierNames = map[IdentifierKind]string{
 	Dapodik: "dapodik", PrintedCard: "printed_card", Barcode: "barcode", Ambiguous: "ambiguous",
 }
 
-// SignsIn reports whether users sign in with identifiers of this kind.
+// SignsIn reports whether users sign in with identifiers of this kind: Email, Login, NIS, NISN or NIP.
 func (k IdentifierKind) SignsIn() bool { return k <= NIP }
 
 // IsBadge reports whether devices check users in by identifiers of this kind.
@@ -76,6 +77,7 @@ func ParseIdentifier(kind IdentifierKind, text string) (Identifier, error) {
 
 	id := Identifier{kind, text}
 	if id.IsMasked() {
+		// The text is a hidden number, such as ******7489, that was copied from hadir's own output.
 		return id, invalid.New(kind.String(), invalid.Masked)
 	}
 	return id, id.check()
@@ -90,6 +92,7 @@ func (id Identifier) check() error {
 	}
 	err := checkWord(id.Kind.String(), id.Value, MaxIdentifier)
 	if err == nil && id.Kind == Card && id.Value != cardNumber(id.Value) {
+		// A card number must be in its stored form, which cardNumber returns.
 		return invalid.New("card", invalid.NotCard)
 	}
 	return err
@@ -118,6 +121,7 @@ func ParseLogin(text string) Identifier {
 	return Identifier{Login, text}
 }
 
+// identifier returns the field of u that holds the identifier of a kind.
 func (u *User) identifier(kind IdentifierKind) *string {
 	return [...]*string{
 		Email: &u.Email, Login: &u.Login, NIS: &u.NIS, NISN: &u.NISN, NIP: &u.NIP, Card: &u.Card,

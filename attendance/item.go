@@ -11,8 +11,8 @@ import (
 // SecretPrefix is the name prefix of items whose values are encrypted.
 const SecretPrefix = "secret/"
 
-// NoStaffItem is the name of the item that disables staff attendance. From StaffLevel on, the state machine records the
-// days on which the item exists. Staff get no attendance codes on those days.
+// NoStaffItem is the name of the item that disables staff attendance. From the command level StaffLevel on, the state
+// machine records the days on which the item exists. On those days, staff are neither present nor absent.
 const NoStaffItem = "no-staff-attendance"
 
 // Limits of items.
@@ -33,14 +33,14 @@ const (
 type Item struct {
 	Name    string
 	Value   []byte
-	Version uint64 // seq of the event that set it; 0 for an item that does not exist
+	Version uint64 // number of the event that set the value; 0 for an item that does not exist
 }
 
-// PutItem sets an item, or deletes it if Value is empty. The seq of its outcome is the new version.
+// PutItem is the command that sets an item, or deletes it if Value is empty. Outcome.Seq is the new version.
 type PutItem struct {
 	Name  string // lower-case letters, digits and . _ - /
 	Value []byte
-	// With Compare, the command is refused as FactChanged unless the item has Version.
+	// Compare makes the command a compare-and-swap: it is refused as FactChanged unless the item has Version.
 	Compare bool
 	Version uint64
 }
@@ -55,6 +55,7 @@ func (b PutItem) IfVersion(version uint64) PutItem {
 // Op implements Body.
 func (PutItem) Op() Op { return OpPutItem }
 
+// level returns the lowest command level, the version of the Raft log's commands, that supports the command.
 func (b PutItem) level() uint32 {
 	if b.Name == NoStaffItem {
 		return StaffLevel

@@ -4,25 +4,32 @@ import (
 	"slices"
 )
 
+// Attendance is not stored, but computed on each read from check-ins and from what staff have entered. To "judge" is to
+// do that computation for one person and one day. For example, a check-in at 07:20 for school from 07:00 is late.
+//
+// A session is a block of school hours with one arrival, such as a morning. Each session gets an attendance code, such
+// as Present or Late, in a [Mark]. A record is an accepted check-in, and a claim is an offline check-in whose time
+// comes from the user's phone. A seq is the sequence number of an event.
+
 // JudgeInput contains all the data needed to compute one person's attendance codes.
 type JudgeInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group
-	Entered []Fact            // facts about the person, the site and any group; ascending by Seq
+	Entered []Fact            // schedules, holidays, leave notes, corrections and the like; ascending by Seq
 	Records []Sighting
 	Claims  []Claim // ascending by time
 
-	Observations Observations // includes those derived by [RollCall.Observation]
+	Observations Observations // teachers' marks, including those derived by [RollCall.Observation]
 
 	LastDays  []LastDay // days on which the person left all groups between two sessions
 	Classless DaySet    // days on which a pupil is only in clubs, and need not attend
 
 	Departments []uint64          // the groups that are not classes
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
-	CountsFrom  Day               // see Params
+	CountsFrom  Day               // first day on which attendance counts; 0 for all days
 
 	known   *timetable // cache of Sessions; set only within JudgeDays
-	settles bool       // selects the leave rules of level 14; set only within Settle
+	settles bool       // selects older leave rules; set only within [JudgeInput.Settle]
 }
 
 // Sighting is an arrival or a departure, reduced to the fields that the attendance rules need.
@@ -32,8 +39,8 @@ type Sighting struct {
 	Kind    Kind
 	Offline bool
 
-	Remoteness Remoteness
-	IsBare     bool // see [Evidence.IsBare]
+	Remoteness Remoteness // the reason to suspect that it was made away from school; 0 for none
+	IsBare     bool       // it has no evidence of presence at school; see [Evidence.IsBare]
 }
 
 // Judge computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and
@@ -117,7 +124,7 @@ func (f *JudgeInput) Reach(p DayRange) DayRange {
 			usual.Since = p.Since - 1
 		}
 	}
-	if p.Len() > 1 && !f.HasNights() { // saves finding the sessions of each day
+	if p.Len() > 1 && !f.HasNights() { // Without night sessions, the loop below would find nothing.
 		return usual
 	}
 	for day := p.Since - 1; day <= p.Until; day++ {
@@ -134,6 +141,7 @@ func withNextDay(p DayRange) DayRange { return DayRange{p.Since, p.Until + 1} }
 // adjacent day, and the day into which that day's sessions extend.
 const nightReach = 2
 
+// openAtMidnight reports whether the session accepts check-ins on the day before or after its own day.
 func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes }
 
 // judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day,
@@ -145,8 +153,8 @@ type judge struct {
 	*JudgeInput
 	day   Day
 	asOf  Millis
-	reach DayRange // days whose check-ins matter; see JudgeInput.Reach
-	today []Hours
+	reach DayRange  // days whose check-ins matter; see JudgeInput.Reach
+	today []Hours   // the sessions of day
 	near  []session // the sessions of day-1, day and day+1, in order
 	first int       // index in near of the first session of the day
 }
@@ -154,9 +162,9 @@ type judge struct {
 // session is one of the sessions around a judge's day, with its corrections.
 type session struct {
 	Hours
-	midnight Minute // start of the session's own day: −DayMinutes, 0 or DayMinutes
-	number   uint8  // on its day, counted from 1
-	fix      Corrections
+	midnight Minute      // start of the session's own day: −DayMinutes, 0 or DayMinutes
+	number   uint8       // on its day, counted from 1
+	fix      Corrections // what staff have corrected in this session
 }
 
 // These methods return the session's times in the judge's minutes. With the usual margins, a session that starts at

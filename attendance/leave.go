@@ -11,6 +11,10 @@ import (
 //
 // A rank is a seq: that of the event that entered or changed the note; see [Note.RankAfter]. It can therefore be
 // compared with the seq of a check-in or a correction, to find which was stored first.
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
+// Sick or Absent. A seq is the sequence number of an event. A judge, j, computes one person's codes for one day, and
+// fix contains the corrections that staff have entered for a session.
 
 // interval is the half-open range of minutes [from, until).
 type interval struct{ from, until Minute }
@@ -46,7 +50,9 @@ func (n *Note) isOnNextMorning(sessions []Hours) bool {
 // NoteOn returns the part of n that applies to a session of a day, and reports whether any part does. Its times are
 // counted from the start of that day. If the day has no such session, only a part without hours applies.
 func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
-	if day < n.First-1 || day > n.Last { // This saves finding the sessions.
+	// The day before n.First may have a night session that reaches into the note. Returning early for all other days
+	// saves finding the sessions.
+	if day < n.First-1 || day > n.Last {
 		return Note{}, false
 	}
 
@@ -93,15 +99,15 @@ type Leave struct {
 	wholeRank  uint64     // lowest rank among the notes without hours
 	hasWhole   bool       // a note without hours applies
 	excusesAll bool       // the person need not attend any part of the session
-	home       sentHome
+	home       sentHome   // the note that sent the person home
 }
 
 // sentHome is the note that sent a person home before the end of a session; zero for none.
 type sentHome struct {
-	code   Code
-	at     Minute
+	code   Code   // the note's attendance code
+	at     Minute // when the person left
 	rank   uint64
-	yields bool
+	yields bool // see Note.Yields
 }
 
 // excusal is an approved note as it applies to one session, with its Rank set.
@@ -126,6 +132,7 @@ func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 		x := excusal{n, n.hours()}
 		x.Rank = n.rank(f.Entered[i].Seq)
 		if x.HasHours() {
+			// Skip a note whose hours lie entirely outside the session.
 			if s := f.Sessions(day)[number-1]; x.hours.from >= s.End || x.hours.until <= s.Start {
 				continue
 			}
@@ -140,7 +147,7 @@ func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 //
 //   - notes without hours, the highest rank first
 //   - notes with hours, the highest rank first
-//   - notes with Yields, the lowest rank first
+//   - notes with Yields, which yield to all others (such as a class trip), the lowest rank first
 func byPrecedence(a, b excusal) int {
 	switch {
 	case a.Yields && b.Yields:
@@ -206,6 +213,8 @@ func longest(all []excusal, session Hours) Note {
 		return all[0].Note
 	}
 
+	// Each minute belongs to the strongest note that covers it, and is credited to the first note of the same code and
+	// reason.
 	minutes := make([]Minute, len(all))
 	for at := session.Start; at < session.End; at++ {
 		owner := slices.IndexFunc(all, func(x excusal) bool { return x.hours.from <= at && at < x.hours.until })
@@ -286,7 +295,8 @@ func (l *Leave) hoursReachEnd() bool {
 	return n > 0 && l.session.End-l.parts[n-1].until <= l.session.EarlyTolerance
 }
 
-// departure returns when the leave for the rest of the session begins. ok is false without such leave.
+// departure returns when the leave for the rest of the session begins, which may be before the session starts. ok is
+// false without such leave.
 func (l *Leave) departure() (at Minute, ok bool) {
 	switch {
 	case !l.hoursReachEnd():
@@ -343,7 +353,8 @@ func (f *JudgeInput) SentHomeIll(day Day, marks []Mark) Illness {
 // records that scan as an arrival, because it treats all scans as arrivals until shortly before school ends.
 const wayOut Minute = 10
 
-// presenceByLeave adjusts p for the notes of session i that have a start time. last is the person's latest step.
+// presenceByLeave adjusts p, the person's whereabouts, for the notes of session i that have a start time. last is the
+// person's latest arrival or departure.
 //
 // A pupil who was sent home at 10:00 is away from then on, unless a later arrival shows a return. If the note does not
 // record a departure, or the evidence conflicts, the result is MayHaveLeft. The start and the end of a note also lower
@@ -363,10 +374,12 @@ func (j *judge) presenceByLeave(p Presence, i int, last step) Presence {
 			continue
 		}
 		if !p.AtSchool && !p.MayHaveLeft {
+			// The person is certainly away, and no note can change that.
 			break
 		}
 		hours := n.hours()
 		if now < hours.from {
+			// The leave is still to come.
 			p.changeAt(j.Zone.At(day, hours.from))
 			continue
 		}

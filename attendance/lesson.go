@@ -12,6 +12,14 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// Besides the daily attendance at the gate, a teacher can record each lesson: its subject, its topic, and who was
+// present, late or missing. A lesson is stored as a [Fact].
+//
+// A period is a numbered hour of the timetable. A session is a block of school hours with one arrival, such as a
+// morning. An [Observation] is a teacher's mark about one pupil, and can change the pupil's attendance code, such as
+// late, for the session. A name that ends in Level is a command level: the version of the Raft log's commands that
+// introduced a feature.
+
 // Limits of lessons.
 const (
 	MaxLessons      = 40  // per group and day
@@ -57,9 +65,9 @@ func (s Slot) Repeats(other Slot) bool {
 // lesson affects attendance codes only through its observations. [JudgeLesson] computes each pupil's lesson attendance.
 type Lesson struct {
 	Slot
-	HasPeriods  bool  // false for an activity
-	First, Last uint8 // the numbers of its periods
-	Title       string
+	HasPeriods  bool   // false for an activity
+	First, Last uint8  // the numbers of its periods
+	Title       string // the subject that is taught, such as mathematics
 	Topic       string
 	State       LessonState
 	ForID       uint64 // the teacher who was replaced; 0 for none
@@ -71,12 +79,13 @@ type Lesson struct {
 	// Reports is ascending by user, and set only in a command. The state machine stores each report as a leave request.
 	Reports []LeaveReport
 
-	// Observations is set only in a command, by the receiving node.
+	// Observations lists the observations that saving the lesson adds and deletes. It is set only in a command, by the
+	// receiving node.
 	Observations ObservationChanges
 
 	// Unmentioned lists the pupils whom an update through the API did not name, ascending. They stay in Present, Late
-	// or Missing from an earlier save. If a time correction ([Shift]) moves this update to another day, it leaves those
-	// pupils behind. The receiving node sets the field.
+	// or Missing from an earlier save. If the server's clock was wrong, a time correction ([Shift]) may move this
+	// update to another day, and then leaves those pupils behind. The receiving node sets the field.
 	Unmentioned []uint64
 }
 
@@ -99,7 +108,7 @@ func (r LeaveReport) day(s Slot) Day {
 	return s.Day
 }
 
-var lessonDescriptor = descriptor{name: "lesson", empty: Lesson{}, level: LessonLevel, keepsLetters: true}
+var lessonDescriptor = descriptor{name: "lesson", empty: Lesson{}, level: LessonLevel, changesNoCodes: true}
 
 // Kind implements Content.
 func (Lesson) Kind() FactKind { return LessonFact }
@@ -145,7 +154,8 @@ func (l Lesson) Without(users []uint64) Lesson {
 	return l
 }
 
-// Observation returns the observation that the lesson records for a pupil at the time of look.
+// Observation returns the observation that the lesson records for a pupil. look is the moment at which the teacher took
+// attendance. An absent mark also keeps the hours of the lesson.
 func (l Lesson) Observation(user uint64, look Look) Observation {
 	o := look.Observation(user, l.GroupID, l.Listed(user))
 	if o.Saw == Absent {
@@ -187,6 +197,7 @@ func (l Lesson) IsKnownFrom(n Note, r LeaveReport) bool {
 	day := r.day(l.Slot)
 	hours := l.within(day)
 	part, ok := n.In(DatedSession{Day: day, Number: r.Session, Hours: Hours{End: max(hours.until, DayMinutes)}})
+	// A note with the code Late only explains a late arrival, and is no leave.
 	if !ok || n.Code == Late || n.State == Withdrawn || (n.State == Refused && n.Code != r.Code) {
 		return false
 	}
@@ -230,6 +241,7 @@ func (l Lesson) checkLists() error {
 		return err
 	}
 
+	// A union that is shorter than its lists together means that a pupil is in two of them.
 	there, all := len(Union(l.Present, l.Late)), len(l.Pupils())
 	switch {
 	case there < len(l.Present)+len(l.Late):
@@ -268,7 +280,8 @@ func checkCharacters(field, s string, limit int) error {
 	return CheckText(field, s, limit*utf8.UTFMax)
 }
 
-// canon writes or reads the fields. DecodeSlot, IsLessonOf and WasAttended depend on their order.
+// canon writes or reads the fields of the stored form. DecodeSlot, IsLessonOf and WasAttended depend on their order.
+// Fields that were added later are appended in the layouts 3 to 5, each with a pair of methods below.
 func (l Lesson) canon(c codec) Content {
 	c.fields(&l.GroupID, &l.TeacherID, (*int32)(&l.Day), (*int32)(&l.From), (*int32)(&l.Until))
 	c.fields(&l.HasPeriods, &l.First, &l.Last, &l.Title, &l.Topic, (*uint8)(&l.State), &l.ForID, &l.At)
@@ -300,6 +313,7 @@ func (l Lesson) canonLayout5(c codec) Content {
 	return l
 }
 
+// level returns the lowest command level that can store the lesson.
 func (l Lesson) level() uint32 {
 	if l.hasLayout5() {
 		return MentionLevel
@@ -313,6 +327,8 @@ func (l Lesson) level() uint32 {
 	return LessonLevel
 }
 
+// chosen returns the lesson without the fields that the receiving node sets, so that a retry has the same
+// [Command.BodyHash].
 func (l Lesson) chosen() Content {
 	l.At, l.Observations = 0, ObservationChanges{}
 	l.Unmentioned = nil
@@ -331,6 +347,7 @@ func DecodeSlot(b []byte) (Slot, error) {
 	return s, r.err
 }
 
+// slot reads an encoded lesson fact up to the end of its Slot.
 func (r *Reader) slot() Slot {
 	r.Version(5) // Every layout begins with the same fields.
 	r.Uint()     // id

@@ -5,6 +5,13 @@ import (
 	"slices"
 )
 
+// A teacher only reports that a pupil is missing from a lesson. This file finds out why: the pupil may be sick, absent
+// all day, or at school and skipping the lesson.
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result at the
+// gate, such as Present. A note is an entry for leave, and a correction is a change by staff. A judge, j, computes one
+// person's codes for one day, and j.near[i] is session i.
+
 // LessonMark is the result for one pupil in one lesson.
 type LessonMark struct {
 	Code Code // Present, Late, Sick, Excused, OnDuty, Skipped or Absent; 0 for a pupil who is not part of the lesson
@@ -46,12 +53,14 @@ func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMar
 	x := missedLesson{Lesson: l, user: user, others: others, hours: l.within(session.Day)}
 	x.looked = f.lookedAt(l, session)
 	if session.Number == 0 {
+		// The pupil has no school on that day, so only leave can explain the absence.
 		return LessonMark{Code: cmp.Or(x.excuse(&f, session, Approved), Absent)}
 	}
 
 	j, i := newSessionJudge(&f, session)
 	seen, _ := j.admitClaims(nil)
 	mark := j.lessonMark(i, x, seen, isDuring)
+	// A claim is an offline check-in from a phone. The result is unsure if accepting all claims would change it.
 	if len(f.Claims) > 0 && j.lessonMark(i, x, j.withClaims(), isDuring).Code != mark.Code {
 		mark.Unsure = mark.Code == Skipped || mark.Code == Absent
 	}
@@ -72,6 +81,8 @@ type missedLesson struct {
 func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 	at, end := l.At, f.Zone.At(l.Day, l.Until)
 	for _, o := range f.Observations.In(s.Day, s.Number) {
+		// Consider the absent marks from lessons up to this lesson's end. A mark from paper is dated exactly at the
+		// end.
 		if o.Saw == Absent && o.LessonID != 0 && (o.At < end || (o.At == end && o.Afterwards)) {
 			at = max(at, o.At)
 		}
@@ -83,6 +94,7 @@ func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 // is whether the lesson overlaps that session.
 func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool) LessonMark {
 	s, fix := j.dated(i), &j.near[i].fix
+	// Staff have corrected the code to Sick, Excused or OnDuty.
 	if Sick <= fix.Code && fix.Code <= OnDuty {
 		return LessonMark{Code: fix.Code}
 	}
@@ -144,6 +156,7 @@ func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Cod
 		return covering(notes, x.hours).Code
 	}
 
+	// at is the minute in which the teacher took attendance, but not before the lesson's start.
 	day, minute := f.Zone.Day(x.looked)
 	at := max(Minute(day-s.Day)*DayMinutes+Minute(minute), x.hours.from)
 	if n := covering(notes, interval{at, at + 1}); n != nil && at < x.hours.until {
@@ -212,6 +225,7 @@ func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 		for i, h := range f.Sessions(day) {
 			hours := s.within(day)
 			shared := min(h.End, hours.until) - max(h.Start, hours.from)
+			// As long as no session overlaps the slot, take the day's first session, and then each that has started.
 			isNearest := most == 0 && day == s.Day && (i == 0 || h.Start <= hours.from)
 			if shared > most || isNearest {
 				session, most = DatedSession{day, uint8(i + 1), h}, max(shared, 0)
@@ -222,7 +236,8 @@ func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 }
 
 // notesOf returns the leave notes in the given state that apply to a session, sorted by precedence. Unlike excusals, it
-// includes notes whose hours lie outside the session, and notes for a day without school.
+// includes notes whose hours lie outside the session, and notes for a day without school. It omits notes with the code
+// Late, which only explain a late arrival.
 func (f *JudgeInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)

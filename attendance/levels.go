@@ -14,7 +14,7 @@ const Level uint32 = 19
 
 // Levels 2 to 13 were released in 0.2.0. Release 0.1.0 uses level 1.
 const (
-	// saltLevel adds a salt to each log entry.
+	// saltLevel adds a salt to each log entry, so that personal data can be erased from hashed events.
 	saltLevel = 2
 	// PeopleLevel adds identifiers and dated memberships.
 	PeopleLevel = 3
@@ -22,21 +22,24 @@ const (
 	AccountsLevel = 4
 	// RetentionLevel adds the erasure of users and the daily [Prune].
 	RetentionLevel = 5
-	// SchoolDayLevel adds facts, and dates an offline check-in by the client's time.
+	// SchoolDayLevel adds schedules, leave notes and corrections ([Fact]), and dates an offline check-in by the
+	// client's time.
 	SchoolDayLevel = 6
-	// DeskLevel adds duties, roll calls, reasons for lateness and Params.NoRequests.
+	// DeskLevel adds teachers' duties, such as the front desk, and roll calls, reasons for lateness and
+	// Params.NoRequests.
 	DeskLevel = 7
-	// RecapLevel adds closed months.
+	// RecapLevel adds closed months: the stored, signed monthly reports ([Closing]).
 	RecapLevel = 8
-	// CardLevel adds check-ins by card, and kiosks.
+	// CardLevel adds check-ins by card, and kiosks: browsers with a card reader.
 	CardLevel = 9
-	// MachineLevel adds attendance machines.
+	// MachineLevel adds attendance machines: fingerprint or face terminals.
 	MachineLevel = 10
-	// PlaceLevel adds places, evidence in outcomes, and the expiry of coordinates.
+	// PlaceLevel adds geofences ([Place]), [Evidence] in outcomes, and the expiry of coordinates.
 	PlaceLevel = 11
-	// PhoneLevel adds gate codes and phone keys.
+	// PhoneLevel adds the changing codes on a screen at the gate, and the keys with which phones sign check-ins.
 	PhoneLevel = 12
-	// ClaimLevel makes offline claims expire, and limits a user to one open claim of each kind in a session.
+	// ClaimLevel makes offline check-ins from phones ([Claim]) expire. A user may have only one undecided arrival and
+	// one undecided departure in a block of school hours.
 	ClaimLevel = 13
 )
 
@@ -49,31 +52,32 @@ const (
 	ChoiceLevel = 14
 	// CounsellorLevel adds [CounsellorDuty].
 	CounsellorLevel = 14
-	// DirectionLevel adds CheckIn.BySchedule.
+	// DirectionLevel adds CheckIn.BySchedule: the schedule decides whether a scan is an arrival or a departure.
 	DirectionLevel = 14
 	// GuardianLevel adds guardians.
 	GuardianLevel = 14
 	// HoursLevel adds [ClassWeek], SpecialDay.Except and Params.CountsFrom.
 	HoursLevel = 14
-	// ItemLevel adds replicated items; see [PutItem].
+	// ItemLevel adds named values that all nodes share, such as the logo; see [PutItem].
 	ItemLevel = 14
-	// LeaveLevel adds hours, reasons, batches and ranks to leave notes.
+	// LeaveLevel adds hours, reasons and an order of precedence to leave notes, and one note for many people.
 	LeaveLevel = 14
-	// ListsLevel preserves a day's attendance codes when groups or accounts change on that day. It also archives a
-	// deleted group that has a history.
+	// ListsLevel preserves a day's attendance when groups or accounts change on that day. It also archives a deleted
+	// group that has a history.
 	ListsLevel = 14
 	// LongCardLevel adds card numbers of more than 32 bits.
 	LongCardLevel = 14
-	// MemoryLevel adds Upload.Memory and DecideLines.Shift. It also matches PINs without their leading zeros, and
-	// allows the check-in of a discarded line that was dated in the future when it arrived.
+	// MemoryLevel adds the request that a machine resend its log (Upload.Memory), and DecideLines.Shift. It also
+	// matches PINs without their leading zeros. A line of the log that was dated in the future when it arrived, and was
+	// discarded, can still become a check-in.
 	MemoryLevel = 14
-	// NoticeLevel adds notices to guardians.
+	// NoticeLevel adds messages to guardians ([Notice]).
 	NoticeLevel = 14
 	// PrintedLevel adds the identifier kinds [PrintedCard], [Barcode] and [Ambiguous].
 	PrintedLevel = 14
-	// SenderLevel adds Command.Sender.
+	// SenderLevel adds Command.Sender, so that the state machine can check the login session.
 	SenderLevel = 14
-	// SequenceLevel adds partial corrections.
+	// SequenceLevel adds corrections that change only some parts of a person's attendance; see [Correction].
 	SequenceLevel = 14
 	// ZoneLevel makes decisions use the current definitions of [Zone.Instant] and [Zone.Start].
 	ZoneLevel = 14
@@ -86,9 +90,10 @@ const (
 	AuthorityLevel = 15
 	// BreakLevel adds Version.Breaks.
 	BreakLevel = 15
-	// BulletinLevel adds bulletins, announced notes and a guardian's choice of messages.
+	// BulletinLevel adds messages such as "your child has arrived" ([Topic]), Note.Announced and a guardian's [Choice]
+	// of messages.
 	BulletinLevel = 15
-	// ByHandLevel adds [NoticeTold], and notices without a phone number.
+	// ByHandLevel records that staff informed the guardians directly: [NoticeTold], and notices without a number.
 	ByHandLevel = 15
 	// ClockLevel adds time corrections ([PutShift]). Setting the clock back leaves stored dates unchanged.
 	ClockLevel = 15
@@ -126,7 +131,8 @@ const (
 	BoundedLogLevel = 16
 	// ClockRunLevel adds [PutClockRun]. A time correction also moves roll calls, lessons, notes and corrections.
 	ClockRunLevel = 16
-	// DoubtLevel adds CheckIn.InDoubt and Resolve.At.
+	// DoubtLevel sends a check-in with an unreliable time to a review (CheckIn.InDoubt), in which staff can enter the
+	// time (Resolve.At).
 	DoubtLevel = 16
 	// EndsLevel adds SpecialDay.Ends.
 	EndsLevel = 16
@@ -135,15 +141,15 @@ const (
 	// GatewayLevel guarantees that every leader fills placeholders such as {name} in a request to the messaging
 	// gateway, and recognises a success by comparing the response with a confirmed trial.
 	GatewayLevel = 16
-	// KeyLevel adds [KeyTopic] and [NoticeUsed].
+	// KeyLevel adds messages with a one-time link to the guardians' pages: [KeyTopic] and [NoticeUsed].
 	KeyLevel = 16
-	// MinutesLevel adds an edition, and optionally minutes, to a [Closing].
+	// MinutesLevel adds the version of the rules ([Edition]), and optionally minutes worked, to a [Closing].
 	MinutesLevel = 16
 	// NicknameLevel adds PutUser.Nickname.
 	NicknameLevel = 16
 	// NonTeachingLevel adds PutUser.NonTeaching.
 	NonTeachingLevel = 16
-	// ObservationLevel adds observations.
+	// ObservationLevel stores each teacher's mark about a person as an [Observation].
 	ObservationLevel = 16
 	// PasswordGuardLevel allows the setting that refuses guessable passwords. An older node accepts such a password,
 	// and opens sessions that the other nodes would end.
@@ -152,7 +158,7 @@ const (
 	SentHomeLevel = 16
 	// StaffLevel adds [NoStaffItem].
 	StaffLevel = 16
-	// StandInLevel adds [StandInDuty].
+	// StandInLevel adds substitute teachers ([StandInDuty]).
 	StandInLevel = 16
 )
 
@@ -172,7 +178,8 @@ const (
 	SecondClassLevel = 18
 	// FirstCountedLevel adds Closing.FirstCounted.
 	FirstCountedLevel = 18
-	// LostTimeLevel excludes [LostIntervals] from the age of check-ins, claims and idempotency keys.
+	// LostTimeLevel excludes the time between a backup and its restore ([LostIntervals]) from the age of check-ins,
+	// claims and idempotency keys.
 	LostTimeLevel = 18
 	// LargeClosingLevel allows a [Closing] of more than 100 people.
 	LargeClosingLevel = 18
@@ -184,8 +191,9 @@ const (
 
 // Level 19 is not released yet.
 const (
-	// MentionLevel adds RollCall.Unmentioned and Lesson.Unmentioned. A time correction moves only what a save said
-	// about each person. That rule replaces the rule of [UnchangedRowLevel].
+	// MentionLevel adds RollCall.Unmentioned and Lesson.Unmentioned. If a teacher saved a form twice and the clock was
+	// wrong for one save, a time correction moves only the marks of the people whom that save mentioned. This rule
+	// replaces the rule of [UnchangedRowLevel].
 	MentionLevel = 19
 	// OldClockLevel makes a time correction of any amount cover a card scan that was dated before a clock step, and
 	// received after it.

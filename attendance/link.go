@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// Parents have no accounts. They see their child's attendance at a secret URL, the link, which the school hands out on
+// paper. Because paper can be lost, a new device must also enter digits of the guardian's phone number. This file
+// defines the link, and limits the guesses at those digits. A link is stored as a [Fact].
+
 // Limits on attempts to open a guardian link. They also limit the number of events that the holder of a link can cause.
 const (
 	MaxWrongTries = 5  // consecutive failures; the link is then locked until a teacher unlocks it
@@ -55,6 +59,7 @@ var linkChangeNames = map[LinkChange]string{
 	LinkMissed: "wrong_digits",
 }
 
+// isTry reports whether c is an attempt to open the link.
 func (c LinkChange) isTry() bool { return c == LinkOpened || c == LinkMissed }
 
 // Link is the secret URL at which guardians view a pupil's attendance. A pupil has at most one link. To open it on a
@@ -76,7 +81,7 @@ type Link struct {
 func (l Link) IsIssued() bool { return l.Secret != "" }
 
 var linkDescriptor = descriptor{
-	name: "guardian_link", empty: Link{}, level: GuardianLevel, keepsLetters: true, immutable: true, permanent: true,
+	name: "guardian_link", empty: Link{}, level: GuardianLevel, changesNoCodes: true, immutable: true, permanent: true,
 }
 
 // NewLinkSecret generates a secret for a link. random must be cryptographically secure.
@@ -88,6 +93,7 @@ func NewLinkSecret(random io.Reader) (string, error) {
 	return linkSecretOf(b), nil
 }
 
+// linkSecretOf maps each random byte to a character of linkAlphabet.
 func linkSecretOf(random [linkSecretLen]byte) string {
 	for i, b := range random {
 		random[i] = linkAlphabet[int(b)%len(linkAlphabet)]
@@ -181,20 +187,26 @@ func (l Link) With(command Link, today Day) (Link, Reason) {
 	next := Link{UserID: command.UserID, Change: command.Change, Secret: cmp.Or(command.Secret, l.Secret)}
 	switch {
 	case command.Change == LinkIssued && exists:
+		// Another command has created the link first.
 		return l, FactChanged
 	case command.Change == LinkUnlocked && !exists:
 		return l, UnknownFact
 	case !command.Change.isTry():
+		// Issuing, replacing or unlocking the link resets all counters.
 		return next, NoReason
 	case !l.HasSecret(command.Secret):
+		// The remaining cases are attempts to open the link. This attempt has a secret that is not, or no longer,
+		// valid.
 		return l, UnknownFact
 	case l.TriesLeft(command.Visitor, today) == 0:
 		return l, TooMany
 	case command.Change == LinkMissed && command.Visitor != "":
+		// A failure from the internet counts only in Misses, so it cannot lock the link on the school's network.
 		l.Change, l.Misses = LinkMissed, l.Misses+command.Visitor
 		return l, NoReason
 	}
 
+	// Any other attempt counts towards the daily limit. A success clears the failures, because next has none.
 	next.Day, next.Tries = today, 1
 	if l.Day == today {
 		next.Tries += l.Tries
@@ -222,7 +234,7 @@ func (l Link) erase() Content {
 	return l
 }
 
-// chosen omits the secret from the body hash, because each retry of a request generates a new secret.
+// chosen omits the secret from the hash that recognizes a retry, because each retry generates a new secret.
 func (l Link) chosen() Content { return l.erase() }
 
 func (l Link) check() error {
@@ -241,12 +253,15 @@ func (l Link) check() error {
 	return checkRange("change", l.Change, LinkIssued, LinkMissed)
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (l Link) canon(c codec) Content {
 	c.fields(&l.UserID, (*uint8)(&l.Change), &l.Wrong, (*int32)(&l.Day), &l.Tries)
 	c.personalFields(&l.Secret)
 	return l
 }
 
+// level returns the lowest command level, the version of the Raft log's commands, that can store the link.
 func (l Link) level() uint32 {
 	if l.hasLayout3() {
 		return OutsideLevel
@@ -261,10 +276,14 @@ func (l Link) canonLayout3(c codec) Content {
 	return l
 }
 
-// checkGuardian returns an error unless a guardian's command is about their own child, and is a try, a choice, a
-// request for leave, its withdrawal or its photo. Only a try needs no session. The state machine checks whose note a
-// photo belongs to.
+// checkGuardian returns an error unless a guardian's command is about their own child, and is one of these:
+//
+//   - an attempt to open the link, which is the only command that needs no login session
+//   - a change of the guardian's [Choice] of messages
+//   - a request for leave, or its withdrawal
+//   - a photo for such a request; the state machine checks whose request it belongs to
 func (c Command) checkGuardian() error {
+	// At most one of link, note and guardian is non-zero. A guardian's Principal.ID is the id of the pupil.
 	put, _ := c.Body.(PutFact)
 	link, _ := put.Content.(Link)
 	note, _ := put.Content.(Note)
@@ -280,6 +299,7 @@ func (c Command) checkGuardian() error {
 	case c.Sender == Sender{} || c.Sender != Sender{Session: c.Sender.Session, Secret: c.Sender.Secret}:
 		return errors.New("a guardian's request needs a session, without a role or epochs")
 	case isChoice, isPhoto, note.State == Requested && put.ID == 0, note.State == Withdrawn && put.ID != 0:
+		// A request must be new (ID 0), and a withdrawal must name a stored request.
 		return nil
 	}
 	return errors.New("a guardian can only send a request, or withdraw it")

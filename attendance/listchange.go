@@ -8,16 +8,20 @@ import (
 // Memberships are stored by whole days, but a person may change groups in the middle of a day. This file decides which
 // groups that day counts for, so that a move at noon neither erases the morning's attendance nor creates an absence.
 // "List" refers to a group's list of members.
+//
+// A day has up to two sessions, such as a morning and an afternoon. A [Mark] is the result for one session, with an
+// attendance code such as Present, Absent, or NotYet for a person who may still come. A department is any group that is
+// not a class. A [JudgeInput] holds all the data from which one person's attendance is computed.
 
 // ListChange records that the groups or the account of a person changed during a day.
 type ListChange struct {
 	Day    Day
 	At     Millis
-	Named  bool     // the command explicitly specified Day as its first day
+	Named  bool     // the command explicitly specified Day as its first day, as an import does
 	Before []uint64 // the person's groups until At, ascending; empty if the person was deactivated
 
-	// Stood contains the person's notes, corrections and observations as of At. Later edits must not move the day to
-	// other groups.
+	// Stood contains the person's leave notes, corrections and teachers' marks as they stood at At. Later edits must
+	// not move the day to other groups.
 	Stood []Fact
 }
 
@@ -61,21 +65,29 @@ func (f *JudgeInput) Settle(changes []ListChange) Settled {
 	settled := Settled{Groups: changes[0].Before}
 	byChange := false // The person is absent only because of an earlier change, which may have been a mistake.
 	for i, c := range changes {
+		// after contains the person's groups after c: those before the next change or, for the last, the current ones.
 		after := f.GroupsOn(day)
 		if i+1 < len(changes) {
 			after = changes[i+1].Before
 		}
+		// old is the person in the groups for which the day counts so far, and had is the result there at c.At.
 		old, changed := f.withGroups(day, settled.Groups), f.withGroups(day, after)
 		had := old.marksAt(c)
 
+		// The day moves to the new groups unless keepsDay objects. It always moves if it has only an absence that an
+		// earlier change caused, so that undoing a mistaken move removes that absence.
 		if mistaken := byChange && hasOnly(had, Absent, NotYet); mistaken || !keepsDay(old, changed, c) {
 			byChange = (byChange || !hasCode(had, Absent)) && hasCode(changed.marksAt(c), Absent)
 			if !mistaken && hasBegun(had) && slices.Equal(old.Sessions(day), changed.Sessions(day)) {
+				// The day also stays with each old group that no new group replaces. A pupil who is removed from a
+				// class at 10:00, and remains in a club, keeps the day in that class's report.
 				after = Union(after, f.unreplaced(day, settled.Groups, after, changes[0].Before))
 			}
 			settled = Settled{Groups: after}
 			continue
 		}
+		// The day stays with the old groups. A person who has left all groups keeps only the sessions before the first
+		// that is NotYet. If there is no such session, IndexFunc returns -1, and 0 keeps all sessions.
 		if len(after) > 0 {
 			settled.Sessions = 0
 		} else if settled.Sessions == 0 {
@@ -109,20 +121,28 @@ func keepsDay(old, changed JudgeInput, c ListChange) bool {
 	}
 	switch {
 	case !changed.IsMember(c.Day) && hasArrival(had):
+		// The person came to school, and then left all groups.
 		return true
-	case hasOnly(had, NoSchool): // the person was not expected
+	case hasOnly(had, NoSchool):
+		// The person was not expected today. Joining after the new group's hours have ended must not cause an absence,
+		// unless the command named today as the first day.
 		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
 		if len(had) == 0 { // The person had no group, so notes entered after the change count, too.
 			return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
 		}
 		return over && !c.Named && hasOnly(changed.marksAt(c), Absent)
 	case slices.Equal(old.Sessions(c.Day), hours):
+		// The hours are the same, so the codes are, too. The day moves to the new groups.
 		return false
 	case hasOnly(had, NotYet):
+		// The person may still come. The day moves, unless the new hours would make the person absent at once.
 		return hasCode(changed.marksAt(c), Absent)
-	case hasOnly(had, Absent, NotYet): // the person may still come at the new hours
+	case hasOnly(had, Absent, NotYet):
+		// The person is absent so far, and may still come at the new hours. The absence stays with the old groups if
+		// there are no new hours today, or if the person is left without a class.
 		return len(hours) == 0 || (old.hasClass(c.Day) && !changed.hasClass(c.Day))
 	}
+	// The person has attended or is excused under the old hours.
 	return true
 }
 
@@ -174,6 +194,7 @@ func hasCode(marks []Mark, code Code) bool {
 	return slices.ContainsFunc(marks, func(m Mark) bool { return m.Code == code })
 }
 
+// hasOnly reports whether every mark has one of the codes. It is true if there are no marks.
 func hasOnly(marks []Mark, codes ...Code) bool {
 	return !slices.ContainsFunc(marks, func(m Mark) bool { return !slices.Contains(codes, m.Code) })
 }

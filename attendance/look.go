@@ -5,10 +5,14 @@ import "slices"
 // Look is the moment at which a teacher "looks" for one person, by taking attendance in a roll call or a lesson. The
 // teacher's form has one row per person. What is known at that moment determines which rows are preselected, which rows
 // the button "all present" selects, and what each row stores.
+//
+// A session is a block of school hours with one arrival, such as a morning. An [Observation] is the stored mark about
+// one person, such as "absent at 07:20". A [JudgeInput] holds all the data from which one person's attendance is
+// computed. A judge, j, does that computation for one day, and a step is an arrival or a departure.
 type Look struct {
 	Session    DatedSession
-	At         Millis // see [Observation.At]
-	Afterwards bool
+	At         Millis // when the form was saved, but at most the end of the lesson or session
+	Afterwards bool   // the form was saved after that end, for example from paper
 
 	// leaveAt is the time at which the person's leave is checked. For a form that is entered afterwards, At is the end
 	// of the lesson or session, and leaveAt is its middle: leave that begins at the end does not explain an absence.
@@ -32,6 +36,7 @@ func (f *JudgeInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 	return f.look(s, hours, max(now, f.Zone.At(s.Day, hours.from))), true
 }
 
+// look returns the Look for a form that is saved at now. hours are those of the lesson, or of the whole session.
 func (f *JudgeInput) look(s DatedSession, hours interval, now Millis) Look {
 	from, until := f.Zone.At(s.Day, hours.from), f.Zone.At(s.Day, hours.until)
 	if now < until {
@@ -59,7 +64,8 @@ const (
 )
 
 // Expect returns what is known about the person at the time of l. Like the evacuation list, it uses
-// [JudgeInput.Presence]. It ignores remote arrivals, so the teacher has to confirm them.
+// [JudgeInput.Presence]. It ignores arrivals that may have been sent from outside the school, so the teacher has to
+// confirm them.
 func (f *JudgeInput) Expect(l Look) Expectation {
 	s, then := l.Session, f.until(l.At)
 	then = then.WithoutRemote(In)
@@ -69,16 +75,19 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 	leave, at := f.Leave(s), j.minute(l.leaveAt)
 	m, corrected := j.mark(i, steps), j.near[i].fix.Code
 	if corrected > Late {
+		// Staff have corrected the code to Sick, Excused, OnDuty or Absent.
 		return ExpectAway
 	}
 
 	if corrected != 0 || j.firstSeen(i, &leave, m.ArrivedAt) != 0 {
+		// The person has been at school in this session, and may have left since.
 		if p := then.Presence(s.Day, l.leaveAt); (p.AtSchool || p.MayHaveLeft) && !p.OnLeave {
 			return ExpectInside
 		}
 		return ExpectAway
 	}
 
+	// The person has not arrived. An absent mark, a check-out, or approved or requested leave explains that.
 	isMissed := slices.ContainsFunc(j.observed(i), func(o Observed) bool { return j.isMiss(o, &leave) })
 	hasLeft := slices.ContainsFunc(steps, func(x step) bool { return x.of.has(i) })
 	notes := slices.Concat(f.notesOf(s, Approved), f.notesOf(s, Requested))
@@ -141,6 +150,7 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	isOpen := func(t Millis) bool {
 		return f.Zone.At(s.Day, s.Start+s.Opens) <= t && t < f.Zone.At(s.Day, s.End+s.Closes+1)
 	}
+	// A form may be saved on another calendar day only while the session is open, as in a night session.
 	if savedOn, _ := f.Zone.Day(x.At); s.Number == 0 || (savedOn != x.Of.Day && !isOpen(x.At)) {
 		return o, false
 	}
@@ -155,6 +165,7 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	// A present mark from the staff's roll call does not start the teacher's hours worked. The teacher's own
 	// observation does (see ArrivalByRoll), so it still adds information after such a mark.
 	isKnown := func(old Observed) bool { return (old.IsTick() || old.Saw == saw) && (old.IsOwn() || saw != Present) }
+	// The observation adds nothing if the teacher has checked in.
 	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
 	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)
 }

@@ -15,7 +15,8 @@ import (
 
 // An attendance machine is a fingerprint or face terminal that keeps its own log. It identifies a person by a number,
 // the PIN, and uploads its log as lines of PIN and time. Lines that need a person's approval wait in the machine's
-// bundle. An administrator can also ask a machine to resend its whole log, which identifiers call its memory.
+// bundle, a queue that hadir keeps for each machine. An administrator can also ask a machine to resend its whole log.
+// Names in this file call that log the machine's memory.
 
 // FileUploadedAction is the action of the audit event that precedes the lines of a file. Its subject is the name of the
 // machine.
@@ -35,13 +36,14 @@ func CheckSerial(s string) error { return checkWord("serial", s, MaxIdentifier) 
 // CheckStamp returns an invalid.Field named stamp unless s is a valid upload cursor; see [Upload.Stamp].
 func CheckStamp(s string) error { return checkWord("stamp", s, MaxStamp) }
 
-// MachineHash returns the Token.Hash of a machine. No secret of another device has this hash.
+// MachineHash returns the Token.Hash of a machine, which identifies itself by its serial number instead of a secret.
+// The prefix keeps the hash apart from those of other devices' secrets.
 func MachineHash(serial string) [32]byte { return sha256.Sum256([]byte("machine " + serial)) }
 
 // MachineLine is one check-in in the log of an attendance machine.
 type MachineLine struct {
 	PIN  string
-	Wall Millis // the machine's wall clock, read as UTC
+	Wall Millis // the date and time that the machine showed, encoded as if they were UTC
 	Kind Kind   // the button that was pressed; 0 for none
 }
 
@@ -80,6 +82,7 @@ func BarePIN(pin string) string {
 	if !isNumber(pin) {
 		return Fold(pin)
 	}
+	// The last digit always stays, so 000 becomes 0.
 	return strings.TrimLeft(pin[:len(pin)-1], "0") + pin[len(pin)-1:]
 }
 
@@ -99,7 +102,7 @@ func PINSpellings(pin string) iter.Seq[string] {
 	}
 }
 
-// Badge returns the PIN as an identifier.
+// Badge returns the PIN as an identifier by which a device checks a user in.
 func (l MachineLine) Badge() Identifier { return Identifier{MachinePIN, l.PIN} }
 
 // Key returns the idempotency key of a machine's line: a UUID of version 8 that begins with the time, so keys sort by
@@ -201,10 +204,12 @@ func checkLines(lines []MachineLine, needKind bool) error {
 	return nil
 }
 
+// The canon methods write the input of the hash that recognizes a retry ([Command.BodyHash]). A field that a later
+// release added is written only if it is set, so that older commands keep their hash.
 func (b Upload) canon(c codec) {
 	items(c, &b.Lines, MaxMachineLines, (*MachineLine).canon)
 	c.fields(&b.Stamp)
-	if b.Memory != (Memory{}) { // commands of earlier levels keep their hash
+	if b.Memory != (Memory{}) {
 		c.fields(&b.Memory.Request, (*uint8)(&b.Memory.Stage), &b.Memory.AccessControl)
 	}
 }
@@ -212,13 +217,14 @@ func (b Upload) canon(c codec) {
 func (b DecideLines) canon(c codec) {
 	c.fields(&b.MachineID, &b.Accept)
 	items(c, &b.Lines, MaxMachineLines, (*MachineLine).canon)
-	if b.Shift != 0 { // commands of earlier levels keep their hash
+	if b.Shift != 0 {
 		c.fields(&b.Shift)
 	}
 }
 
-// CanAccept reports whether a line dated t can be accepted manually. t must not be in the future, must lie within the
-// retained school years, and must be far enough above the floor to check for duplicates.
+// CanAccept reports whether a line dated t can be accepted manually. t must not be later than clock, and must lie
+// within the retained school years. Check-ins before floor may have been deleted, so t must also be far enough above
+// floor to check for duplicates. level is the cluster's command level; see [Level].
 func (p Params) CanAccept(level uint32, t, clock, floor Millis) bool {
 	today, _ := p.Zone.Day(clock)
 	return t <= clock && t >= p.Zone.StartFor(level, p.FirstKeptDay(today)) && p.NeighboursKept(t, floor)

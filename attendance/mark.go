@@ -17,6 +17,9 @@ import (
 //
 // The examples have a session from 07:00 to 14:15. An arrival is late from 07:11, a person who has not come is absent
 // from 08:00, and the session closes at 18:15, when a check-out is overdue.
+//
+// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's marks for
+// one day, and "session i" is j.near[i]. A [Sighting] is a check-in, and its Seq is the sequence number of its event.
 
 // stay summarizes a person's steps in one session. A Sighting is zero if there is no such step.
 //

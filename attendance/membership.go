@@ -8,6 +8,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// People join and leave groups on dates, and reports about the past must show who was a member then. This file defines
+// ranges and sets of days, and the commands that change memberships from a day on. For example, at the start of the
+// school year, a promotion moves the pupils of class VII-A to VIII-A.
+//
+// A name that ends in Level is a command level: the version of the Raft log's commands that introduced a feature.
+
 // Forever is the day after the last valid day. It marks a range without an end.
 const Forever = Day(MaxMillis/DayMillis + 1)
 
@@ -118,7 +124,7 @@ func (b Join) Change() MembershipChange {
 // join From on that day stay there, so the classes of a school can be promoted in any order.
 type Promote struct {
 	From   uint64
-	To     uint64 // 0 for a class that leaves the school
+	To     uint64 // 0 if the pupils leave the school
 	On     Day
 	Except []uint64 // users who stay
 
@@ -131,8 +137,8 @@ type Promote struct {
 // NearDays is how far apart two moves of a pupil may be, and still belong to one change of the school year.
 const NearDays = 60
 
-// UndoPromotion moves the users of a class's last promotion back, as of its day. Their later moves stay, and
-// from [LeaverLevel] on, users who left the school before that day do not return.
+// UndoPromotion is the command that moves the users of the class From's last promotion back, as of the promotion's day.
+// Their later moves stay. From [LeaverLevel] on, users who left the school before that day do not return.
 type UndoPromotion struct{ From uint64 }
 
 // BeginDay is the command that applies the membership changes that were scheduled for the current local day.
@@ -168,7 +174,7 @@ func (b UndoPromotion) check() error { return need("group id", b.From) }
 
 func (BeginDay) check() error { return nil }
 
-// CheckDay returns an invalid.Field unless a membership or a fact can begin on the day.
+// CheckDay returns an invalid.Field unless the day lies between 2 January 1970 and the end of the year 9999.
 func CheckDay(field string, d Day) error {
 	if d <= 0 || d >= Forever {
 		return invalid.New(field, invalid.OutOfRange)

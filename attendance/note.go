@@ -7,6 +7,13 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// A note explains why a person is away, for example "sick from Monday to Wednesday", or "at the doctor until 09:00". It
+// may begin as a request, and affects attendance only once it is approved. A note is stored as a [Fact].
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
+// Sick or Absent. A seq is the sequence number of an event. A name that ends in Level is a command level: the version
+// of the Raft log's commands that introduced a feature.
+
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300
 
@@ -100,6 +107,7 @@ func (b Bound) later(days Day) Bound {
 }
 
 func (b Bound) check(field string) error {
+	// A bound is valid if it survives formatting and parsing.
 	if parsed, ok := ParseBound(b.String()); !ok || parsed != b {
 		return invalid.New(field, invalid.OutOfRange)
 	}
@@ -119,7 +127,7 @@ type Note struct {
 	From, Until Bound // limit the leave to some hours; see [Note.In]
 	Reason      NoteReason
 	Batch       uint64 // id of the first note of the same [PutBatch]; 0 for an individual note
-	Rank        uint64 // if set, replaces the seq in the order of precedence; see [Note.RankAfter]
+	Rank        uint64 // precedence among overlapping notes; 0 means the seq of the last change
 	ByGuardian  bool   // a guardian has requested it
 
 	// The following fields are false below SpanLevel.
@@ -141,16 +149,20 @@ func (n Note) In(s DatedSession) (Note, bool) {
 	part, ok := n, n.Covers(s.Day, s.Number)
 	part.Dates, part.Continuous = Dates{s.Day, s.Day}, false
 	if !n.Continuous {
+		// A person who was sent home is away for the whole of each later day.
 		if n.Reason == SentHome && s.Day != n.First {
 			part.From = Bound{}
 		}
 		return part, ok
 	}
 
+	// Count both times from the midnight that begins the session's day.
 	part.From, part.Until = n.From.later(n.First-s.Day), n.Until.later(n.Last-s.Day)
 	if s.Day == n.First-1 && n.From.Set && part.From.At < s.End {
+		// The note begins during the night session of the day before its first day.
 		ok = n.Covers(n.First, s.Number)
 	}
+	// Drop a start on an earlier day, and an end on a later day that follows the session.
 	if s.Day > n.First && part.From.At <= 0 {
 		part.From = Bound{}
 	}
@@ -235,9 +247,11 @@ func (n Note) Covers(day Day, session uint8) bool {
 // excuses reports whether the note sets the attendance code of a person who is away.
 func (n Note) excuses() bool { return n.State == Approved && n.Code != Late }
 
-func (n Note) isRuling() bool    { return n.State == Approved || n.State == Refused }
-func (n Note) setsLetters() bool { return n.excuses() }
+// isRuling reports whether the note is a decision, which users may not make about themselves.
+func (n Note) isRuling() bool  { return n.State == Approved || n.State == Refused }
+func (n Note) setsCodes() bool { return n.excuses() }
 
+// level returns the lowest command level that can store the note.
 func (n Note) level() uint32 {
 	switch {
 	case n.hasLayout3():
@@ -286,6 +300,7 @@ func (n Note) checkHours() error {
 	case n.Code == Late && n.HasHours():
 		return invalid.New("code", invalid.Conflict, "from, until")
 	case n.Continuous && (n.First == n.Last || !n.HasHours()):
+		// Continuous has a meaning only for a note with hours and more than one day.
 		return invalid.New("continuous", invalid.OutOfRange)
 	case n.From.Set && n.Until.Set && n.From.At >= n.Until.At && !n.Continuous:
 		return invalid.New("from", invalid.After, "until")
@@ -293,6 +308,8 @@ func (n Note) checkHours() error {
 	return cmp.Or(n.From.check("from"), n.Until.check("until"))
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (n Note) canon(c codec) Content {
 	c.fields(&n.UserID, (*int32)(&n.First), (*int32)(&n.Last), &n.Session, (*uint8)(&n.Code), (*uint8)(&n.State))
 	c.personalFields(&n.Text)
@@ -316,4 +333,5 @@ func (n Note) canonLayout3(c codec) Content {
 	return n
 }
 
+// chosen returns the part of the note that the hash of a request covers; see [Command.BodyHash].
 func (n Note) chosen() Content { return n.Entered() }

@@ -6,6 +6,13 @@ import (
 	"math"
 )
 
+// The school sends a message to a guardian's phone when a pupil is absent or late. Each message is replicated as a
+// [Notice], a kind of [Fact], so that a new leader knows what was sent.
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
+// Absent. A bulletin is a message about anything else, such as "your child has arrived". A name that ends in Level is a
+// command level: the version of the Raft log's commands that introduced a feature.
+
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8
 
@@ -44,7 +51,7 @@ type NoticeKey struct {
 	UserID   uint64 // the pupil
 	Day      Day
 	Session  uint8 // counted from 1
-	About    Code  // Absent or Late
+	About    Code  // the attendance code that the original message reports: Absent or Late
 	Retracts bool  // this notice retracts the notice with an otherwise equal key
 	Phone    PhoneNumber
 
@@ -95,7 +102,7 @@ type Notice struct {
 	// Overdue marks a notice that needs manual approval: it was created long after Due, the pupil joined after Due, or
 	// it may repeat a retraction from before a restore.
 	Overdue  bool
-	Released bool // a person has approved sending it despite a hold
+	Released bool // staff have approved sending the message, although it was held back as doubtful
 
 	Tries  uint32 // number of failed attempts
 	Unsure uint32 // failed attempts in which the gateway may have accepted the message
@@ -104,7 +111,7 @@ type Notice struct {
 
 // A notice is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
 var noticeDescriptor = descriptor{
-	name: "notice", empty: Notice{}, level: NoticeLevel, keepsLetters: true, permanent: true,
+	name: "notice", empty: Notice{}, level: NoticeLevel, changesNoCodes: true, permanent: true,
 }
 
 // Kind implements Content.
@@ -138,6 +145,7 @@ func (n Notice) erase() Content {
 const maxFault = 32 // bytes
 
 func (n Notice) check() error {
+	// A notice needs no phone number if it only records how staff followed up an absence.
 	isByHand := n.Phone == "" && n.State.IsDecided() && n.Type() == Absent.String()
 	switch {
 	case n.UserID == 0 || n.UserID > math.MaxUint32 || !(n.Phone.isNormal() || isByHand):
@@ -160,11 +168,13 @@ func (n Notice) checkContent() error {
 	case n.IsBulletin() || n.Number != 0:
 		return n.checkBulletin()
 	case n.About != Absent && n.About != Late, n.Retracts == (n.Code == n.About):
+		// An original message has Code equal to About. A retraction has a different Code.
 		return errors.New("a notice reports an absence or a lateness, and its retraction another code")
 	}
 	return checkRange("session", n.Session, 1, MaxSessions)
 }
 
+// level returns the lowest command level that can store the notice.
 func (n Notice) level() uint32 {
 	switch {
 	case n.Topic == KeyTopic:
@@ -179,6 +189,7 @@ func (n Notice) level() uint32 {
 	return NoticeLevel
 }
 
+// hasLayout3 reports whether the stored form needs layout 3, which appends the fields of a bulletin.
 func (n Notice) hasLayout3() bool { return n.IsBulletin() }
 
 func (n Notice) canonLayout3(c codec) Content {

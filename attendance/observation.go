@@ -7,8 +7,14 @@ import (
 	"sort"
 )
 
-// NewRulesItem is the name of the item that marks a school with attendance data from below ObservationLevel. It exists
-// from the upgrade until an administrator acknowledges that new rules apply to the open months.
+// Teachers see what the gate does not: a pupil without a card may be in class, and a pupil who checked in may be
+// missing. Each such mark is stored as an [Observation], a kind of [Fact], and is an input of the pupil's attendance.
+//
+// A session is a block of school hours with one arrival, such as a morning. A name that ends in Level is a command
+// level: the version of the Raft log's commands that introduced a feature.
+
+// NewRulesItem is the name of the [Item] that marks a school with attendance data from below ObservationLevel. It
+// exists from the upgrade until an administrator acknowledges that new rules apply to the open months.
 const NewRulesItem = "new-rules"
 
 // Observation records that a teacher marked one person present, late or absent in one session. Only roll calls and
@@ -18,8 +24,10 @@ type Observation struct {
 	Day     Day   // the day on which the session starts
 	Session uint8 // counted from 1
 
-	// Saw is the teacher's mark: Present or Late if the person had arrived by At, or Absent. It is Unknown for a
-	// teacher whose own submission does not prove presence, and 0 only in the result of [RollCall.Observation].
+	// Saw is the teacher's mark: Present or Late if the person had arrived by At, or Absent.
+	//
+	// Saving a form is also evidence about the teacher who saved it. In that observation, Saw is Unknown unless the
+	// form proves that the teacher was at school. Saw is 0 only in the result of [RollCall.Observation].
 	Saw Code
 
 	At         Millis // when the form was saved, clamped to the lesson and the session
@@ -93,6 +101,7 @@ func (o Observation) check() error {
 		return errors.New("an observation needs a person who is present, late or missing, and no id of a lesson")
 	}
 	if !o.IsOwn() && (o.Saw == Unknown || o.SavedFor != 0) {
+		// Unknown and SavedFor are only for the observation about the teacher who saved the form.
 		return errors.New("the observation of a teacher who saves has no source")
 	}
 	return cmp.Or(
@@ -107,6 +116,7 @@ func (o Observation) canon(c codec) Content {
 	return o
 }
 
+// hasAppended reports whether the stored form needs layout 2, which appends the Origin.
 func (o Observation) hasAppended() bool { return o.Origin != Origin{} }
 
 func (o Observation) canonAppended(c codec) Content {
@@ -114,6 +124,7 @@ func (o Observation) canonAppended(c codec) Content {
 	return o
 }
 
+// fields writes or reads all fields except the Origin.
 func (o *Observation) fields(c codec) {
 	c.fields(&o.UserID, (*int32)(&o.Day), &o.Session, (*uint8)(&o.Saw), &o.At, &o.Afterwards, &o.GroupID, &o.LessonID)
 	if o.IsOwn() {
@@ -127,8 +138,8 @@ type Observed struct {
 	Observation
 
 	// DoubtedAt is the time at which a backup was restored, if that happened after the observation and lost a part of
-	// the session; otherwise it is 0. See [Absence.DoubtedAt]. It is set only in a [JudgeInput], and only for an
-	// observation that can state an absence.
+	// the session's data; otherwise it is 0. The pupil may then have arrived in the lost time; see [Absence.DoubtedAt].
+	// The field is set only in a [JudgeInput], and only for an observation that can state an absence.
 	DoubtedAt Millis
 }
 

@@ -3,6 +3,9 @@ package attendance
 // Most days of a report are alike: a single daytime session, a check-in on time, and no exception. This file recognizes
 // those days, so that JudgeDays applies the full rules only to the others. It adds no rule of its own:
 // TestJudgeDaysEqualsJudgeOnOrdinaryDays compares the results.
+//
+// A session is a block of school hours with one arrival, such as a morning. A note is an entry for leave, a correction
+// is a change by staff, and a claim is an offline check-in from a phone.
 
 // ordinaryArrivals returns the time of the first arrival on each day of p. The time is 0 if there is no arrival, or if
 // a note, a correction, a claim or a night session could affect the day.
@@ -21,6 +24,8 @@ func (f *JudgeInput) ordinaryArrivals(p DayRange) []Millis {
 		}
 	}
 
+	// Clear the days that need the full rules. A correction or a claim can also affect the adjacent days, because a
+	// stay may cross midnight.
 	exclude := func(days DayRange) {
 		days = days.Within(p)
 		if !days.IsEmpty() {

@@ -1,5 +1,8 @@
 package attendance
 
+// Each command in the Raft log has an operation code, which selects the type of its body: OpCheckIn stands for
+// [CheckIn], and so on. This file lists the codes, their names and their size limits.
+
 // Op is the code of an operation. Codes are append-only and never reused.
 type Op uint8
 
@@ -44,8 +47,9 @@ const (
 	OpPutPhoto         Op = 37
 )
 
-// Quiet reports whether the operation produces no decision event. Nodes propose such operations in the background, or
-// as steps in processing a machine's uploads, a time correction or a photo.
+// Quiet reports whether the operation produces no event that records its own decision. Nodes propose such operations in
+// the background, or as steps of a larger job: processing the log of a fingerprint terminal, correcting the times from
+// a wrong clock, or storing a photo.
 func (op Op) Quiet() bool {
 	switch op {
 	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift,
@@ -55,10 +59,12 @@ func (op Op) Quiet() bool {
 	return false
 }
 
-// maxFactCommand holds a closing of 100 people with its minutes, and a lesson with an observation for each pupil.
+// maxFactCommand is the usual size limit of a PutFact. It fits a monthly report ([Closing]) of 100 people with their
+// minutes worked, and a lesson with a mark for each pupil.
 const maxFactCommand = 4 * MaxCommandBytes
 
-// maxBytes returns the limit for an encoded command, as far as its operation decides that.
+// maxBytes returns the largest size limit of any encoded command with this operation. It applies before the body is
+// decoded.
 func (op Op) maxBytes() int {
 	switch op {
 	case OpPutItem:
@@ -73,7 +79,8 @@ func (op Op) maxBytes() int {
 	return MaxCommandBytes
 }
 
-// maxBytesOf returns the limit for the command with a body. A node below MinutesLevel refuses every longer fact.
+// maxBytesOf returns the size limit of an encoded command with the body b. A PutFact whose command level is below
+// MinutesLevel keeps the limit MaxCommandBytes, because a node of an older release would refuse a longer command.
 func maxBytesOf(b Body) int {
 	put, isFact := b.(PutFact)
 	if !isFact {

@@ -1,5 +1,13 @@
 package attendance
 
+// The state machine answers each command with an [Outcome]. A refusal is an outcome, not an error: for example, a
+// second scan of a card within five minutes has DuplicateStatus.
+//
+// A record is an accepted check-in, and a review is a check-in that waits for a decision by staff. The floor is the
+// time below which records may have been deleted. The outbox is a node's queue for check-ins that the cluster cannot
+// decide yet. A badge is a card or a PIN. A claim is an offline check-in from a phone. A [Fact] is stored data such as
+// a schedule or a leave note, and a seq is the sequence number of an event.
+
 // Status is the kind of a decision. The values are append-only.
 type Status uint8
 
@@ -46,8 +54,8 @@ const (
 	FloorFalls      Reason = 16 // Prune only raises the floor
 	TooRecent       Reason = 17 // Prune would delete data that the duplicate rule still needs
 	NotExported     Reason = 18 // Prune would delete what an export target still needs
-	TooMany         Reason = 19 // limit on the number of targets, secrets, facts, claims or lines
-	UnknownSeq      Reason = 20 // no such event, or no checkpoint at it
+	TooMany         Reason = 19 // limit on export targets, secrets, facts, claims or a machine's lines
+	UnknownSeq      Reason = 20 // no event has that seq, or its chain hash is no longer stored
 	GroupNotEmpty   Reason = 21 // more than MaxDeletedMembers: remove the members first
 	IdentifierTaken Reason = 22 // another user has the identifier
 	NoMembers       Reason = 23 // Promote would move no user
@@ -63,7 +71,7 @@ const (
 	UnknownCard     Reason = 33 // review: the badge has no holder
 	OtherGroup      Reason = 34 // review: the holder of the badge is outside the groups of the device
 	ClaimExpired    Reason = 35 // rejected: see [Params.ClaimExpired]
-	ClaimExists     Reason = 36 // rejected: the session has an open claim of that kind
+	ClaimExists     Reason = 36 // rejected: those school hours have an undecided claim of that kind
 	RevokedToken    Reason = 37 // the API token of the command is not valid
 	NeedsSession    Reason = 38 // an API token cannot make this change
 	SessionEnded    Reason = 39 // the [Sender] is deactivated or signed out
@@ -107,10 +115,10 @@ const (
 	// MaxDeletedMembers is the maximum size of a group that is deleted: one entry may delete many
 	// groups, and every node applies it at once.
 	MaxDeletedMembers = 200
-	MaxTargets        = 16
+	MaxTargets        = 16 // export targets
 	MaxSecrets        = 8
 
-	MaxFacts    = 5_000 // per subject
+	MaxFacts    = 5_000 // facts about one user
 	MaxRequests = 50    // with this many recent and future facts, a user cannot add their own
 	MaxClaims   = 8     // claims without a session, per user and day; further claims need a review
 )
@@ -132,6 +140,8 @@ type Outcome struct {
 // Encode returns the canonical form, which the leader sends to the node that received the request.
 func (o Outcome) Encode() []byte { return encode(o.canon) }
 
+// canon writes or reads the outcome. The later layouts add the evidence of the record: version 2 the place and the
+// sender, version 3 the proof from the phone, and version 4 FromOutside.
 func (o *Outcome) canon(c codec) {
 	hasEvidence := func() bool { return o.Record != nil && o.Record.Evidence != Evidence{} }
 	version := c.layout(hasEvidence(), hasEvidence() && o.Record.Evidence.Proof != Proof{},
@@ -153,6 +163,7 @@ func (o *Outcome) canon(c codec) {
 // DecodeOutcome reads what Encode wrote.
 func DecodeOutcome(b []byte) (Outcome, error) { return decode(b, (*Outcome).canon) }
 
+// canon writes or reads the record within an outcome whose layout has the given version.
 func (r *Record) canon(c codec, version uint64) {
 	c.fields(&r.ID, &r.UserID, (*uint8)(&r.Kind), &r.At, &r.FirstSeenAt)
 	r.Location.canon(c)

@@ -11,17 +11,19 @@ import (
 // Params are the replicated parameters. Only a SetParams command changes them: the configuration of
 // a single node must not influence a decision.
 type Params struct {
-	Window       Millis // minimum distance between accepted check-ins of the same user and type
-	Skew         Millis // how far a wall clock may be ahead of the replicated clock
-	Deferral     Millis // maximum age of a check-in that is decided without a review
+	Window       Millis // minimum time between two accepted arrivals, or two departures, of one user
+	Skew         Millis // how far a check-in's time may be ahead of the cluster's replicated clock
+	Deferral     Millis // maximum age of a delayed check-in that is decided without a review by staff
 	KeyRetention Millis // lifetime of an idempotency key; at least Deferral + Window + Skew
-	ExportMargin uint64 // number of events kept behind the slowest export target
+	ExportMargin uint64 // number of exported events that are kept, counted from the slowest export target
 	Zone         Zone
 	School       string // name on pages and prints; "" for none
-	KeepYears    uint32 // 0 for the default; see [Params.Years]
+	KeepYears    uint32 // finished school years to keep; 0 for the default, see [Params.Years]
 	NoRequests   bool   // pupils cannot request leave themselves
 
-	CoordinateDays uint32 // 0 until an administrator chooses; see [Params.LocationDays]
+	// CoordinateDays is for how many days the coordinates of a check-in are kept. It is 0 until an administrator
+	// chooses a value; see [Params.LocationDays].
+	CoordinateDays uint32
 
 	CountsFrom Day // first day on which attendance counts; 0 for all days, or Undecided
 }
@@ -93,8 +95,8 @@ func DefaultParams() Params {
 	}
 }
 
-// Bounds of the parameters. The window is shorter than a day because the neighbours of a time are
-// read from its own UTC day and the two adjacent ones.
+// Bounds of the parameters. The window is shorter than a day, because the search for duplicates of a check-in reads
+// only its own UTC day and the two adjacent days.
 const (
 	MinWindow       Millis = 1_000
 	MaxWindow       Millis = 12 * 3_600_000
@@ -161,6 +163,7 @@ func ParseDay(s string) (Day, error) {
 // UTCDay returns the UTC day of t, for partitions that must not depend on the time zone.
 func UTCDay(t Millis) Day { return Day(floorDiv(t, DayMillis)) }
 
+// floorDiv divides and rounds down, also for a time before 1970.
 func floorDiv(a, b Millis) Millis {
 	q := a / b
 	if a%b < 0 {

@@ -9,7 +9,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// CalledName returns the name to address the user by: the nickname, or else the name without the degrees after it.
+// This file defines the commands that create, change and remove users and groups, and validates them.
+
+// CalledName returns the name to address the user by: the nickname, or else the name without the academic degrees
+// after its first comma. "Dewi Lestari, S.Pd." becomes "Dewi Lestari".
 func (u User) CalledName() string {
 	name, _, _ := strings.Cut(u.Name, ",")
 	return cmp.Or(u.Nickname, name, u.Name)
@@ -22,18 +25,18 @@ type PutUser struct {
 	Name         string
 	Email        string
 	Role         Role
-	Active       *bool // nil creates an inactive user
+	Active       *bool // nil keeps the value, or creates an inactive user
 	PasswordHash string
 	Sex          Sex
 	Identifiers  []Identifier // identifiers to set, sorted by kind; an empty value removes one
-	NonTeaching  *bool        // cleared for any role other than Teacher
+	NonTeaching  *bool        // staff who enter no lessons; cleared for any role other than Teacher
 	Nickname     *string      // "" removes it
 }
 
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
 func (b *PutUser) SetIdentifier(id Identifier) {
 	if id.Kind == Email && id.Value != "" {
-		b.Email = id.Value // works at every level
+		b.Email = id.Value // Unlike Identifiers, this field is also understood by the first release.
 		return
 	}
 	b.Identifiers = append(b.Identifiers, id)
@@ -73,7 +76,7 @@ func (b PutUser) IsEmpty() bool {
 	return b.Name == "" && b.Email == "" && b.Role == 0 && b.Active == nil && b.PasswordHash == "" && !b.extended()
 }
 
-// extended reports whether the command has fields of PeopleLevel or a later one.
+// extended reports whether the command sets a field that the first release lacked.
 func (b PutUser) extended() bool {
 	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil
 }
@@ -105,8 +108,8 @@ type PutGroup struct {
 	RemoveTeachers []uint64
 }
 
-// DeleteGroup deletes a group with its memberships. Its users stay. From ListsLevel a group with a history is
-// archived, and keeps the memberships before today.
+// DeleteGroup deletes a group with its memberships. Its users stay. From the command level ListsLevel on, a group with
+// a history is archived instead, and keeps the memberships before today.
 type DeleteGroup struct{ GroupID uint64 }
 
 func (b PutUser) check() error {
@@ -120,6 +123,7 @@ func (b PutUser) check() error {
 		return invalid.New("sex", invalid.Unknown)
 	}
 	for i, id := range b.Identifiers {
+		// Email to PrintedCard are the kinds that a user can have.
 		if id.Kind < Email || id.Kind > PrintedCard || (i > 0 && id.Kind <= b.Identifiers[i-1].Kind) {
 			return errors.New("kinds of identifiers need to be known, ascending and different")
 		}

@@ -2,6 +2,13 @@ package attendance
 
 import "slices"
 
+// A report needs a person's attendance on many days, such as a whole semester. This file computes the same results as
+// [Judge] does for a single day, but faster.
+//
+// A session is a block of school hours with one arrival, such as a morning. [Letters] holds the attendance codes, such
+// as Present, of a day's sessions. A turnout counts how many members of a group checked in, which shows whether the
+// gate worked. Facts are the entered data, such as schedules and leave notes.
+
 // timetable caches the results of [JudgeInput.Sessions] for consecutive days.
 type timetable struct {
 	since Day
@@ -24,6 +31,8 @@ const daysPerBatch = 14
 // only the facts near that day.
 func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts) {
 	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
+	// near is a copy of f that holds only the data for the current batch. Its buffers are reused. The cache of sessions
+	// also holds the day before and the day after the batch.
 	near, known := f, timetable{days: make([][]Hours, 0, min(p.Len(), daysPerBatch)+2)}
 	near.Entered, near.known = make([]Fact, 0, len(f.Entered)), &known
 	near.Records = make([]Sighting, 0, min(len(f.Records), 2*daysPerBatch))
@@ -40,6 +49,7 @@ func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts)
 			case len(sessions) == 0:
 				letters[i][0] = NoSchool
 			case near.isOnTime(day, sessions, arrivals[i]):
+				// This is the common case, which needs none of the other rules.
 				letters[i][0] = Present
 				turnouts[i][0] = Turnout{Session: 1, AbsentFrom: sessions[0].AbsentFrom, Members: 1, CheckedIn: 1}
 			default:
@@ -74,6 +84,7 @@ func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) 
 		l[i] = j.mark(j.first+i, steps).Code
 	}
 
+	// A turnout ignores offline check-ins (claims) and corrections. With either, steps cannot be reused for it.
 	if len(f.Claims) > 0 || slices.ContainsFunc(j.near, func(s session) bool { return s.fix.exists }) {
 		return l, f.OwnTurnouts(day)
 	}

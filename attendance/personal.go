@@ -16,7 +16,7 @@ import (
 // personal part with that hash, so the chain stays valid.
 
 // Salt is random data that is hashed with personal data, so that the data cannot be guessed from the hash. It is zero
-// in entries of command level 1, whose events have no separate part for personal data.
+// in log entries of the oldest format, command level 1, whose events have no separate part for personal data.
 type Salt [16]byte
 
 // NewEntry returns an entry without commands. random supplies the salt, and must be cryptographically secure.
@@ -94,6 +94,8 @@ func DecodeEvent(b []byte) (Event, error) {
 	r := NewReader(b)
 	erased := r.Version(erasedLayout) == erasedLayout
 	event := r.take()
+	// The public part is followed by the hash of the erased data, or by the salt and the personal fields. A codec
+	// without a reader stands for erased data; see codec.erased.
 	personal := codec{r: r}
 	var salt Salt
 	if erased {
@@ -162,13 +164,15 @@ func (e Event) Erased(stored []byte) []byte {
 	case splitLayout:
 		return Erase(stored)
 	}
-	if public, personal := new(eventSplitter).split(e); len(personal) > 0 { // from below saltLevel
+	if public, personal := new(eventSplitter).split(e); len(personal) > 0 {
+		// The event is from command level 1, and has no salt. A hash could reveal its data, so zeros are stored.
 		return appendErased(nil, public, Hash{})
 	}
 	return nil
 }
 
-// Unchained reports whether a stored event has lost data that the chain hash covers: it was erased and had no salt.
+// Unchained reports whether the chain hash of a stored event can no longer be verified. That is the case for an erased
+// event without a salt, whose chain hash covered the personal data itself. Such an event ends with a hash of zeros.
 func Unchained(event []byte) bool {
 	return bytes.HasPrefix(event, []byte{erasedLayout}) && bytes.HasSuffix(event, make([]byte, sha256.Size))
 }

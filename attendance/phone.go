@@ -62,8 +62,10 @@ func (p Phones) Use(id PhoneID, today Day, shared bool) (PhoneStatus, Phones) {
 	case p.Own.ID == id:
 		p.Own = use
 	case shared || p.OwnInUse(today):
+		// The user keeps their own phone, and this phone is only remembered as the last other phone.
 		p.Other = use
 	default:
+		// The user has no own phone, or has not used it for PhoneDays. This phone becomes the user's own.
 		p = Phones{Own: use}
 	}
 	return status, p

@@ -15,7 +15,8 @@ const (
 	MaxPhoneDigits = 15
 )
 
-// IsMobile reports whether the number may receive messages. Only Indonesian landlines are known not to.
+// IsMobile reports whether the number may receive messages. An Indonesian mobile number begins with 628. Every foreign
+// number is assumed to be mobile.
 func (p PhoneNumber) IsMobile() bool {
 	national, isIndonesian := strings.CutPrefix(string(p), Indonesia)
 	return p != "" && (!isIndonesian || strings.HasPrefix(national, "8"))
@@ -38,10 +39,12 @@ func (p PhoneNumber) Display() string {
 	case !p.IsMobile() || len(national) < 9:
 		return "0" + national
 	}
+	// The number is split after 3 and 7 digits, but the last group keeps at least three digits.
 	middle := min(7, len(national)-3)
 	return "0" + national[:3] + "-" + national[3:middle] + "-" + national[middle:]
 }
 
+// isNormal reports whether p is in the normal form: only digits, beginning with a country code.
 func (p PhoneNumber) isNormal() bool {
 	return len(p) >= MinPhoneDigits && len(p) <= MaxPhoneDigits && p[0] != '0' &&
 		strings.Trim(string(p), "0123456789") == ""

@@ -77,7 +77,7 @@ type Photo struct {
 
 	// The following fields are zero once the image is gone.
 	Sender    Principal
-	Session   SessionID // distinguishes the guardians of a pupil; 0 for a user
+	Session   SessionID // the login session, which distinguishes the guardians of a pupil; 0 for a user
 	Size      uint32
 	Sum       Hash // SHA-256 of the image
 	AddedOn   Day

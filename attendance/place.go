@@ -6,14 +6,15 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Place is a geofence of the school: a circle around one point, or a polygon.
+// Place is a geofence of the school: a circle around one point, or a polygon. The location of a phone's check-in is
+// compared with the places, to show staff whether it was made at school. A place is stored as a [Fact].
 type Place struct {
 	Name    string
 	Points  []Point // the centre, or the corners in their order along the edge
 	RadiusM uint32  // 0 for a polygon
 }
 
-var placeDescriptor = descriptor{name: "place", empty: Place{}, level: PlaceLevel, keepsLetters: true}
+var placeDescriptor = descriptor{name: "place", empty: Place{}, level: PlaceLevel, changesNoCodes: true}
 
 // Kind implements Content.
 func (Place) Kind() FactKind { return PlaceFact }
@@ -27,7 +28,7 @@ func (Place) Days() DayRange { return Always() }
 // NamedGroups implements Content.
 func (Place) NamedGroups() []uint64 { return nil }
 
-// Point is a position in the units of [Location].
+// Point is a latitude and a longitude, in units of 1e-7 degrees.
 type Point struct{ LatE7, LonE7 int32 }
 
 // Bounds of coordinates and places.
@@ -56,6 +57,7 @@ func (p Place) Shape() string {
 // From returns how far p is east and north of origin, in 1e-7 degrees and the shorter way round.
 func (p Point) From(origin Point) (east, north int64) {
 	const turn = 2 * MaxLonE7
+	// Wrap the difference into −180° … 180°. Adding a full turn keeps the operand of % positive.
 	east = (int64(p.LonE7)-int64(origin.LonE7)+turn+MaxLonE7)%turn - MaxLonE7
 	return east, int64(p.LatE7) - int64(origin.LatE7)
 }
@@ -95,6 +97,8 @@ func checkPolygon(corners []Point) error {
 			return invalid.New("corners", invalid.FarApart)
 		}
 	}
+	// Compare each edge a–b with each earlier edge c–d. Two edges cross if the ends of each lie on opposite sides of
+	// the other. flat stays true if all corners lie on one line, and so enclose no area.
 	flat := true
 	for i, a := range corners {
 		b := corners[(i+1)%n]

@@ -11,11 +11,12 @@ import (
 // This file recognizes the texts that people type for "no number". Forms, imports and printouts use it. The API and the
 // state machine take an identifier literally, because a client may look up exactly the value that it has stored.
 
-// placeholder matches the letters and digits of a placeholder, in lower case.
+// placeholder matches the letters and digits of a placeholder, in lower case. The Indonesian words mean "empty", "to
+// follow", "in process", "not (yet) available" and the like, and "tanpa rombel" means "without a class".
 var placeholder = regexp.MustCompile(`^(0*|x{3,}|na|nan|nil|null|none|nihil|kosong|menyusul|(dalam|masih)?proses|` +
 	`(belum|blm|tidak|tdk)(ada|punya|memiliki|diisi|terbit|keluar|tahu|diketahui)?|tanparombel)$`)
 
-// IsPlaceholder reports whether a text stands for "no value", as "", "-", "0" and "belum ada" do.
+// IsPlaceholder reports whether a text stands for "no value", as "", "-", "0" and "belum ada" (none yet) do.
 func IsPlaceholder(text string) bool {
 	return !strings.ContainsAny(text, "123456789") && placeholder.MatchString(lettersAndDigits(text))
 }
@@ -29,7 +30,7 @@ func (id Identifier) IsBlank() bool {
 	return IsPlaceholder(id.Value)
 }
 
-// WithoutPlaceholders returns the user without the identifiers that mean "no number", such as the NIS "-".
+// WithoutPlaceholders returns the user without the identifiers that mean "no number", such as the pupil number "-".
 func (u User) WithoutPlaceholders() User {
 	var removal PutUser
 	for _, id := range u.OtherIdentifiers() {

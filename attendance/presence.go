@@ -1,5 +1,12 @@
 package attendance
 
+// In an evacuation, staff need to know who is in the building now. This file computes that for one person.
+//
+// A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
+// Present. A step is an arrival or a departure, and last.of is the set of sessions for which the step last counts. A
+// judge, j, holds the sessions around one day in j.near, each with the corrections that staff have entered (fix). A
+// claim is an offline check-in from a phone.
+
 // Presence describes a person's current whereabouts. It may differ from the attendance code: a pupil whose code is
 // Present may have gone home.
 type Presence struct {
@@ -25,10 +32,11 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
 	j := newJudge(f, day, now, near[:0])
 	at := j.minute(now)
+	// Ignore the corrected times that are still to come.
 	for i := range j.near {
 		s := &j.near[i]
 		for _, t := range []*correctedTime{&s.fix.in, &s.fix.out} {
-			if t.isTime() && now < f.Zone.At(day, s.midnight+t.At) { // The corrected time is still to come.
+			if t.isTime() && now < f.Zone.At(day, s.midnight+t.At) {
 				*t = correctedTime{}
 			}
 		}
@@ -64,9 +72,10 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 		// A corrected code applies once its session has opened, or earlier if the last step already counts for that
 		// session.
 		if s.fix.Code != 0 && !isNewer && lasts(i) && (s.opens() <= at || last.of.has(i)) {
-			p = j.presenceByLetter(p, i, last, j.arrivedFor(steps))
+			p = j.presenceByCode(p, i, last, j.arrivedFor(steps))
 		}
 	}
+	// Finally apply leave with a start time, such as being sent home at 10:00.
 	for i := range j.near {
 		if lasts(i) {
 			p = j.presenceByLeave(p, i, last)
@@ -76,7 +85,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	return p
 }
 
-// presenceByLetter adjusts p for the corrected attendance code of session i. That correction is newer than last, the
+// presenceByCode adjusts p for the corrected attendance code of session i. That correction is newer than last, the
 // person's latest step. came contains the sessions with an arrival.
 //
 //   - Present or late: the person is at school, even without a check-in, until a departure such as one at 11:00.
@@ -85,7 +94,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 //
 // An arrival for another session holds until session i starts. A pupil who came at 07:55 and is marked absent for an
 // afternoon from 13:00 is at school at 12:00, and may have left at 13:30.
-func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) Presence {
+func (j *judge) presenceByCode(p Presence, i int, last step, came sessionSet) Presence {
 	s := &j.near[i]
 	switch code := s.fix.Code; {
 	case code.IsAttending():
@@ -107,7 +116,8 @@ func (f *JudgeInput) CheckIns(day Day, number uint8) (all []Sighting) {
 	j := newJudge(f, day, 0, nil)
 	steps := j.sequence(j.withClaims(), nil)
 	if len(j.today) == 0 {
-		lines := linesOfDayOff(steps)
+		// There is no school, so make up one session that holds the day's check-ins.
+		lines := checkInsOfDayOff(steps)
 		j = j.asSession(lines)
 		steps = j.sequence(lines, nil)
 	}

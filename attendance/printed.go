@@ -35,11 +35,11 @@ func IsPrintedCode(text string) bool {
 	return found && len(digits) == printedDigits && strings.Trim(digits, "0123456789") == ""
 }
 
-// IsScanned reports whether the kind is one of those that a scanner or a camera reads. No person can enter such an
-// identifier for a user.
+// IsScanned reports whether identifiers of this kind are read by a scanner or a camera, as a QR code or a barcode.
+// Staff cannot enter such an identifier for a user.
 func (k IdentifierKind) IsScanned() bool { return k == PrintedCard || k == Barcode || k == Ambiguous }
 
-// HasNumber reports whether a text is the user's NIS or NISN.
+// HasNumber reports whether a text is the user's pupil number within the school (NIS) or the national one (NISN).
 func (u User) HasNumber(text string) bool {
 	return text != "" && (u.Has(Identifier{NIS, text}) || u.Has(Identifier{NISN, text}))
 }

@@ -5,6 +5,11 @@ import "slices"
 // This file prepares a day's check-ins for [Worked]. A timesheet must show each check-in on exactly one day, even if it
 // adds no time. For example, a check-out on Tuesday at 06:00 that ends Monday's night session belongs to Monday.
 // reread.go corrects the directions of the check-ins.
+//
+// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
+// departure. A [Sighting] is a check-in. A step, x, is a check-in or a time that staff have corrected (x.corrected is
+// then non-zero), and x.of is the set of sessions for which it counts. The embedded judge numbers the sessions of three
+// days, and r.first is the number of the day's first session.
 
 // reading contains the check-ins around a day, as interpreted for the hours worked.
 type reading struct {
@@ -12,7 +17,7 @@ type reading struct {
 	stored []Sighting // the check-ins that count, with their stored directions
 	steps  []step     // the same in order, with inferred directions and corrections
 	taken  []Sighting // check-ins that count for the previous day
-	left   []Sighting // left over: claims that await a review, and the day's check-ins outside its sessions
+	left   []Sighting // left over: offline check-ins that await a review, and check-ins outside the sessions
 }
 
 // readDay returns the reading of a day. For a day without school, it makes up one session; see asSession.
@@ -58,7 +63,7 @@ func readSteps(f *JudgeInput, day Day, asOf Millis) reading {
 // lines returns the check-ins that count for the day. Each is a line of that day's timesheet.
 func (r *reading) lines() (all []Sighting) {
 	if len(r.today) == 0 {
-		return linesOfDayOff(r.steps)
+		return checkInsOfDayOff(r.steps)
 	}
 	for _, x := range r.steps {
 		if x.corrected == 0 && r.sessionOf(x) >= 0 {
@@ -83,10 +88,11 @@ func (r *reading) isTaken(x Sighting) bool {
 	return slices.ContainsFunc(r.taken, func(y Sighting) bool { return x.Seq == y.Seq && x.At == y.At })
 }
 
-// addDoubts fills in Inferred and Uncounted in all, which has one Work per session of the day. stays also includes the
-// stays of the previous day.
-func (r *reading) addDoubts(all []Work, stays []Span) {
+// addCheckInsToVerify fills in Inferred and Uncounted in all, which has one Work per session of the day. stays also
+// includes the stays of the previous day.
+func (r *reading) addCheckInsToVerify(all []Work, stays []Span) {
 	for _, x := range r.left {
+		// A leftover check-in is listed with the session that started last before it, or else with the first session.
 		i := max(0, min(r.lastStarted(r.minute(x.At))-r.first, len(all)-1))
 		all[i].Uncounted = append(all[i].Uncounted, x)
 	}

@@ -5,6 +5,10 @@ import "slices"
 // A user can check in by phone without being at school. Such a remote check-in still counts, but staff are shown that
 // it is unconfirmed. For example, a pupil who checks in over the internet at 06:50 is present, and stays unconfirmed
 // until the pupil scans a card or a teacher marks the pupil present.
+//
+// A gate code is a changing code on a screen at the school gate, which proves that the user was there. A [Sighting] is
+// a check-in as the attendance rules see it. It is either a record, which was accepted, or a claim, which a phone made
+// offline. A [Mark] is the result for one session, a block of school hours such as a morning.
 
 // IsRemote reports whether the check-in came from the internet with neither a gate code nor a location inside the
 // school.
@@ -102,6 +106,7 @@ func (f *JudgeInput) WithoutRemote(kinds ...Kind) JudgeInput {
 
 	isRemote := func(x Sighting) bool {
 		day, _ := f.Zone.Day(x.At)
+		// x repeats r if both are arrivals, r is earlier on the same day, and x does not prove presence either.
 		isRepeatOf := func(r Sighting) bool {
 			return x.Kind == In && r.Kind == In && f.Zone.Start(day) <= r.At && r.At < x.At && !x.Refutes(r.Remoteness)
 		}

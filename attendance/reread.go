@@ -7,6 +7,10 @@ import "slices"
 // Nothing that is stored changes, so a later check-in or a correction replaces the guess.
 //
 // The examples have a session from 07:00 to 14:15, unless they name other hours.
+//
+// A session is a block of school hours with one arrival, such as a morning. A stay lasts from an arrival to the next
+// departure. A step, x, is a check-in or a time that staff have corrected (x.corrected is then non-zero), and x.of is
+// the set of sessions for which it counts. "Session i" is j.near[i], and its field fix contains the corrections.
 
 // MinStay is how far apart two check-ins of one direction must be to count as the two ends of a stay.
 const MinStay Minute = 60
@@ -42,6 +46,7 @@ func (j *judge) rereadDepartures(steps []step) {
 // endsStay reports whether step k, an arrival, is the end of the stay that began with came.
 func (j *judge) endsStay(came step, steps []step, k int) bool {
 	x := steps[k]
+	// No stay is open, or the direction of x is certain: staff entered it, or a teacher saved a roll call then.
 	if came.of == 0 || x.corrected != 0 || j.isRollArrival(x.Sighting) {
 		return false
 	}
@@ -61,7 +66,9 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 	}
 
 	s := &j.near[i]
-	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay { // This is the real, belated check-in.
+	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay {
+		// The stay began when the teacher saved a roll call. A check-in well before the session's end is then the
+		// belated arrival, not a departure.
 		return false
 	}
 	// The guess needs a session that has ended and has no corrected departure, and a stay of at least MinStay.
@@ -79,10 +86,13 @@ func (j *judge) sessionEndedBy(i int, before, x step) int {
 	case x.of.last() == i:
 		return i
 	case !x.of.has(i + 1):
+		// x counts for neither session i nor the next session.
 		return -1
 	case s.opens() <= before.minute && x.minute <= s.closes() && x.minute-s.ends() < j.near[i+1].starts()-x.minute:
+		// x counts for the next session, but session i is still open, and its end is nearer: the step at 12:05.
 		return i
 	case s.midnight == j.near[i+1].midnight && j.lastsIntoNext(i, before.minute, x.minute):
+		// The stay spans both sessions of one day: the step at 16:00.
 		return i + 1
 	}
 	return -1
@@ -109,10 +119,10 @@ func (r *reading) rereadArrivals() {
 	}
 }
 
-// linesOfDayOff returns the check-ins of a day without school: those that belong to no session, and the departures
+// checkInsOfDayOff returns the check-ins of a day without school: those that belong to no session, and the departures
 // that follow them until LastDeparture. After an arrival at 22:00, that includes a departure at 06:00, even if the
 // session of the next day has opened.
-func linesOfDayOff(steps []step) (lines []Sighting) {
+func checkInsOfDayOff(steps []step) (lines []Sighting) {
 	// last is the latest minute in which a departure still belongs to this day. inside is set if the latest arrival
 	// belongs to this day.
 	last, inside := LastDeparture(0), false

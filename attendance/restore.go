@@ -25,7 +25,7 @@ const (
 )
 
 // RestoreNote formats the note of the audit event for a restore or a recovery, truncated to MaxNote bytes. The note
-// includes the time of the restore, because the event itself is dated by the replicated clock of the old state.
+// includes the time of the restore, because the event itself is dated by the restored state, at the time of the backup.
 func RestoreNote(details string, at time.Time, by string) string {
 	note := details + beforeRestoreTime + at.UTC().Format(time.RFC3339) + afterRestoreTime + by
 	if len(note) <= MaxNote {
@@ -96,6 +96,7 @@ func (all LostIntervals) before(t Millis) (spans []Span) {
 	sorted := slices.Clone(all)
 	slices.SortFunc(sorted, func(a, b Span) int { return cmp.Compare(b.Until, a.Until) })
 	for _, lost := range sorted {
+		// t falls to the start of each span, so that overlapping intervals count once.
 		if lost.From < t {
 			spans = append(spans, Span{lost.From, min(lost.Until, t)})
 			t = lost.From
@@ -104,8 +105,10 @@ func (all LostIntervals) before(t Millis) (spans []Span) {
 	return spans
 }
 
-// ResolvesDoubt reports whether marking the person absent at a time confirms an absence that a restore has put in
-// doubt; see [Absence.DoubtedAt]. The person must have the session.
+// ResolvesDoubt reports whether a new absent mark at the time at would confirm an absence that a restore has put in
+// doubt. For example, a pupil was marked absent at 07:20, and a restore at 10:00 lost the time since 07:30, in which
+// the pupil may have come. Only a mark from 10:00 on confirms the absence; see [Absence.DoubtedAt]. s must be one of
+// the person's sessions, the blocks of school hours.
 func (f *JudgeInput) ResolvesDoubt(s DatedSession, at Millis) bool {
 	doubtedAt := f.Absence(s.Day, s.Number).DoubtedAt
 	return doubtedAt != 0 && at >= doubtedAt && Judge(*f, s.Day, MaxMillis).Marks[s.Number-1].Code == Absent

@@ -10,6 +10,14 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// A teacher's roll call changes several things at once. For example, "Budi is sick, and Sari is here after all" stores
+// the list of missing pupils, a leave note for Budi, and a mark or a correction for Sari. This file defines the command
+// that stores all of them, each as a [Fact].
+//
+// An observation is a teacher's mark about one person. An attendance code is a result such as present or sick, which
+// names in this file call a letter. A name that ends in Level is a command level: the version of the Raft log's
+// commands that introduced a feature.
+
 // maxRollCommand is the size limit of a PutRoll. It fits MaxMissing of the longest ids in each list, and their
 // observations.
 const maxRollCommand = 96 << 10
@@ -22,11 +30,11 @@ const maxRollCommand = 96 << 10
 // day, has changed since Seq. That refusal leaves the idempotency key unused, and the node derives the command again.
 type PutRoll struct {
 	Request [sha256.Size]byte // hash of the teacher's request
-	Seq     uint64
+	Seq     uint64            // number of the newest event in the state from which the command was derived
 
 	Call      RollCall
 	Letters   []RollLetter // ascending by user
-	Withdrawn []uint64     // ids of notes, ascending
+	Withdrawn []uint64     // ids of the leave notes to withdraw, ascending
 	Reason    string       // the reason stored in the corrections
 
 	Observations ObservationChanges // only if Call.IsObserved
@@ -43,8 +51,8 @@ type RollLetter struct {
 // Op implements Body.
 func (PutRoll) Op() Op { return OpPutRoll }
 
-// Facts returns the correction and the note that l requires, if any, in the order in which to store them. after becomes
-// [Correction.After].
+// Facts returns the facts that l requires, in the order in which to store them: a correction, a note, both or neither.
+// after becomes [Correction.After].
 func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
 	day := b.Call.Day
 	if l.Corrected != 0 || l.Clears {
@@ -63,18 +71,20 @@ func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
 
 // People returns the users who are missing or get a fact, ascending.
 func (b PutRoll) People() []uint64 {
-	people := b.lettered()
+	people := b.usersWithCodes()
 	for _, o := range b.Observations.Added {
 		people = append(people, o.UserID)
 	}
 	return Union(b.Call.Missing, people)
 }
 
+// level returns the lowest command level that supports the command.
 func (b PutRoll) level() uint32 {
 	if b.Call.hasLayout5() {
 		return MentionLevel
 	}
 	if len(Minus(b.Call.Present, b.Call.Missing)) < len(b.Call.Present) {
+		// A member is listed as both present and missing.
 		return BothListsLevel
 	}
 	if b.needsSavedAtLevel() {
@@ -88,8 +98,8 @@ func (b PutRoll) level() uint32 {
 
 func (b PutRoll) needsSavedAtLevel() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
 
-// lettered returns the users in b.Letters.
-func (b PutRoll) lettered() (users []uint64) {
+// usersWithCodes returns the users in b.Letters.
+func (b PutRoll) usersWithCodes() (users []uint64) {
 	for _, l := range b.Letters {
 		users = append(users, l.UserID)
 	}
@@ -108,7 +118,7 @@ func (b PutRoll) check() error {
 		return errors.New("the roll call is not marked as observed")
 	}
 	return cmp.Or(
-		b.Call.check(), CheckText("reason", b.Reason, MaxText), checkIDs(b.lettered()), checkIDs(b.Withdrawn),
+		b.Call.check(), CheckText("reason", b.Reason, MaxText), checkIDs(b.usersWithCodes()), checkIDs(b.Withdrawn),
 		b.Observations.check(),
 	)
 }
@@ -117,11 +127,12 @@ func (l RollLetter) isInvalid() bool {
 	return l.Corrected > Absent || !slices.Contains([]Code{0, Sick, Excused}, l.Note)
 }
 
-// canon writes only the hash of the teacher's request. The other fields are derived from the state, so they may differ
-// in a retry.
+// canon writes the input of the hash that recognizes a retry ([Command.BodyHash]): only the hash of the teacher's
+// request. The other fields are derived from the state, so they may differ in a retry.
 func (b PutRoll) canon(c codec) { c.fields(b.Request[:]) }
 
-// fields writes or reads all fields.
+// fields writes all fields to c or, if c.r is set, reads them. The encoding has no version byte. Three later levels
+// have each appended a part, which a writer omits if it is not needed, and a reader detects by the remaining bytes.
 func (b *PutRoll) fields(c codec) {
 	c.fields(b.Request[:], &b.Seq, &b.Withdrawn, &b.Reason)
 	b.Call, _ = b.Call.canon(c).(RollCall)
@@ -138,6 +149,7 @@ func (b *PutRoll) fields(c codec) {
 		c.fields(&b.Call.Present)
 	}
 
+	// SavedAtLevel appends the time of saving and the origins of the observations.
 	hasMore := func() bool { return c.r != nil && len(c.r.b) > 0 }
 	if !b.needsSavedAtLevel() && !b.Call.hasLayout5() && !hasMore() {
 		return
@@ -145,6 +157,7 @@ func (b *PutRoll) fields(c codec) {
 	c.fields(&b.Call.SavedAt)
 	b.Observations.origins(c)
 
+	// MentionLevel appends Call.Unmentioned, which is what hasLayout5 tests.
 	if !b.Call.hasLayout5() && !hasMore() {
 		c.requireExtension(b.needsSavedAtLevel())
 		return

@@ -13,6 +13,10 @@ const MaxMissing = 1_000
 
 // RollCall lists the members of a group who were not in the room. It replaces the group's earlier roll call for the
 // same session.
+//
+// A session is a block of school hours with one arrival, such as a morning. An attendance code is the result for a
+// session, such as present or absent. An [Observation] is a teacher's stored mark about one person. A time correction
+// ([Shift]) moves data that a wrong server clock has dated. A roll call is stored as a [Fact].
 type RollCall struct {
 	GroupID uint64
 	Day     Day
@@ -21,7 +25,8 @@ type RollCall struct {
 	Missing []uint64 // ascending
 
 	// Afterwards marks a roll call that was entered after its session had ended, for example from paper. At is then not
-	// the time when attendance was taken, so the roll call does not set the flag NotInClass.
+	// the time when attendance was taken, so the roll call cannot show that a pupil was at school but not in
+	// class (the flag NotInClass).
 	Afterwards bool
 
 	// ByName marks a roll call that assigned an attendance code to each member in the room. It makes no statement about
@@ -51,9 +56,11 @@ type RollCall struct {
 	Unmentioned []uint64
 }
 
-// Observation derives a member's observation from a roll call that has no stored observations. Saw is Absent for a
-// member in Missing. For any other member, Saw is 0, which means that attendance was taken, so a missing check-in
-// counts as an absence. ok is false if IsObserved is set, or if ByName is set and the member is not in Missing.
+// Observation derives a member's observation from an older roll call, which has no stored observations. Saw is Absent
+// for a member in Missing. For any other member, Saw is 0: attendance was taken, so a missing check-in counts as an
+// absence.
+//
+// ok is false if the roll call has stored observations, or if it makes no statement about the member (see ByName).
 func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
 	o = Observation{UserID: user, Day: r.Day, Session: r.Session, At: r.At, Afterwards: r.Afterwards}
 	o.GroupID = r.GroupID
@@ -64,7 +71,7 @@ func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
 }
 
 var rollCallDescriptor = descriptor{
-	name: "roll_call", empty: RollCall{}, level: DeskLevel, keepsLetters: true, immutable: true,
+	name: "roll_call", empty: RollCall{}, level: DeskLevel, changesNoCodes: true, immutable: true,
 }
 
 // Kind implements Content.
@@ -113,6 +120,8 @@ func (r RollCall) check() error {
 	)
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (r RollCall) canon(c codec) Content {
 	c.fields(&r.GroupID, (*int32)(&r.Day), &r.Session, &r.At, &r.Missing)
 	return r

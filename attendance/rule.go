@@ -1,5 +1,11 @@
 package attendance
 
+// A pupil may scan a card twice, at one gate or at two, and only one scan must count. This file defines the time at
+// which a check-in counts, and the rule that rejects a second check-in within p.Window of that time.
+//
+// The replicated clock is the latest time at which a leader has proposed a log entry, so it is the same on every node.
+// In this file, "claim" is the time of receipt that a check-in claims for itself.
+
 // Claim returns the time at which a node received the check-in: the leader's proposal time minus the check-in's age.
 // For example, a check-in that waited for 3 minutes and is proposed at 07:03 was received at 07:00.
 //

@@ -2,6 +2,11 @@ package attendance
 
 import "slices"
 
+// A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
+// start, and closes for departures some time after its end. "The current session" is not always today's: at 02:00, a
+// night guard is still in the session that began yesterday. A [JudgeInput] holds all the data from which one person's
+// attendance is computed.
+
 // DatedSession is one session of one day.
 type DatedSession struct {
 	Day    Day   // the day on which the session starts
@@ -29,6 +34,7 @@ func (s DatedSession) Slot(group uint64) Slot {
 // group have no sessions. f must also cover the two adjacent days.
 func (f *JudgeInput) Running(t Millis) DatedSession {
 	today, _ := f.Zone.Day(t)
+	// Find the session that is in progress, the last that has ended, and the first that is still to start.
 	var current, ended, next DatedSession
 	for day := today - 1; day <= today+1; day++ {
 		if len(f.Groups) > 0 && !f.IsMember(day) {
@@ -47,6 +53,7 @@ func (f *JudgeInput) Running(t Millis) DatedSession {
 	}
 
 	switch {
+	// The cases follow the list above. Number is 0 if no such session was found.
 	case current.Number != 0:
 		return current
 	case next.Number != 0 && t >= f.Zone.At(next.Day, next.Start+next.Opens):
@@ -61,7 +68,7 @@ func (f *JudgeInput) Running(t Millis) DatedSession {
 	return DatedSession{Day: today}
 }
 
-// HasNights reports whether any schedule or special day has a session that is open at midnight. If not, the running
+// HasNights reports whether any schedule or [SpecialDay] has a session that is open at midnight. If not, the running
 // session always belongs to the current calendar day.
 func (f *JudgeInput) HasNights() bool {
 	for _, fact := range f.Entered {

@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// A [Schedule] states when people must be at school on each weekday. A day has up to two sessions, such as a morning
+// and an afternoon, and each session needs its own arrival. New hours are added as a [Version] with a first day, so
+// that earlier days keep their hours. A schedule is stored as a [Fact].
+
 // Minute is a wall-clock time in minutes since the start of a day, or a duration in minutes. Times on the following day
 // exceed 24:00: 06:00 on the next morning is 30:00.
 type Minute int32
@@ -60,7 +64,8 @@ func (h Hours) LateFrom() Minute { return h.Start + h.Tolerance + 1 }
 // and a tolerance of 10 minutes, that is so if AbsentFrom is before 08:11. Only the API accepts such hours.
 func (h Hours) HasEarlyCutOff() bool { return h.AbsentFrom < min(h.LateFrom(), h.End) }
 
-// LeavesFrom returns the first minute in which a departure is more likely than an arrival.
+// LeavesFrom returns the first minute in which a departure is more likely than an arrival: 30 minutes before the end,
+// but not before the middle of the session.
 func (h Hours) LeavesFrom() Minute { return max(h.End-30, (h.Start+h.End)/2) }
 
 // Check returns an invalid.Field for the first value that is out of range.
@@ -82,6 +87,7 @@ func (h *Hours) canon(c codec) {
 	}
 }
 
+// checkSessions validates the sessions of one day, which must be in order and must not overlap.
 func checkSessions(field string, sessions []Hours) error {
 	if len(sessions) > MaxSessions {
 		return invalid.New(field, invalid.TooMany, MaxSessions)
@@ -100,8 +106,9 @@ func checkSessions(field string, sessions []Hours) error {
 // Week contains the sessions of each weekday, Monday first.
 type Week [7][]Hours
 
-// Weekday returns the index of the day in a Week.
-func (d Day) Weekday() int { return (int(d)%7 + 10) % 7 } // day 0 is a Thursday
+// Weekday returns the index of the day in a Week. Day 0 is a Thursday, with index 3. Adding another 7 keeps the result
+// positive for a negative day.
+func (d Day) Weekday() int { return (int(d)%7 + 10) % 7 }
 
 // Version is the weekly schedule that applies from Since until the next version begins.
 type Version struct {
@@ -181,6 +188,7 @@ func (s Schedule) canon(c codec) Content {
 	return s
 }
 
+// level returns the lowest command level, the version of the Raft log's commands, that can store the schedule.
 func (s Schedule) level() uint32 {
 	if s.hasAppended() {
 		return BreakLevel
@@ -188,6 +196,7 @@ func (s Schedule) level() uint32 {
 	return SchoolDayLevel
 }
 
+// hasAppended reports whether the stored form needs layout 2, which appends the breaks to the fields of canon.
 func (s Schedule) hasAppended() bool {
 	return slices.ContainsFunc(s.Versions, func(v Version) bool { return v.Breaks != Breaks{} })
 }

@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// The school hands out two kinds of secret on paper: the URL at which guardians see a pupil's attendance ([Link]), and
+// the QR code on a printed card. If a class's sheets are lost, all of its secrets must be replaced at once. This file
+// defines that command, and the audit events that record who saw or replaced such secrets.
+
 // PrintedSecret is a kind of secret that the school hands out on paper. The values are append-only.
 type PrintedSecret uint8
 
@@ -61,7 +65,7 @@ func (d AuditNote) Holders() (h Holders) {
 }
 
 // ReplaceSecrets is the command that atomically replaces the guardian links or printed cards of a group's people. Each
-// replacement gets its own event, and users without such a secret are skipped. The last event is the decision.
+// replacement gets its own event, and users without such a secret are skipped. The last event supplies the outcome.
 type ReplaceSecrets struct {
 	GroupID uint64
 	Kind    PrintedSecret
@@ -100,7 +104,8 @@ func (b ReplaceSecrets) check() error {
 	)
 }
 
-// canon omits Users and Seed from the body hash, because a retry may find other users, and generates a new seed.
+// canon writes the input of the hash that recognizes a retry ([Command.BodyHash]). It omits Users and Seed, because a
+// retry may find other users, and generates a new seed.
 func (b ReplaceSecrets) canon(c codec) { c.fields(&b.GroupID, (*uint8)(&b.Kind)) }
 
 func (b ReplaceSecrets) wire() message {

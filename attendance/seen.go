@@ -8,6 +8,10 @@ import (
 // This file evaluates the observations of a session: the marks that teachers made in roll calls and lessons. A tick is
 // a present or late mark, and a miss is an absent mark. The examples have school from 07:00 to 14:15, with a tolerance
 // of 10 minutes.
+//
+// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's
+// attendance for one day. "Session i" is j.near[i], and its field fix contains the corrections that staff have entered.
+// A step is an arrival or a departure. The type [Mark] is the computed result for a session, not a teacher's mark.
 
 // observed returns the observations of session i.
 func (j *judge) observed(i int) Observations {
@@ -42,6 +46,7 @@ func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
 // firstSeen returns the time of the first arrival, or present or late mark, in session i, or 0.
 func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 	tick := j.firstTick(i, leave).At
+	// Take the earlier of the two times, ignoring a time that is 0.
 	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
 }
 
@@ -175,9 +180,10 @@ func (j *judge) hasSaved(i int, steps []step) bool {
 	return false
 }
 
-// SeenAtWork returns the teacher's own observation (see [JudgeInput.AtWork]) that explains m, or the zero value. It
-// applies only without a check-in. For Present or Late, it is the observation that proved presence. For NotYet or
-// Unknown, it is a submission that did not prove presence.
+// SeenAtWork returns the observation that explains m, the result of a teacher who has not checked in, or the zero
+// value. Saving a roll call or a lesson adds such an observation about the teacher; see [JudgeInput.AtWork]. For
+// Present or Late, it is the observation that proved presence. For NotYet or Unknown, it is a submission that did not
+// prove presence.
 func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 	if m.ArrivedAt != 0 {
 		return Observation{}

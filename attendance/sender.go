@@ -2,9 +2,12 @@ package attendance
 
 import "errors"
 
-// Sender is the login session under which a node authorized a command. That node's state may be stale, so the state
-// machine checks the session again. The sender is excluded from the body hash, because a retry may come from another
-// session. For a guardian, only Session (see [Link.Session]) and Secret are set.
+// Sender is the login session under which a node authorized a command. That node's state may be stale: the user may
+// just have been signed out. The state machine therefore checks the session again. An epoch is a counter that is raised
+// to end all earlier sessions.
+//
+// The sender is excluded from [Command.BodyHash], because a retry may come from another session. For a guardian, only
+// Session (see [Link.Session]) and Secret are set.
 type Sender struct {
 	Role    Role
 	Session SessionID
@@ -13,6 +16,7 @@ type Sender struct {
 	Secret  uint64 // id of the secret that signs sessions
 }
 
+// checkSender returns an error if c.Sender does not fit the command's principal or operation.
 func (c Command) checkSender() error {
 	switch {
 	case c.Principal.Kind == GuardianPrincipal:

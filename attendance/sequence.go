@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A stay lasts
-// from an arrival to the next departure.
+// This file puts the check-ins of a person in order, and finds the sessions for which each one counts. A session is
+// a block of school hours, such as a morning. A stay lasts from an arrival to the next departure. A judge, j, computes
+// one person's attendance for one day, and j.near lists the sessions of that day and the two adjacent days.
 //
 // Throughout the file, x is a step: an arrival (Kind In) or a departure (Kind Out). i is the index of a session in
 // j.near, and j.near[i].fix contains the corrections that staff have entered for that session. A "whole" correction
@@ -34,7 +35,7 @@ func (s sessionSet) last() int { return bits.Len8(uint8(s)) - 1 }
 // step is an arrival or a departure. Its time comes from a check-in or from a correction.
 type step struct {
 	Sighting
-	minute    Minute     // see judge.minute
+	minute    Minute     // minutes since the midnight that begins the judge's day
 	of        sessionSet // the sessions for which it counts
 	corrected sessionSet // the session whose correction names the time; empty for a check-in
 }
@@ -45,6 +46,7 @@ func (x step) compare(y step) int {
 	return cmp.Or(cmp.Compare(x.order(), y.order()), cmp.Compare(x.rank(), y.rank()))
 }
 
+// rank orders steps with the same time, as compare describes. In is 1, and Out is 2.
 func (x step) rank() int {
 	if x.Kind == In && x.corrected != 0 {
 		return 0
@@ -79,6 +81,7 @@ func (j *judge) sequence(seen []Sighting, steps []step) []step {
 	}
 	j.assignSessions(steps)
 
+	// Corrected departures come last, because the check-outs that they replace must already have their sessions.
 	for i := range j.near {
 		if out := j.near[i].fix.out; out.Set {
 			steps = j.correctDeparture(steps, i, out)

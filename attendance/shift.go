@@ -7,6 +7,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// If a server's clock was wrong, the check-ins and entries of that time have wrong dates. This file defines the time
+// correction that repairs them, and selects the events that it must move.
+//
+// A seq is the sequence number of an event, and a [Tap] is the detail of an event about a check-in. A review is a
+// doubtful check-in that staff accept or reject. A [Fact] is entered data, such as a roll call or a leave note.
+
 // MaxShifts is the maximum number of stored time corrections. Adding another drops the oldest proposed correction.
 const MaxShifts = 8
 
@@ -47,22 +53,28 @@ func (s Shift) Covers(e Event) bool {
 	tap, isTap := e.Detail.(Tap)
 	switch {
 	case !hasEvent(e.Seq) && (!e.Type.AcceptsReview() || !hasEvent(tap.ReviewOf)):
+		// The event is outside the range, and does not accept a review that was opened within it.
 		return false
 	case !isTap:
 		return has(e.At)
 	case tap.TimeGiven:
+		// A reviewer entered the time.
 		return false
 	case !tap.OwnTime:
+		// The servers dated the check-in. Unless WallClock is set, the time derives from the leader's ProposedAt.
 		return has(tap.At) || !tap.WallClock && has(tap.ProposedAt)
 	case tap.Reason == TooOld:
+		// The device dated the check-in, and it seemed too old. The wrong clock may be the device's or the leader's.
 		return has(tap.At) || has(tap.ProposedAt)
 	}
+	// The device dated the check-in. Its time moves unless it is evidently correct.
 	return has(tap.At) && !s.confirms(tap)
 }
 
 // confirms reports whether the device dated tap correctly with its own clock: its time is within two minutes of the
 // corrected time of receipt, and nearer to that time than to the uncorrected one.
 func (s Shift) confirms(tap Tap) bool {
+	// tap.Claim is the time of receipt by the wrong clock.
 	wrong, right := (tap.At - tap.Claim).Duration().Abs(), (tap.At - tap.Claim - s.By).Duration().Abs()
 	return right < min(wrong, 2*time.Minute)
 }
@@ -130,7 +142,7 @@ func (e Event) DatedToday(today Day) (groups, users []uint64) {
 	switch d := e.Detail.(type) {
 	case GroupChange:
 		users = Union(Union(d.AddedMembers, d.RemovedMembers), Union(d.AddedTeachers, d.RemovedTeachers))
-		// An event without a key only puts earlier changes into effect.
+		// An event without an idempotency key only applies changes that were scheduled earlier, with their own dates.
 		if e.Type == GroupDeleted || e.Key != "" && len(users) > 0 {
 			return []uint64{d.Group.ID}, users
 		}
@@ -156,14 +168,17 @@ func (e Event) EntersToday(today Day, changesDay bool) bool {
 	isNew := changesDay && e.Type == FactCreated
 	switch c := f.Content.(type) {
 	case Observation:
+		// A teacher's mark for another day counts if its session was still running, as in a night session.
 		return c.Day == today || !c.Afterwards
 	case RollCall:
 		return e.Type != FactDeleted && (c.Day == today || !c.Afterwards)
 	case Lesson:
 		return e.Type != FactDeleted && c.Day == today
-	case Correction: // A discard is about the check-ins of its day.
+	case Correction:
+		// A correction that discards check-ins stays, because it refers to the check-ins of its day.
 		return isNew && c.Day == today && len(c.Discards) == 0
-	case Note: // A roll call or a lesson withdraws a note without a key.
+	case Note:
+		// A withdrawal without an idempotency key was made by a roll call or a lesson, and so moves with it.
 		isWithdrawn := changesDay && e.Type == FactUpdated && c.State == Withdrawn && e.Key == ""
 		isDeparture := e.Type == FactCreated && c.Reason.IsDeparture()
 		return (isNew || isWithdrawn || isDeparture) && c.Days() == today.Only()

@@ -7,15 +7,17 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// SpecialDay overrides the weekly schedule for a range of dates, with days off or with different hours.
+// SpecialDay overrides the weekly schedule for a range of dates, with days off or with different hours. Examples are a
+// public holiday, and the shorter hours during Ramadan. A session is a block of school hours with one arrival, such as
+// a morning. A special day is stored as a [Fact].
 type SpecialDay struct {
 	Name string
 	Dates
-	Groups      []uint64 // ascending; empty for all
+	Groups      []uint64 // the groups to which it applies, ascending; empty for the whole school
 	Sessions    []Hours  // empty for days off
 	KeepDaysOff bool     // weekends and holidays among the days stay free
 
-	ClassWeek ClassWeek // 0 without groups
+	ClassWeek ClassWeek // whether it also applies to members who are in a class; 0 without groups
 	Except    Exception
 
 	Ends Ends
@@ -79,8 +81,8 @@ func (s SpecialDay) Admits(end Minute) bool {
 	return len(s.Sessions) > 0 && s.Sessions[0].Start < end && end <= s.Sessions[0].Start+DayMinutes
 }
 
-// For returns the special day with its dates limited by the user's [Exception], if any. The resulting range may be
-// empty.
+// For returns the special day as it applies to a user. If s.Except names that user, the first day moves to
+// s.Except.Until, and the resulting range may be empty.
 func (s SpecialDay) For(user uint64) SpecialDay {
 	if s.Except.UserID == user {
 		s.First = max(s.First, s.Except.Until)
@@ -102,6 +104,8 @@ func (s SpecialDay) check() error {
 	return cmp.Or(err, s.ClassWeek.check(s.Groups))
 }
 
+// canon writes or reads the fields of the stored form. Fields that were added later are appended in further layouts,
+// each with a pair of methods: has… reports whether the layout is needed, and canon… encodes it.
 func (s SpecialDay) canon(c codec) Content {
 	c.fields(&s.Name, (*int32)(&s.First), (*int32)(&s.Last), &s.Groups, &s.KeepDaysOff)
 	items(c, &s.Sessions, MaxSessions, (*Hours).canon)
@@ -115,6 +119,7 @@ func (s SpecialDay) canonAppended(c codec) Content {
 	return s
 }
 
+// level returns the lowest command level, the version of the Raft log's commands, that can store the special day.
 func (s SpecialDay) level() uint32 {
 	if s.hasLayout3() {
 		return EndsLevel
@@ -131,6 +136,8 @@ func (s SpecialDay) canonLayout3(c codec) Content {
 	return s
 }
 
+// chosen returns the special day without what the receiving node fills in, so that a retry has the same
+// [Command.BodyHash].
 func (s SpecialDay) chosen() Content {
 	s.ClassWeek, s.Except = s.ClassWeek.chosen(), Exception{}
 	return s

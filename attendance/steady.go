@@ -2,6 +2,10 @@ package attendance
 
 import "slices"
 
+// Attendance changes with time, even if no data changes: a pupil who has not come is "not yet" at 07:59, and absent at
+// 08:00. This file finds how long a cached result stays valid. A session is a block of school hours, such as a morning.
+// A [Verdict] is a person's attendance on a day, and a [Presence] is whether the person is at school now.
+
 // Has reports whether a time is within the span.
 func (s Span) Has(t Millis) bool { return s.From <= t && t < s.Until }
 
@@ -33,6 +37,8 @@ func (f *JudgeInput) Steady(day Day, t Millis) Span {
 		return Span{since, since + minute}
 	}
 
+	// Start with the calendar day, and cut it at each moment when a session opens, starts, makes a person absent, ends
+	// or closes.
 	today, _ := f.Zone.Day(t)
 	s := Span{f.Zone.Start(today), f.Zone.Start(today + 1)}
 	for d := day - 1; d <= day+1; d++ {

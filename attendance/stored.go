@@ -6,6 +6,8 @@ import "cmp"
 // canon.go. Each canon method lists the fields of its type once, and both writes and reads them. A new field needs a
 // new version of the layout, so that the values that are already stored keep their bytes; see codec.layout.
 
+// canon writes or reads the coordinates, or the reason why they are missing. Coordinates are personal data, so a
+// location reads as unknown once they were erased from its event.
 func (l *Location) canon(c codec) {
 	c.fields(&l.Known)
 	if l.Known {
@@ -19,6 +21,7 @@ func (l *Location) canon(c codec) {
 func (p *Principal) canon(c codec) { c.fields((*uint8)(&p.Kind), &p.ID) }
 
 func (p *Params) canon(c codec) {
+	// Each of the versions 2 to 6 appends one more parameter.
 	version := c.layout(p.School != "", p.KeepYears != 0, p.NoRequests, p.CoordinateDays != 0, p.CountsFrom != 0)
 	c.fields(&p.Window, &p.Skew, &p.Deferral, &p.KeyRetention, &p.ExportMargin, &p.Zone.Name)
 	items(c, &p.Zone.Changes, MaxZoneChanges, func(z *ZoneChange, c codec) { c.fields(&z.From, &z.OffsetS) })
@@ -47,11 +50,21 @@ func (p Params) Encode() []byte { return encode(p.canon) }
 // DecodeParams reads what Encode wrote.
 func DecodeParams(b []byte) (Params, error) { return decode(b, (*Params).canon) }
 
+// canon writes or reads the user. The versions of the layout are:
+//
+//   - 1: the basic fields, from ID to UpdatedAt.
+//   - 2: adds the sex and the identifiers, such as the pupil's number (NIS) and the card number.
+//   - 3: an erased user, who has only the fields of version 1.
+//   - 4: version 2 and the code of a printed card.
+//   - 5: version 4, for a user with NonTeaching. The version itself stores that flag.
+//   - 6: version 4, the nickname and NonTeaching.
+//
+// In an event whose personal data was erased (c.erased), the appended fields may all be empty.
 func (u *User) canon(c codec) {
-	needed := func() bool {
+	hasDetails := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	version := c.layout(needed(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "")
+	version := c.layout(hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "")
 	u.Erased = version == 3
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
@@ -61,7 +74,7 @@ func (u *User) canon(c codec) {
 	}
 	switch version {
 	case 2:
-		c.requireExtension(needed() || c.erased())
+		c.requireExtension(hasDetails() || c.erased())
 	case 4:
 		c.personalFields(&u.PrintedCard)
 		c.requireExtension(u.PrintedCard != "" || c.erased())
@@ -115,6 +128,8 @@ func DecodePromotion(b []byte) (p Promotion, err error) {
 	return p, err
 }
 
+// canon writes or reads the token. Its scope is what the holder may do, and determines which fields follow. A token
+// that only checks people in keeps layout 1.
 func (t *Token) canon(c codec) {
 	hash := t.Hash[:]
 	extended := c.layout(t.Scope != CheckInScope) == 2

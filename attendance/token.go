@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// Devices, such as a card reader at the gate, and API clients authenticate with a token instead of a password. This
+// file defines the commands that create, change and revoke tokens. A token's scope is what its holder may do.
+
 // PutToken creates (TokenID 0) or changes a device token or an API token. An API token belongs to the sender, and never
 // changes.
 //
@@ -15,12 +18,12 @@ import (
 type PutToken struct {
 	TokenID uint64
 	Name    string
-	Hash    []byte // SHA-256 of the token; empty keeps the present one
-	Groups  []uint64
-	Scope   TokenScope // a change keeps the present one
+	Hash    []byte     // SHA-256 of the token; in a change, empty keeps the stored hash
+	Groups  []uint64   // the groups that the device may check in or show; empty for all
+	Scope   TokenScope // ignored in a change, which keeps the stored scope
 
-	// Serial and OwnDirection apply to a new token with MachineScope; see [Token]. A revoked machine token with the
-	// same hash is reactivated.
+	// Serial and OwnDirection apply to the new token of a fingerprint or face terminal (MachineScope); see [Token]. A
+	// revoked token of such a machine with the same hash is reactivated.
 	Serial       string
 	OwnDirection bool
 }
@@ -41,6 +44,7 @@ func (b PutToken) NewToken(now Millis) Token {
 type RevokeToken struct{ TokenID uint64 }
 
 func (b PutToken) check() error {
+	// Only a change may omit the hash.
 	if len(b.Hash) != 32 && (len(b.Hash) != 0 || b.TokenID == 0) {
 		return errors.New("token hash needs 32 bytes")
 	}

@@ -1,5 +1,9 @@
 package attendance
 
+// Reports add up attendance: for example, a pupil was sick for 2.5 days in March. A day has one or two sessions, such
+// as a morning and an afternoon, and each session has an attendance code, such as Present or Sick. Reports print a code
+// as one letter, so some names call it that.
+
 // Letters contains the attendance code of each session of one day, padded with zeros.
 type Letters [MaxSessions]Code
 
@@ -11,7 +15,7 @@ func (v Verdict) Letters() (l Letters) {
 	return l
 }
 
-// Judged returns the codes with Absent in place of Unknown.
+// Judged returns the codes as [Judge] computes them: with Absent in place of Unknown, which means "not taken".
 func (l Letters) Judged() Letters {
 	for i, code := range l {
 		l[i] = code.Judged()
@@ -53,7 +57,8 @@ func (t *Totals) Add(days ...Letters) {
 	}
 }
 
-// Absences returns the days that are sick, excused or absent. A day on duty counts as attended.
+// Absences returns the days that are sick, excused or absent. A day away on school business (OnDuty) counts as
+// attended.
 func (t Totals) Absences() Halves { return t[Sick] + t[Excused] + t[Absent] }
 
 // SchoolDays returns the days that count as attended or as absences. It excludes NotYet, NoSchool and Unknown.
@@ -66,5 +71,6 @@ func (t Totals) Rate(per int) int {
 	if days == 0 {
 		return 0
 	}
+	// This is per × absences ÷ days + ½, in integers.
 	return (2*per*int(t.Absences()) + days) / (2 * days)
 }

@@ -10,6 +10,10 @@ import "slices"
 //   - A trace comes from the person, and suggests that the person was at school after all. An example is a check-out
 //     without an arrival.
 //   - The turnout is the share of the person's group that checked in. It shows whether the gate worked.
+//
+// A session is a block of school hours with one arrival, such as a morning. A judge, j, computes one person's
+// attendance for one day. "Session i" is j.near[i], and its field fix contains the corrections that staff have entered.
+// A step is an arrival or a departure, and an observation is a teacher's stored answer.
 
 // Absence contains the evidence about a session for which [Judge] returned Absent. It determines whether the person is
 // reported as [Absent] or as [Unknown].

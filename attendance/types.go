@@ -5,6 +5,10 @@ import (
 	"time"
 )
 
+// This file defines the basic types of the replicated state: times, users, groups, tokens and attendance records. The
+// replicated clock is the latest time at which a leader has proposed a log entry. The decision time of a check-in is
+// the time at which it counts. A seq is the sequence number of an event.
+
 // Millis is a time in milliseconds since 1970-01-01T00:00:00Z, or a duration in milliseconds. The
 // state machine has no finer time.
 type Millis int64
@@ -73,7 +77,7 @@ type GroupKind uint8
 // The kinds of group.
 const (
 	Class      GroupKind = 1
-	Department GroupKind = 2
+	Department GroupKind = 2 // any other group, such as the staff or a club
 )
 
 // String returns the name used in the API.
@@ -127,7 +131,7 @@ const (
 	UserPrincipal   PrincipalKind = 1
 	DevicePrincipal PrincipalKind = 2 // a device token
 	SystemPrincipal PrincipalKind = 3 // a node itself, or its operator on the command line
-	// GuardianPrincipal is the holder of a pupil's link, from GuardianLevel on. Its id is the pupil's.
+	// GuardianPrincipal is a parent who has opened a pupil's secret URL ([Link]). Its id is the pupil's.
 	GuardianPrincipal PrincipalKind = 4
 )
 
@@ -182,7 +186,8 @@ type User struct {
 	CreatedAt    Millis
 	UpdatedAt    Millis
 
-	// Identifiers, as entered; "" for none. See [IdentifierKind].
+	// These identifiers are stored as entered; "" for none. NIS, NISN and NIP are the numbers of pupils and employees,
+	// and Dapodik is the id in the national school database. See [IdentifierKind].
 	Email, Login, NIS, NISN, NIP, Card, MachinePIN, Dapodik string
 
 	PrintedCard string // its code, which is a secret; "" for none
@@ -207,9 +212,9 @@ type TokenScope uint8
 const (
 	CheckInScope TokenScope = 0 // checks people in
 	DisplayScope TokenScope = 1 // shows counts on a wall
-	KioskScope   TokenScope = 2 // checks cards in, and shows the result
-	MachineScope TokenScope = 3 // uploads the lines of an attendance machine
-	GateScope    TokenScope = 4 // shows gate codes
+	KioskScope   TokenScope = 2 // a browser with a card reader: checks cards in, and shows the result
+	MachineScope TokenScope = 3 // a fingerprint or face terminal: uploads its log
+	GateScope    TokenScope = 4 // a screen at the gate: shows the changing code that phones scan
 	APIScope     TokenScope = 5 // uses the JSON API for an administrator
 )
 
@@ -288,13 +293,13 @@ type Record struct {
 	At           Millis // decision time; never changes
 	FirstSeenAt  Millis // ≤ At; decides whether the user was late
 	Location     Location
-	Evidence     Evidence // zero in an Outcome below PlaceLevel
+	Evidence     Evidence // zero in an Outcome below the command level PlaceLevel
 	Node         string   // the node that received the check-in
-	Offline      bool
-	ClaimedAt    Millis // time claimed by the client for an offline check-in; else 0
-	ClaimTrusted bool
-	CreatedAt    Millis // time of the decision
-	UpdatedAt    Millis // time when FirstSeenAt was last lowered, else CreatedAt
+	Offline      bool     // the check-in was stored on the client, and sent later
+	ClaimedAt    Millis   // time claimed by the client for an offline check-in; else 0
+	ClaimTrusted bool     // the receiving node trusted the client's time
+	CreatedAt    Millis   // time of the decision
+	UpdatedAt    Millis   // time when FirstSeenAt was last lowered, else CreatedAt
 }
 
 // Fold returns the form in which identifiers and names are compared. It folds only ASCII letters: the

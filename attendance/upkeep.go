@@ -5,13 +5,17 @@ import (
 	"fmt"
 )
 
+// This file defines the commands that maintain the cluster, as opposed to those that record attendance: they set
+// parameters, rotate secrets, delete old data and compare the nodes' histories.
+
 // SetParams replaces all parameters.
 type SetParams struct{ Params Params }
 
-// SetClock sets the replicated clock back after a wrong clock has moved it ahead.
+// SetClock sets the replicated clock back after a wrong clock has moved it ahead. The replicated clock is the latest
+// time at which a leader has proposed a log entry, so it never goes back by itself.
 type SetClock struct{ Clock Millis }
 
-// SetLevel raises the command level that may be proposed.
+// SetLevel raises the command level, the version of the commands that may be proposed; see [Level].
 type SetLevel struct{ Level uint32 }
 
 // RotateSecret sets a shared secret. The previous value stays valid unless DropPrevious is set.
@@ -22,10 +26,10 @@ type RotateSecret struct {
 }
 
 // BumpSessionEpoch is the command that ends the login sessions of a user, or of all users (UserID 0). If it specifies a
-// user other than the sender, it also deletes that user's [Phones].
+// user other than the sender, it also forgets which phones that user checks in with ([Phones]).
 type BumpSessionEpoch struct{ UserID uint64 }
 
-// ExportMark reports the progress of an export target.
+// ExportMark reports that an export target, such as an SQL database, has received the events up to the number Seq.
 type ExportMark struct {
 	Target  string
 	Seq     uint64
@@ -43,8 +47,8 @@ type Prune struct {
 // does the next step of all deletions that are due.
 func (b Prune) Daily() bool { return b == Prune{} }
 
-// Verify is the command that carries the expected chain hash after event Seq. A node with a different hash has
-// diverged, and stops.
+// Verify is the command that carries the expected hash of all events up to the number Seq; see [Chain]. A node with a
+// different hash has diverged, and stops.
 type Verify struct {
 	Seq  uint64
 	Hash Hash
@@ -57,8 +61,9 @@ type Audit struct {
 	Note    string
 }
 
-// FoundedAction is the action of the first event of a cluster that starts below RetentionLevel because a founding node
-// is down. It distinguishes such a cluster from one created by an old release that never deleted data.
+// FoundedAction is the action of the first event of a new cluster that starts at a low command level, below
+// RetentionLevel, because a founding node is down. The event distinguishes such a cluster from a cluster of an old
+// release, which never deleted data.
 const FoundedAction = "cluster.founded"
 
 func (b SetParams) check() error { return b.Params.Validate() }

@@ -1,5 +1,9 @@
 package attendance
 
+// This file defines the results of [Judge], which computes one person's attendance on one day. A day has up to two
+// sessions, such as a morning and an afternoon. Each session gets a [Mark], such as "late by 20 minutes, and left
+// early", and the day's marks form a [Verdict].
+
 // Code is a person's attendance code for one session. The values are append-only.
 type Code uint8
 
@@ -8,13 +12,14 @@ const (
 	Present  Code = 1
 	Late     Code = 2
 	Sick     Code = 3
-	Excused  Code = 4
-	OnDuty   Code = 5
-	Absent   Code = 6
-	NotYet   Code = 7
-	NoSchool Code = 8
+	Excused  Code = 4 // away with permission
+	OnDuty   Code = 5 // away on school business
+	Absent   Code = 6 // away without an excuse
+	NotYet   Code = 7 // has not arrived, and the deadline has not passed
+	NoSchool Code = 8 // need not attend
 
-	// Unknown represents an absence with the flag NotTaken in [Letters]. It never occurs in Mark.Code.
+	// Unknown means that the person did not check in, but nothing proves an absence, as when the card reader was
+	// broken. [Mark.Letter] returns it for an absence with the flag NotTaken. It never occurs in Mark.Code.
 	Unknown Code = 9
 
 	// Skipped means that the pupil was at school but missed the lesson. It occurs only in a [LessonMark].
@@ -49,16 +54,16 @@ type Flags uint16
 
 // Flags of a [Mark].
 const (
-	LeftEarly  Flags = 1 << iota
-	NoCheckOut       // the session closed without a check-out
-	CameAlthoughExcused
-	Offline // a time is from a client that had no connection
-	Corrected
-	ClaimPending // a claim that awaits a review would change the code
-	NotInClass   // the person was at school, and missing at the roll call
-	OnLeave      // the person has leave for some hours of the session
-	WasSentHome  // being sent home determines the code; replaces OnLeave
-	NotTaken     // the code is Unknown; Judge never sets it, as it depends on the class
+	LeftEarly           Flags = 1 << iota
+	NoCheckOut                // the session closed without a check-out
+	CameAlthoughExcused       // the person came despite leave for the whole session
+	Offline                   // a time is from a client that had no connection
+	Corrected                 // staff have entered a correction
+	ClaimPending              // an offline check-in that awaits a review would change the code
+	NotInClass                // the person was at school, and missing at the roll call
+	OnLeave                   // the person has leave for some hours of the session
+	WasSentHome               // being sent home determines the code; replaces OnLeave
+	NotTaken                  // the code is Unknown; Judge never sets it, as it depends on the class
 )
 
 var flagNames = [...]string{
@@ -80,11 +85,11 @@ func (f Flags) Names() []string {
 // Mark is a person's attendance in one session: the code, with its times and flags.
 type Mark struct {
 	Code              Code
-	Remote            RemoteTimes
+	Remote            RemoteTimes // whether the check-ins may have been sent from outside the school
 	Flags             Flags
 	Late              Minute // counted from the start, without leave; 0 unless the code is Late
 	LeftEarly         Minute // counted to the end, without leave
-	Leave             Minute // minutes of the session that notes with hours cover
+	Leave             Minute // minutes of the session that part-day leave covers
 	ArrivedAt, LeftAt Millis // 0 for none
 	NotInClassAt      Millis // time of the roll call; 0 without the flag NotInClass
 }
@@ -104,5 +109,5 @@ type Verdict struct {
 	// group.
 	Marks      []Mark
 	NextChange Millis   // when NotYet next becomes Absent; 0 for never
-	Pending    []uint64 // seqs of the claims that would change a code
+	Pending    []uint64 // event numbers of the unreviewed offline check-ins that would change a code
 }

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
+// This file encodes Raft log entries and commands as protobuf. Every node must read an entry in the same way, so
+// decoding is strict: a node stops at an entry that it does not fully understand, instead of skipping a part. The level
+// of an entry is the version of its commands; see [Level]. wirebody.go converts the body of each command.
+
 // Errors of DecodeEntry. A node that finds one in a committed entry stops.
 var (
 	// ErrUnknownLevel means that the entry needs a newer binary.
@@ -75,6 +79,7 @@ func DecodeEntry(b []byte) (Entry, error) {
 	if limit := maxEntryBytes(commands); len(b) > limit {
 		return Entry{}, fmt.Errorf("%w: %d bytes, more than %d", ErrMalformed, len(b), limit)
 	}
+	// The entry is known to be within the limits, so it is safe to decode.
 	var m pb.Entry
 	if err := proto.Unmarshal(b, &m); err != nil {
 		return Entry{}, fmt.Errorf("%w: %w", ErrMalformed, err)
@@ -134,9 +139,9 @@ func DecodeCommand(b []byte) (Command, error) {
 	return fromWire(&w)
 }
 
-// scan reads the level of an entry and counts its commands before anything is decoded: an entry of
-// a newer level may exceed today's limits, and 65 000 empty commands fit in an entry but take 60
-// times its memory. With an error it still returns the level, if it has read it.
+// scan reads the level of an entry and counts its commands, before anything is decoded. The level comes first, because
+// an entry of a newer level may exceed this binary's limits. The count comes first, because 65 000 empty commands fit
+// in an entry, but take 60 times its size in memory. With an error, scan still returns the level, if it has read it.
 func scan(b []byte) (level uint64, n int, err error) {
 	malformed := func(code int) (uint64, int, error) {
 		return level, n, fmt.Errorf("%w: %w", ErrMalformed, protowire.ParseError(code))
@@ -211,6 +216,8 @@ func (c Command) wire() (*pb.Command, error) {
 	return w, nil
 }
 
+// fromWire converts and validates a command. It checks the size twice: against the limit of the operation before
+// decoding the body, and against the limit of that particular body afterwards.
 func fromWire(w *pb.Command) (Command, error) {
 	if w.Op <= 0 || w.Op > 255 || decoders[Op(w.Op)] == nil {
 		return Command{}, fmt.Errorf("%w %d", ErrUnknownOp, w.Op)

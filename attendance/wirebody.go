@@ -50,7 +50,9 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		return b, nil
 	}),
-	OpDeactivateUser: decoder(func(m *pb.DeactivateUser) (Body, error) { return DeactivateUser{UserID: m.UserId}, nil }),
+	OpDeactivateUser: decoder(func(m *pb.DeactivateUser) (Body, error) {
+		return DeactivateUser{UserID: m.UserId}, nil
+	}),
 	OpSetPassword: decoder(func(m *pb.SetPassword) (Body, error) {
 		return SetPassword{UserID: m.UserId, PasswordHash: m.PasswordHash}, nil
 	}),
@@ -84,7 +86,9 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpRotateSecret: decoder(func(m *pb.RotateSecret) (Body, error) {
 		return RotateSecret{Name: m.Name, Value: m.Value, DropPrevious: m.DropPrevious}, nil
 	}),
-	OpBumpSessionEpoch: decoder(func(m *pb.BumpSessionEpoch) (Body, error) { return BumpSessionEpoch{UserID: m.UserId}, nil }),
+	OpBumpSessionEpoch: decoder(func(m *pb.BumpSessionEpoch) (Body, error) {
+		return BumpSessionEpoch{UserID: m.UserId}, nil
+	}),
 	OpExportMark: decoder(func(m *pb.ExportMark) (Body, error) {
 		return ExportMark{Target: m.Target, Seq: m.Seq, Retired: m.Retired}, nil
 	}),
@@ -165,6 +169,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	}),
 }
 
+// badgeOf returns the card or PIN of a check-in, or zero. CardKind is set only for a QR code or a barcode.
 func badgeOf(m *pb.CheckIn) Identifier {
 	switch {
 	case m.CardKind != 0:
@@ -177,6 +182,7 @@ func badgeOf(m *pb.CheckIn) Identifier {
 	return Identifier{}
 }
 
+// linesOf converts the lines of a fingerprint or face terminal's log.
 func linesOf(all []*pb.Line) (lines []MachineLine, err error) {
 	for _, m := range all {
 		switch {

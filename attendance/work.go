@@ -4,6 +4,14 @@ import (
 	"cmp"
 )
 
+// This file computes the hours worked for a timesheet: a teacher who is at school from 07:00 to 09:00 and from 10:00 to
+// 14:00 has two stays, and has worked six hours.
+//
+// A session is a block of school hours with one arrival, such as a morning. A judge, j, holds one person's sessions
+// around one day, and "session i" is j.near[i]. A step is an arrival or a departure, from a check-in or from a
+// correction by staff. An edition is a version of these rules, so that a signed report can be computed again; see
+// [Edition].
+
 // Work is the time that a person spent at school in one session, or on a day without sessions. The rules are described
 // under "Hours worked" in docs/integrate/reports.md.
 type Work struct {
@@ -50,6 +58,7 @@ func (m *WorkMinutes) Add(more WorkMinutes) {
 // value if the person is in no group on that day.
 func (w Work) Count(m Mark) WorkMinutes {
 	if m.Code.IsAttending() {
+		// The early departure follows the inferred directions, like the stays.
 		m.LeftEarly = w.Mark.LeftEarly
 	}
 	return WorkMinutes{w.Minutes(), m.Late, m.LeftEarly}
@@ -69,7 +78,7 @@ func MinutesOn(f JudgeInput, day Day, asOf Millis, edition uint32) (sum WorkMinu
 // the same check-ins and corrections as [Judge], and counts the stays that have ended by asOf. f must also cover the
 // two previous days.
 //
-// From RollHoursEdition on, the result of [JudgeInput.ArrivalByRoll] counts as a check-in.
+// From RollHoursEdition on, saving a roll call at school counts as a check-in; see [JudgeInput.ArrivalByRoll].
 func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
 	if edition >= RollHoursEdition {
 		f = withRollArrivals(f, day, asOf)
@@ -89,7 +98,7 @@ func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
 	}
 
 	all = all[r.first:]
-	r.addDoubts(all, stays)
+	r.addCheckInsToVerify(all, stays)
 	if !f.Counts(day) {
 		// Attendance does not count yet on this day, so the result has times, but no hours.
 		return []Work{{In: all[0].In, Out: all[0].Out, Uncounted: all[0].Uncounted}}
@@ -145,6 +154,7 @@ func (s *stopwatch) leave(at, until Millis) {
 		return
 	}
 	s.Out, s.inside, s.Stays = at, false, s.Stays[:s.ended]
+	// Both ends are rounded down to the minute.
 	if stay := (Span{s.since - s.since%minuteMillis, until - until%minuteMillis}); stay.From < stay.Until {
 		s.Stays = append(s.Stays, stay)
 	}

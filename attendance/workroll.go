@@ -2,7 +2,12 @@ package attendance
 
 import "slices"
 
-// RollHoursEdition is the first [Edition] in which saving a roll call or a lesson starts a teacher's hours worked.
+// A teacher who forgets to check in, but saves a roll call on the school's network, has evidently come to work. Saving
+// stores an observation about that teacher, the teacher's "own" observation. This file counts it as an arrival in the
+// hours worked. A session is a block of school hours, such as a morning, and a [Mark] is the result for one session.
+
+// RollHoursEdition is the first version of the rules ([Edition]) in which saving a roll call or a lesson starts a
+// teacher's hours worked.
 const RollHoursEdition uint32 = 17
 
 // ArrivalByRoll returns the teacher's own observation that counts as the arrival for a session, or the zero value. m is
@@ -12,6 +17,7 @@ const RollHoursEdition uint32 = 17
 // earlier check-in or a corrected arrival takes precedence. A roll call that is saved after the session has ended does
 // not count as an arrival, because it does not show when the teacher came.
 func (f *JudgeInput) ArrivalByRoll(day Day, session uint8, m Mark) Observed {
+	// The teacher attended, was sent home, or has checked out.
 	hasCome := m.Code.IsAttending() || m.Flags&WasSentHome != 0 || m.LeftAt != 0
 	if !hasCome || f.Corrections(day, session).in.Set {
 		return Observed{}
@@ -56,6 +62,7 @@ func withRollArrivals(f JudgeInput, day Day, asOf Millis) JudgeInput {
 	return f
 }
 
+// asArrival returns the observation as a check-in.
 func (o Observed) asArrival() Sighting { return Sighting{Seq: o.Seq, At: o.At, Kind: In} }
 
 // isRollArrival reports whether x is a check-in that withRollArrivals added. Such a check-in is certainly an arrival.

@@ -20,14 +20,14 @@ type ZoneChange struct {
 	OffsetS int32 // seconds east of UTC
 }
 
-// The span of years that a site's Zone covers. It reaches back far enough for queued check-ins, and further ahead than
-// any version of the time zone database stays correct.
+// The span of years that a school's Zone covers. It reaches back far enough for queued check-ins, and further ahead
+// than any version of the time zone database stays correct.
 const (
 	zoneYearsBack  = 2
 	zoneYearsAhead = 30
 )
 
-// SiteZone returns the changes of loc that a site needs from now on, for a SetParams command.
+// SiteZone returns the changes of loc that a school needs from now on, for a SetParams command.
 func SiteZone(loc *time.Location, now time.Time) (Zone, error) {
 	return NewZone(loc, now.AddDate(-zoneYearsBack, 0, 0), now.AddDate(zoneYearsAhead, 0, 0))
 }
@@ -98,7 +98,9 @@ func (z Zone) Instant(wall Millis) Millis {
 	return shown
 }
 
-// resolve returns the results of At and Instant.
+// resolve converts a local time, encoded as if it were UTC, and returns the results of At and Instant. They differ only
+// for a skipped time. If clocks jump from 02:00 to 03:00, then for 02:30, reached is the moment of the jump, and shown
+// is half an hour later.
 func (z Zone) resolve(wall Millis) (reached, shown Millis) {
 	t := wall - Millis(z.Changes[0].OffsetS)*1000
 	for _, c := range z.Changes[1:] {
@@ -107,6 +109,7 @@ func (z Zone) resolve(wall Millis) (reached, shown Millis) {
 		}
 		after := wall - Millis(c.OffsetS)*1000
 		if after < c.From {
+			// By the old offset, the time is after the change, and by the new offset before it. So it is skipped.
 			return c.From, t
 		}
 		t = after
@@ -114,8 +117,8 @@ func (z Zone) resolve(wall Millis) (reached, shown Millis) {
 	return t, t
 }
 
-// InstantFor converts a wall time to an instant, by the rule of a command level. Below ZoneLevel, a time that is
-// skipped or shown twice may be off by the size of the change.
+// InstantFor is like [Zone.Instant], by the rule of a command level (see [Level]), so that replaying an old log entry
+// has the same result. Below ZoneLevel, a time that is skipped or shown twice may be off by the size of the change.
 func (z Zone) InstantFor(level uint32, wall Millis) Millis {
 	if level < ZoneLevel {
 		return wall - z.Offset(wall-z.Offset(wall))
