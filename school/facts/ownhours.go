@@ -15,15 +15,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// A group or a person can have weekly hours that differ from the site's, such as a class that meets in the afternoon.
-// Such hours are stored as two facts: a schedule, and an assignment of that schedule for a range of days. This file
-// reads and changes the pair as one Entry.
+// A group or a person can have weekly hours that differ from those of the whole school (the site), such as a class that
+// meets in the afternoon. Such hours are stored as two records, called facts: a schedule, and an assignment of that
+// schedule for a range of days. This file reads and changes the pair as one Entry.
 
 // unsavedID stands for the id of a schedule that is yet to be created.
 const unsavedID = math.MaxUint64
 
 // errOutranked refuses new hours that would have no effect, because an overlapping entry has ReplaceClass set and so
-// takes precedence.
+// takes precedence. ReplaceClass means that the hours override those of the members' classes, as for a work placement.
 var errOutranked = invalid.New("replaces_class", invalid.Missing)
 
 // Owner is a group or a person that can have its own hours. One of the ids is 0.
@@ -35,10 +35,10 @@ type Entry struct {
 	attendance.Assignment
 	Schedule attendance.Schedule
 
-	seq uint64 // of its last change; 0 until it is saved
+	seq uint64 // sequence number of the last change to the assignment; 0 marks an entry that is yet to be saved
 }
 
-// Owner returns whose hours the entry has.
+// Owner returns the group or the person that the entry applies to.
 func (e Entry) Owner() Owner { return Owner{e.GroupID, e.UserID} }
 
 func (e Entry) facts() []attendance.Fact {
@@ -91,7 +91,8 @@ func (all Entries) Of(o Owner) Entries {
 	return slices.DeleteFunc(slices.Clone(all), func(e Entry) bool { return e.Owner() != o })
 }
 
-// facts returns the entries of one owner as the facts of a person who follows them.
+// facts returns one owner's entries as the input of the attendance computation, for an imaginary person who follows
+// them. That computation knows which of several overlapping entries takes precedence.
 func (all Entries) facts() *attendance.JudgeInput {
 	f := attendance.JudgeInput{Groups: make(map[uint64]attendance.DaySet)}
 	for _, e := range all {
@@ -119,6 +120,8 @@ func (all Entries) On(day attendance.Day) (e Entry, ok bool) {
 
 // From returns the entries that apply on a day or later, among those of one owner.
 func (all Entries) From(day attendance.Day) Entries {
+	// The entry that applies can change only where an entry or a version begins, or where an entry ends. So it is
+	// enough to look at those days.
 	applies := make(map[uint64]bool)
 	for _, e := range all {
 		changes := []attendance.Day{e.Until}
@@ -134,7 +137,7 @@ func (all Entries) From(day attendance.Day) Entries {
 }
 
 // OwnerChange changes the hours of one owner. A change takes several commands. After an error, repeating the call with
-// the same Key performs the remaining ones.
+// the same idempotency key, Key, performs the remaining commands.
 type OwnerChange struct {
 	Owner
 	Key string
@@ -150,6 +153,7 @@ func (h OwnerChange) Set(
 	if replacesClass {
 		a.ClassWeek = attendance.ReplaceClass
 	}
+	// Work out the owner's entries after the change, and look for a stored schedule to reuse.
 	var replaced Entries
 	err := h.prepare(ctx, c, func(s *access.Scope, old Entries) (changed Entries, err error) {
 		for _, e := range old {
@@ -157,6 +161,7 @@ func (h OwnerChange) Set(
 			case e.Since == days.Since && e.Until <= days.Until:
 				replaced = append(replaced, e)
 			case e.ClassWeek == attendance.ReplaceClass && !replacesClass && !e.Within(days).IsEmpty():
+				// e overlaps the new days, and would take precedence on them.
 				return nil, errOutranked
 			default:
 				changed = append(changed, e)
@@ -171,6 +176,7 @@ func (h OwnerChange) Set(
 		return err
 	}
 
+	// Store the schedule if it is new, then the assignment. Delete the replaced entries last.
 	if a.ScheduleID == 0 {
 		created, err := decideStep(ctx, c, h.Key+".schedule", Ref{Kind: attendance.ScheduleFact}, schedule)
 		if err != nil {
@@ -235,7 +241,8 @@ func (h OwnerChange) Delete(ctx context.Context, c *access.Caller, id uint64) er
 	return h.remove(ctx, c, deleted)
 }
 
-// prepare calls plan, which returns the owner's entries after the change, and checks their impact.
+// prepare calls plan, which returns the owner's entries after the change. It returns an error if the change would alter
+// past attendance that the caller has yet to confirm. It stores nothing.
 func (h OwnerChange) prepare(
 	ctx context.Context, c *access.Caller, plan func(*access.Scope, Entries) (Entries, error),
 ) error {
@@ -258,7 +265,7 @@ func (h OwnerChange) prepare(
 	return nil
 }
 
-// replacedBy returns the change from some entries of one owner to others.
+// replacedBy returns the facts to remove and to add so that one owner's entries, all, become changed.
 func (all Entries) replacedBy(changed Entries) replacement {
 	r := replacement{days: firstDifference(all, changed).Onwards()}
 	for _, e := range all {
@@ -274,7 +281,8 @@ func (all Entries) replacedBy(changed Entries) replacement {
 	return r
 }
 
-// firstDifference returns the first day on which another schedule applies; attendance.Forever for none.
+// firstDifference returns the first day on which old and changed select different entries or schedules. It returns
+// attendance.Forever if they always agree.
 func firstDifference(old, changed Entries) attendance.Day {
 	first := attendance.Forever
 	for _, e := range slices.Concat(old, changed) {
@@ -307,7 +315,7 @@ func (h OwnerChange) remove(ctx context.Context, c *access.Caller, entries Entri
 			return err
 		}
 		if v := e.Schedule.Versions; len(v) != 1 || e.Schedule.Name != nameOfWeek(v[0].Week) {
-			continue
+			continue // Set creates only schedules with one version and this name.
 		}
 		_, err = decideStep(ctx, c, fmt.Sprint(h.Key, ".drop.", e.ID), Ref{attendance.ScheduleFact, e.ScheduleID}, nil)
 		if err != nil && !problem.IsCode(err, inUse) {
@@ -333,7 +341,7 @@ func nameOfWeek(week attendance.Week) string {
 }
 
 // findSchedule returns the id of an equal schedule, or 0. Owners with equal hours share one schedule, because every
-// stored schedule slows down [attendance.Judge].
+// stored schedule slows down the computation of attendance codes.
 func findSchedule(s *access.Scope, schedule attendance.Schedule) (uint64, error) {
 	for row := range s.FactRows(attendance.ScheduleFact, 0) {
 		f, err := s.Fact(attendance.ScheduleFact, row.ID)

@@ -7,9 +7,10 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Users must not change their own attendance codes, and a special day could do so indirectly. For example, a teacher at
-// the front desk who arrived at 07:20 could move today's start from 07:00 to 07:30, and no longer be late. Such a
-// special day is stored with an exception: on the days that have begun, it does not apply to its author.
+// Users must not change their own attendance codes ("letters", such as present or late). A special day, which is a day
+// off or a day with other hours, could do so indirectly. For example, a teacher at the front desk who arrived at 07:20
+// could move today's start from 07:00 to 07:30, and no longer be late. Such a special day is stored with an exception:
+// on the days that have begun, it does not apply to its author.
 
 // keepOwnLetters returns changed, with an exception for the caller if the special day would otherwise alter the
 // caller's attendance codes on a day that has begun. changed is nil for a deletion. It returns a problem if no
@@ -19,16 +20,21 @@ import (
 // mistake. The front desk and the principal can also close the school for everyone, and undo that.
 func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	if (old.Content == nil || closesSchool(old.Content)) && (changed == nil || closesSchool(changed)) {
-		return changed, nil
+		return changed, nil // The change only closes the whole school, or undoes that.
 	}
 
+	// List the exceptions to try, from the weakest to the strongest. s.Viewer is the caller.
 	day, isAdmin := as[attendance.SpecialDay](changed), s.Viewer.Role == attendance.Admin
-	canExcept := s.Meta().Level >= attendance.HoursLevel
-	exceptions := []attendance.Exception{{}}
+	canExcept := s.Meta().Level >= attendance.HoursLevel // Older cluster versions cannot store an exception.
+	exceptions := []attendance.Exception{{}}             // The zero value stands for no exception.
 	switch {
 	case isAdmin && (len(day.Groups)+len(day.Sessions) == 0 || !canExcept):
+		// An administrator may delete any special day and give everyone a day off. While exceptions cannot be stored,
+		// an administrator may make every change.
 		return changed, nil
 	case canExcept && changed != nil && (isAdmin || len(day.Groups) == 0):
+		// A caller who is not an administrator gets an exception only from a special day for the whole school. The
+		// caller's earlier exception is tried first, and then an exception that covers all days that have begun.
 		if earlier := as[attendance.SpecialDay](old.Content).Except; earlier.UserID == s.Viewer.ID {
 			exceptions = append(exceptions, earlier)
 		}
@@ -36,6 +42,7 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 		exceptions = append(exceptions, attendance.Exception{UserID: s.Viewer.ID, Until: until})
 	}
 
+	// Use the first exception that leaves the caller's codes as they are.
 	for _, except := range exceptions {
 		if changed != nil {
 			day.Except = except
@@ -48,8 +55,9 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 	return nil, refusal(attendance.OwnCase)
 }
 
-// begunDays returns the days that may have begun: those up to today. For callers other than administrators it includes
-// tomorrow, because they can change tomorrow's hours only once one of its sessions has opened.
+// begunDays returns the days that may have begun: all days up to and including today (Until is exclusive). For callers
+// other than administrators it includes tomorrow, because they can change tomorrow's hours only after the check-in for
+// one of tomorrow's sessions (blocks of school hours) has opened.
 func begunDays(s *access.Scope) attendance.DayRange {
 	if s.Viewer.Role == attendance.Admin {
 		return attendance.DayRange{Until: s.Today() + 1}
@@ -65,7 +73,8 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 			continue
 		}
 		days := c.Days().Within(begunDays(s))
-		register, err := s.Register(days.Widen(1)) // the new hours may last over night
+		// Read the caller's attendance data. Add a day on each side, because the new hours may last overnight.
+		register, err := s.Register(days.Widen(1))
 		if err != nil {
 			return false, err
 		}
@@ -74,6 +83,7 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 			return false, err
 		}
 
+		// Compare it with a copy in which the special day is replaced.
 		after := before
 		after.Entered = withoutSpecialDay(before.Entered, old.ID)
 		if day, ok := changed.(attendance.SpecialDay); ok {
@@ -88,9 +98,10 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 	return false, nil
 }
 
-// mayDiffer reports whether two sets of facts give a person different attendance codes on a day, now or after an
-// arrival.
+// mayDiffer reports whether the data a and b give a person different attendance codes on a day, either now or after a
+// check-in that is still to come.
 func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Millis) bool {
+	// Judge computes one mark, with the attendance code, for each session of the day.
 	marks := attendance.Judge(a, day, now).Marks
 	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }
 	if !slices.EqualFunc(marks, attendance.Judge(b, day, now).Marks, same) {
@@ -99,6 +110,8 @@ func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Mi
 	if len(marks) == 0 {
 		return false
 	}
+	// The codes agree so far. They can still come to differ in a session whose hours differ, if the person has yet to
+	// arrive and the later of the two end times has not passed.
 	others := b.Sessions(day)
 	for i, h := range a.Sessions(day) {
 		if h != others[i] && marks[i].ArrivedAt == 0 && now < a.Zone.At(day, max(h.End, others[i].End)+1) {

@@ -10,15 +10,16 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// maxWord bounds a choice or a time of day, in bytes.
+// maxWord is the maximum length in bytes of a short field value, such as "approved" or "07:30".
 const maxWord = 32
 
-// reader overwrites a fact's values with the fields that a request body contains. attendance.Command.Check validates
-// the result.
+// reader applies the JSON body of a request to a fact, which is a record that a user enters, such as a leave request or
+// a holiday. Each method overwrites a value only if the body has its field, so the same code creates a fact and changes
+// a part of it. Errors are collected in the Body. attendance.Command.Check validates the result.
 type reader struct {
 	*input.Body
-	isNew  bool
-	caller uint64
+	isNew  bool   // the request creates the fact
+	caller uint64 // id of the user who sent the request
 }
 
 // as returns c as a T, or the zero T if c is nil or of another type.
@@ -27,10 +28,11 @@ func as[T attendance.Content](c attendance.Content) T {
 	return v
 }
 
+// requireIfNew records an error if a field is missing from a request that creates a fact.
 func (r reader) requireIfNew(field string, present bool) { r.Require(field, present || !r.isNew) }
 
-// subject reads the field user_id. The user of an existing fact cannot change, because erasing a person finds the texts
-// in earlier events by that id.
+// subject reads the field user_id, the person whom the fact is about. It cannot change later: when a person's data is
+// erased, that id is used to find the texts about the person in earlier events.
 func (r reader) subject(user *uint64) {
 	switch id := r.ID("user_id"); {
 	case r.isNew:
@@ -52,6 +54,7 @@ func (r reader) boolean(field string, to *bool) {
 	}
 }
 
+// day reads a date, and reports whether the body has a valid one.
 func (r reader) day(field string, to *attendance.Day) bool {
 	day, ok := r.Day(field)
 	if ok {
@@ -60,6 +63,7 @@ func (r reader) day(field string, to *attendance.Day) bool {
 	return ok
 }
 
+// dates reads the fields first and last. A new fact without last covers a single day.
 func (r reader) dates(d *attendance.Dates) {
 	r.requireIfNew("first", r.day("first", &d.First))
 	if !r.day("last", &d.Last) && r.isNew {
@@ -67,6 +71,7 @@ func (r reader) dates(d *attendance.Dates) {
 	}
 }
 
+// session reads the number of a session, which is a block of hours within a school day, such as the morning.
 func (r reader) session(to *uint8) {
 	if n, ok := r.Int("session", 0, attendance.MaxSessions); ok {
 		*to = uint8(n)
@@ -94,6 +99,8 @@ func choice[T fmt.Stringer](r reader, field string, to *T, choices []T) bool {
 	return present
 }
 
+// choose returns the choice with the given name. For an unknown name, it calls wrong with the valid names and returns
+// the zero value.
 func choose[T fmt.Stringer](wrong func(string, invalid.Code, ...any), field, name string, choices []T) (none T) {
 	var names []string
 	for _, c := range choices {

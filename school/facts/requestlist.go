@@ -18,12 +18,15 @@ const (
 	maxLag = 100_000
 )
 
-// Requests lists leave requests. It indexes the notes that may be listed, so that a list need not read the notes of all
-// years. The zero value is ready for use, and its methods may be called concurrently.
+// Requests lists the leave requests that a teacher, the principal or an administrator has to decide. A request is
+// stored as a note: a record that excuses a person on some days, such as for sickness. Requests keeps an index of the
+// notes that may be listed, so that a list need not read the notes of all years.
+//
+// The zero value is ready for use, and its methods may be called concurrently.
 type Requests struct {
 	mu       sync.Mutex
 	events   store.EventFollower
-	notes    map[uint64]uint64 // the last change of each note, by id
+	notes    map[uint64]uint64 // sequence number of each note's last change, by the note's id
 	listedAt attendance.Millis // time of the last List
 }
 
@@ -35,17 +38,17 @@ type Request struct {
 }
 
 // List returns the open and the recently decided requests that the caller should decide, sorted by id; see isListedFor.
-// If s reads an older state than an earlier call did, List may omit a request that was no longer listed in the newer
-// state.
+// s is a read transaction with the caller's permissions. If s reads an older state than an earlier call did, List may
+// omit a request that has left the index since.
 func (x *Requests) List(s *access.Scope) ([]Request, error) {
 	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 && !s.IsStandIn() {
-		return nil, nil
+		return nil, nil // The caller neither oversees the staff, nor teaches a group, nor substitutes for a teacher.
 	}
 	return x.list(s, isListedFor)
 }
 
-// WithTeachers returns the open requests of active pupils that List omits because others decide them, by id. Only the
-// principal and the administrators get any.
+// WithTeachers returns the open requests of active pupils that List omits because the pupils' teachers decide them,
+// sorted by id. It returns nil unless the caller is the principal or an administrator.
 func (x *Requests) WithTeachers(s *access.Scope) ([]Request, error) {
 	if !s.ToOverseeStaff().Everyone() {
 		return nil, nil
@@ -59,7 +62,8 @@ func (x *Requests) WithTeachers(s *access.Scope) ([]Request, error) {
 	})
 }
 
-// list returns the open and the recently decided requests that selects accepts, by id.
+// list returns the open and the recently decided requests that selects accepts, by id. It also drops from the index the
+// notes that are no longer such requests.
 func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (bool, error)) (all []Request, _ error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -72,7 +76,8 @@ func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (b
 		if err != nil {
 			return nil, err
 		}
-		if ok || x.notes[id] > s.Meta().Seq { // The index may have changes of a newer transaction.
+		// Keep a note that has changed after the state that s reads: it may be a request in the newer state.
+		if ok || x.notes[id] > s.Meta().Seq {
 			kept[id] = x.notes[id]
 		}
 		if !ok {
@@ -95,7 +100,7 @@ func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (b
 	return all, nil
 }
 
-// CountOpen returns how many of List wait for a decision.
+// CountOpen returns how many of the requests that List returns await a decision.
 func (x *Requests) CountOpen(s *access.Scope) (n int, err error) {
 	all, err := x.List(s)
 	if err != nil {
@@ -109,7 +114,7 @@ func (x *Requests) CountOpen(s *access.Scope) (n int, err error) {
 	return n, nil
 }
 
-// follow brings the index up to the state and the time of a scope. The caller holds x.mu.
+// follow brings the index up to the state that s reads. The caller holds x.mu.
 func (x *Requests) follow(s *access.Scope) error {
 	now := s.Now()
 	if now < x.listedAt { // The clock was set back, so a decision that List has dropped may be recent again.
@@ -129,6 +134,7 @@ func (x *Requests) rebuild(tx *store.ReadTx) (uint64, error) {
 	return seq, nil
 }
 
+// apply adds the note that an event creates or changes to the index.
 func (x *Requests) apply(_ *store.ReadTx, e attendance.Event) error {
 	if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoteFact {
 		x.notes[f.ID] = e.Seq
@@ -144,9 +150,12 @@ func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err err
 		return f, false, nil
 	}
 	n := as[attendance.Note](f.Content)
+	// A ruling is a note that has been decided. Any other note is listed only while it is an open request. The same
+	// goes for a note that ended before the recent days (today and the week before).
 	if err != nil || !attendance.IsRuling(n) || n.Last < s.RecentDays().Since {
 		return f, n.State == attendance.Requested, err
 	}
+	// A note that was created as approved has never been a request, so the last change must be an update.
 	change, err := s.Event(f.Seq)
 	if errors.Is(err, store.ErrNotFound) { // the event is pruned
 		return f, false, nil

@@ -10,6 +10,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file determines who decides a leave request, so that each request reaches a person who may approve it. For
+// example, a pupil's request goes to the homeroom teacher, and to the administrators if the class has no teacher.
+//
+// A request is stored as a note (attendance.Note). A month is closed once its attendance report has been signed; after
+// that, only administrators may change it. An access.Scope holds the permissions of the caller, s.Viewer, and Everyone
+// reports whether they extend to all people.
+
 // Decider identifies who sees and decides a leave request from a teacher or an administrator.
 type Decider string
 
@@ -52,6 +59,7 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 	case len(closed) == 0 && slices.ContainsFunc(principals, isOther):
 		return ByPrincipal, nil
 	case s.Viewer.Role != attendance.Admin || s.Meta().Admins > 1:
+		// The school has an administrator other than the caller.
 		return ByAdmin, nil
 	case len(closed) == 0 && slices.ContainsFunc(heads, isOther):
 		return ByHead, nil
@@ -72,10 +80,13 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 	case !r.User.Active || r.User.ID == s.Viewer.ID:
 		return false, nil
 	case r.User.Role != attendance.Student && s.ToOverseeStaff().Everyone():
+		// The request is from the staff, and the caller is an administrator or the principal.
 		return s.Everyone() || MayChange(s, open, approved), nil
 	case !s.Everyone() && (s.Sees(r.User.ID) || s.StandsInFor(r.User.ID)):
+		// The caller is the person's teacher, or a substitute teacher (stand-in).
 		return MayChange(s, open, approved), nil
 	case !s.ToChange(attendance.Always()).Everyone():
+		// The remaining requests are only for callers who may change everyone's attendance on any day.
 		return false, nil
 	}
 
@@ -84,7 +95,8 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 }
 
 // hasHomeroomTeacher reports whether a teacher of the pupil's current class may decide a request. The requested days
-// must be recent and outside closed months, and the pupil must belong to that class on all of them.
+// must be recent (see [access.Scope.RecentDays]) and outside closed months, and the pupil must belong to that
+// class on all of them.
 func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
 	days := request.Days()
 	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
@@ -121,8 +133,10 @@ func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool,
 		if err := cmp.Or(errUser, err); err != nil {
 			return false, err
 		}
-		taught, isPresent := m.Days.Find(s.Today().Only())
-		if u.Active && u.Role == attendance.Teacher && isPresent && taught.Since.FirstOfSchoolYear() <= first {
+		// taught is the teacher's current period with the group. It grants permission back to the start of the school
+		// year in which it began.
+		taught, isCurrent := m.Days.Find(s.Today().Only())
+		if u.Active && u.Role == attendance.Teacher && isCurrent && taught.Since.FirstOfSchoolYear() <= first {
 			return true, nil
 		}
 	}
@@ -136,14 +150,14 @@ func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (boo
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	states := []attendance.NoteState{before.State, after.State}
 	isRecent := before.First >= s.RecentDays().Since
-	after.State = before.State
+	after.State = before.State // With this, before and after are equal if only the state changes.
 	switch {
-	case s.Everyone() || !s.ToOverseeStaff().Everyone():
+	case s.Everyone() || !s.ToOverseeStaff().Everyone(): // The caller is not acting as the principal.
 		return false, nil
 	case before.UserID == 0 || before.UserID == s.Viewer.ID || before != after:
-		return false, nil
+		return false, nil // old is not a note, or it is the caller's own, or more than its state changes.
 	case slices.Contains(states, attendance.Withdrawn) || (before.State != attendance.Requested && !isRecent):
-		return false, nil
+		return false, nil // A withdrawal is not a decision, and an old decision is final.
 	}
 	u, err := s.User(before.UserID)
 	if err != nil {

@@ -14,6 +14,12 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file stores a roll call that a teacher has taken, together with the records (facts) that follow from it. For
+// example, a teacher marks Ani present and Budi sick. That can store an observation (what the teacher saw of a pupil),
+// a correction (an attendance code set by hand) and a note (leave, such as for sickness).
+//
+// A month is closed once its attendance report has been signed. A roll call must not change such a report.
+
 // maxRollAttempts limits how often PutRoll tries again after a conflicting change. If several teachers save the same
 // class at once, one of them succeeds in each round.
 const maxRollAttempts = 8
@@ -22,7 +28,8 @@ const maxRollAttempts = 8
 // request is the hash of the caller's request. derive returns the command for a state, and checks the caller's
 // permission to take that roll call. It is called again if another change comes first.
 //
-// Below attendance.RollLevel, the facts are stored one by one. After an error, repeating the call stores the rest.
+// A cluster whose command level is below attendance.RollLevel lacks the atomic command, so the facts are stored one by
+// one. After an error, repeating the call stores the rest.
 func PutRoll(
 	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
 	derive func(*access.Scope) (attendance.PutRoll, error),
@@ -36,6 +43,8 @@ func PutRoll(
 	return call, err
 }
 
+// attemptRoll is one attempt of PutRoll. It derives and checks the command in a read transaction, and then proposes it.
+// If the key has been used for the same request, it returns the earlier result.
 func attemptRoll(
 	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
 	derive func(*access.Scope) (attendance.PutRoll, error),
@@ -90,6 +99,7 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact,
 		all = append(all, attendance.Fact{ID: id, Content: note})
 	}
 
+	// A letter is the attendance code that the teacher chose for one member.
 	for _, letter := range roll.Letters {
 		for _, content := range roll.Facts(letter, 0) {
 			if err := checkRollFact(s, nil, content); err != nil {
@@ -150,6 +160,7 @@ func putInSteps(
 		return putOnce(ctx, c, hex.EncodeToString(sum[:]), f)
 	}
 
+	// Such a cluster cannot store these two fields.
 	roll.Call.Afterwards, roll.Call.ByName = false, false
 	stored, err := put(attendance.Fact{Content: roll.Call})
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// rollCalls defines the API for roll calls. A roll call records that a teacher has checked a group, and lists the
+// members who were missing. It belongs to one session, which is a block of hours within the school day.
 var rollCalls = Kind{
 	Of:         attendance.RollCallFact,
 	Collection: "roll-calls",
@@ -22,6 +24,7 @@ var rollCalls = Kind{
 	checksAdmins: true,
 }
 
+// readRollCall reads a new roll call from a request. The session defaults to the first of the day.
 func readRollCall(r reader, _ attendance.Content) attendance.Content {
 	call := attendance.RollCall{GroupID: r.ID("group_id"), Session: 1}
 	r.Require("group_id", call.GroupID != 0)
@@ -41,6 +44,7 @@ func checkRollCall(s *access.Scope, c attendance.Content) error {
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}
+	// Only members can be missing. That includes a person who was in the group on that day and has left it since.
 	members := attendance.Union(s.PeopleOf(call.GroupID, store.Member), s.FormerMembers(call.GroupID, call.Days()))
 	if call.Day != s.Today() {
 		var err error

@@ -11,8 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Runs returns the runs of consecutive days among some days, ascending. For example, Monday, Tuesday and Thursday are
-// two runs.
+// A note records leave for one unbroken range of days. A request for Monday, Tuesday and Thursday therefore needs two
+// notes. This file splits the days into such runs, and stores the notes of one request so that a retry is safe.
+
+// Runs splits days into runs of consecutive days, in ascending order.
 func Runs(days []attendance.Day) (runs []attendance.Dates) {
 	for _, day := range slices.Sorted(slices.Values(days)) {
 		if n := len(runs); n > 0 && day <= runs[n-1].Last+1 {
@@ -24,7 +26,7 @@ func Runs(days []attendance.Day) (runs []attendance.Dates) {
 	return runs
 }
 
-// RunKey returns the idempotency key of the note with the index i among the notes of one request.
+// RunKey returns the idempotency key for note i of a request: key for the first note, then key.2, key.3 and so on.
 func RunKey(key string, i int) string {
 	if i == 0 {
 		return key
@@ -32,8 +34,8 @@ func RunKey(key string, i int) string {
 	return fmt.Sprint(key, ".", i+1)
 }
 
-// RunError returns the problem of a request whose note with the index i has failed. After the first note, the problem
-// says that the request is partly done.
+// RunError returns the error for a request that failed at note i. If earlier notes are stored (i > 0), the error has
+// the code partly_done.
 func RunError(key string, i int, err error) error {
 	if i == 0 {
 		return err
@@ -42,8 +44,8 @@ func RunError(key string, i int, err error) error {
 	return problem.NotDone(key, problem.New(problem.CodePartlyDone, detail).Because(err))
 }
 
-// CreateNotes stores notes that differ only in their days. It checks the permissions and the confirmation for all of
-// them first, so a refusal stores nothing.
+// CreateNotes stores notes that differ only in their days. It first checks that the caller may store each note, and has
+// confirmed any effect on a signed monthly report. So a refusal stores nothing.
 //
 // Each note is one command. If the cluster fails between two of them, the problem has the code partly_done, and a retry
 // under the same key stores the remaining notes.
@@ -62,7 +64,8 @@ func CreateNotes(ctx context.Context, c *access.Caller, key string, all []attend
 	return nil
 }
 
-// checkNewNotes returns a problem unless the caller may create each note that an earlier request has not stored.
+// checkNewNotes returns a problem unless the caller may create all notes. It skips the notes that an earlier attempt
+// with the same key has stored.
 func checkNewNotes(ctx context.Context, s *access.Scope, c *access.Caller, key string, all []attendance.Note) error {
 	s.MarkChecked() // Callers may see their own earlier decision.
 	var change replacement

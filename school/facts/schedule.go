@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// schedules defines the API for weekly schedules. A schedule has versions, each of which applies from a date on. For
+// each weekday, a version lists the sessions (blocks of school hours, such as 07:00 to 14:15) and at most one break.
 var schedules = Kind{
 	Of:         attendance.ScheduleFact,
 	Collection: "schedules",
@@ -24,8 +26,9 @@ var schedules = Kind{
 	read: readSchedule,
 }
 
-// readSchedule reads a new name, a new version, or both. A version without the field breaks keeps those that applied on
-// its first day, as far as its hours contain them. An API client that is unaware of breaks therefore preserves them.
+// readSchedule reads a new name, a new version, or both. If the request omits the field breaks, the new version
+// inherits the breaks that applied on its first day, as far as they lie within its hours. An API client that is unaware
+// of breaks therefore preserves them.
 func readSchedule(r reader, old attendance.Content) attendance.Content {
 	before := as[attendance.Schedule](old)
 	s := attendance.Schedule{Name: before.Name}
@@ -34,7 +37,7 @@ func readSchedule(r reader, old attendance.Content) attendance.Content {
 	week, hasWeek := r.Raw("week")
 	breaks, hasBreaks := r.Raw("breaks")
 	if !r.isNew && !hasSince && !hasWeek && !hasBreaks {
-		return s
+		return s // The request only renames the schedule.
 	}
 	r.Require("since", hasSince)
 	r.Require("week", hasWeek)
@@ -63,7 +66,8 @@ func (r reader) weekdays(field string, raw json.RawMessage) (days []json.RawMess
 	return days
 }
 
-// breakAmong reads the list with the break of a day, which its sessions must contain.
+// breakAmong reads the break of one day, which the API represents as a list of at most one item. The break must lie
+// between the start of the day's first session and the end of its last.
 func (r reader) breakAmong(sessions []attendance.Hours, field string, raw json.RawMessage) (b attendance.Break) {
 	r.Objects(field, raw, 1, func(in *input.Body) error {
 		item := reader{Body: in}
@@ -82,6 +86,7 @@ func (r reader) breakAmong(sessions []attendance.Hours, field string, raw json.R
 	return b
 }
 
+// sessions reads the sessions of one day.
 func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendance.Hours) {
 	r.Objects(field, raw, attendance.MaxSessions, func(in *input.Body) error {
 		h := reader{Body: in}.hours()
@@ -91,7 +96,7 @@ func (r reader) sessions(field string, raw json.RawMessage) (sessions []attendan
 	return sessions
 }
 
-// hours reads one session.
+// hours reads one session. An end before the start means the next day, as in 22:00 to 06:00.
 func (r reader) hours() attendance.Hours {
 	var start, end attendance.Minute
 	r.Require("start", r.minute("start", &start))
@@ -106,12 +111,14 @@ func (r reader) hours() attendance.Hours {
 	return h
 }
 
+// minutes reads a number of minutes, such as a tolerance of 15.
 func (r reader) minutes(field string, to *attendance.Minute) {
 	if n, ok := r.Int(field, -int(attendance.DayMinutes), int(attendance.DayMinutes)); ok {
 		*to = attendance.Minute(n)
 	}
 }
 
+// minute reads a time of day, such as "07:30", and reports whether the field is present.
 func (r reader) minute(field string, to *attendance.Minute) bool {
 	return parse(r, to, attendance.ParseMinute, invalid.New(field, invalid.NotMinute))
 }

@@ -9,19 +9,26 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file finds the groups and people who follow a schedule of their own instead of that of the whole school (the
+// site). For example, when an administrator enters a special day that ends school at 10:00, the afternoon class may
+// keep its own hours, and the administrator needs to know.
+//
+// An assignment ties a schedule to a group or a person, its target, for a range of days. An attendance.JudgeInput
+// contains the data from which one person's hours are computed.
+
 // ScheduleOwner is a group or a person with a schedule of their own.
 type ScheduleOwner struct {
 	ID       uint64
 	Name     string
 	Kind     string             // class, department or person
-	Sessions []attendance.Hours // on the first day that was selected
+	Sessions []attendance.Hours // the owner's blocks of school hours, on the first day that matched the search
 }
 
 // OwnHours returns the groups and people who keep their own hours on at least one day of a special day for the whole
 // site. The caller must be allowed to see everyone on those days.
 func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]ScheduleOwner, error) {
 	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
-		return nil, nil
+		return nil, nil // The special day is a day off, or it is only for some groups.
 	}
 	return scheduleOwners(s, special.Days(), func(f *attendance.JudgeInput, day attendance.Day) bool {
 		return f.KeepsOwnHours(special, day)
@@ -108,7 +115,7 @@ func firstSelected(
 	return nil, false, nil
 }
 
-// factsOfTarget yields the facts of each person to whom an assignment may apply in a period.
+// factsOfTarget yields the schedule data of the assignment's person, or of each member that its group has during days.
 func factsOfTarget(
 	tx *store.ReadTx, r *store.Register, a attendance.Assignment, days attendance.DayRange,
 ) iter.Seq2[attendance.JudgeInput, error] {
@@ -130,6 +137,7 @@ func factsOfTarget(
 	}
 }
 
+// targetOf returns the group or the person that an assignment is for, without Sessions.
 func targetOf(tx *store.ReadTx, a attendance.Assignment) (ScheduleOwner, error) {
 	if a.UserID != 0 {
 		u, err := tx.User(a.UserID)

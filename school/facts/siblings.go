@@ -13,19 +13,20 @@ import (
 // access to the page of every pupil for whom it is stored. So when a parent gets a new number, the old number must be
 // replaced in every entry.
 type SharedNumber struct {
-	ID        uint64 // of the guardian's fact
+	ID        uint64 // id of the stored guardian entry
 	Guardian  attendance.Guardian
 	Pupil     attendance.User
-	MayChange bool // by the caller
+	MayChange bool // the caller may change this entry
 }
 
-// SharedNumbers returns the other guardians of active pupils who have the number of the guardian with an id. It returns
-// a problem unless the caller may change that guardian.
+// SharedNumbers returns the other guardian entries, of active pupils, with the same phone number as the entry id. It
+// returns a problem unless the caller may change the entry id.
 func SharedNumbers(s *access.Scope, id uint64) (all []SharedNumber, err error) {
 	own, err := storedGuardian(s, id)
 	if err != nil {
 		return nil, err
 	}
+	// An entry without a phone number has nothing to share, which is not an error.
 	if err := s.NeedToChangeGuardians(own.UserID); err != nil || own.Phone == "" {
 		return nil, err
 	}
@@ -99,7 +100,7 @@ func siblingsToUpdate(s *access.Scope, id uint64, f Form, picked []uint64) (ids 
 	}
 	changed, err := f.content(guardians, old, s.Viewer.ID)
 	if err != nil || changed.Subject() != old.UserID || as[attendance.Guardian](changed).Phone == old.Phone {
-		return nil, err
+		return nil, err // Unless the form is invalid, err is nil: there is no new number for this pupil to copy.
 	}
 
 	for _, other := range shared {

@@ -10,10 +10,14 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// UsualHours returns the session of a new cluster: 07:00 to 14:15.
+// This file sets the weekly hours and the holidays of the site, which is the school as a whole. A schedule contains the
+// hours, in versions that each begin on a date. An assignment makes a schedule apply. A session is a block of school
+// hours, and a special day is a day off or a day with other hours.
+
+// UsualHours returns the default school hours: 07:00 to 14:15.
 func UsualHours() attendance.Hours { return attendance.NewHours(7*60, 14*60+15) }
 
-// UsualWeek returns the week of a new cluster: Monday to Friday.
+// UsualWeek returns the default school week: UsualHours from Monday to Friday.
 func UsualWeek() attendance.Week {
 	day := []attendance.Hours{UsualHours()}
 	return attendance.Week{day, day, day, day, day}
@@ -27,7 +31,7 @@ func NewSiteSchedule(v attendance.Version) attendance.Schedule {
 // SiteAssignment returns the assignment of the first schedule. It begins long ago, so that the versions alone decide
 // from when on it applies, and any other assignment takes precedence.
 func SiteAssignment(schedule uint64) attendance.Assignment {
-	const year2000 attendance.Day = 10_957
+	const year2000 attendance.Day = 10_957 // 1 January 2000, in days since 1970
 	return attendance.Assignment{ScheduleID: schedule, DayRange: year2000.Onwards()}
 }
 
@@ -51,13 +55,15 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 		if err != nil || id != 0 {
 			return err
 		}
+		// The site has no schedule yet. Check that the caller has confirmed the effect of a first schedule on past
+		// days.
 		first := Entry{Assignment: SiteAssignment(unsavedID), Schedule: NewSiteSchedule(v)}
 		return replacement{days: v.Since.Onwards(), added: first.facts()}.check(ctx, s, c)
 	}); err != nil {
 		return problem.NotDone(key, err)
 	}
 	if id != 0 {
-		schedule.Versions = []attendance.Version{v}
+		schedule.Versions = []attendance.Version{v} // The version is merged with the stored versions.
 		_, err := Replace(ctx, c, key, id, schedule)
 		return err
 	}
@@ -71,12 +77,12 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 // DaysOff returns the dates of all special days that are off for the whole site.
 func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 	off := make(map[attendance.Dates]bool)
-	all, err := s.FactsAbout(0, attendance.Always())
+	all, err := s.FactsAbout(0, attendance.Always()) // The user 0 stands for the site.
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range all {
-		if d, ok := f.Content.(attendance.SpecialDay); ok && len(d.Groups)+len(d.Sessions) == 0 {
+		if d, ok := f.Content.(attendance.SpecialDay); ok && closesSchool(d) {
 			off[d.Dates] = true
 		}
 	}
@@ -86,6 +92,7 @@ func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 // AddDaysOff creates days off, and skips those whose dates are already a day off. After an error, repeating the call
 // creates the rest.
 func AddDaysOff(ctx context.Context, c *access.Caller, key string, days []attendance.SpecialDay) error {
+	// Check first that the caller has confirmed the effect of all new days off on past attendance.
 	var off map[attendance.Dates]bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		if off, err = DaysOff(s); err != nil {
@@ -101,6 +108,7 @@ func AddDaysOff(ctx context.Context, c *access.Caller, key string, days []attend
 	}); err != nil {
 		return problem.NotDone(key, err)
 	}
+	// Store each with a command of its own.
 	changed := false
 	for _, d := range days {
 		if off[d.Dates] {

@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// specialDays defines the API for special days, which override the weekly schedule on a range of dates. A special day
+// with sessions (blocks of school hours) sets other hours, as in Ramadan. Without sessions, it is a holiday. Without
+// groups, it applies to the whole school.
 var specialDays = Kind{
 	Of:         attendance.SpecialDayFact,
 	Collection: "special-days",
@@ -27,6 +30,7 @@ var specialDays = Kind{
 	complete: completeSpecialDay,
 }
 
+// readSpecialDay returns old with the fields of a request applied.
 func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	s := as[attendance.SpecialDay](old)
 	r.text("name", &s.Name)
@@ -35,10 +39,13 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 		s.Groups = groups
 	}
 	r.classWeek(&s.ClassWeek, s.Groups)
-	s.Except = attendance.Exception{} // keepOwnLetters sets a new exception if the caller needs one.
+	// An exception exempts the author, whose own attendance must not change. completeSpecialDay sets it anew.
+	s.Except = attendance.Exception{}
 	if keep := r.Bool("keep_days_off"); keep != nil {
 		s.KeepDaysOff = *keep
 	}
+	// The field kind is not stored. It must agree with the sessions, so that omitting them cannot create a holiday by
+	// accident.
 	effect, hasEffect := r.Text("kind", maxWord)
 	r.requireIfNew("kind", hasEffect)
 	if raw, ok := r.Raw("sessions"); ok {
@@ -53,8 +60,9 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	return s
 }
 
-// ends reads the end time for each weekday. If the field is absent, it keeps the existing ends that fit the sessions.
-// An API client that is unaware of ends therefore preserves them.
+// ends reads the time at which the special hours end on each weekday, such as 10:30 on Fridays. null keeps the end of
+// the last session. If the field is absent, ends keeps the existing end times that fit the sessions. An API client that
+// is unaware of the field therefore preserves them.
 func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 	raw, ok := r.Raw("ends")
 	if !ok {
@@ -84,6 +92,8 @@ func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 	return ends
 }
 
+// completeSpecialDay fills in what the server decides: the default for how a group's special day combines with the
+// hours of its members' classes (ClassWeek), and the exception that keeps the caller's own attendance codes unchanged.
 func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	if day, ok := c.(attendance.SpecialDay); ok {
 		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(s, old.Content, day))
@@ -97,8 +107,12 @@ func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Conte
 func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.SpecialDay](c)
 	may, err := s.SetsHours(day.Days())
-	if err != nil || (may && day.KeepDaysOff && (len(day.Sessions) > 0 || closesSchool(day))) {
+	if err != nil {
 		return err
+	}
+	setsHours := len(day.Sessions) > 0
+	if may && day.KeepDaysOff && (setsHours || closesSchool(day)) {
+		return nil
 	}
 	return errAdminsOnly
 }

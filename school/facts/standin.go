@@ -16,10 +16,12 @@ import (
 type Gap struct {
 	attendance.Dates
 	Class attendance.Group
-	Leave attendance.Fact // that the teacher has or requests; zero if the teacher is simply missing
+	// Leave is the teacher's note: the record of leave that is requested or approved. It is zero if the teacher is away
+	// without a note.
+	Leave attendance.Fact
 
-	Named []access.StandIn // on some of the days
-	Open  attendance.Dates // the first run of days without a stand-in; zero for none
+	Named []access.StandIn // the stand-ins who are already named for at least one of the days
+	Open  attendance.Dates // the first consecutive days without a stand-in; zero if all days are covered
 }
 
 // ReadGap returns the gap of a class from a day on, but not before today. It lasts as long as the leave that a teacher
@@ -33,6 +35,7 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 		return g, problem.NotFound("Only a class has stand-ins.")
 	}
 
+	// Find the leave, which determines the last day.
 	g.First = max(day, s.Today())
 	g.Last = g.First
 	for _, teacher := range s.PeopleOf(class, store.Responsible) {
@@ -40,13 +43,16 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 		if err != nil {
 			return g, err
 		}
-		for _, f := range all { // The last one ends latest.
+		// The facts are sorted by their last day. So a teacher's longest leave wins, unless the preferred note has been
+		// found.
+		for _, f := range all {
 			if n := as[attendance.Note](f.Content); leavesGap(n) && (g.Leave.ID != preferred || preferred == 0) {
 				g.Leave, g.Last = f, n.Last
 			}
 		}
 	}
 
+	// Find the stand-ins, and the first days that they leave uncovered.
 	if g.Named, err = access.StandInsDuring(s.ReadTx, g.Days()); err != nil {
 		return g, err
 	}
@@ -67,10 +73,12 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 // who leaves at 11:00 and returns the next day has already taken it.
 func leavesGap(n attendance.Note) bool {
 	isLive := n.State == attendance.Requested || n.State == attendance.Approved
+	// From is set if the leave begins during the day. It then leaves a gap only if it lasts into another day.
 	return isLive && n.Code != attendance.Late && (!n.From.Set || n.First < n.Last)
 }
 
-// ClassesToCover returns the classes for which the caller may name a stand-in because of a note, ascending.
+// ClassesToCover returns the classes that a teacher's leave n leaves without their teacher, in ascending order. It
+// returns nil if the leave is over, or if the caller may not name stand-ins.
 func ClassesToCover(s *access.Scope, n attendance.Note) (classes []uint64, _ error) {
 	if !leavesGap(n) || n.Last < s.Today() || !s.MayNameStandIns() {
 		return nil, nil
@@ -107,8 +115,8 @@ func ApproveLeave(ctx context.Context, c *access.Caller, key string, id, seq uin
 	return ChangeNote(ctx, c, key, id, seq, Form{"state": attendance.Approved.String()})
 }
 
-// formerStandIns returns the ids of the current and future stand-in duties for a note. It returns nil unless the note
-// is still a request and has the given seq.
+// formerStandIns returns the ids of the duties (stored appointments) of the current and future stand-ins for a note. It
+// returns nil unless the note is still a request, and its last change has the sequence number seq.
 func formerStandIns(s *access.Scope, note, seq uint64) (ids []uint64, _ error) {
 	leave, err := Find(s, Ref{attendance.NoteFact, note})
 	if err != nil || leave.Seq != seq || as[attendance.Note](leave.Content).State != attendance.Requested {

@@ -7,20 +7,24 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file summarizes schedules for display, such as "07:00 to 14:15, and from 1 March 07:30 to 12:00". Its input, an
+// attendance.JudgeInput, contains the schedules and special days (days off, or days with other hours) of one person or
+// of the whole school, the site. A session is a block of school hours within a day.
+
 // WeeklyHours contains the hours of each weekday that apply from the day Since until the hours change again.
 type WeeklyHours struct {
 	attendance.Version
 	IsSet         bool // false if no schedule applies
-	ReplacesClass bool
+	ReplacesClass bool // the hours override those of the person's class, as for a work placement
 }
 
 // WeeklyHoursFrom returns the weekly hours that apply on a day, followed by each later change. Hours that were saved
 // again unchanged do not count as a change.
 func WeeklyHoursFrom(f *attendance.JudgeInput, from attendance.Day) []WeeklyHours {
-	all := []WeeklyHours{{}}
+	all := []WeeklyHours{{}} // Before the first change, no schedule applies.
 	for _, day := range changeDays(f) {
 		before := all[len(all)-1]
-		hours := WeeklyHours{Version: attendance.Version{Since: before.Since}}
+		hours := WeeklyHours{Version: attendance.Version{Since: before.Since}} // so that only the hours can differ
 		if v := f.Version(day); v != nil {
 			hours.Week, hours.Breaks = v.Week, v.Breaks
 			hours.IsSet, hours.ReplacesClass = true, f.Assignment(day).ClassWeek == attendance.ReplaceClass
@@ -31,7 +35,7 @@ func WeeklyHoursFrom(f *attendance.JudgeInput, from attendance.Day) []WeeklyHour
 
 		hours.Since = day
 		if day <= from {
-			all = nil
+			all = nil // These hours supersede the earlier ones on the day from.
 		}
 		all = append(all, hours)
 	}
@@ -72,7 +76,8 @@ func (h WeeklyHours) UsualDay() (usual []attendance.Hours) {
 	return usual
 }
 
-// IsForSome reports whether a special day for some groups sets other hours on a day than the site has.
+// IsForSome reports whether, on a day, a special day that is limited to some groups applies to one of them and differs
+// from the site's own special day. If the site has an ordinary day, any special day of a group counts.
 func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
 	usual, isSpecial := site.Planned(day)
 	for _, fact := range site.Entered {
@@ -90,7 +95,8 @@ func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
 	return false
 }
 
-// MemberOf returns the facts of a person who is in one group only, and has no individual hours.
+// MemberOf returns the site's data as it applies to an imaginary person who is in one group only, and has no individual
+// hours.
 func MemberOf(site *attendance.JudgeInput, group uint64) *attendance.JudgeInput {
 	member := *site
 	member.Groups = map[uint64]attendance.DaySet{group: {attendance.Always()}}
