@@ -19,14 +19,14 @@ const (
 	MaxBytes   = 1 << 20
 	MaxEntries = 500
 
-	maxYear = 2199 // a later one is a typing mistake
+	maxYear = 2199 // a later year is taken for a typing mistake
 	maxText = 200  // bytes of a cell that are read as dates or as a remark
 )
 
 // Options supply the settings that a file may leave unspecified.
 type Options struct {
-	Zone  attendance.Zone // of the school, for times in UTC
-	Order Order           // that a person has chosen, or ""
+	Zone  attendance.Zone // the school's time zone, to which times in UTC are converted
+	Order Order           // the order of day and month that the user has chosen, or ""
 }
 
 // Calendar is the content of a file.
@@ -60,7 +60,9 @@ func Parse(file []byte, o Options) (c Calendar, err error) {
 		return c, ErrTooLarge
 	}
 	text, errText := table.Decode(file)
-	if errText != nil || isFoldedUTF8(file) { // A damaged byte spoils only its own event.
+	// Use the raw bytes if decoding fails, or if iCalendar's line wrapping has split a character. A damaged byte then
+	// spoils only its own event.
+	if errText != nil || isFoldedUTF8(file) {
 		text = strings.TrimPrefix(string(file), "\ufeff")
 	}
 	if startsCalendar.MatchString(text) {
@@ -83,7 +85,7 @@ func Parse(file []byte, o Options) (c Calendar, err error) {
 // ErrTooLarge means that a file has more than MaxBytes.
 var ErrTooLarge = diagnostic(TooLarge, MaxBytes>>20)
 
-// NewEntry returns an entry from a form, which has its days as Day.String writes them.
+// NewEntry returns an entry from the fields of a form. first and last are dates such as 2032-08-17.
 func NewEntry(name, first, last string) Entry {
 	from, errFirst := attendance.ParseDay(first)
 	to, errLast := attendance.ParseDay(last)
@@ -93,6 +95,7 @@ func NewEntry(name, first, last string) Entry {
 	return newEntry(name, attendance.Dates{First: from, Last: to})
 }
 
+// newEntry returns an entry, with a Flaw if its dates or its name are invalid.
 func newEntry(name string, dates attendance.Dates) Entry {
 	e := Entry{Name: strings.Join(strings.Fields(name), " ")}
 	switch days := int(dates.Last-dates.First) + 1; {

@@ -18,7 +18,8 @@ func anyOf(alternatives ...string) *regexp.Regexp {
 	return regexp.MustCompile(strings.Join(alternatives, "|"))
 }
 
-// These match a clause, in the form that plain returns.
+// These patterns match one clause of a text, in lower case and without punctuation; see plain. Common words are "libur"
+// (holiday), "cuti bersama" (collective leave), "masuk" (attend) and "KBM" (lessons).
 var (
 	// closed matches a clause whose subject is the day off. It matches "libur semester" (semester holiday), but not
 	// "masuk setelah libur" (back after the holiday).
@@ -52,7 +53,8 @@ var (
 		`events?|activities|observances?|academic)\b`)
 )
 
-// publicHoliday matches the core of the name of a public holiday of Indonesia, and holidayFiller the words around it.
+// publicHoliday matches the core of the name of an Indonesian public holiday, such as "natal" (Christmas).
+// holidayFiller matches a word that may surround it, such as "hari" and "raya" in "Hari Raya Natal".
 var (
 	publicHoliday = regexp.MustCompile(`\b(` + strings.Join([]string{
 		`tahun baru|new years?|imlek|nyepi|day of silence`,
@@ -90,8 +92,8 @@ func says(pattern *regexp.Regexp) func(text string) bool {
 	return func(text string) bool { return slices.ContainsFunc(clauseEnd.Split(text, -1), matches) }
 }
 
-// isPublicHoliday reports whether a name is that of a public holiday, and nothing else. "Lomba Hari Kemerdekaan" and
-// "Malam Natal" are other days.
+// isPublicHoliday reports whether a name is that of a public holiday, and nothing else. "Malam Natal" (Christmas
+// Eve) and "Lomba Hari Kemerdekaan" (Independence Day contest) are other days.
 func isPublicHoliday(name string) bool {
 	name = plain(name)
 	rest := strings.Fields(publicHoliday.ReplaceAllString(name, " "))

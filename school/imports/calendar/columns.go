@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
+// Schools title the columns of their holiday lists freely, in Indonesian or English: the first day may be "Tanggal
+// Mulai", "Dari" or "Start Date". This file maps each title to a field, and chooses the columns to read.
+
 // The fields of a table.
 const (
 	nameField      = "name"
@@ -20,7 +23,7 @@ const (
 	endTimeField   = "end time"
 	allDayField    = "all day"
 	kindField      = "kind"
-	otherField     = "other" // its cells only raise doubts
+	otherField     = "other" // an unknown column; it is only searched for a sign that a holiday lasts longer
 )
 
 // titles lists the accepted column titles for each field. If several columns map to one field, the column whose title
@@ -101,6 +104,7 @@ func keyOf(title string) string {
 	return best
 }
 
+// schema describes a holiday list to package table. A header needs a column for the name and a column for the date.
 var schema = table.Schema{
 	Field:    func(title string) string { return fields[keyOf(title)] },
 	IsHeader: func(c table.Columns) bool { return c.Has(nameField) && c.Has(firstField) },
@@ -111,9 +115,10 @@ var schema = table.Schema{
 			}
 		}
 	},
-	MaxRows: 2 * MaxEntries, // some rows are no entries
+	MaxRows: 2 * MaxEntries, // leaves room for rows that are not entries
 }
 
+// isRunningNumber reports whether a column's title is empty or suggests that it only numbers the rows.
 func isRunningNumber(c table.Column) bool {
 	return slices.Contains([]string{"", "no", "nomor", "nourut", "nr", "id"}, table.Key(c.Title))
 }
@@ -126,16 +131,18 @@ type layout struct {
 	ignored []table.Column
 }
 
+// layoutOf groups the columns of a table. Of several columns for one field, the column with the best title is read.
 func layoutOf(all table.Columns) layout {
 	l := layout{columns: make(map[string]table.Column)}
 	rank := func(a, b table.Column) int { return ranks[keyOf(a.Title)] - ranks[keyOf(b.Title)] }
 	for _, c := range slices.SortedStableFunc(slices.Values(all), rank) {
 		_, isTaken := l.columns[c.Field]
 		switch {
+		// Running numbers are left out, and so are empty columns other than the name and the first day.
 		case c.Field == "" || len(c.Samples) == 0 && c.Field != nameField && c.Field != firstField:
 		case asksIfOff.MatchString(plain(c.Title)) && hasOnlyAnswers(c):
 			l.answers = append(l.answers, c)
-		case c.Field == kindField, c.Field == nameField && isTaken:
+		case c.Field == kindField, c.Field == nameField && isTaken: // A second name column serves as a remark.
 			l.remarks = append(l.remarks, c)
 		case c.Field == otherField || isTaken:
 			l.ignored = append(l.ignored, c)
@@ -154,6 +161,7 @@ func (l layout) cell(row table.Row, field string) table.Cell {
 	return table.Cell{}
 }
 
+// isNone reports whether a cell is empty or contains a placeholder, such as "-" or "tidak ada" (none).
 func isNone(text string) bool {
 	isError := strings.HasPrefix(text, "#") // #N/A, or a column that is too narrow
 	return !isError && slices.Contains([]string{"", "na", "tidakada", "none", "null"}, table.Key(text))
@@ -167,6 +175,7 @@ func isNo(text string) bool {
 	return slices.Contains([]string{"tidak", "bukan", "t", "n", "no", "false", "salah", "0"}, table.Key(text))
 }
 
+// hasOnlyAnswers reports whether a column has sample values, and each is a form of yes or no.
 func hasOnlyAnswers(c table.Column) bool {
 	isOther := func(text string) bool { return !isYes(text) && !isNo(text) }
 	return len(c.Samples) > 0 && !slices.ContainsFunc(c.Samples, isOther)

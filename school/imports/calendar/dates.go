@@ -11,9 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file parses dates as people type them, such as "17/08/2032", "21 s.d. 31 Desember" or "Senin, 3 dan 4 Mei". It
-// works in two steps. parseSpelling records only what the cell says. After the whole file has revealed the order of day
-// and month and the default year, spelling.periods computes the days.
+// This file parses dates as people type them, such as "17/08/2032", "21 s.d. 31 Desember" (21 to 31 December) or
+// "Senin, 3 dan 4 Mei" (Monday, 3 and 4 May). It works in two steps. parseSpelling records only what the cell says.
+// After the whole file has revealed the order of day and month and the default year, spelling.periods computes the
+// days.
 
 // Order is the order of day and month in a date such as 01/05/2032.
 type Order string
@@ -39,10 +40,10 @@ type spelling struct {
 	dates    []date
 	weekdays []time.Weekday
 
-	hasTime       bool // other than midnight
-	hasShortYear  bool
-	isSerial      bool // a spreadsheet's count of days
-	startsByMonth bool // as in December 21-31
+	hasTime       bool // the cell has a time of day other than midnight
+	hasShortYear  bool // a year has two digits
+	isSerial      bool // the cell is a spreadsheet's count of days, such as 48443
+	startsByMonth bool // the month precedes the day, as in December 21-31
 }
 
 var (
@@ -60,7 +61,7 @@ var (
 	fillerWords = strings.Fields(". / ( ) tanggal tgl hari bulan tahun mulai dari dengan dgn from of the st nd rd th")
 )
 
-// names returns the number of each name, from 1.
+// names maps each word of the first list to 1, each word of the second list to 2, and so on.
 func names(lists ...string) map[string]int {
 	numbers := make(map[string]int)
 	for i, list := range lists {
@@ -74,24 +75,29 @@ func names(lists ...string) map[string]int {
 var (
 	plainSigns = strings.NewReplacer("–", "-", "—", "-", "−", "-", "‐", "-", "‑", "-", "~", "-",
 		"'", "", "’", "", "`", "")
-	sampai   = regexp.MustCompile(`s ?[./] ?d\.?([^a-z]|$)`)
+	// sampai matches "s.d." and "s/d", short for "sampai dengan" (up to and including).
+	sampai = regexp.MustCompile(`s ?[./] ?d\.?([^a-z]|$)`)
+	// dayCount matches a length, such as "(3 hari)".
 	dayCount = regexp.MustCompile(`\(\d+ (hari|days?)\)`)
-	clock    = regexp.MustCompile(`(\d)[ ,t]+(\d\d?:\d\d(?::\d\d(?:\.\d+)?)?(?: ?[ap]m)?|` +
+	// clock matches the last digit of a date and a time after it, with an optional zone such as WIB.
+	clock = regexp.MustCompile(`(\d)[ ,t]+(\d\d?:\d\d(?::\d\d(?:\.\d+)?)?(?: ?[ap]m)?|` +
 		`00?\.00(?:\.00)?)(?:z|\+\d\d:?\d\d| wita| wib| wit)?`)
 	midnight = regexp.MustCompile(`(?i)^(00?([:.]0+)*( ?am)?|12([:.]0+)* ?am)$`)
-	serial   = regexp.MustCompile(`^[3-7]\d{4}([.,]0+)?$`)
+	// serial matches a spreadsheet's count of days since 30 December 1899, for the years 1982 to 2119.
+	serial = regexp.MustCompile(`^[3-7]\d{4}([.,]0+)?$`)
 
 	// token matches, in this order: a date with the year first, a date in numbers, a day and a month in numbers, a
 	// date such as 17-Aug-32, a number, a word, and a sign.
 	token = regexp.MustCompile(`\d{4}[-/.]\d\d?[-/.]\d\d?|\d{8}|` +
 		`\d\d?(?:-\d\d?-|/\d\d?/|\.\d\d?\.)\d{2,4}|\d\d?/\d\d?|\d\d?-[a-z]{3,}-\d{2,4}|\d+|[a-z]+|\S`)
-	tokenParts    = regexp.MustCompile(`\d+|[a-z]+`)
-	weekdaysAfter = regexp.MustCompile(`\(([a-z]+) *(?:-|sd) *([a-z]+)\)`) // begins no range of dates
-	dayAndMonth   = regexp.MustCompile(`^(\d\d?)-([a-z]+)$`)
-	spacedDate    = regexp.MustCompile(`^(\d\d?) ?[-/. ] ?(\d\d?) ?[-/. ] ?(\d{4})$`)
+	tokenParts = regexp.MustCompile(`\d+|[a-z]+`)
+	// weekdaysAfter matches weekdays in parentheses, such as "(senin - rabu)", whose dash begins no range of dates.
+	weekdaysAfter = regexp.MustCompile(`\(([a-z]+) *(?:-|sd) *([a-z]+)\)`)
+	dayAndMonth   = regexp.MustCompile(`^(\d\d?)-([a-z]+)$`)                          // 17-agu
+	spacedDate    = regexp.MustCompile(`^(\d\d?) ?[-/. ] ?(\d\d?) ?[-/. ] ?(\d{4})$`) // 17 08 2032
 )
 
-// parseSpelling reports whether a text consists of dates.
+// parseSpelling parses a cell, and reports whether it consists of dates.
 func parseSpelling(text string) (s spelling, ok bool) {
 	if len(text) > maxText {
 		return s, false
@@ -101,6 +107,7 @@ func parseSpelling(text string) (s spelling, ok bool) {
 		t := time.Date(1899, time.December, 30+atoi(text[:5]), 0, 0, 0, 0, time.UTC)
 		return spelling{dates: []date{{year: t.Year(), month: int(t.Month()), day: t.Day()}}, isSerial: true}, true
 	}
+	// Remove times and lengths, and rewrite the forms whose dashes, dots or spaces the parser would misread.
 	for _, match := range clock.FindAllStringSubmatch(text, -1) {
 		s.hasTime = s.hasTime || !midnight.MatchString(match[2])
 	}
@@ -172,6 +179,7 @@ func (p *dateParser) open() *date {
 func (p *dateParser) add(d date) bool {
 	d.endsRange = p.inRange
 	n := len(p.dates)
+	// A range has only two ends, so "1-3-5" is refused. Two dates need a separator between them.
 	if n > 0 && (d.endsRange && p.dates[n-1].endsRange || p.open() != nil) {
 		return false
 	}
@@ -180,6 +188,8 @@ func (p *dateParser) add(d date) bool {
 	return true
 }
 
+// readMonth consumes the name of a month. It completes the current date ("21 Desember"), or begins a date if the text
+// puts months first ("December 21").
 func (p *dateParser) readMonth(month int) bool {
 	if d := p.open(); d != nil && d.month == 0 && !p.startsByMonth {
 		d.month = month
@@ -189,6 +199,8 @@ func (p *dateParser) readMonth(month int) bool {
 	return p.startsByMonth && p.add(date{month: month})
 }
 
+// readDigits consumes a token that begins with a digit: a number, or a whole date such as 20320817, 2032-08-17, 17/08
+// or 17-aug-32.
 func (p *dateParser) readDigits(t string) bool {
 	if len(t) == len("20060102") && atoi(t) > 0 {
 		t = t[:4] + "-" + t[4:6] + "-" + t[6:]
@@ -207,19 +219,21 @@ func (p *dateParser) readDigits(t string) bool {
 	return d.month > 0 && p.add(d)
 }
 
+// readNumber consumes a single number, which is a day or a year.
 func (p *dateParser) readNumber(t string) bool {
 	d := p.open()
 	switch {
-	case len(t) == 4 && len(p.dates) > 0 && !p.inRange: // a comma may stand before a year
+	case len(t) == 4 && len(p.dates) > 0 && !p.inRange: // It is a year, even after a comma: "May 3, 2032".
 		d, p.isSeparated = &p.dates[len(p.dates)-1], false
 	case len(t) > 2 || atoi(t) == 0:
 		return false
-	case d == nil:
+	case d == nil: // It is the day that begins a new date.
 		return p.add(date{day: atoi(t)})
-	case d.day == 0:
+	case d.day == 0: // It is the day after a month's name.
 		d.day = atoi(t)
 		return true
 	}
+	// The number can only be a year. That needs at least two digits, and a date that has a month but no year yet.
 	if len(t) == 1 || d.year != 0 || d.month == 0 && !p.startsByMonth {
 		return false
 	}
@@ -227,6 +241,7 @@ func (p *dateParser) readNumber(t string) bool {
 	return true
 }
 
+// year returns the year that digits stand for. It is at least 1, because 0 means that the year is omitted.
 func (p *dateParser) year(digits string) int {
 	if len(digits) == 2 {
 		p.hasShortYear = true
@@ -275,6 +290,7 @@ func (y years) of(month int) int {
 // 28 Des - 2 Jan 2033, December is in 2032.
 func (s spelling) complete(order Order, y years) []date {
 	dates := slices.Clone(s.dates)
+	// Apply the order. In "December 21-31", the month carries forward.
 	for i, d := range dates {
 		if d.isNumeric && order == MonthFirst {
 			dates[i].day, dates[i].month = d.month, d.day
@@ -283,6 +299,7 @@ func (s spelling) complete(order Order, y years) []date {
 			dates[i].month = cmp.Or(dates[i].month, dates[i-1].month)
 		}
 	}
+	// In "21-31 Desember 2032", the month and the year carry backward.
 	for i := len(dates) - 2; i >= 0; i-- {
 		d, next := &dates[i], dates[i+1]
 		d.month = cmp.Or(d.month, next.month)
@@ -290,6 +307,7 @@ func (s spelling) complete(order Order, y years) []date {
 			d.year = next.year - wraps(*d, next)
 		}
 	}
+	// A date that still lacks a year follows the date before it, or else gets the default.
 	for i := range dates {
 		switch d := &dates[i]; {
 		case d.year != 0:
@@ -304,7 +322,8 @@ func (s spelling) complete(order Order, y years) []date {
 
 // wraps returns 1 if a new year begins between two dates, and otherwise 0.
 func wraps(d, next date) int {
-	if d.month > next.month+months/4 { // a small step back is a mistake, as in 5 Mei - 3 April
+	// A step back of up to three months is taken for a mistake, as in 5 Mei - 3 April.
+	if d.month > next.month+months/4 {
 		return 1
 	}
 	return 0

@@ -1,6 +1,7 @@
 package calendar
 
-// Code identifies a message. Package ui contains its texts.
+// Code identifies a message to the user who imports a holiday calendar, such as why a date is invalid. Package ui
+// contains the text for each code.
 type Code string
 
 // Diagnostic is a message with its arguments. As an error, it is the reason why a file is rejected.
@@ -12,7 +13,7 @@ type Diagnostic struct {
 
 func diagnostic(code Code, args ...any) Diagnostic { return Diagnostic{Code: code, Args: args} }
 
-// Error leaves out the values, because it is logged.
+// Error returns the code without the arguments, because they quote the file and errors are logged.
 func (d Diagnostic) Error() string { return "cannot read the calendar: " + string(d.Code) }
 
 // OfTable is the code of a diagnostic that package table has caused.
@@ -32,7 +33,8 @@ const (
 	CutOff       Code = "cut_off"
 )
 
-// Why an entry cannot become a day off.
+// These are the reasons why an entry cannot become a day off. The comments list the arguments; "text" is the text of
+// the cell.
 const (
 	NoName     Code = "no_name"
 	LongName   Code = "long_name" // attendance.MaxName
@@ -52,19 +54,28 @@ const (
 	Cancelled  Code = "cancelled"
 )
 
-// These are the reasons why an entry is left for a person to select.
+// These are the reasons why an entry is valid but not preselected, so that the user must decide.
 const (
-	NoSign       Code = "no_sign"
-	Observance   Code = "observance"    // text
-	SchoolDay    Code = "school_day"    // text
+	// NoSign means that nothing shows that the whole school is closed.
+	NoSign Code = "no_sign"
+	// Observance means that the day is a commemoration on which school takes place.
+	Observance Code = "observance" // text
+	// SchoolDay means that the text says that school takes place.
+	SchoolDay Code = "school_day" // text
+	// WrongWeekday means that the named weekday does not match the date.
 	WrongWeekday Code = "wrong_weekday" // text
-	MayBeLonger  Code = "may_be_longer" // title, text
+	// MayBeLonger means that another column suggests a later end.
+	MayBeLonger Code = "may_be_longer" // title, text
+	// MayBeSwapped means that the spreadsheet may have swapped day and month.
 	MayBeSwapped Code = "may_be_swapped"
-	Hidden       Code = "hidden"
+	// Hidden means that the row is hidden in the spreadsheet.
+	Hidden Code = "hidden"
+	// OrderUnknown means that the date depends on whether the day or the month comes first.
 	OrderUnknown Code = "order_unknown"
 )
 
-// How a file was read.
+// These codes explain how a file was read: which columns were used, what revealed the order of day and month (the named
+// weekdays, or a date such as 17/08), and what was assumed about years and end dates.
 const (
 	Columns       Code = "columns" // titles of the name and the dates
 	Ignored       Code = "ignored" // titles

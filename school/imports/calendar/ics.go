@@ -10,11 +10,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file reads holidays from an iCalendar (.ics) file, such as an export from Google Calendar. Each VEVENT becomes
+// an Entry. An event that repeats or covers only a part of a day gets a Flaw, which keeps it from being imported.
+
 var (
 	startsCalendar = regexp.MustCompile(`(?im)^\s*BEGIN:VCALENDAR\s*$`)
 	// contentLine matches a name, its parameters and its value (RFC 5545, 3.1).
 	contentLine = regexp.MustCompile(`^([\w.-]+)(?:;(?:[^":]|"[^"]*")*)?:(.*)$`)
-	duration    = regexp.MustCompile(`^\+?P(?:(\d{1,6})W)?(?:(\d{1,6})D)?` +
+	// duration matches a length such as P1W or P2DT12H. Its groups are weeks, days, hours, minutes and seconds.
+	duration = regexp.MustCompile(`^\+?P(?:(\d{1,6})W)?(?:(\d{1,6})D)?` +
 		`(?:T(?:(\d{1,6})H)?(?:(\d{1,6})M)?(?:(\d{1,6})S)?)?$`)
 
 	foldedBytes = regexp.MustCompile(`\r?\n[ \t]`)
@@ -33,10 +37,11 @@ type line struct {
 	text   string
 }
 
+// unfold returns the lines of a text. A line that begins with a space or a tab is joined to the line before.
 func unfold(text string) (lines []line) {
 	var parts []string
 	start, n := 0, 0
-	for part := range strings.SplitSeq(text+"\nend", "\n") {
+	for part := range strings.SplitSeq(text+"\nend", "\n") { // The extra line flushes the last real line.
 		n++
 		part = strings.TrimRight(part, "\r")
 		switch {
@@ -62,9 +67,9 @@ type event struct {
 
 // parseICS reads the events of all calendars in a text. It accepts any order of the lines around them.
 func parseICS(text string, zone attendance.Zone) (c Calendar, err error) {
-	var e *event
-	depth := 0 // of components within e, such as alarms
-	isClosed := false
+	var e *event      // the event that is being read; nil between events
+	depth := 0        // number of open components within e, such as alarms, whose properties are skipped
+	isClosed := false // the last calendar has its END line, so the file is not cut off
 	for _, l := range unfold(text) {
 		match := contentLine.FindStringSubmatch(l.text)
 		if match == nil {
@@ -103,6 +108,7 @@ func parseICS(text string, zone attendance.Zone) (c Calendar, err error) {
 	return c, nil
 }
 
+// entry converts an event. Of several flaws, it keeps the first in the order below.
 func (e *event) entry(zone attendance.Zone) Entry {
 	dates, flaw := e.dates(zone)
 	entry := newEntry(e.values["SUMMARY"], dates)
@@ -131,6 +137,7 @@ func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
 	if !ok {
 		return attendance.Dates{}, diagnostic(BadValue, "DTSTART:"+e.values["DTSTART"])
 	}
+	// The end is given as DTEND or as DURATION, or it is omitted.
 	end := start
 	if text := e.values["DTEND"]; text != "" {
 		if end, _, ok = parseMoment(text, zone); !ok {
@@ -146,11 +153,12 @@ func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
 	}
 
 	first := attendance.DateOf(start)
-	until := end.Add(time.Minute).Truncate(24 * time.Hour) // some programs end a day at 23:59
+	until := end.Add(time.Minute).Truncate(24 * time.Hour) // Some programs end a day at 23:59.
 	switch {
-	case isDate && end.Equal(start):
+	case isDate && end.Equal(start): // A date without an end is one whole day.
 		return attendance.Dates{First: first, Last: first}, Diagnostic{}
 	case end.Equal(start) || !start.Equal(first.Time()) || until.Before(end):
+		// The event has no length, or it begins or ends during a day.
 		return attendance.Dates{First: first, Last: first}, diagnostic(PartOfDay)
 	}
 	return attendance.Dates{First: first, Last: attendance.DateOf(until) - 1}, Diagnostic{} // the end is the day after

@@ -27,6 +27,7 @@ var fixedHolidays = map[monthDay]string{
 // It omits the movable holidays, such as Idulfitri, and collective leave: the government decrees their dates each year.
 func FixedHolidays(from attendance.Day, lang texts.Language) Calendar {
 	const daysInJune = 30
+	// A school year begins on 1 July. Adding 30 days moves exactly the days of June into the next school year.
 	end := (from + daysInJune).FirstOfSchoolYear().Time().AddDate(1, 0, 0)
 
 	var c Calendar

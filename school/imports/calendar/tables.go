@@ -21,13 +21,14 @@ type row struct {
 	layout
 	sheet    string
 	years    years // default years, from the titles above its table or the sheet's name
-	isListed bool  // its table has only days off
+	isListed bool  // the titles of its table announce days off only
 
-	text     string // of its dates
-	spelling spelling
-	flaw     Diagnostic
+	text     string     // the dates as the cells have them, for messages
+	spelling spelling   // the parsed dates, whose year and order of day and month may still be ambiguous
+	flaw     Diagnostic // why the row cannot be imported; zero if it can
 }
 
+// parseTables reads a spreadsheet. chosen is the order of day and month that the user has chosen, or "".
 func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 	f, err := table.Read(file, schema)
 	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.ManyRows {
@@ -46,6 +47,7 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 		return ""
 	}
 
+	// Parse the dates of all rows. A year in a title also applies to the later tables of the same sheet.
 	var rows []row
 	var y years
 	for i, t := range f.Tables {
@@ -62,6 +64,7 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 			rows = append(rows, readRow(next))
 		}
 	}
+	// Decide the order, and convert the rows. An entry with a Doubt is left for the user to select.
 	order, err := c.decideOrder(rows, chosen)
 	if err != nil {
 		return c, err
@@ -80,6 +83,7 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 		}
 	}
 
+	// List the lines and the sheets that were not read.
 	for _, s := range f.Skipped {
 		why := tableDiagnostic(invalid.New("", s.Why))
 		c.Others = append(c.Others, Entry{Name: s.Text, Sheet: sheetName(s.Sheet), Line: s.Line, Flaw: why})
@@ -214,6 +218,7 @@ func (r row) withOtherColumns(s spelling) spelling {
 // decideOrder returns the order of day and month for the whole file. It relies first on a number above 12, then on the
 // named weekdays, then on the person's choice, and finally on the usual order.
 func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
+	// shown has the first row that proves each order.
 	shown := make(map[Order]row)
 	for _, r := range slices.Backward(rows) {
 		for _, d := range r.spelling.dates {
@@ -222,7 +227,7 @@ func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 	}
 	day, hasDay := shown[DayFirst]
 	month, hasMonth := shown[MonthFirst]
-	open := slices.IndexFunc(rows, row.dependsOnOrder)
+	ambiguous := slices.IndexFunc(rows, row.dependsOnOrder)
 	switch {
 	case hasDay && hasMonth:
 		return "", diagnostic(MixedOrder, day.Line, day.text, month.Line, month.text)
@@ -232,7 +237,7 @@ func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 	case hasMonth:
 		c.remark(ShownMonth, month.text)
 		return MonthFirst, nil
-	case open < 0:
+	case ambiguous < 0: // Every date reads the same in both orders.
 		return DayFirst, nil
 	}
 
@@ -249,20 +254,24 @@ func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 
 	usual := DayFirst
 	// Google's layout has a "Subject" column, and the month first. Outlook has the same column with either order.
-	if keyOf(rows[open].columns[nameField].Title) == "subject" {
+	if keyOf(rows[ambiguous].columns[nameField].Title) == "subject" {
 		usual = MonthFirst
 	}
-	c.Assumed, c.Example = cmp.Or(chosen, usual), rows[open].text
+	c.Assumed, c.Example = cmp.Or(chosen, usual), rows[ambiguous].text
 	c.MustChoose = chosen == "" && usual == MonthFirst
 	return c.Assumed, nil
 }
 
+// dependsOnOrder reports whether the row has a date such as 01/05, which is valid in both orders but means different
+// days.
 func (r row) dependsOnOrder() bool {
 	return slices.ContainsFunc(r.spelling.dates, func(d date) bool {
 		return d.isNumeric && d.day != d.month && max(d.day, d.month) <= months
 	})
 }
 
+// fitsWeekdays reports whether the weekdays that the row names match its dates in an order. Invalid dates prove
+// nothing, so they count as a match.
 func (r row) fitsWeekdays(order Order) bool {
 	periods, flaw := r.spelling.periods(order, r.years)
 	return flaw != "" || r.spelling.fitsWeekdays(periods)
@@ -286,6 +295,7 @@ func looksSwapped(rows []row) bool {
 	return hasText
 }
 
+// hasSwappableCell reports whether the row has a date cell whose day and month differ.
 func (r row) hasSwappableCell() bool {
 	return slices.ContainsFunc([]string{firstField, lastField}, func(field string) bool {
 		t, ok := r.cell(r.Row, field).Time()
@@ -342,15 +352,16 @@ func (c *Calendar) applyTimes(r row, p *attendance.Dates) bool {
 			c.remark(EndIncluded, quoted(r.columns[lastField]))
 		}
 		return true
-	case start+end == "":
+	case start+end == "": // The time columns are empty or missing.
 		return !isNo(allDay) && !r.spelling.hasTime
 	}
 	return fromMidnight && lastMinute.MatchString(end)
 }
 
+// lengthTitle matches the title of a column with a number of days, such as "Lama" (length) or "Jml. Hari".
 var lengthTitle = regexp.MustCompile(`(?i)lama|durasi|j(um)?m?l(a?h)?\.? hari|duration|length|days`)
 
-// doubt returns why a person has to decide on a row.
+// doubt returns why the user has to decide whether a row is a day off, or zero if the row can be preselected.
 func (r row) doubt(order Order, periods []attendance.Dates) Diagnostic {
 	var remarks []string
 	for _, c := range r.remarks {

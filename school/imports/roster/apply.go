@@ -22,8 +22,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file carries out a plan (plan.go) by proposing commands. It stores the users and their guardians, changes their
-// groups, and finally deactivates the users who are missing from the file.
+// This file carries out the plan (plan.go) for importing a list of people, by proposing commands. It stores the users
+// and their guardians, changes their groups, and finally deactivates the users who are missing from the file. Each row
+// of the file has a work, which contains its planned changes. A move is one such change: joining or leaving a group.
 
 // maxInFlight is the number of rows whose commands are proposed concurrently: enough to share Raft log entries, and few
 // enough to leave room for check-ins.
@@ -39,12 +40,12 @@ type run struct {
 	spec
 	caller   *access.Caller
 	progress func(done, of int)
-	hashing  chan struct{} // semaphore
+	hashing  chan struct{} // a semaphore with maxHashing slots
 	until    time.Time     // no command begins after it; zero for never
 	changed  atomic.Bool   // a command has taken effect
 
-	ignoresSheets bool             // the file has unread sheets that the user has not left out
-	impact        classlist.Impact // what the plan changes on past days
+	ignoresSheets bool             // a sheet was not read, although the user did not exclude it
+	impact        classlist.Impact // how the plan changes the class lists of past days
 }
 
 func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
@@ -77,6 +78,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 		}
 	}
 
+	// Store the users and their guardians, and then their groups.
 	var done atomic.Int64
 	if err := each(ctx, first, func(ctx context.Context, w *work) error {
 		defer func() { r.progress(int(done.Add(1)), len(r.rows)) }()
@@ -93,6 +95,8 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 	if err := each(ctx, last, r.putUser); err != nil {
 		return err
 	}
+
+	// Report the outcome of each row.
 	for _, w := range r.rows {
 		report.add(w.Row)
 		report.Guardians += w.guardiansDone
@@ -108,10 +112,13 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 			report.Warnings = append(report.Warnings, warning)
 		}
 	}
+
+	// Deactivate the missing users, unless a refused row or an unread sheet may list them.
 	if report.Errors > 0 || r.ignoresSheets {
 		report.KeptActive = len(r.missing)
 		return nil
 	}
+	// They also stay active if they are more than the dry run showed, and more than a fifth of the school.
 	if r.Previewed != nil && len(r.missing) > *r.Previewed && isMany(len(r.missing), r.active) {
 		why := invalid.New("file", invalid.TooManyMissing, len(r.missing), *r.Previewed)
 		report.Warnings = append(report.Warnings, newDiagnostic("", 0, "", why))
@@ -228,11 +235,13 @@ func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 			byMove[m] = append(byMove[m], w)
 		}
 	}
+	// The three passes are: joins (the zero move), second classes, and departures.
 	for _, m := range []move{{}, {second: true}, {leave: true}} {
 		for _, g := range r.groups {
 			for _, part := range []store.Part{store.Member, store.Responsible} {
 				m.group, m.part = g, part
 				rows := slices.DeleteFunc(byMove[m], func(w *work) bool { return w.Status == Refused })
+				// A group with the id 0 does not exist yet.
 				if len(rows) > 0 && g.ID == 0 && !slices.Contains(report.NewGroups, g.Name) {
 					report.NewGroups = append(report.NewGroups, g.Name)
 				}
@@ -245,7 +254,7 @@ func (r *run) move(ctx context.Context, rows []*work, report *Report) error {
 	return nil
 }
 
-// join makes one move for many users.
+// join makes the move m, which may also be a departure, for the users of rows. It creates the group if necessary.
 func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 	if r.DryRun || len(rows) == 0 {
 		return nil
@@ -328,12 +337,12 @@ func (r *run) createOnce(
 		return result.Outcome.ID, err
 	}
 
-	var serves bool
+	var isReusable bool
 	_, err = r.caller.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
-		serves, err = isUnchanged(s, result.Outcome.ID)
+		isReusable, err = isUnchanged(s, result.Outcome.ID)
 		return err
 	})
-	if errors.Is(err, store.ErrNotFound) || (err == nil && !serves) {
+	if errors.Is(err, store.ErrNotFound) || (err == nil && !isReusable) {
 		return r.step(ctx, b)
 	}
 	return result.Outcome.ID, err

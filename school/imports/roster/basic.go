@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// This file implements the basic import, which accepts only a fixed set of columns and runs within its HTTP request.
-// The package comment lists its rules.
+// This file implements the basic import of users, which stays compatible with release 0.1.0. Its only columns are name,
+// email, role, password and groups. The email address identifies a user, and the groups must exist. Unlike the full
+// import, it runs within its HTTP request, so its report must state which rows were applied if it stops early.
 
 // Limits of a basic import.
 const (
@@ -103,6 +104,7 @@ func (m *Importer) RunBasic(ctx context.Context, c *access.Caller, content []byt
 // basicRow returns the outcome of a row. After a stop it may differ from the plan.
 func (w *work) basicRow(stopped bool) BasicRow {
 	row := BasicRow{Line: w.Line, Status: w.Status, ID: w.ID, Field: w.Field, Reason: w.Reason}
+	// An error must name a column that a basic file has.
 	switch {
 	case w.Field == "class":
 		row.Field = "groups"
@@ -110,11 +112,12 @@ func (w *work) basicRow(stopped bool) BasicRow {
 		row.Field = "email"
 	}
 
+	// If the import stopped early, find out how far it got with this row. A refused row keeps its status.
 	switch {
 	case !stopped || w.Status == Refused:
 	case w.uncertain:
 		row.Status = Unknown
-	case !w.isPut && (!w.put.IsEmpty() || w.password != ""):
+	case !w.isPut && (!w.put.IsEmpty() || w.password != ""): // The user was to be stored, but was not.
 		row.Status = Skipped
 	case w.movesDone < len(w.moves):
 		row.Status = Skipped
@@ -152,7 +155,7 @@ func parseBasic(content []byte) (entries []entry, err error) {
 		return nil, err
 	case len(file.Tables) == 0 && file.Nearest == nil:
 		return nil, invalid.New("header", invalid.EmptyFile)
-	case len(file.Tables) == 0:
+	case len(file.Tables) == 0: // Explain what is wrong with the line that most resembles a header.
 		return nil, cmp.Or[error](checkBasicHeader(file.Nearest.Columns), invalid.New("header", invalid.Malformed))
 	}
 
@@ -173,6 +176,7 @@ func parseBasic(content []byte) (entries []entry, err error) {
 	return entries, nil
 }
 
+// checkBasicHeader returns a problem that lists the unknown, repeated and missing columns, or nil.
 func checkBasicHeader(columns table.Columns) error {
 	var wrong []invalid.Field
 	for i, c := range columns {

@@ -11,11 +11,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file matches a line by its name, after its numbers (NIS, NISN and so on) have matched no user. For example, a
-// school starts in July from a list of names and classes, and the export of September is the first list with numbers.
+// This file matches a line of an imported list (an entry) with a stored user by name, after the line's numbers have
+// matched no user. Numbers are identifiers such as the NIS, a pupil's number within the school, and the national NISN.
+// For example, a school starts in July from a list of names and classes, and the export of September is the first list
+// with numbers.
 //
-// Namesakes are people with the same nameKey. A line fits a user if its role, sex, identifiers, class and guardians
-// allow it to describe that user; see entry.fits.
+// Namesakes are people with the same nameKey, the normalized form of a name. A line fits a user if its role, sex,
+// identifiers, class and guardians allow it to describe that user; see entry.fits.
 
 // candidate is an active user whom no line identifies by a number.
 type candidate struct {
@@ -32,8 +34,8 @@ type unmatched struct {
 	lines     map[string][]*entry         // by nameKey
 	byName    map[string][]candidate      // by nameKey
 	byClass   map[grade.Class][]candidate // The zero class contains the teachers.
-	shifted   map[string]bool             // by nameKey; see isShifted
-	leftovers map[*entry]*attendance.User // see assignLeftovers
+	shifted   map[string]bool             // by nameKey: the lines may be for the next school year
+	leftovers map[*entry]*attendance.User // the user whom an interrupted import created from a line
 	fitting   map[uint64][]*entry         // the first two lines that fit a user; see fitsAnother
 }
 
@@ -53,6 +55,7 @@ func (p *planner) findUnmatched(entries []entry) error {
 		byClass: make(map[grade.Class][]candidate), shifted: make(map[string]bool),
 		leftovers: make(map[*entry]*attendance.User), fitting: make(map[uint64][]*entry),
 	}
+	// Collect the lines that no number connects with a user of the same name.
 	hasLine := make(map[uint64]bool)
 	for i := range entries {
 		e := &entries[i]
@@ -67,6 +70,7 @@ func (p *planner) findUnmatched(entries []entry) error {
 		}
 	}
 
+	// Collect the users whose numbers occur on no line.
 	for i := range p.stored.users {
 		u := &p.stored.users[i]
 		if !u.Active || hasLine[u.ID] || u.Role == attendance.Admin { // Only an identifier matches an administrator.
@@ -76,6 +80,7 @@ func (p *planner) findUnmatched(entries []entry) error {
 			return err
 		}
 	}
+	// Examine each set of namesakes as a whole.
 	for key := range p.unmatched.lines {
 		if p.unmatched.isTooCommon(key) {
 			continue
@@ -124,6 +129,7 @@ func (p *planner) assignLeftovers(key string) error {
 // findLeftover returns the index of a namesake who is exactly what a line would have created, or -1. It also returns -1
 // if the line fits a pupil who has a class. A pupil with the line's guardians comes before a pupil without guardians.
 func (p *planner) findLeftover(e *entry, namesakes []candidate) (at int, err error) {
+	// Only a valid line of a pupil without any identifier can have left such a user behind.
 	isCreatable := cmp.Or(e.wrong, e.wrongClass, e.lostIdentifier()) == nil && p.checkNumberless(e) == nil
 	if !isCreatable || len(e.user.Identifiers()) > 0 || e.role() != attendance.Student {
 		return -1, nil
@@ -143,6 +149,7 @@ func (p *planner) findLeftover(e *entry, namesakes []candidate) (at int, err err
 			return -1, nil
 		}
 		isSame := c.isBlank() && c.Name == e.user.Name && c.Sex == e.user.Sex
+		// The import may have stopped before it stored the guardians, so a pupil without any is the fallback.
 		if isSame && (parents == agrees || len(guardians) == 0 && at < 0) {
 			at = i
 		}
@@ -171,6 +178,7 @@ func isShifted(lines []*entry, namesakes []candidate) bool {
 	return hasMatch && hasPromoted
 }
 
+// addCandidate adds a user to the unmatched users, by name and by class.
 func (p *planner) addCandidate(u *attendance.User) error {
 	all, err := p.tx.MembershipsOf(u.ID)
 	if err != nil {
@@ -211,7 +219,7 @@ func (d directory) holders(e *entry) (all []*attendance.User) {
 // lines fit the user, or if the line lacks the class that would confirm the match. A wrong guess would give one child
 // the attendance records of another.
 func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
-	if e.lostNumber() {
+	if e.lostNumber() { // The line's unreadable number might have shown that this is another person.
 		return none, nil
 	}
 
@@ -237,6 +245,7 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 		if !e.fits(c, guardians) {
 			continue
 		}
+		// The pupil has been in a group, but the line names no class that could confirm the match.
 		if c.Role == attendance.Student && !c.isUnplaced && len(e.classes) == 0 {
 			return none, cmp.Or[error](e.wrongClass, invalid.New(classField, invalid.NoClassColumn))
 		}
@@ -293,8 +302,8 @@ func (e *entry) agreesWith(c candidate) bool {
 	return e.role() == c.Role && !e.differsFrom(c.User) && !hasOtherEmail && !hasOtherSex
 }
 
-// sharesPlace reports whether a candidate is a teacher, or may be in the class of a line. If the class of either is
-// unknown, only a pupil without a number qualifies.
+// sharesPlace reports whether a candidate is a teacher, or may be in the class of a line. If the candidate has never
+// had a class, or the list has no classes at all, only a pupil without a number qualifies.
 func (e *entry) sharesPlace(c candidate) bool {
 	switch {
 	case c.Role == attendance.Teacher:
@@ -321,7 +330,8 @@ func (e *entry) place() grade.Class {
 	return e.parsedClass
 }
 
-// hasNumber reports whether a user has an identifier of one of the matchKinds.
+// hasNumber reports whether a user has an identifier by which a line can match: a name to sign in with, such as a NIS
+// or an email address, or an id from Dapodik, the national school database.
 func hasNumber(u attendance.User) bool { return u.SignInName() != "" || u.Dapodik != "" }
 
 // awaitsNumber reports whether a stored user has no identifier that a school's list would contain. A generated user

@@ -14,9 +14,12 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// This file reads single cells, and undoes or detects what spreadsheets do to identifiers. For example, the NISN
-// 0099001017 arrives as 99001017, and gets its zeros back. An 18-digit NIP arrives as 1.98E+17, and is reported as
-// rounded, because its digits are lost.
+// This file reads single cells of an imported list of people, and undoes or detects what spreadsheets do to
+// identifiers. For example, the NISN 0099001017 arrives as 99001017, and gets its zeros back. An 18-digit NIP arrives
+// as 1.98E+17, and is reported as rounded, because its digits are lost.
+//
+// A pupil has a NIS (the school's own number) and a NISN (the national number). The staff have a NIP (employee number)
+// and a NUPTK (national teacher number). Dapodik is the national school database, which has ids of its own.
 
 // isDate reports whether a workbook stores a date or a time of day in a cell.
 func isDate(c table.Cell) bool { return c.Kind == table.Date || c.Kind == table.Clock }
@@ -72,6 +75,7 @@ func checkFormula(field, text string) error {
 	return nil
 }
 
+// months matches the abbreviation of a month in Indonesian or English.
 const months = `(jan|feb|peb|mar|apr|mei|may|jun|jul|agu|ags|agt|aug|sep|okt|oct|nov|nop|des|dec)`
 
 var (
@@ -81,7 +85,9 @@ var (
 	label = regexp.MustCompile(`(?i)^(?:nisn?|nipd?|ni ?ppp?k|nuptk)(?:[.: ]+|$|(\d{10}))`)
 	// decimals matches an integer with separators of thousands or decimal places. Dots alone may be part of a NIS.
 	decimals = regexp.MustCompile(`^(?:(\d+)[.,]00?|(\d{1,3}(?:,\d{3})+)(?:\.00?)?|(\d{1,3}(?:\.\d{3})+),00?)$`)
-	dotted   = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+$`)
+	// dotted matches a number whose dots may be separators of thousands, such as 12.345.
+	dotted = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+$`)
+	// exponent matches scientific notation, such as 1.98E+17. It captures the first digit, the decimals and the power.
 	exponent = regexp.MustCompile(`^(\d)(?:[.,](\d+)[eE]\+?|[eE]\+)(\d{1,3})$`)
 	// rounded matches what a spreadsheet leaves of a long number: it keeps 15 digits.
 	rounded = regexp.MustCompile(`^\d{15}0{3,}$`)
@@ -98,7 +104,7 @@ const (
 	minNISNDigits  = 7 // without its leading zeros
 	nipDigits      = 18
 	nuptkDigits    = 16
-	maxExactDigits = 15 // that a spreadsheet keeps of a number
+	maxExactDigits = 15 // a spreadsheet rounds a longer number
 )
 
 func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
@@ -131,6 +137,8 @@ func readNumber(field string, c table.Cell) (string, error) {
 	}
 	if m := exponent.FindStringSubmatch(text); m != nil {
 		power, _ := strconv.Atoi(m[3]) // It has at most three digits.
+		// The number is recoverable only if it is short enough, all its digits are shown, and it is whole. 1.234E+3 is
+		// 1234, but 1.2E+3 may have been any number near 1200.
 		if power >= maxExactDigits || power > len(m[2]) || strings.Trim(m[2][power:], "0") != "" {
 			return "", invalid.New(field, invalid.Rounded)
 		}
@@ -168,8 +176,8 @@ func readIdentifier(kind attendance.IdentifierKind, c table.Cell) (string, error
 	return id.Value, nil
 }
 
-// hasStrayWord reports whether a cell contains a word besides its number, as in "1234 pindahan". Parsing has then
-// dropped the word from value, or joined it to the number.
+// hasStrayWord reports whether a cell contains a word besides its number, as in "1234 pindahan" (transferred). Parsing
+// has then dropped the word from value, or joined it to the number.
 func hasStrayWord(kind attendance.IdentifierKind, c table.Cell, value string) bool {
 	if kind != attendance.NIS && kind != attendance.NIP && kind != attendance.MachinePIN {
 		return false
@@ -181,6 +189,7 @@ func hasStrayWord(kind attendance.IdentifierKind, c table.Cell, value string) bo
 // readText returns the text of an identifier, which may still have the wrong shape.
 func readText(kind attendance.IdentifierKind, c table.Cell) (string, error) {
 	text := unmark(c.Text)
+	// A login counts as a number only if it looks like one, perhaps in scientific notation.
 	isWord := kind == attendance.Email || kind == attendance.Dapodik ||
 		(kind == attendance.Login && strings.Trim(text, "0123456789.,E+") != "")
 	if !isWord {
@@ -199,6 +208,7 @@ func readNUPTK(c table.Cell) (string, error) {
 		return "", err
 	}
 	text = strings.NewReplacer(".", "", "-", "").Replace(text)
+	// A spreadsheet may have dropped up to two leading zeros.
 	if !isDigits(text) || len(text) < nuptkDigits-2 || len(text) > nuptkDigits {
 		return "", invalid.New(nuptkField, invalid.Digits, nuptkDigits)
 	}
@@ -223,6 +233,8 @@ func splitNumbers(c table.Cell, nisnFirst bool) (nis, nisn table.Cell) {
 		if at == nil || formulaError.MatchString(text) || isNone(text) || isDate(c) {
 			continue
 		}
+		// A NIS may itself contain the separator, so the NISN is the last or the first part. Each order is a pair of
+		// NIS and NISN. The order of the title needs only a valid NISN; the other order needs all ten digits.
 		first, last := at[0], at[len(at)-1]
 		orders := [][2]table.Cell{
 			{{Text: text[:last[0]]}, {Text: text[last[1]:]}},
@@ -238,6 +250,7 @@ func splitNumbers(c table.Cell, nisnFirst bool) (nis, nisn table.Cell) {
 			return orders[1][0], orders[1][1]
 		}
 	}
+	// The cell contains a single number.
 	if hasDigits(c, nisnDigits) {
 		return table.Cell{}, c
 	}
@@ -249,7 +262,7 @@ func splitStaffNumbers(c table.Cell) (nip, nuptk table.Cell) {
 	if hasDigits(c, nuptkDigits) {
 		return table.Cell{}, c
 	}
-	for _, separator := range separators[:2] {
+	for _, separator := range separators[:2] { // Spaces only group the digits of a NIP.
 		parts := separator.Split(strings.TrimSpace(c.Text), -1)
 		if len(parts) != 2 || formulaError.MatchString(c.Text) {
 			continue
@@ -271,6 +284,7 @@ func hasDigits(c table.Cell, n int) bool {
 	return err == nil && len(text) == n && isDigits(text)
 }
 
+// roleWords maps the compact form of a cell to the role that it names. sexWords does the same for the sex.
 var roleWords = map[string]attendance.Role{
 	"student": attendance.Student, "pupil": attendance.Student,
 	"siswa": attendance.Student, "siswi": attendance.Student,
@@ -289,7 +303,8 @@ var sexWords = map[string]attendance.Sex{
 	"perempuan": attendance.Female, "wanita": attendance.Female, "putri": attendance.Female,
 }
 
-// Values of the column status, in compact form.
+// These match the compact form of a cell in the column status. activeWords means that the person is at the school, and
+// leftWords that the person has left it.
 var (
 	activeWords = regexp.MustCompile(`^((siswa|masih)?aktif(tanparombel)?|active|(siswa)?baru|pindahan|mutasimasuk)$`)
 	leftWords   = regexp.MustCompile(`^(siswa|guru)?((tidak|tdk|non)aktif|inactive|notactive|left|graduated|` +

@@ -12,8 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file parses class names. In "VII A", the year (grade) is VII and the section is A. Files spell a class in many
-// ways, split it across two columns, or list several classes in one cell.
+// This file parses the class names in an imported list of people. In "VII A", the year (grade) is VII and the section
+// is A. Files spell a class in many ways, split it across two columns, or list several classes in one cell. "Kelas"
+// means class.
 
 var (
 	// fullDate matches a date in digits, and the bare number that a spreadsheet stores for one.
@@ -60,9 +61,10 @@ func readClasses(c table.Cell) ([]string, error) {
 	if isDate(c) || monthDate.MatchString(text) || fullDate.MatchString(text) {
 		return nil, invalid.New(classField, invalid.BecameDate, shorten(text))
 	}
-	if ditto.MatchString(text) {
+	if ditto.MatchString(text) { // The cell says "as above", which the import never resolves.
 		return nil, invalid.New(classField, invalid.NoClassName)
 	}
+	// A spreadsheet has turned the class 7 into 7.00.
 	if m := decimals.FindStringSubmatch(text); m != nil && m[1] != "" {
 		return readGroups(classField, m[1])
 	}
@@ -76,9 +78,10 @@ func readClasses(c table.Cell) ([]string, error) {
 	}
 	isClass := func(name string) bool { return hasYear(name) && !isYear(name) }
 	switch {
-	case len(parts) > 1 && all(parts, isClass):
+	case len(parts) > 1 && all(parts, isClass): // as in "7A/7B" or "7A dan 7B"
 		text = strings.Join(parts, "|")
 	case strings.ContainsAny(text, ",;") && all(parts, hasYear) && strings.Contains(text, " "):
+		// "7, 8" is a list of years. Without the space, "7,1" may be the class 7.1 with a decimal comma.
 		text = strings.Join(parts, "|")
 	case strings.ContainsAny(text, ",;"):
 		return nil, invalid.New(classField, invalid.GroupList, shorten(text))
@@ -90,7 +93,8 @@ func all(texts []string, f func(string) bool) bool {
 	return !slices.ContainsFunc(texts, func(text string) bool { return !f(text) })
 }
 
-// withYear returns the name of a class that a file gives in two parts, such as "Kelas 7" and "A".
+// withYear returns the name of a class that a file has in two parts. "Kelas 7" and "A" become "7 A", and "7" and "1"
+// become "7-1". A name that already begins with the year stays as it is.
 func withYear(year, name string) string {
 	number := grade.Parse(year).Year
 	if number == 0 || (grade.Parse(name).Year == number && !section.MatchString(name)) {
@@ -103,8 +107,9 @@ func withYear(year, name string) string {
 	return year + " " + name
 }
 
-// splitYear returns the class in a cell that begins with the year, as in exports from EMIS. For "Kelas 7 - VII A", it
-// returns "VII A". It returns "" for "Kelas 7 -", and any other text unchanged.
+// splitYear returns the class in a cell that begins with the year, as in exports from EMIS, the national database of
+// Islamic schools. For "Kelas 7 - VII A", it returns "VII A". It returns "" for "Kelas 7 -", and any other text
+// unchanged.
 func splitYear(text string) string {
 	year, name, _ := strings.Cut(text+" ", " - ")
 	name = strings.TrimSpace(name)

@@ -14,8 +14,12 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file maps column titles to fields. For example, "Nama Siswa" and "Nama Lengkap" both map to the field "name". If
-// several columns map to one field, the column with the most certain title is read.
+// This file maps the column titles of an imported list of people to fields. For example, "Nama Siswa" (pupil's name)
+// and "Nama Lengkap" (full name) both map to the field "name". If several columns map to one field, the column with the
+// most certain title is read. The user can override each guess in a Mapping.
+//
+// NIS and NISN are a pupil's school number and national number. NIP and NUPTK are an employee number and a national
+// teacher number. Dapodik and EMIS are the national school databases, whose exports are common inputs.
 
 // The fields that a column can have, besides the kinds of identifier.
 const (
@@ -23,16 +27,16 @@ const (
 	roleField      = "role"
 	newRoleField   = "new_role" // chooses between pupil and teacher, only for a new person
 	sexField       = "sex"
-	maleField      = "male" // a mark in one of two columns
+	maleField      = "male" // a list may have one column per sex, and tick one of the two
 	femaleField    = "female"
 	passwordField  = "password"
 	classField     = "class"
 	yearField      = "year"       // completes a class such as "A"
 	sectionField   = "section"    // completes a class such as "7"
-	yearClassField = "year_class" // both in one cell, as in EMIS
-	homeroomField  = "homeroom"   // the class of a teacher
-	dutyField      = "duty"       // may name such a class among other duties
-	postField      = "post"       // shows whether a member of the staff teaches
+	yearClassField = "year_class" // year and class in one cell, as in "Kelas 7 - VII A"
+	homeroomField  = "homeroom"   // the class of which a teacher is the homeroom teacher
+	dutyField      = "duty"       // a teacher's extra duties, which may name a homeroom class
+	postField      = "post"       // the job title, which shows whether a staff member teaches
 	groupsField    = "groups"
 	nuptkField     = "nuptk"
 	nisNISNField   = "nis_nisn" // two numbers in one cell
@@ -46,7 +50,7 @@ const (
 )
 
 // field is the attribute that a column contains, with the column titles that indicate it. The titles are in compact
-// form, and separated by spaces.
+// form (lower case, only letters and digits), and separated by spaces.
 type field struct {
 	name       string
 	titles     string // the titles that leave no doubt
@@ -148,6 +152,7 @@ var meanings = func() map[string]meaning {
 }()
 
 var (
+	// remark matches a text that ends with a remark in brackets, and captures the text and the remark.
 	remark = regexp.MustCompile(`^(.+?)\s*[(\[](.*)[)\]][\s*:]*$`)
 	// others are the words that make a title refer to a relative, to the past or to another name, as in "Nama Ayah"
 	// (father's name) and "Kelas Lama" (old class).
@@ -170,6 +175,7 @@ func meaningOf(title string) meaning {
 	if m, known := meanings[key]; known {
 		return m
 	}
+	// "No." and "nomer" are other spellings of "nomor" (number).
 	for _, short := range []string{"nomer", "no"} {
 		if rest, found := strings.CutPrefix(key, short); found && meanings["nomor"+rest].field != "" {
 			return meaning{meanings["nomor"+rest].field, likely}
@@ -255,6 +261,7 @@ var helpers = append(
 
 // newLayout assigns each field to its most certain column. The layout is valid even if it also returns an error.
 func newLayout(columns []column) (layout, error) {
+	// tied contains the position of a second, equally certain column, by field.
 	l, tied := make(layout), make(map[string]int)
 	for i, c := range columns {
 		at, seen := l[c.field]

@@ -15,7 +15,11 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// entry is a parsed line of a file.
+// entry is a parsed line of an imported list of people: what the file says about one person, before it is matched with
+// a stored user. An invalid optional cell is left out with a warning; an invalid name or role refuses the line.
+//
+// A pupil's numbers are the NIS (of the school) and the NISN (national). Those of the staff are the NIP (employee
+// number) and the NUPTK (national teacher number).
 type entry struct {
 	sheet string
 	line  int
@@ -30,17 +34,17 @@ type entry struct {
 	needsRole bool            // the line may describe staff, so its role must not default to student
 	// newRole is the role of the person if the line creates one. It is never administrator.
 	newRole     attendance.Role
-	newRoleCell string
+	newRoleCell string // the text from which newRole was read
 
 	post          string // job title
 	hasPostColumn bool
 
 	classes        []string
-	classCell      string // the cell's raw text, which may be the exact name of a stored class
-	wrongClass     error
+	classCell      string      // the cell's raw text, which may be the exact name of a stored class
+	wrongClass     error       // why the class is invalid, or nil
 	parsedClass    grade.Class // the first of the classes; the planner sets it
 	isSheetClass   bool        // the class comes from a heading or a sheet, and applies only to pupils
-	isStatedClass  bool        // the user has stated that class
+	isStatedClass  bool        // the user has chosen that class in the import form
 	hasClassColumn bool
 	lostClass      bool // the class cell is empty, and may have been merged with the cell above
 	// classlessHeader is the line of the header if the table names no classes and no groups, or else 0.
@@ -49,11 +53,11 @@ type entry struct {
 
 	guardians []attendance.Guardian // those with a phone number first
 
-	isStray  bool // see markStrays
+	isStray  bool // the line has only a name and no running number, so it may be a remark or a signature
 	hasLeft  bool // the file says that the person has left the school
 	warnings []warning
 	wrong    error // why the line is refused; contains an invalid.Field
-	weak     error // the password is a common one, which matters only if it is set
+	weak     error // set if the password is too common; refuses the line only if the password is to be stored
 }
 
 // warning is a validation error that does not reject a line.
@@ -162,7 +166,9 @@ func checkName(name string) error {
 	return nil
 }
 
+// readIdentifiers reads the person's numbers, email address and other identifiers.
 func (e *entry) readIdentifiers(c cells) {
+	// Remember the literal spellings, before any repair.
 	for _, kind := range attendance.IdentifierKinds() {
 		text := strings.TrimPrefix(strings.TrimSpace(c[kind.String()].Text), "'")
 		if id, err := attendance.ParseIdentifier(kind, text); err == nil {
@@ -171,6 +177,7 @@ func (e *entry) readIdentifiers(c cells) {
 	}
 	e.split(c)
 
+	// Read each identifier, and repair what a spreadsheet has done to it.
 	for _, kind := range attendance.IdentifierKinds() {
 		if content, found := c[kind.String()]; found {
 			value, err := readIdentifier(kind, content)
@@ -186,6 +193,7 @@ func (e *entry) readIdentifiers(c cells) {
 		}
 	}
 	e.written = slices.DeleteFunc(e.written, e.user.Has)
+	// A dot may belong to the NIS, or be a spreadsheet's decimal point or separator of thousands.
 	switch nis := e.user.NIS; {
 	case nis != "" && c["nis"].Kind == table.Number && strings.Count(nis, ".") == 1:
 		e.warn("nis", invalid.Fraction, nis)
@@ -193,6 +201,7 @@ func (e *entry) readIdentifiers(c cells) {
 		e.warn("nis", invalid.Dots, nis)
 	}
 
+	// A NUPTK serves as the login of a line that has no other.
 	if content, found := c[nuptkField]; found && e.user.Login == "" {
 		nuptk, err := readNUPTK(content)
 		if err != nil {
@@ -238,6 +247,7 @@ func (e *entry) split(c cells) {
 	}
 }
 
+// readSex reads the sex from its column, or else from a tick in one of the two columns L (male) and P (female).
 func (e *entry) readSex(c cells) {
 	text := c.text(sexField)
 	e.user.Sex = sexWords[compact(text)]
@@ -277,6 +287,7 @@ func (e *entry) readRole(c cells) error {
 	return nil
 }
 
+// readNewRole reads the column that sets the role of new people only. It ignores the role administrator.
 func (e *entry) readNewRole(c cells) {
 	e.newRoleCell = c.text(newRoleField)
 	if role := roleWords[compact(e.newRoleCell)]; role != attendance.Admin {
@@ -317,6 +328,8 @@ func (e *entry) readClass(c cells, l layout) {
 	switch {
 	case l.has(homeroomField):
 		content = c[homeroomField]
+		// The homeroom teacher's column may contain a class, or only yes ("ya") or no ("bukan"). After a yes, the class
+		// is in the class column. If that is empty, the bare words "wali kelas" make readDuty warn.
 		switch text := compact(content.Text); {
 		case text == "bukan" || text == "no":
 			return
@@ -328,6 +341,7 @@ func (e *entry) readClass(c cells, l layout) {
 			return
 		}
 	case l.has(classField):
+		// A bare section, such as "A", is completed from the year column.
 		if year := c.text(yearField); section.MatchString(c.text(classField)) {
 			content = table.Cell{Text: withYear(year, c.text(classField))}
 		}
@@ -342,7 +356,8 @@ func (e *entry) readClass(c cells, l layout) {
 	e.classes, e.wrongClass = readClasses(content)
 }
 
-// addYear puts the year in front of each class that lacks one, as in "XI" and "Teknik Mesin".
+// addYear puts the year in front of each class that lacks one. For example, "XI" and "Teknik Mesin" (mechanical
+// engineering) become "XI Teknik Mesin".
 func (e *entry) addYear(year string) {
 	for i, name := range e.classes {
 		switch {
@@ -385,7 +400,8 @@ func (e *entry) readSection(c cells) {
 	}
 }
 
-// readDuty reads the classes from duties such as "Pembina OSIS, Wali Kelas VII A".
+// readDuty reads a teacher's homeroom classes from a list of duties. In "Pembina OSIS, Wali Kelas VII A" (student
+// council adviser, homeroom teacher of VII A), it finds VII A.
 func (e *entry) readDuty(text string) {
 	for _, m := range homeroom.FindAllStringSubmatch(text, -1) {
 		classes, err := readClasses(table.Cell{Text: strings.Trim(m[1], " -")})

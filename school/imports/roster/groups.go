@@ -10,13 +10,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file resolves the names of classes and departments in a file to groups, and warns of likely mistakes. A
-// department is any group that is not a class, such as the staff.
+// This file resolves the names of classes and departments in an imported list of people to groups, and warns of likely
+// mistakes. A department is any group that is not a class, such as the staff. A group with the id 0 is planned, and
+// does not exist yet. For each row of the list, an entry contains what the file says, and a work contains the planned
+// changes. A move is the joining or leaving of a group.
 
 // groupIndex finds groups by name.
 type groupIndex struct {
 	byName    map[string][]*attendance.Group      // by folded name
-	byClean   map[string][]*attendance.Group      // those whose name has stray spaces, by folded name without them
+	byClean   map[string][]*attendance.Group      // groups with extra spaces in the name, by folded name without them
 	byMeaning map[grade.Class][]*attendance.Group // classes by parsed name, so that "7A" finds "VII A"
 	byID      map[uint64]*attendance.Group
 	staff     *attendance.Group  // the department that teachers join; nil for none
@@ -41,7 +43,7 @@ func (p *planner) readGroups(entries []entry) error {
 			switch same := p.named(name); {
 			case len(same) == 0:
 				p.addGroup(&attendance.Group{Name: name, Kind: kind})
-			case same[0].ID == 0 && kind == attendance.Class:
+			case same[0].ID == 0 && kind == attendance.Class: // A new name in both columns is a class.
 				same[0].Kind = kind
 			}
 		}
@@ -60,12 +62,12 @@ func (p *planner) readGroups(entries []entry) error {
 	return p.findStaff()
 }
 
-// staffName is the name of the department that an import creates for teachers.
+// staffName is the name of the department that an import creates for teachers. It means "teachers".
 const staffName = "Guru"
 
 // findStaff sets p.staff, the department that teachers join. It prefers the department named staffName, and then the
 // one with the most teachers and no pupil. Otherwise it plans a new one, unless the school has deleted a department
-// named staffName. A basic import leaves p.staff nil.
+// named staffName. A basic import, which follows the rules of release 0.1.0, leaves p.staff nil.
 func (p *planner) findStaff() error {
 	if p.basic {
 		return nil
@@ -77,6 +79,7 @@ func (p *planner) findStaff() error {
 	}
 	p.deleted = slices.DeleteFunc(archived, func(g attendance.Group) bool { return g.Kind != attendance.Department })
 
+	// Look among the existing departments.
 	most := 0
 	for _, g := range p.groups {
 		if g.Kind != attendance.Department || g.ID == 0 {
@@ -99,6 +102,7 @@ func (p *planner) findStaff() error {
 		return nil
 	}
 
+	// Plan a new department, or use the group of that name that the file introduces.
 	if len(p.named(staffName)) == 0 {
 		hasName := func(g attendance.Group) bool { return attendance.Fold(g.Name) == attendance.Fold(staffName) }
 		if slices.ContainsFunc(p.deleted, hasName) {
@@ -140,8 +144,8 @@ func (p *planner) joinsStaff(w *work, e *entry, all []store.Membership, want []m
 	wasMember := slices.ContainsFunc(all, func(m store.Membership) bool {
 		return m.Part == store.Member && p.isDepartment(m.Group)
 	})
-	getsOne := slices.ContainsFunc(want, func(m move) bool { return !m.isClass() })
-	return p.staff != nil && (isNew || isListed) && !wasMember && !getsOne
+	namesDepartment := slices.ContainsFunc(want, func(m move) bool { return !m.isClass() })
+	return p.staff != nil && (isNew || isListed) && !wasMember && !namesDepartment
 }
 
 // isDepartment reports whether a stored group is a department, or was one before it was deleted.
@@ -211,11 +215,13 @@ func (p *planner) checkNewGroup(e *entry, g *attendance.Group) {
 }
 
 // checkClass warns of a student who gets no class. The warning is on the row if its class cell is empty. If the table
-// has no class column, it is on the header, once.
+// has no class column, it is on the header, once. A row that changes nothing, or whose student has a class already,
+// normally gets no warning.
 func (p *planner) checkClass(w *work, e *entry) {
 	header := Row{Sheet: e.sheet, Line: e.classlessHeader}
 	switch {
 	case e.lostClass && w.Role == attendance.Student.String() && len(e.groups) == 0:
+		// The cell was probably merged with the cell above. That deserves a warning even if the student has a class.
 		e.warn(classField, invalid.NoClassName)
 	case w.Class != "" || w.Role != attendance.Student.String() || w.Status == Unchanged:
 	case e.hasClassColumn && len(e.groups) == 0:

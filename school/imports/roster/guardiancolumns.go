@@ -53,7 +53,8 @@ var guardianFields = func() (all []string) {
 
 func isGuardianField(field string) bool { return slices.Contains(guardianFields, field) }
 
-// titleWord matches a word at the start of a compact title. The name of the matching capture group is its meaning.
+// titleWord matches a word at the start of a compact title, which has no spaces or punctuation. The name of the
+// matching capture group is the word's meaning. The last alternative lists filler words, which mean nothing.
 var titleWord = regexp.MustCompile(`^(?:` + strings.Join([]string{
 	`(?P<father>ayah|bapak|fathers?)`, `(?P<mother>ibu|mothers?)`, `(?P<parent>orangtua|ortu|parents?)`,
 	`(?P<wali>wali)`, `(?P<guardian>guardians?)`, `(?P<pupil>siswa|murid|santri|pesertadidik|students?|pupils?)`,
@@ -70,19 +71,21 @@ func titleWords(title string) map[string]bool {
 		if m == nil {
 			return nil
 		}
+		// The group that matched equals the whole match. For a filler word there is none, and the name is "".
 		has[titleWord.SubexpNames()[slices.Index(m[1:], m[0])+1]] = true
 		rest = rest[len(m[0]):]
 	}
 	return has
 }
 
-// guardianMeaning returns the meaning of a title such as "Data Ayah Nama", "No. WA Wali" or "HP". Lists combine these
-// words freely, so it reads them one by one.
+// guardianMeaning returns the meaning of a title such as "Data Ayah Nama", "No. WA Wali" (guardian's WhatsApp
+// number) or "HP" (mobile phone). Lists combine these words freely, so it reads them one by one.
 func guardianMeaning(title string) meaning {
 	if len(title) > maxTitle {
 		return meaning{}
 	}
 	has := titleWords(title)
+	// Try again without a remark in brackets, unless the remark refers to another person or to the past.
 	if parts := remark.FindStringSubmatch(clean(title)); has == nil && parts != nil &&
 		!slices.ContainsFunc(strings.Fields(strings.ToLower(parts[2])), isOther) {
 		has = titleWords(parts[1])
@@ -96,6 +99,7 @@ func guardianMeaning(title string) meaning {
 	} else if !has["mobile"] {
 		sure = possible
 	}
+	// A title with both a name and a phone number has no meaning, and neither has the pupil's own phone number.
 	switch {
 	case isPhone && has["name"]:
 	case isPhone && named:
@@ -117,7 +121,8 @@ func relationIn(has map[string]bool) (attendance.Relation, bool) {
 		return attendance.Father, true
 	case has["mother"] && !has["father"]:
 		return attendance.Mother, true
-	case isOther && !has["father"] && !has["parent"] && !has["pupil"]: // A wali murid is usually a parent.
+	// A "wali murid" (pupil's guardian) is usually a parent, and so falls to the default.
+	case isOther && !has["father"] && !has["parent"] && !has["pupil"]:
 		return attendance.OtherRelation, true
 	default:
 		return attendance.Parent, isOther || has["father"] || has["parent"]
@@ -175,10 +180,11 @@ func (e *entry) readGuardians(c cells, l layout, owner attendance.Relation) {
 	}
 }
 
-// combine joins the columns that are about the same person.
+// combine merges the guardians that come from different columns, but are the same person.
 func (f *family) combine(l layout) {
 	father, mother := &f[attendance.Father], &f[attendance.Mother]
 	parent, other := &f[attendance.Parent], &f[attendance.OtherRelation]
+	// move merges from into to, unless they have different phone numbers.
 	move := func(from, to *attendance.Guardian) {
 		if from.Phone == "" || to.Phone == "" || from.Phone == to.Phone {
 			to.Phone = cmp.Or(to.Phone, from.Phone)
@@ -186,7 +192,8 @@ func (f *family) combine(l layout) {
 		}
 	}
 
-	// A list may have "Nama Orang Tua" beside "No. WA Wali", or the other way round.
+	// A list may have a parent's name ("Nama Orang Tua") beside a guardian's number ("No. WA Wali"), or the other way
+	// round. The two columns are a pair if each lacks its own counterpart, and the list has no column for the father.
 	for _, pair := range [][2]*attendance.Guardian{{other, parent}, {parent, other}} {
 		from, to := pair[0], pair[1]
 		isPair := !l.has(nameFieldOf[from.Relation], phoneFieldOf[to.Relation], nameFieldOf[attendance.Father])
@@ -194,7 +201,7 @@ func (f *family) combine(l layout) {
 			move(from, to)
 		}
 	}
-	// Exports from EMIS repeat the father in the "wali" columns.
+	// Exports from EMIS, the national database of Islamic schools, repeat the father in the "wali" columns.
 	for _, from := range []*attendance.Guardian{parent, other} {
 		for _, to := range []*attendance.Guardian{father, mother} {
 			if from.Name != "" && sameName(from.Name, to.Name) {
@@ -268,6 +275,7 @@ const maxSiblings = 5
 // their own number when a form requires one.
 func checkSharedPhones(entries []entry) {
 	lines := make(map[attendance.PhoneNumber]int)
+	// each calls f for the phone numbers of each line. It skips a repetition of the line's first number.
 	each := func(f func(*entry, attendance.PhoneNumber)) {
 		for i := range entries {
 			for at, g := range entries[i].guardians {

@@ -13,20 +13,20 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// This file merges the guardians of a line with those that a pupil already has. A pupil has at most
-// attendance.MaxGuardians. For example, if the father is stored without a phone number and the file has one, the stored
-// father gets that number.
+// This file merges the guardians on a line of an imported list (an entry) with those that a pupil already has. A pupil
+// has at most attendance.MaxGuardians. For example, if the father is stored without a phone number and the file has
+// one, the stored father gets that number.
 
 // guardiansField stands for all guardians of a pupil, in Row.Changed and in warnings.
 const guardiansField = "guardians"
 
 // slot is one of a pupil's guardian entries, during the planning of an import.
 type slot struct {
-	id, seq uint64 // of the stored fact; 0 for a new one
+	id, seq uint64 // id and version of the stored guardian; 0 for a new guardian
 	attendance.Guardian
 
-	stored attendance.Guardian
-	inFile bool // a guardian of the line has been matched with it
+	stored attendance.Guardian // the values before the import
+	inFile bool                // a guardian of the line has been matched with it
 }
 
 // planGuardians adds the changes that give a pupil the guardians of a line.
@@ -34,6 +34,7 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 	if len(e.guardians) == 0 {
 		return nil
 	}
+	// The cluster cannot store guardians until all its nodes are upgraded. Warn once.
 	if p.tx.Meta().Level < attendance.GuardianLevel {
 		if !p.lacksGuardians {
 			p.warnings = append(p.warnings, newDiagnostic("", 0, "", invalid.New(guardiansField, invalid.NeedsUpgrade)))
@@ -65,14 +66,18 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 // samePerson contains the tests of whether g, a guardian in the file, is the stored guardian. The strongest comes
 // first.
 var samePerson = []func(stored, g attendance.Guardian) bool{
+	// They have the same name.
 	func(stored, g attendance.Guardian) bool { return g.Name != "" && sameName(stored.Name, g.Name) },
+	// They have the same specific relation. A pupil has one father, but two parents.
 	func(stored, g attendance.Guardian) bool {
 		return stored.Relation == g.Relation && g.Relation != attendance.Parent
 	},
+	// They have the same phone number, and at least one is known only as "parent".
 	func(stored, g attendance.Guardian) bool {
 		isOpen := stored.Relation == attendance.Parent || g.Relation == attendance.Parent
 		return isOpen && g.Phone != "" && stored.Phone == g.Phone
 	},
+	// They have the same relation, and at least one has no name that could differ.
 	func(stored, g attendance.Guardian) bool {
 		return stored.Relation == g.Relation && (stored.Name == "" || g.Name == "")
 	},
@@ -87,6 +92,7 @@ func mergeGuardians(
 		g, _ := f.Content.(attendance.Guardian)
 		slots = append(slots, slot{id: f.ID, seq: f.Seq, Guardian: g, stored: g})
 	}
+	// Update the stored guardians whom the file lists. The file's other guardians remain in file.
 	file = slices.Clone(file)
 	for _, same := range samePerson {
 		file = slices.DeleteFunc(file, func(g attendance.Guardian) bool {
@@ -174,6 +180,7 @@ func (r *run) putGuardian(ctx context.Context, c guardianChange) error {
 		return nil
 	}
 
+	// The key was used before. Check that the guardian is really stored.
 	var stored []attendance.Guardian
 	_, err = r.caller.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		stored, err = s.GuardiansOf(c.UserID)

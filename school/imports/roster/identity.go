@@ -22,9 +22,11 @@ const (
 
 // likeness records what a line and a user have in common, besides the number by which they were matched.
 type likeness struct {
-	respelled bool // see isRespelled
+	respelled bool // the names differ only by typing mistakes, abbreviations, added words or word order
 	firstName bool // the first name is unchanged, as when a surname changes on marriage
-	numbers   bool // a second identifier matches, or the Dapodik id does, which is never typed by hand
+	// numbers is set if a second identifier matches, or if the id from Dapodik (the national school database) does,
+	// which is never typed by hand.
+	numbers bool
 	// misplaced is set if the other names in the file suggest that the line belongs to another user, rather than that
 	// this user was renamed. See isMisplaced.
 	misplaced bool
@@ -55,11 +57,11 @@ func (l likeness) isOnePerson() bool {
 
 // checkPerson returns an invalid.Field error if line e describes someone other than u, the user with whom it was
 // matched by an identifier of the kind by. If it accepts a new name but the line does not clearly confirm that this is
-// the same person, it adds a warning to e.
+// the same person, it adds a warning to e. A basic import (see the package comment) matches by email address.
 func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.IdentifierKind) error {
 	isRenamed := !sameName(u.Name, e.user.Name)
 	if !isRenamed && len(p.stored.byName[nameKey(u.Name)]) < 2 {
-		return nil
+		return nil // The name is the same, and no other user has it.
 	}
 	guardians, err := p.tx.GuardiansOf(u.ID)
 	if err != nil {
@@ -70,6 +72,9 @@ func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.Identif
 		return err
 	}
 
+	// A line with the same name but other parents probably describes a namesake, and has this user's number by mistake.
+	// Of the accepted new names, only a respelling passes without a warning. For a pupil with guardians, a second
+	// number or the parents must also confirm it.
 	isConfirmed := l.numbers || l.parents == agrees
 	switch {
 	case p.basic && len(guardians) == 0: // The address alone identifies such a user.
@@ -95,6 +100,8 @@ func (p *planner) compare(e *entry, u attendance.User, guardians []attendance.Gu
 	if u.Sex != 0 && e.user.Sex != 0 && u.Sex != e.user.Sex {
 		l.sex = differs
 	}
+	// Among pupils, a first name as common as Muhammad proves nothing, so ownName skips it. Only pupils have a class to
+	// compare.
 	if u.Role != attendance.Student {
 		l.firstName = beginAlike(nameWords(u.Name), nameWords(e.user.Name))
 		return l, nil

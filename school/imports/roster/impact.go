@@ -9,6 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// An import can be backdated: on 20 July, it may put pupils into their classes from 14 July on. That changes who was
+// expected in each class on past days, and perhaps a closed month, whose attendance report is already signed. This file
+// computes that impact, so that the user can confirm it first.
+
+// errImpactGrew stops an import whose impact exceeds what the user confirmed after the dry run.
 var errImpactGrew = errors.New("the import would change past days or a closed month that its check did not show: " +
 	"check the file again")
 
@@ -24,7 +29,9 @@ func (r *run) readImpact(tx *store.ReadTx, today attendance.Day) (classlist.Impa
 	}
 
 	rows := slices.DeleteFunc(slices.Clone(r.rows), func(w *work) bool { return w.Status == Refused })
-	if len(rows) == len(r.rows) && !r.ignoresSheets { // Otherwise the missing users stay.
+	// Users who are missing from the file leave their classes only if every row was accepted and no sheet was
+	// overlooked.
+	if len(rows) == len(r.rows) && !r.ignoresSheets {
 		rows = append(rows, r.missing...)
 	}
 	for _, w := range rows {
@@ -35,7 +42,7 @@ func (r *run) readImpact(tx *store.ReadTx, today attendance.Day) (classlist.Impa
 	return draft.Impact()
 }
 
-// addTo adds the moves of a row to a draft.
+// addTo records in a draft of the class lists which groups the person of a row joins and leaves on a day.
 func (w *work) addTo(draft *classlist.Draft, on attendance.Day) (err error) {
 	if len(w.moves) == 0 {
 		return nil

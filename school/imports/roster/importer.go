@@ -26,7 +26,11 @@ import (
 // JobKind is the kind of the jobs of this package.
 const JobKind = "import"
 
-// Importer starts and runs imports for administrators. Its methods may be called concurrently.
+// Importer imports a list of pupils or staff from a spreadsheet, as a background job. An administrator usually starts a
+// dry run (Start), corrects how the columns are read (Recheck), and then applies what the dry run has shown (Confirm).
+// The dry run is also called the preview.
+//
+// Its methods may be called concurrently.
 type Importer struct {
 	access.Cluster
 	Jobs admin.Jobs
@@ -43,7 +47,7 @@ type Options struct {
 	// the file leave their groups and are deactivated. Deactivated students in the file are activated, and an empty
 	// class cell removes the user from all classes.
 	DeactivateMissing bool
-	GeneratePasswords bool // for users without one
+	GeneratePasswords bool // generate a password for each user who has none
 	// ReplacePasswords also sets the passwords of users who already have one. A generated password never replaces an
 	// administrator's password, but a password from the file does.
 	ReplacePasswords bool
@@ -55,7 +59,7 @@ type Options struct {
 	// it. It is nil without a preview.
 	ConfirmedAdmins map[string]bool `json:",omitzero"`
 
-	basic bool // see the package comment
+	basic bool // follow the rules of release 0.1.0; see basic.go
 }
 
 // spec contains the parameters of a job.
@@ -94,7 +98,7 @@ var ErrUnconfirmedAdmins = problem.InvalidField("admins", invalid.Missing)
 type Consent struct {
 	Many   bool     // the deactivation of more than a fifth of the school
 	Admins bool     // the changes of who is an administrator
-	Months []string // the closed months that change
+	Months []string // the closed months, whose reports are signed, that may change
 }
 
 // Start starts an import. Errors of the options and of the file as a whole are returned at once.
@@ -147,6 +151,7 @@ func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	if err != nil {
 		return jobs.Job{}, err
 	}
+	// Check that the consent covers everything that the dry run has shown.
 	if result.Fault != nil {
 		return jobs.Job{}, problem.InvalidField("columns", invalid.Missing)
 	}
@@ -164,6 +169,7 @@ func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	if !s.Confirmed.Covers(result.Impact) {
 		return jobs.Job{}, problem.InvalidField("closed", invalid.Missing)
 	}
+	// An import inherits the random secret of its dry run, which therefore identifies an earlier confirmation.
 	for _, job := range m.Recent(ctx) {
 		var other spec
 		if json.Unmarshal(job.Spec, &other) == nil && bytes.Equal(other.Secret, s.Secret) && job.State != jobs.Failed {
@@ -175,13 +181,16 @@ func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	return m.start(ctx, c, result.File, s)
 }
 
+// start checks the options against the state of the cluster, and submits the job.
 func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s spec) (jobs.Job, error) {
 	if _, err := c.Read(ctx, s.consistency(), func(tx *access.Scope) error {
 		s.Began = cmp.Or(s.Began, tx.Meta().Clock)
 		switch {
+		// Any node may run the job, so every node must be new enough to understand the mapping.
 		case tx.Meta().Level < s.Mapping.level():
 			return cluster.ErrUpgrading
-		case s.DeactivateMissing && s.On > m.today(tx): // a deactivation has no date
+		// A deactivation takes effect at once, so it cannot be planned for a later day.
+		case s.DeactivateMissing && s.On > m.today(tx):
 			return problem.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))
 		case s.On < 0:
 			return problem.InvalidQuery(invalid.New("on", invalid.OutOfRange))
@@ -244,6 +253,8 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	if err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
+
+	// Plan the changes.
 	r.ignoresSheets = len(file.ignoredSheets) > 0
 	if err := r.makePlan(ctx, file.entries); err != nil {
 		return out, err
@@ -251,7 +262,9 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	if r.Confirmed != nil && !r.Confirmed.Covers(r.impact) {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, errImpactGrew)
 	}
-	file.entries = nil
+	file.entries = nil // The plan has replaced them, so free their memory.
+
+	// Make the changes, and report them.
 	result := Result{Report: Report{
 		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{}, Impact: r.impact,
 		Sheets: file.sheets, Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),

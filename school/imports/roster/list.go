@@ -10,19 +10,25 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// list is one table of people, with the interpretation of its columns and of the headings above it.
+// list is one table of people in an imported file, with the interpretation of its columns and of the headings above it.
+// Some questions can be answered only for the table as a whole, such as whether it lists pupils or teachers. A role, a
+// class or a column is "stated" if the user has chosen it, which overrides every guess.
+//
+// NIS, NISN and the Dapodik id are pupils' numbers. NIP and NUPTK are numbers of the staff.
 type list struct {
 	*table.Table
 	layout
 	headings
 	columns   []column
 	role      attendance.Role // the default role; 0 if the list implies no role
-	needsRole bool
+	needsRole bool            // the list may contain staff, so a new person's role must not default to student
 
 	phoneOwner attendance.Relation // the owner of phone numbers whose column title names no owner
 }
 
 var (
+	// pupilTitle and teacherTitle match the title of a name column that says whom it lists, such as "Nama Siswa"
+	// (pupil's name) or "Nama Guru" (teacher's name).
 	pupilTitle   = regexp.MustCompile(`^(namalengkap|nama|nm)?(siswa|murid|pesertadidik|santri|pd$|student|pupil)`)
 	teacherTitle = regexp.MustCompile(`^(namalengkap|nama)?(guru|ptk|gtk|pegawai|pendidik|dosen|walikelas|teacher)`)
 	// roleTitle matches the titles that can only mean the role. "Level" may also be a year.
@@ -39,8 +45,10 @@ func (l *list) findRole(statedRole attendance.Role) {
 	}
 	pupils := l.pupils || l.hasPupilNumbers() || pupilTitle.MatchString(title)
 	teachers := l.teachers || l.has(nuptkField, nipNUPTKField) || teacherTitle.MatchString(title)
+	// isTeacher also accepts an administrator.
 	isTeacher := func(text string) bool { return roleWords[compact(text)] > attendance.Student }
-	// A list of names and classes may have its teacher's name in a heading, as in "Nama Wali Kelas Budi".
+	// A list of names and classes may have its teacher's name in a heading, as in "Nama Wali Kelas Budi"
+	// (homeroom teacher: Budi).
 	mayBePupils := !l.hasIdentifier() && (l.has(classField) || l.class != "") && !teacherTitle.MatchString(title)
 	switch {
 	case statedRole != 0:
@@ -48,6 +56,8 @@ func (l *list) findRole(statedRole attendance.Role) {
 	case teachers && !pupils && !mayBePupils:
 		l.role = attendance.Teacher
 	default:
+		// Signs of staff are a heading or column for teachers, a status such as "guru", or, without any sign of pupils,
+		// a column for employee numbers or duties.
 		l.needsRole = teachers || l.hasValue(statusField, isTeacher) || (!pupils && l.has("nip", dutyField))
 	}
 }
@@ -68,12 +78,15 @@ func (l *list) dropUnfit(statedRole attendance.Role) {
 	}
 	isRole := func(text string) bool { return roleWords[compact(text)] != 0 }
 	at, hasRoles := l.layout[roleField]
+	// A column such as "Level" is a role only if one of its cells names a role.
 	if hasRoles && !roleTitle.MatchString(compact(l.columns[at].title)) && !l.hasValue(roleField, isRole) {
 		drop(roleField)
 	}
+	// The role for new people is only a fallback.
 	if statedRole != 0 || l.has(roleField) || !l.hasValue(newRoleField, isRole) {
 		drop(newRoleField)
 	}
+	// The tick columns for male and female count only as a pair, and only without a column for the sex.
 	if l.has(sexField) || !l.has(maleField) || !l.has(femaleField) {
 		drop(maleField, femaleField)
 	}
@@ -85,6 +98,7 @@ func (l *list) dropUnfit(statedRole attendance.Role) {
 	if l.role == attendance.Teacher {
 		drop(guardianFields...)
 	}
+	// A teacher's duties are searched for a class only if no column has it.
 	if l.has(homeroomField, classField, yearClassField) {
 		drop(dutyField)
 	}
@@ -146,6 +160,8 @@ func (l *list) readRow(row table.Row) entry {
 	e.post, e.hasPostColumn = c.text(postField), l.has(postField)
 	e.listRole = l.role
 	isPupil := cmp.Or(e.user.NIS, e.user.NISN, e.user.Dapodik) != ""
+	// Without a default role, a row may be about staff if it has a staff number, or if the list may contain staff. In
+	// the second case a pupil's number clears it, unless the headings announce teachers.
 	e.needsRole = l.role == 0 && (e.user.NIP != "" || e.isNUPTK || (l.needsRole && (!isPupil || l.teachers)))
 	e.needsRole = e.needsRole || homeroom.MatchString(e.user.Name) // A list of pupils may name their teacher.
 	if l.class != "" {

@@ -12,8 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// Mapping contains what the user has stated about a file. It takes precedence over every guess. With the zero value,
-// the file's titles determine everything.
+// Mapping contains what the user has stated about how to read an imported list of people, such as "the column 'Siswa'
+// is the name" or "leave out the sheet 2025". It takes precedence over every guess. With the zero value, the file's
+// titles determine everything.
 type Mapping struct {
 	// Columns maps the title of a column, as Column.Title reports it, to a field or Ignore. Other columns keep their
 	// guessed meaning.
@@ -81,8 +82,8 @@ func decodeStrictly(text string, into any) bool {
 	return json.Valid([]byte(text)) && decoder.Decode(into) == nil
 }
 
-// level returns the command level that the cluster needs for this mapping. Any node may run the job, so all nodes must
-// be new enough to understand it.
+// level returns the command level, the feature version that all nodes support, that the cluster needs for this mapping.
+// Any node may run the job, so all nodes must be new enough to understand it.
 func (m Mapping) level() uint32 {
 	statesNewRole := slices.Contains(slices.Collect(maps.Values(m.Columns)), newRoleField)
 	switch {
@@ -96,8 +97,8 @@ func (m Mapping) level() uint32 {
 
 // Limits of a Mapping, which a job stores.
 const (
-	maxStated       = 200
-	maxStatedSheets = 1_000
+	maxStated       = 200   // entries in Columns
+	maxStatedSheets = 1_000 // entries in Sheets
 )
 
 // check returns an invalid.Field that is named after a parameter of the API, or nil.

@@ -12,9 +12,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file finds the stored user whom a row describes, by the row's identifiers. Spreadsheets alter numbers, so
-// similar numbers are compared, too. For example, a row with the NIS 123 matches the user with the NIS 00123, provided
-// that the names agree.
+// This file finds the stored user whom a row of an imported list (an entry) describes, by the row's identifiers.
+// Spreadsheets alter numbers, so similar numbers are compared, too. For example, a row with the NIS 123 matches the
+// user with the NIS 00123, provided that the names agree.
+//
+// NIS and NISN are a pupil's school number and national number. NIP and NUPTK are numbers of the staff. Dapodik is the
+// national school database, which has ids of its own.
 
 // matchKinds are the identifiers by which a row is matched with a user, the most reliable first.
 var matchKinds = []attendance.IdentifierKind{
@@ -31,7 +34,7 @@ type holding struct {
 // directory indexes the stored users, so that they can also be found by similar numbers and names.
 type directory struct {
 	users  []attendance.User
-	byStem map[string][]holding // by people.NumberStem
+	byStem map[string][]holding // by people.NumberStem, which the spellings of a number share
 	// byName contains the active users by nameKey, and inactive the deactivated ones; at most maxNamesakes for each
 	// key.
 	byName, inactive map[string][]*attendance.User
@@ -130,9 +133,11 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 		if id.Value == "" {
 			continue
 		}
+		// A user with the same name matches with any spelling of the number.
 		if u := p.stored.byNameAnd(e.user.Name, id); u != nil {
 			return *u, p.checkPerson(e, *u, kind)
 		}
+		// A user with another name matches only with exactly this identifier, and if the row may rename that user.
 		u, err := p.tx.Holder(id)
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return u, err
@@ -151,6 +156,8 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 			return u, invalid.New(kind.String(), invalid.OtherName, u.Name, e.user.Name)
 		}
 	}
+
+	// A user may be stored with the literal text of a cell that parsing has repaired or rejected.
 	for _, id := range e.written {
 		if u := p.stored.byNameAnd(e.user.Name, id); u != nil && !id.Kind.IsBadge() && !e.differsFrom(u) {
 			return *u, nil
@@ -175,6 +182,7 @@ func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool 
 	case e.isStaff():
 		return false
 	}
+	// A pupil may be renamed unless the row contradicts one of the pupil's stored numbers.
 	return !slices.ContainsFunc(ids, func(id attendance.Identifier) bool {
 		isNumber := id.Kind == attendance.NIS || id.Kind == attendance.NISN || id.Kind == attendance.Dapodik
 		return isNumber && u.Identifier(id.Kind) != "" && isNew(id)
@@ -196,12 +204,14 @@ func (p *planner) keepStored(e *entry, u attendance.User) {
 	if e.isNUPTK && u.Login != "" {
 		e.user.Login = u.Login
 	}
+	// A cell that is literally the stored identifier changes nothing, and needs no warning even if it is malformed.
 	for _, id := range e.written {
 		if u.Has(id) {
 			e.set(id.Kind, "")
 			e.warnings = slices.DeleteFunc(e.warnings, func(w warning) bool { return w.Name == id.Kind.String() })
 		}
 	}
+	// Another spelling of the stored number wins only if it has more digits, and no other user has it.
 	for _, id := range e.user.Identifiers() {
 		stored := u.Identifier(id.Kind)
 		if stored == "" || u.Has(id) || !people.SameNumber(stored, id.Value) {
@@ -211,6 +221,7 @@ func (p *planner) keepStored(e *entry, u attendance.User) {
 			e.set(id.Kind, stored)
 		}
 	}
+	// A warning about dots in the NIS is pointless if the NIS stays as it is.
 	e.warnings = slices.DeleteFunc(e.warnings, func(w warning) bool {
 		return (w.Code == invalid.Dots || w.Code == invalid.Fraction) && (e.user.NIS == "" || e.user.NIS == u.NIS)
 	})
@@ -225,6 +236,7 @@ func (p *planner) dropTaken(e *entry, user uint64) {
 	}
 }
 
+// isTaken reports whether a user other than except has the identifier.
 func (p *planner) isTaken(id attendance.Identifier, except uint64) bool {
 	var probe entry
 	probe.user.ID = except
@@ -234,6 +246,8 @@ func (p *planner) isTaken(id attendance.Identifier, except uint64) bool {
 
 // claim records the user and the identifiers of a row. It refuses the row if an earlier row has claimed any of them.
 func (p *planner) claim(w *work, row attendance.User) error {
+	// A number gets a second key, without leading zeros and with the name. So Budi with 123 and Budi with 00123 count
+	// as the same row twice.
 	keys := func(id attendance.Identifier) []string {
 		if !isDigits(id.Value) {
 			return []string{id.Key()}

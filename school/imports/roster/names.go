@@ -7,7 +7,8 @@ import (
 	"unicode"
 )
 
-// This file compares the names of people.
+// This file compares the names of people, so that an import recognizes a person whose name two lists spell differently.
+// For example, "M. Rizky" may be "Muhammad Rizki", and "Dra. Siti Aminah, M.Pd." is "Siti Aminah".
 
 // degrees matches the academic titles around a name, which one list has and another lacks.
 var degrees = regexp.MustCompile(`^((?i:prof|drs|dra|dr|ir|hj|h)\.\s*)+|` +
@@ -18,7 +19,7 @@ func nameKey(name string) string { return compact(degrees.ReplaceAllString(name,
 
 func sameName(a, b string) bool { return a == b || nameKey(a) == nameKey(b) }
 
-// nameWords returns the words of a name in compact form, without its degrees.
+// nameWords returns the words of a name in lower case, without punctuation and academic titles.
 func nameWords(name string) (words []string) {
 	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(".,-/", r) }
 	for _, word := range strings.FieldsFunc(degrees.ReplaceAllString(name, ""), isSeparator) {
@@ -50,6 +51,7 @@ func isRespelled(a, b string) bool {
 		return true
 	}
 
+	// Pair the equal words, and then the abbreviations. One of the names must have no word left.
 	restX, restY := dropPairs(x, y, isSameWord)
 	if len(restX) == len(x) { // Abbreviations alone fit too many names.
 		return false
@@ -103,7 +105,7 @@ func isWithin(a, b []rune, mistakes int) bool {
 // muhammad matches the spellings and abbreviations of that name.
 var muhammad = regexp.MustCompile(`^(m|mhd|m[ou]c?h(amm?[ae]d)?)$`)
 
-// isAbbreviated reports whether one word is the initial of the other, or both stand for Muhammad.
+// isAbbreviated reports whether one word is the first one or two letters of the other, or both stand for Muhammad.
 func isAbbreviated(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a

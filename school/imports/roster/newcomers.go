@@ -11,7 +11,11 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 )
 
-// This file checks the lines that match no user, so that no person is silently stored twice.
+// This file checks the lines of an imported list (entries) that match no stored user, so that no person is silently
+// stored twice. For example, a new "M. Rizky" in 7A gets a warning if 7A has a "Muhammad Rizki" whom the file does not
+// list.
+//
+// A number is an identifier by which a line can match, such as a pupil's school number or the national number, NISN.
 
 // maxCompared bounds the classmates, and the other pupils, whose names are compared with the name of a new user.
 const maxCompared = 200
@@ -23,6 +27,8 @@ func (p *planner) checkNew(e *entry) error {
 		return cmp.Or(e.lostIdentifier(), e.wrongClass, p.checkNumberless(e))
 	}
 
+	// A stored user has the same number in another spelling, such as 00123 for 123. Only different NISNs prove that
+	// they are two people.
 	for _, id := range e.user.Identifiers() {
 		for _, h := range p.stored.alike(id) {
 			hasOtherNISN := h.user.NISN != "" && e.user.NISN != "" && !people.SameNumber(h.user.NISN, e.user.NISN)
@@ -48,10 +54,11 @@ func (p *planner) checkNumberless(e *entry) error {
 	if u.Role == attendance.Admin || u.Role == attendance.Student && len(e.classes) == 0 {
 		return invalid.New("", invalid.NoIdentifier)
 	}
-	if e.isStray {
+	if e.isStray { // The line has only a name, and may be a remark or a signature.
 		return invalid.New("", invalid.OnlyName)
 	}
 
+	// Refuse the line if another line would fit the new user equally well. The next import could not tell them apart.
 	created := candidate{User: &u, classes: []grade.Class{e.place()}}
 	isTwin := func(other *entry) bool { return other != e && other.fits(created, e.guardians) }
 	for _, class := range slices.Compact([]grade.Class{e.place(), {}}) { // A line without a class may be in any.
@@ -98,6 +105,7 @@ func (p *planner) checkCreated() {
 func (p *planner) findLookalike(e *entry, numberless nameIndex) (why invalid.Field, found bool) {
 	isListed := func(u *attendance.User) bool { return p.matched[u.ID] != "" }
 	key := nameKey(e.user.Name)
+	// Look for an active user with the same name.
 	for _, u := range p.stored.byName[key] {
 		if isListed(u) {
 			continue
@@ -108,6 +116,7 @@ func (p *planner) findLookalike(e *entry, numberless nameIndex) (why invalid.Fie
 		return invalid.New(nameField, invalid.Namesake, u.SignInName()), true
 	}
 
+	// Look for a deactivated user with the same name, whose numbers do not contradict the line.
 	for _, u := range p.stored.inactive[key] {
 		if !isListed(u) && !e.differsFrom(u) {
 			return invalid.New(nameField, invalid.NameOfLeaver), true
@@ -117,6 +126,7 @@ func (p *planner) findLookalike(e *entry, numberless nameIndex) (why invalid.Fie
 	// A school's own list may have "M. Rizky" where the national register has "Muhammad Rizki Pratama".
 	classmates := p.unmatched.byClass[e.place()]
 	for _, c := range slices.Concat(classmates[:min(len(classmates), maxCompared)], numberless.near(e.user.Name)) {
+		// Two people who both have numbers were already told apart by them.
 		hasOnlyName := !hasNumber(e.user) || awaitsNumber(*c.User)
 		if hasOnlyName && !isListed(c.User) && e.agreesWith(c) && isRespelled(c.Name, e.user.Name) {
 			return invalid.New(nameField, invalid.SimilarName, c.Name), true

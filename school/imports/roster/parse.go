@@ -34,7 +34,7 @@ type parser struct {
 	columns       []Column
 	examples      map[string]string
 	skipped       []Diagnostic
-	ignoredSheets []string     // those that are unread although the user has not left them out
+	ignoredSheets []string     // sheets that are unread although the user has not left them out
 	phoneColumns  []string     // titles of phone columns whose owner is unknown
 	warnings      []Diagnostic // about whole sheets and columns
 	wrongSheet    string       // the first sheet with an invalid header
@@ -69,6 +69,7 @@ func parse(content []byte, o Options) (*parser, error) {
 	}
 
 	err = p.read(file)
+	// Return the outcome as it is, unless a header is invalid and the user can correct that in the form.
 	why, found := errors.AsType[invalid.Field](err)
 	if !found || !o.KeepFile || len(p.columns) < 2 && len(p.examples) == 0 && len(p.Sheets) == 0 {
 		return p, err
@@ -80,7 +81,8 @@ func parse(content []byte, o Options) (*parser, error) {
 // counterTitle matches the compact title of a column of running numbers.
 var counterTitle = regexp.MustCompile(`^(no|nomor|nomer)(urut|absen)?$`)
 
-// headerRules state what a header needs besides the name, from the strictest rule to the weakest.
+// headerRules state what a header needs besides the name, from the strictest rule to the weakest: an identifier; any
+// second field or a column of running numbers; nothing.
 var headerRules = []func(layout, table.Columns) bool{
 	func(l layout, _ table.Columns) bool { return l.hasIdentifier() },
 	func(l layout, c table.Columns) bool {
@@ -111,6 +113,8 @@ func (p *parser) findTables(content []byte) (file *table.File, err error) {
 			return nil, err
 		}
 
+		// Weaken the rule for the sheets without a table, if the whole file has no header or the user requires the
+		// sheet.
 		hasHeader := slices.ContainsFunc(file.Tables, func(t *table.Table) bool {
 			return !p.choiceFor(t.Sheet).NoHeader
 		})
@@ -233,6 +237,8 @@ func (p *parser) addColumns(l list) {
 		if c.certainty == stated {
 			field = c.field
 		}
+		// A known title only gets a field if it had none. A new title is added, but an ignored column only up to
+		// maxColumns.
 		at, seen := p.seen[titleKey(c.title)]
 		switch {
 		case seen && at >= 0 && p.columns[at].Field == Ignore:

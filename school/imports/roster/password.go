@@ -28,17 +28,20 @@ var passwordHash = regexp.MustCompile(`^'?(` + strings.Join([]string{
 	`AQAAAA[\w+/]{70,}=*`,
 }, "|") + `)$`)
 
-// generate returns the generated password for the row at a place; see Row.Place. Each run of a job gets the same one.
+// generate returns the password for the row at a place in the file, such as "12 (Sheet1)". It is derived from the job's
+// secret, so a job that is interrupted and runs again reports the same passwords.
 func (s spec) generate(place string) string {
 	mac := hmac.New(sha256.New, s.Secret)
 	mac.Write([]byte(place))
 	return password.ForSlip(mac.Sum(nil))
 }
 
-// planPassword adds the hash of a password to the command of a row, unless the user has that password already. It
-// returns the password if it is a generated one.
+// planPassword adds the hash of a password to the command of an imported row, unless the user has that password
+// already. The password comes from the file, or else is generated if the options ask for that. A generated password is
+// returned, to be printed for its owner.
 func (r *run) planPassword(ctx context.Context, w *work) (generated string, err error) {
 	text := w.password
+	// mayHave means that the user may have this password already. replace means that it may be set.
 	mayHave, replace := w.oldHash != "", true
 	if text == "" {
 		if !r.GeneratePasswords || w.Login == "" {
@@ -49,6 +52,8 @@ func (r *run) planPassword(ctx context.Context, w *work) (generated string, err 
 		replace = w.oldHash == "" || (r.ReplacePasswords && w.old.Role != attendance.Admin)
 		mayHave = mayHave && !r.DryRun && w.old.UpdatedAt >= r.Began // An earlier run of this job may have set it.
 	}
+
+	// Hashing and verifying are slow, so only a few rows do them at a time.
 	r.hashing <- struct{}{}
 	defer func() { <-r.hashing }()
 	if mayHave {

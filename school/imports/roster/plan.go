@@ -11,23 +11,24 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file compares the entries of a file with the stored users, and plans the changes without making them. For
-// example, if the file has Budi in 8A and he is stored in 7A, his work contains two moves: join 8A, and leave 7A.
-// apply.go carries out the plan.
+// This file compares the entries (parsed lines) of an imported list with the stored users, and plans the changes
+// without making them. For example, if the file has Budi in 8A and he is stored in 7A, his work contains two moves:
+// join 8A, and leave 7A. apply.go carries out the plan. A basic import is the restricted form that follows the rules of
+// release 0.1.0.
 
 // work contains the planned changes for one person, and their progress.
 type work struct {
 	Row
 	old      attendance.User // zero for a new user
-	oldHash  string
+	oldHash  string          // the hash of the stored password; "" for none
 	put      attendance.PutUser
 	key      string // the idempotency key of put; "" unless it creates a user without a number
 	password string // from the file, if it is to be set
-	slip     bool   // the password is generated, and will be printed on a slip
+	slip     bool   // the password is generated, and will be printed for its owner
 	moves    []move
 	warnings []warning
 
-	guardians     []guardianChange // until they are done
+	guardians     []guardianChange // the changes that are yet to be made
 	guardiansDone int
 
 	isPut     bool // put is done
@@ -46,10 +47,10 @@ type move struct {
 
 // plan is the difference between a file and a state.
 type plan struct {
-	groups  []*attendance.Group // that exist or that the file names
+	groups  []*attendance.Group // the existing groups, and the new groups that the file names
 	rows    []*work
 	leavers []Diagnostic // the lines of people who have left the school, which are skipped
-	// warnings are those about no single row.
+	// warnings contains the warnings about the file as a whole.
 	warnings []Diagnostic
 	missing  []*work // active users to deactivate
 	active   int     // users before the import
@@ -66,14 +67,14 @@ type planner struct {
 	today   attendance.Day
 	keys    map[string]string          // place in the file, by key of an identifier
 	matched map[uint64]string          // place in the file, by user
-	lines   map[string][]*entry        // those of people who have not left, by nameKey
+	lines   map[string][]*entry        // the lines of people who have not left, by normalized name
 	checked map[*attendance.Group]bool // the new groups that checkNewGroup has seen
 	roles   map[attendance.Role]bool   // the roles in the file; 0 for people who are students only by default
 
 	classmates map[namedPlace][]*entry // like lines, but by name and class
 	unmatched  unmatched
 	created    map[*work]*entry
-	promotions []attendance.Promotion // the last one of each class
+	promotions []attendance.Promotion // each class's latest promotion to the next school year
 
 	classless string // place of the last header that checkClass has warned of
 	needsRole bool   // The plan has a warning that rows lack their role.
@@ -81,6 +82,7 @@ type planner struct {
 	lacksGuardians bool // The plan has a warning that the cluster cannot store guardians yet.
 }
 
+// newPlan plans the import of entries. caller is the id of the importing user.
 func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (_ *plan, err error) {
 	p := &planner{
 		Options: o, tx: tx, caller: caller, today: today,
@@ -88,6 +90,8 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
 		created: make(map[*work]*entry), classmates: make(map[namedPlace][]*entry),
 	}
+
+	// Read the stored users and groups.
 	if !o.basic {
 		if p.stored, err = readDirectory(tx); err != nil {
 			return nil, err
@@ -99,6 +103,8 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.readGroups(entries); err != nil {
 		return nil, err
 	}
+
+	// Index the whole file first, because the match of one line depends on the other lines.
 	for i := range entries {
 		if e := &entries[i]; !e.hasLeft {
 			key := nameKey(e.user.Name)
@@ -109,6 +115,8 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.findUnmatched(entries); err != nil {
 		return nil, err
 	}
+
+	// Plan each row, and then what depends on all matches.
 	for i := range entries {
 		if e := &entries[i]; !e.hasLeft {
 			if err := p.addRow(e); err != nil {
@@ -125,6 +133,7 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	return &planned, nil
 }
 
+// addRow adds the work for an entry to the plan. An invalid entry becomes a refused row, and is not an error.
 func (p *planner) addRow(e *entry) error {
 	w := &work{Row: Row{Sheet: e.sheet, Line: e.line, Name: shorten(e.user.Name)}}
 	p.rows = append(p.rows, w)
@@ -140,6 +149,7 @@ func (p *planner) addRow(e *entry) error {
 		return err
 	}
 	w.refuse(why)
+	// Explain once why rows of the staff need a role.
 	if why.Name == roleField && why.Code == invalid.Missing && !p.needsRole {
 		p.needsRole = true
 		p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, "", invalid.New(roleField, invalid.StaffRole)))
@@ -203,6 +213,7 @@ func (p *planner) identify(w *work, e *entry) (err error) {
 	return cmp.Or(err, e.wrongClass)
 }
 
+// planRow fills w with the changes for an entry: the user's fields and password, the groups, and a pupil's guardians.
 func (p *planner) planRow(w *work, e *entry) error {
 	if e.wrong != nil {
 		return e.wrong
@@ -236,6 +247,8 @@ func (p *planner) planRow(w *work, e *entry) error {
 	if u.Role == attendance.Teacher {
 		p.planPost(w, e)
 	}
+	// Record the roles that the file lists, for findMissing. A new person without a role certainly is a student if the
+	// row has a pupil's number (NIS, NISN or Dapodik id). Otherwise the role is recorded as 0.
 	if role := cmp.Or(e.user.Role, w.old.Role); role != 0 || cmp.Or(u.NIS, u.NISN, u.Dapodik) == "" {
 		p.roles[role] = true
 	} else {
@@ -264,6 +277,7 @@ func (p *planner) checkUser(w *work, e *entry, u attendance.User) error {
 	case teaches && u.Role == attendance.Student:
 		return invalid.New("role", invalid.Teaches)
 	case u.ID != 0 && !w.old.Active && (!p.DeactivateMissing || u.Role != attendance.Student):
+		// A deactivated user is activated only as a student in a complete list.
 		return invalid.New("", invalid.Deactivated)
 	}
 	return nil
@@ -344,11 +358,13 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 	if err != nil {
 		return err
 	}
+	// have contains the user's groups on the day of the import. later also contains those that begin afterwards.
 	have, later := p.during(all, p.On.Only()), p.during(all, p.On.Onwards())
 	if !w.old.Active { // A person who returns must rejoin the groups that the departure has ended.
 		lasting := p.during(all, (p.today + 1).Onwards())
 		have = slices.DeleteFunc(have, func(m move) bool { return !slices.Contains(lasting, m) })
 	}
+	// A class from a heading applies only to students. A bare year, such as "Kelas 7", leaves a student of 7B in 7B.
 	if e.isSheetClass && len(e.classes) > 0 && (role != attendance.Student || e.isCoveredBy(have)) {
 		e.classes = nil
 	}
@@ -360,7 +376,8 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		want = append(want, move{group: p.staff, part: store.Member})
 	}
 
-	// The command that joins a class takes a student out of all others.
+	// Plan the joins. The command that joins a class takes a student out of all others. So a further class from the
+	// groups column is a second class, and must be joined again after a change of class.
 	changesClass := role == attendance.Student && len(own) > 0 && !slices.Contains(have, own[0])
 	for _, m := range want {
 		isOtherClass := func(other move) bool { return other.isClass() && other != m }
@@ -369,13 +386,14 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		switch {
 		case slices.Contains(have, m) && (!second || !changesClass):
 			continue
-		case second && p.On != p.today:
+		case second && p.On != p.today: // The command for a second class has no date.
 			return invalid.New("groups", invalid.SecondClass)
 		}
 		w.moves = append(w.moves, move{group: m.group, part: m.part, second: second})
 		w.change(fieldOfKind[m.group.Kind])
 	}
 
+	// Plan the departures. In a complete list, an empty class cell also ends the user's classes.
 	if replaces := len(own) > 0 || (p.DeactivateMissing && e.hasClassColumn); !replaces {
 		w.Class = strings.Join(classNames(slices.Concat(have, w.moves)), ", ")
 		return nil

@@ -22,7 +22,8 @@ const (
 	Refused     Status = "error"
 )
 
-// Report is the outcome of an import. The schema Import of openapi.yaml describes its fields.
+// Report is the outcome of importing a list of people, or of a dry run: the counts, the outcome for each person, and
+// how the file was read. The schema Import of openapi.yaml describes its fields.
 type Report struct {
 	classlist.Impact
 
@@ -37,8 +38,8 @@ type Report struct {
 	Unknown        int      `json:"unknown"` // always 0, like Skipped: a job that stops runs again
 	Skipped        int      `json:"skipped"`
 	Deactivated    int      `json:"deactivated"`
-	KeptActive     int      `json:"kept_active"`
-	Slips          int      `json:"slips"`
+	KeptActive     int      `json:"kept_active"` // missing from the file, but not deactivated
+	Slips          int      `json:"slips"`       // generated passwords, each printed on a slip
 	NewGroups      []string `json:"new_groups,omitempty"`
 	IgnoredColumns []string `json:"ignored_columns,omitempty"`
 	IgnoredSheets  []string `json:"ignored_sheets,omitempty"`
@@ -62,7 +63,7 @@ type Table struct {
 	Rows    int    `json:"rows"`
 	Role    string `json:"role,omitempty"`
 	Class   string `json:"class,omitempty"`
-	Leavers bool   `json:"leavers,omitempty"`
+	Leavers bool   `json:"leavers,omitempty"` // its people have left the school
 }
 
 // Place returns the number of the header's line, with its sheet if the file has several.
@@ -179,6 +180,7 @@ func (r Row) Place() string {
 	return fmt.Sprintf("%d (%s)", r.Line, r.Sheet)
 }
 
+// refuse marks the row as refused, and clears the changes that it will therefore not make.
 func (r *Row) refuse(why invalid.Field) {
 	r.Status = Refused
 	r.Field, r.Code = why.Name, why.Code

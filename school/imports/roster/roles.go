@@ -9,9 +9,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// This file keeps an import from changing permissions unnoticed.
+// This file keeps an import of people from changing permissions unnoticed. For example, a row with the role "admin"
+// makes its person an administrator. The preview (a dry run) warns of each such row, and the import that follows
+// refuses a change that the user has not confirmed.
 
-// chooseRole sets the role of a line that creates a person. Only the column role can make an administrator.
+// chooseRole sets the role of a line that creates a person. It takes the column role, or else the column for the role
+// of new people, or else the default role of the list. Only the first can make an administrator.
 func (e *entry) chooseRole() {
 	if e.user.Role == 0 && e.newRole == 0 && e.newRoleCell != "" {
 		e.leaveOut(e.newRoleCell, invalid.New(newRoleField, invalid.NotNewRole))

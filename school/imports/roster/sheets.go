@@ -12,7 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// This file applies the user's choices to the sheets of a file, and describes each sheet for the report.
+// This file decides which sheets of an imported workbook are read, and describes each sheet for the report. For
+// example, a workbook has one sheet per class and an old sheet from last year. The report shows the classes of each
+// sheet, so that the user can leave the old sheet out in the Mapping.
 
 // Sheet describes how a sheet is read. The schema ImportSheet describes its fields.
 type Sheet struct {
@@ -23,9 +25,9 @@ type Sheet struct {
 	FirstPerson   string   `json:"first_person,omitempty"`
 	Class         string   `json:"class,omitempty"`
 	Classes       []string `json:"classes,omitempty"`
-	FilledTwice   []string `json:"filled_twice,omitempty"`
+	FilledTwice   []string `json:"filled_twice,omitempty"` // classes that another sheet lists too
 	NoHeader      bool     `json:"no_header,omitempty"`
-	UnknownHeader string   `json:"unknown_header,omitempty"`
+	UnknownHeader string   `json:"unknown_header,omitempty"` // a header without any known title
 }
 
 // sheetsOf returns the sheets of a file. A file that is no workbook has one sheet, whose name is "".
@@ -75,6 +77,7 @@ func (p *parser) read(file *table.File) (wrong error) {
 		}
 	}
 
+	// Read the sheets that have a table, and list the others.
 	for _, s := range sheetsOf(file) {
 		if s.Ignored != "" && !p.choiceFor(s.Name).isSkipped() {
 			p.ignoredSheets = append(p.ignoredSheets, s.Name)
@@ -97,6 +100,8 @@ func (p *parser) read(file *table.File) (wrong error) {
 			p.skipped = append(p.skipped, newDiagnostic(placeName(file, s.Sheet), s.Line, s.Text, why))
 		}
 	}
+
+	// Check what only the whole file shows.
 	p.findFilledTwice()
 	dropShared(p.entries)
 	checkSharedPhones(p.entries)
@@ -191,14 +196,15 @@ func (s *Sheet) describe(tables []Table, entries []entry) {
 	}
 }
 
-// findFilledTwice sets Sheet.FilledTwice to the classes that also occur on another sheet, which is the first read sheet
-// with that class. If both sheets are read, it also warns, because one of them is often from an earlier year.
+// findFilledTwice finds the classes that occur on several sheets. A class belongs to the first sheet that is read and
+// lists it. Every other sheet with that class gets it in FilledTwice. If such a sheet is read too, it also gets a
+// warning, because one of the two is often from an earlier year.
 func (p *parser) findFilledTwice() {
-	filler := make(map[grade.Class]string)
+	firstSheet := make(map[grade.Class]string)
 	for _, s := range p.sheets {
 		for _, name := range s.Classes {
-			if class := grade.Parse(name); s.Read && filler[class] == "" {
-				filler[class] = s.Name
+			if class := grade.Parse(name); s.Read && firstSheet[class] == "" {
+				firstSheet[class] = s.Name
 			}
 		}
 	}
@@ -206,7 +212,7 @@ func (p *parser) findFilledTwice() {
 	for i := range p.sheets {
 		s, other := &p.sheets[i], ""
 		for _, name := range s.Classes {
-			if first := filler[grade.Parse(name)]; first != "" && first != s.Name {
+			if first := firstSheet[grade.Parse(name)]; first != "" && first != s.Name {
 				s.FilledTwice, other = append(s.FilledTwice, name), cmp.Or(other, first)
 			}
 		}

@@ -2,8 +2,9 @@ package roster
 
 import "github.com/hadir-school/hadir/school/reports/sheet"
 
-// Template returns a workbook with a header and nothing else. Its columns have the format text, so that a spreadsheet
-// keeps leading zeros, long numbers and classes such as 7-1.
+// Template returns an empty workbook with the given column titles, which a school fills with its people and then
+// imports. Its columns are formatted as text, so that a spreadsheet keeps leading zeros, long numbers and classes such
+// as 7-1.
 func Template(titles []string) ([]byte, error) {
 	t := sheet.Table{Layout: sheet.Blank}
 	for _, title := range titles {

@@ -26,7 +26,7 @@ func (l *list) wasMerged(field string) bool {
 	for _, row := range l.Rows {
 		switch text := row.At(l.Columns[at]).Text; text {
 		case last:
-			return false
+			return false // A value is repeated, or the first cell is empty.
 		case "":
 			empty++
 		default:
@@ -51,13 +51,17 @@ func (l *list) checkMerged(entries []entry) {
 	var roleAbove attendance.Role
 	for i := range entries {
 		e := &entries[i]
+		// A name that spans two lines is one person.
 		if i > 0 && cell(i, nameField).Merged && e.wrong == nil {
 			e.wrong = invalid.New(nameField, invalid.Twice, Row{Sheet: e.sheet, Line: entries[i-1].line}.Place())
 		}
 		e.lostClass = classes && e.classCell == ""
+		// A bare section, such as "A", has lost its year.
 		if years && cell(i, yearField).Text == "" && section.MatchString(e.classCell) {
 			e.classes, e.wrongClass = nil, invalid.New(classField, invalid.NoClassName)
 		}
+		// An empty role below a teacher or an administrator would default to student. That is probably wrong, unless
+		// the line has a pupil's number (NIS or NISN).
 		if e.user.Role != 0 {
 			roleAbove = e.user.Role
 		} else if roles && roleAbove > attendance.Student && l.role == 0 && e.user.NIS+e.user.NISN == "" {

@@ -88,7 +88,7 @@ func (l *list) markStrays(entries []entry) {
 }
 
 // checkColumns warns of each column that is left unread, although the list may have been made for it. Without the
-// warning, a list with "Kelas" and "Kelas baru" would move no pupil, and look successful.
+// warning, a list with "Kelas" (class) and "Kelas baru" (new class) would move no pupil, and look successful.
 func (p *parser) checkColumns(l list, sheet string) {
 	read := slices.Collect(maps.Values(l.layout))
 	for i, c := range l.columns {
@@ -103,7 +103,7 @@ func (p *parser) checkColumns(l list, sheet string) {
 }
 
 // mayMatter reports whether an unread column deserves a warning. It does if it contains new values for a field, as "NIS
-// baru" does, or the years of the classes, or classes that differ from those that are read.
+// baru" (new pupil number) does, or the years of the classes, or classes that differ from those that are read.
 func (l *list) mayMatter(c column, cells table.Column) bool {
 	if m := newTitle.FindStringSubmatch(compact(c.title)); m != nil && meaningOf(m[1]+m[2]).field != "" {
 		return len(cells.Samples) > 0
@@ -118,6 +118,8 @@ func (l *list) mayMatter(c column, cells table.Column) bool {
 		if text == "" || (hasClasses && text == row.At(l.Columns[at]).Text) {
 			return false
 		}
+		// A bare year, such as "7", matters only if no class column is read. In a column whose title means "new class"
+		// (certainty possible), any other value matters.
 		isClass := hasYear(text) && (!isYear(text) || !l.has(classField, yearClassField))
 		return isClass || c.meaning == meaning{classField, possible}
 	})

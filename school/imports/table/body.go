@@ -21,14 +21,14 @@ import (
 // Titles and signatures have no key, and a total's key is a count or a sum.
 type shape uint32
 
-// Bit n, from 3, is a number or a date with n digits.
+// The three lowest bits have names. From bit 3 on, bit n stands for a number or a date with n digits.
 const (
 	address shape = 1 << iota // an email address
 	login                     // a word in lower case
 	small                     // a number of one or two digits
 
-	numeric = ^(address | login | small)
-	long    = ^shape(1<<5-1) | address // an email address, or five or more digits: never a count of people
+	numeric = ^(address | login | small) // three or more digits
+	long    = ^shape(1<<5-1) | address   // an email address, or five or more digits: never a count of people
 )
 
 // shapeOf returns the shape of a value, or 0 if the value is not a key.
@@ -60,19 +60,19 @@ func shapeOf(text string) shape {
 // body describes what a table's rows look like, to distinguish them from the other lines below a header.
 type body struct {
 	header header
-	known  []profile       // the columns with a field, from the left
+	known  []profile       // the known columns (those that the caller reads), from the left
 	titles map[string]bool // the Key of each column title
 	err    error           // if set, every further row gets this error
 
-	rows   int
+	rows   int // number of rows so far
 	number int // the running number (1, 2, 3, …) of the last row
 }
 
-// profile summarizes the values of a column.
+// profile summarizes the values that the rows so far have in one column.
 type profile struct {
-	index  int
-	shapes shape
-	sum    float64
+	index  int     // position of the column in a line
+	shapes shape   // all shapes that have occurred
+	sum    float64 // of the numbers, to recognize a total
 }
 
 // newBody returns the body below a header, whose columns have their final fields.
@@ -154,6 +154,7 @@ func (b *body) hasOwnKey(l Line) bool {
 	return slices.ContainsFunc(b.within(l), func(p profile) bool {
 		text := l.Cells[p.index].Text
 		n := amount(text)
+		// A total has no leading zero. The tolerance allows for a sum that is shown rounded.
 		isTotal := n > 0 && text[0] != '0' && (n <= float64(b.rows) || math.Abs(n-p.sum) <= n*1e-5)
 		return shapeOf(text)&p.shapes != 0 && !isTotal && !isLabel(text)
 	})
@@ -167,7 +168,8 @@ func (b *body) resembles(l Line) bool {
 	return b.values(l) >= min(2, len(b.known)) && (b.sharesKey(l, ^shape(0)) || b.hasKey(l, long))
 }
 
-// hasCount reports whether a line has a short number besides its running number.
+// hasCount reports whether a line has a number of up to four digits besides its running number, as in ": 32 siswa" (32
+// pupils).
 func (b *body) hasCount(l Line) bool {
 	for i, c := range l.Cells {
 		if n, _, _ := strings.Cut(strings.TrimLeft(c.Text, ":= "), " "); i != b.counter() && len(n) < 5 && isDigits(n) {
@@ -196,6 +198,7 @@ func (b *body) check(l Line, row Row) error {
 	case b.err != nil:
 		return b.err
 	case l.Err != nil && (why.Code != invalid.Encoding || slices.ContainsFunc(row.cells, isDamaged)):
+		// An undecodable character is harmless in a column that is not read.
 		return l.Err
 	case formula >= 0:
 		return invalid.New("", invalid.NoResult, row.known[formula].Letter())

@@ -46,7 +46,8 @@ func (c Cell) IsRounded() bool {
 	if c.Kind != Number || len(digits) <= precision || !isDigits(digits) {
 		return false
 	}
-	// Some exports write all digits of the nearest floating-point number, and others those of the true value.
+	// A rounded number either has only zeros after its 15th digit, or is exactly the decimal form of a float64 above
+	// 2^53, where floats skip integers. Other long numbers come from exports that write the true value.
 	n := amount(digits)
 	return strings.Trim(digits[precision:], "0") == "" || n > 1<<53 && strconv.FormatFloat(n, 'f', 0, 64) == digits
 }

@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file reads CSV files as schools produce them. The separator depends on the language settings of the computer, so
+// it is guessed. A stray quotation mark in one name spoils only its own line, and not the rest of the file.
+
 // separators are the usual separators. The first wins a tie.
 const separators = "\t;,|"
 
@@ -38,6 +41,8 @@ func (s *scanner) scanCSV(text string) error {
 // chooseSeparator returns the separator that yields the most known titles in one line. Among equals, it is the one
 // that splits the most lines into the same number of fields.
 func (s *scanner) chooseSeparator(text string) byte {
+	// A score is {known titles, lines of equal width, that width}, compared in this order. The titles count from 1,
+	// because a single known title says nothing about the separator. The first MiB is enough to decide.
 	best, bestScore := byte(','), []int{1, 0, 0}
 	for _, separator := range []byte(separators) {
 		r := csvReader{text: text[:min(len(text), 1<<20)], separator: separator}
@@ -87,6 +92,8 @@ func (r *csvReader) next() (Line, error) {
 	if err != nil {
 		return l, err
 	}
+	// The quotation marks are wrong. Return only the first line, with an error, and parse the rest again. The limit on
+	// rereading keeps a file full of such marks from taking quadratic time.
 	if !ok || r.joinsRecords(r.text[:size]) {
 		first, _, _ := strings.Cut(r.text, "\n")
 		r.reread += max(0, size-len(first))
@@ -141,6 +148,7 @@ func (r *csvReader) field(s string) (field, rest string, ok bool) {
 		return s[:end], s[end:], true
 	}
 
+	// Find the closing quotation mark. A doubled mark stands for a literal one.
 	for rest = quoted; ; rest = rest[1:] {
 		if _, rest, ok = strings.Cut(rest, `"`); !ok {
 			return "", "", false
@@ -184,8 +192,8 @@ func (r *csvReader) split(cells []Cell, line string) []Cell {
 //	1001,"Budi,7A
 //	1002,Sari",7A
 //
-// The first line and a later line then have the same number of fields, and a key of the same shape in the same column.
-// A real multi-line value, such as a postal address, does not pass this test.
+// The first line and a later line then have the same number of fields, and a value of the same format, such as a
+// 4-digit number, in the same column. A real multi-line value, such as a postal address, does not pass this test.
 func (r *csvReader) joinsRecords(record string) bool {
 	first, rest, _ := strings.Cut(record, "\n")
 	if rest == "" {

@@ -18,6 +18,10 @@ import (
 //	Mengetahui, Kepala ...    a signature
 //
 // Some lines can be classified only by what follows them. The finder holds such lines until the next row or header.
+//
+// The best sign of a row is a key: a value that tells rows apart, such as the pupil's number (NIS) 1001. Keys come in
+// shapes: small (one or two digits), numeric (more digits), address (email), and long (an address, or at least five
+// digits). A column's field is the meaning that the caller has given to its title.
 
 const (
 	maxAbove   = 100 // lines with content above the first header of a sheet
@@ -28,8 +32,8 @@ const (
 // finder finds the tables of a sheet, or of some of its columns.
 type finder struct {
 	*reader
-	name    string
-	offset  int // index of the first sheet column that this finder sees
+	name    string // name of the sheet
+	offset  int    // index of the first sheet column that this finder sees
 	tables  []*Table
 	skipped []Skip
 
@@ -43,13 +47,13 @@ type finder struct {
 
 	noHeader bool   // see SheetRules
 	nearest  *Table // the line that most resembles a header, until a header is found
-	score    []int  // of nearest
+	score    []int  // how much nearest resembles a header; see noteNearest
 
 	tried int   // lines that noteLateHeader has examined
 	late  error // set if the first header is below more than maxAbove lines
 
 	sides  []*finder // for tables that stand side by side; they receive all lines
-	isSide bool
+	isSide bool      // this finder is one of the sides of another finder
 }
 
 // held is a line whose classification is pending. It is a title if a header follows.
@@ -58,6 +62,7 @@ type held struct {
 	why invalid.Code // why the line is skipped if no header follows; "" if it is then a row
 }
 
+// add queues the next line of the sheet, and classifies the oldest line once enough lines follow it.
 func (f *finder) add(l Line) {
 	f.queue = append(f.queue, l)
 	if len(f.queue) > maxHeaderRows {
@@ -89,6 +94,7 @@ func (f *finder) flush() {
 
 // step classifies the first line of the queue, or the header that begins with it.
 func (f *finder) step() {
+	// The sheet has too many lines without a header. Only look for a late header, to name it in the error.
 	if f.body == nil && len(f.held) > maxAbove {
 		f.noteLateHeader(f.queue[0])
 		f.queue = slices.Delete(f.queue, 0, 1)
@@ -143,15 +149,18 @@ func excerpt(l Line) Line {
 func (f *finder) classify(l Line) {
 	b := f.body
 	switch {
+	// Column numbers, totals and signatures contain numbers too, so they are ruled out before a line can pass for a
+	// row.
 	case isNumbering(l) && !b.sharesKey(l, small):
 		f.skip(l, invalid.Numbering)
 	case b.isTotal(l):
 		f.startBlock(l, invalid.Total)
-	case b.hasKey(l, long) && isSignature(l):
+	case b.hasKey(l, long) && isSignature(l): // The signer's employee number looks like a key.
 		f.startBlock(l, invalid.Signature)
 	case b.resembles(l):
 		f.addRow(l)
 
+	// The line does not resemble the rows, so its words decide.
 	case isApproval(l) || isSignature(l):
 		f.startBlock(l, invalid.Signature)
 	case isNote(l) && !f.isOtherHeader(l):
@@ -161,6 +170,8 @@ func (f *finder) classify(l Line) {
 	case f.isOtherHeader(l):
 		f.startOther(l)
 
+	// The words show nothing. A damaged line becomes a row, so that the caller reports it. A line after a total, a note
+	// or a signature probably continues that block.
 	case l.Err != nil:
 		f.addRow(l)
 	case f.block == invalid.Total && b.hasCount(l):
@@ -170,12 +181,13 @@ func (f *finder) classify(l Line) {
 	case b.values(l) == 0:
 		f.hold(l, invalid.NoValue)
 	case b.values(l) == 1 && b.runningNumber(l) == 0 && (l.Number > f.expected || len(f.held) > 0):
-		f.hold(l, "") // After a gap, it may be a title.
+		f.hold(l, "") // A single value after a gap may be a title.
 	default:
 		f.addRow(l)
 	}
 }
 
+// skip records that a line is neither a header nor a row.
 func (f *finder) skip(l Line, why invalid.Code) {
 	s := Skip{Sheet: f.name, Line: l.Number, Text: join(l.Cells, maxQuote), Why: why}
 	f.skipped = append(f.skipped, s)
@@ -190,6 +202,7 @@ func (f *finder) startBlock(l Line, why invalid.Code) {
 	f.block = why
 }
 
+// hold postpones the decision on a line; see held. Beyond maxBetween held lines, the oldest is released.
 func (f *finder) hold(l Line, why invalid.Code) {
 	f.held = append(f.held, held{l, why})
 	f.release(max(0, len(f.held)-maxBetween))
@@ -239,6 +252,7 @@ func (f *finder) startTable(h header) {
 	if f.Adjust != nil {
 		f.Adjust(t)
 	}
+	// Adjust may have changed the fields. Collect the columns whose cells the rows keep.
 	f.known = nil
 	for i, c := range t.Columns {
 		h.columns[i].Field = c.Field
@@ -271,6 +285,8 @@ func (f *finder) takeStrays(h header) (strays []Line) {
 		first = f.queue[h.rows]
 		b.learn(first)
 	}
+	// A row has at least two values, no colon as a label has, and a key. A small number is a weak key, so it needs a
+	// third value.
 	mayBeRow := func(l held) bool {
 		switch {
 		case b.values(l.Line) < 2 || slices.ContainsFunc(l.Cells, isColon):
@@ -280,6 +296,7 @@ func (f *finder) takeStrays(h header) (strays []Line) {
 		}
 		return b.sharesKey(l.Line, numeric|address) || b.values(l.Line) > 2 && b.sharesKey(l.Line, small)
 	}
+	// At least one of the lines must be nearly as complete as the first row.
 	if !slices.ContainsFunc(f.held, func(l held) bool { return mayBeRow(l) && b.values(l.Line) >= b.values(first)-1 }) {
 		return nil
 	}

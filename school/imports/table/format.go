@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file detects files that cannot be read as a table, so that the error can tell the user what was uploaded, such
+// as a PDF or an old .xls file. In each list of formats the first match wins, and an empty mark matches everything.
+
 // otherFormat is an unsupported file format. It is detected only so that the error can name it.
 type otherFormat struct {
 	mark string // identifies the format; each list below says where it is looked for
@@ -82,6 +85,7 @@ func checkSignature(content []byte) error {
 			return f.err()
 		}
 	}
+	// These bytes begin a compound file, which stores the names of its streams in UTF-16.
 	if !bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")) {
 		return nil
 	}
@@ -125,6 +129,7 @@ func isHTML(text string) bool {
 	if first == "" {
 		return htmlTag.MatchString(start) || strings.Contains(text, "<table") || strings.Contains(text, "<TABLE")
 	}
+	// Text precedes the first tag. If it looks like lines of CSV, the tag is only the content of a cell.
 	firstLine, _, _ := strings.Cut(first, "\n")
 	isRecords := strings.ContainsAny(firstLine, separators) && strings.Contains(trim(first), "\n")
 	return !isRecords && htmlTable.MatchString(start)
@@ -140,6 +145,7 @@ func checkText(text string) error {
 	}
 	switch {
 	case strings.Count(start, "\x00") > len(start)/1000+1:
+		// Text has hardly any zero bytes. The file is binary, perhaps a damaged workbook.
 		return refuse(invalid.Workbook)
 	case strings.HasPrefix(start, "mime-version:"):
 		return refuse(invalid.OtherFormat, "MHTML")

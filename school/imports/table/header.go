@@ -11,14 +11,17 @@ import (
 //	Nama | Data Ayah |
 //	     | Nama      | HP
 //
-// "Data Ayah" (father's data) is an upper title. "Nama" and "HP" (mobile phone) are its lower titles.
+// "Data Ayah" (father's data) is an upper title. "Nama" (name) and "HP" (mobile phone) are its lower titles.
+//
+// A title is known if the caller maps it to a field, such as "name". A key is a value that tells rows apart, such as a
+// pupil's number; a header has none.
 
 const maxHeaderRows = 3
 
 // header is the header of a table.
 type header struct {
 	rows    int // number of lines; 0 if no header was found
-	width   int // see Line
+	width   int // number of fields in a text file, including empty ones; 0 in other formats
 	columns Columns
 }
 
@@ -34,6 +37,7 @@ func (r *reader) findHeader(lines []Line) header {
 	if slices.ContainsFunc(lines[0].Cells, isColon) || !slices.ContainsFunc(lines[:limit], r.hasTitle) {
 		return header{}
 	}
+	// Take as many lines as belong together, and then fewer until the caller accepts the columns.
 	rows := 1
 	for rows < limit && r.continuesHeader(lines[:rows], lines[rows], lines[rows+1:]) {
 		rows++
@@ -56,13 +60,13 @@ func isColon(c Cell) bool { return strings.HasPrefix(c.Text, ":") }
 func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 	switch {
 	case l.Number != above[len(above)-1].next() || isNumbering(l) || count(above[0].Cells, hasText) < 2:
-		return false
+		return false // l follows a gap or only numbers the columns, or the line above is a one-cell title.
 	case slices.ContainsFunc(l.Cells, func(c Cell) bool { return c.Merged && r.isTitle(c) }):
 		return true
 	case l.Err != nil || len(above) > 1 && !r.hasTitle(above[0]):
-		return false
+		return false // l is damaged, or it is the third line of a header whose first line has no known title.
 	case slices.ContainsFunc(l.Cells, func(c Cell) bool { return shapeOf(c.Text)&(numeric|address) != 0 }):
-		return false
+		return false // l has a key, so it is a row.
 	}
 
 	h := r.parseHeader(above)
@@ -71,6 +75,7 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 		return true
 	}
 
+	// Compare each upper title with the cell below it. A title spans if the next column has only a lower title.
 	standsAlone := false // a known upper title has an empty cell below it
 	hasLower := false    // an upper title has a known title or a hint below it
 	for i, c := range upper {
@@ -86,14 +91,19 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 		}
 	}
 
+	// Finally, consider l as a header on its own.
 	own := r.parseHeader([]Line{l}).columns
 	switch {
 	case !r.IsHeader(own):
+		// Several unknown texts count as lower titles if they leave a known column empty, which a row would fill, or if
+		// the upper line is not a header without them.
 		return hasLower || len(own) > 1 && (standsAlone || !r.IsHeader(upper)) && !slices.ContainsFunc(l.Cells, isColon)
 	case r.starts(own) != nil:
-		return false
+		return false // l is the header of tables that stand side by side.
 	}
-	// The line is a header by itself, so the upper one may be a title or another header.
+	// The line is a header by itself, so the upper line may be a title or another header. They belong together only if
+	// a known upper title has an empty cell below it, or if l repeats a field ("Nama", "Nama") that the upper line must
+	// tell apart.
 	return standsAlone || hasRepeatedField(own) && !r.IsHeader(upper)
 }
 
@@ -147,8 +157,8 @@ func (r *reader) parseHeader(lines []Line) header {
 	}
 	r.examined += length
 
-	var byLower []int // positions of the columns that are known only by their lower title
-	direct := make(map[string]bool)
+	var byLower []int                    // positions of the columns that are known only by their lower title
+	direct := make(map[string]bool)      // the fields of the other columns
 	groups := make([]string, len(lines)) // by line, the title that reaches into the column from the left
 	for i := range length {
 		titles, isShared := titlesAt(lines, i, groups)
@@ -156,6 +166,7 @@ func (r *reader) parseHeader(lines []Line) header {
 			continue
 		}
 		c := Column{Index: i, Title: shorten(strings.Join(titles, " "), maxTitle)}
+		// Try all titles together, then the lowest title, and then the top title unless other columns share it.
 		c.Field = r.ask(c.Title)
 		if lower := r.fieldOf(titles[len(titles)-1]); c.Field == "" && lower != "" {
 			c.Field = lower
@@ -171,6 +182,7 @@ func (r *reader) parseHeader(lines []Line) header {
 		}
 		h.columns = append(h.columns, c)
 	}
+	// A lower title is weak evidence: "Nama" below an unknown upper title yields to a plain "Nama".
 	for _, i := range byLower {
 		if direct[h.columns[i].Field] {
 			h.columns[i].Field = ""
@@ -188,16 +200,16 @@ func titlesAt(lines []Line, column int, groups []string) (titles []string, isSha
 	}
 	for row, l := range lines {
 		switch c := l.Cell(column); {
-		case isOwn(c):
+		case isOwn(c): // A new title ends the upper titles of this line and of the lines below.
 			titles = append(titles, join([]Cell{c}, maxTitle))
 			clear(groups[row:])
 			if hasLower(row, column) {
 				groups[row] = titles[len(titles)-1]
 				isShared = isShared || l.Cell(column+1).Text == "" && hasLower(row, column+1)
 			}
-		case c.Text == "" && groups[row] != "" && hasLower(row, column):
+		case c.Text == "" && groups[row] != "" && hasLower(row, column): // The upper title extends to here.
 			titles, isShared = append(titles, groups[row]), true
-		case c.Merged && row == 0:
+		case c.Merged && row == 0: // The title is merged with a line above the header.
 			titles = append(titles, join([]Cell{c}, maxTitle))
 			fallthrough
 		default:

@@ -17,16 +17,17 @@ var (
 	knownCharset  = regexp.MustCompile(`^(utf|unicode|(windows-|cp)1252$|iso-8859-1$|latin1$|us-ascii$)`)
 )
 
-// htmlReader reads an HTML page as one sheet, as Excel does. A paragraph outside of a table is a line with one cell.
+// htmlReader reads an HTML page as one sheet, as Excel does. Many web applications export such a page under a name that
+// ends in .xls. A paragraph outside of a table is a line with one cell.
 type htmlReader struct {
 	*scanner
 	merges  merges
 	line    Line
 	covered []int // by column, the last row that a cell from above covers
 
-	text          []byte // of the open cell or paragraph
+	text          []byte // the text of the open cell or paragraph
 	inRow, inCell bool
-	column, next  int // of the open cell, and of the one after it
+	column, next  int // the column of the open cell, and the first column after it
 	hasTable      bool
 }
 
@@ -61,6 +62,7 @@ func (s *scanner) scanHTML(text string, isUTF8 bool) error {
 	}
 }
 
+// finish handles the error that ends the tokens. Any error other than EOF means that a token exceeds maxToken.
 func (r *htmlReader) finish(err error) error {
 	switch {
 	case !errors.Is(err, io.EOF):
@@ -84,6 +86,7 @@ func (r *htmlReader) addText(text []byte) error {
 	return checkCell(len(r.text))
 }
 
+// addTag handles a start or end tag. It tolerates missing end tags, as browsers do.
 func (r *htmlReader) addTag(z *html.Tokenizer, tag atom.Atom, isStart bool) error {
 	switch tag {
 	case atom.Frameset: // Excel keeps the sheets of a web page in other files.
@@ -103,6 +106,7 @@ func (r *htmlReader) addTag(z *html.Tokenizer, tag atom.Atom, isStart bool) erro
 		r.endCell()
 	case atom.Br, atom.P, atom.Div, atom.Li, atom.Caption, atom.Center,
 		atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6:
+		// Outside a table, these tags end a line of the sheet. Inside a cell, they are one line break.
 		if !r.inRow {
 			return r.endRow()
 		}
@@ -115,6 +119,8 @@ func (r *htmlReader) addTag(z *html.Tokenizer, tag atom.Atom, isStart bool) erro
 	return nil
 }
 
+// startCell opens a cell in the first column that no rowspan from above covers. A cell that spans several rows or
+// columns is recorded as a merged range.
 func (r *htmlReader) startCell(z *html.Tokenizer) error {
 	if !r.inRow {
 		if err := r.endRow(); err != nil {

@@ -5,7 +5,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Limits of a file. The manual states them.
+// These limits bound the time and the memory for reading an uploaded file. A small XLSX file can unpack to gigabytes,
+// so its size alone is not enough. The manual states the limits.
 const (
 	MaxBytes = 8 << 20
 	MaxRows  = 250_000 // lines with content, in all sheets
@@ -14,10 +15,10 @@ const (
 	maxSheets   = 1_000      // of a workbook
 	maxMerges   = 250_000    // merged ranges
 	maxCells    = 10_000_000 // in all lines, up to the last cell with content
-	maxKept     = 1_500_000  // cells in known columns
+	maxKept     = 1_500_000  // cells in the columns that the caller reads
 	maxTitles   = 100_000    // titles of all tables
-	maxTexts    = 2_000_000  // shared texts of a workbook
-	maxText     = 32 << 20   // bytes of the shared texts, and of the cells in known columns
+	maxTexts    = 2_000_000  // entries in a workbook's table of shared strings
+	maxText     = 32 << 20   // bytes of the shared strings, and of the cells that the caller reads
 	maxCellText = 128 << 10  // bytes; Excel allows 32,767 characters
 
 	// A sheet of Excel ends here.

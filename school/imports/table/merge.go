@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file applies merged cells to the lines of a sheet. A spreadsheet stores the value of a merged range only in its
+// top left cell. If the class "7A" is merged across 30 rows, each of those rows needs that value.
+
 // merge is a range of merged cells. Rows count from 1, columns from 0.
 type merge struct {
 	top, bottom, left, right int
@@ -14,8 +17,8 @@ type merge struct {
 
 // merges contains the merged ranges of a sheet.
 type merges struct {
-	waiting []merge // by top row
-	active  []merge
+	waiting []merge // ranges that begin below the current line, sorted by top row
+	active  []merge // ranges with a value that reach the current line
 }
 
 // addRange adds a range, and counts it against the limit.
@@ -31,6 +34,7 @@ func (s *scanner) addRange(to *merges, m merge) error {
 // emitMerged applies the merged ranges to a line, and emits it. The first column of a range repeats the range's value
 // in each of its lines, and its other columns are empty. A line that contains only repeated values is dropped.
 func (s *scanner) emitMerged(all *merges, l Line) error {
+	// Activate the ranges that begin here, and drop those that have ended.
 	for ; len(all.waiting) > 0 && all.waiting[0].top <= l.Number; all.waiting = all.waiting[1:] {
 		m := all.waiting[0]
 		if m.top == l.Number {
@@ -43,6 +47,7 @@ func (s *scanner) emitMerged(all *merges, l Line) error {
 	}
 	all.active = slices.DeleteFunc(all.active, func(m merge) bool { return m.bottom < l.Number })
 
+	// Write their values into the line. spend counts the cells against the file's limit.
 	for _, m := range all.active {
 		l.Cells = extend(l.Cells, m.left+1)
 		covered := l.Cells[m.left:min(m.right+1, len(l.Cells))]

@@ -5,7 +5,9 @@ import (
 	"slices"
 )
 
-// This file reads a sheet that the caller has stated to have no header.
+// This file reads a sheet that the caller has stated to have no header, such as a bare list of names and classes. Its
+// columns get the titles "#1", "#2" and so on. The user sees sample values of each column, and chooses its field: its
+// meaning, such as "name".
 
 // maxUntitled is the number of columns of such a sheet that can get a field.
 const maxUntitled = 200
@@ -16,6 +18,7 @@ func (f *finder) prepareWithoutHeader(l Line) {
 	if f.body == nil {
 		f.startTable(f.positionalHeader())
 	}
+	// A heading in a single cell, such as "Kelas VII A", would be a misleading sample.
 	if len(f.body.known) == 0 && (count(l.Cells, isOwn) != 1 || !f.body.isHeading(l)) {
 		sample(f.tables[0].Columns, l, 0)
 	}

@@ -66,6 +66,7 @@ func parseFormat(code string) *numberFormat {
 		return general
 	}
 	f := &numberFormat{kind: Number}
+	// Collect the pattern, the decimals, and the symbols that show the kind of format: y, m, d, h, s, % and so on.
 	var symbols string // the tokens that have a meaning
 	for _, token := range formatToken.FindAllString(code, -1) {
 		if token == ";" {
@@ -73,6 +74,7 @@ func parseFormat(code string) *numberFormat {
 		}
 		lower := strings.ToLower(token)
 		isDecimal := strings.Contains(symbols, ".")
+		// The empty cases skip colours and locales in brackets, padding, AM/PM, and anything after the decimal point.
 		switch {
 		case strings.HasPrefix(lower, "[h") || lower == "[m]" || lower == "[mm]":
 			return elapsedFormat
@@ -93,6 +95,7 @@ func parseFormat(code string) *numberFormat {
 		}
 	}
 
+	// "m" means minutes beside hours or seconds, and otherwise the month.
 	switch {
 	case strings.ContainsAny(symbols, "yd"):
 		return dateFormat
@@ -103,17 +106,18 @@ func parseFormat(code string) *numberFormat {
 	case strings.Contains(symbols, "%"):
 		return percentFormat
 	case strings.ContainsAny(symbols, ",?") || len(f.pattern) > 40:
-		f.pattern = nil
+		f.pattern = nil // Separators of thousands, fractions and very long patterns are not reproduced.
 	}
 	return f
 }
 
-// cell returns the cell for a stored number.
+// cell returns the cell for a stored number. is1904 means that the workbook counts dates from 1904.
 func (f *numberFormat) cell(stored string, is1904 bool) Cell {
 	// Some exports store more digits than a spreadsheet would, or leading zeros.
 	if f.kind == Number && !f.percent && isDigits(stored) {
 		return Cell{Text: f.fill(stored), Kind: Number}
 	}
+	// Keep a value as text if it is not a number, or would be too long without an exponent.
 	value, err := strconv.ParseFloat(stored[:min(len(stored), 32)], 64)
 	if err != nil || len(stored) > 32 {
 		return Cell{Text: unescapeText(stored)}

@@ -9,22 +9,26 @@ import (
 )
 
 const (
-	maxTitle   = 200 // bytes of a title
-	maxQuote   = 80  // bytes of a sample, and of the text of a skipped line
-	maxSamples = 3
-	maxCached  = 1 << 16 // titles
+	maxTitle   = 200     // bytes of a title
+	maxQuote   = 80      // bytes of a sample, and of the text of a skipped line
+	maxSamples = 3       // sample values of a column
+	maxCached  = 1 << 16 // entries in reader.fields
 )
 
-// reader holds the state of Read.
+// reader holds the state of Read. It receives the lines of a file in order, passes each sheet's lines to a finder,
+// which locates the tables, and collects the results in file. A field is the meaning that the caller's Schema gives to
+// a column title.
 type reader struct {
 	Schema
 	file   File
 	fields map[string]string // caches Schema.Field
 	sheet  *finder           // nil before the first line of a sheet
 
-	bestScore []int // of file.Nearest
+	bestScore []int // how much file.Nearest resembles a header; see noteNearest
 
-	rows, columns, examined, kept, text int // counted against the limits
+	// These totals are checked against the limits: the rows and the columns of all tables, the cells examined as
+	// possible titles, the cells kept in rows, and the bytes of kept text.
+	rows, columns, examined, kept, text int
 }
 
 func (r *reader) add(l Line) error {
@@ -73,6 +77,7 @@ func (r *reader) endSheet() error {
 	if f.late != nil {
 		return f.late
 	}
+	// For a sheet without a table, report the line that most resembles a header.
 	if len(f.tables) == 0 {
 		r.file.Unread = append(r.file.Unread, f.nearest)
 		if slices.Compare(f.score, r.bestScore) > 0 {
@@ -124,6 +129,7 @@ func (r *reader) hasTitle(l Line) bool { return slices.ContainsFunc(l.Cells, r.i
 // and, among equals, the first with the most cells that contain letters. The lines below it supply its samples.
 func (f *finder) noteNearest(l Line) {
 	score := []int{count(l.Cells, f.isTitle), count(l.Cells, hasLetter)}
+	// A single word, or a label with a colon, is not a header, even if it is a known title.
 	if score[1] < 2 || slices.ContainsFunc(l.Cells, isColon) {
 		score[0] = 0
 	}

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file detects the format of an uploaded file (XLSX, HTML or CSV) from its content, and turns it into a stream of
+// lines, so that the rest of the package need not know the format.
+
 // Line is a row of a sheet, or a record of a text file.
 type Line struct {
 	Sheet  string // name of the tab; "" unless the file is a workbook
@@ -52,7 +55,7 @@ type scanner struct {
 	isTitle func(string) bool // helps to choose the separator; may be nil
 
 	sheets              []Sheet
-	rows, cells, ranges int // counted against the limits
+	rows, cells, ranges int // lines, cells and merged ranges so far, for the limits
 }
 
 func (s *scanner) scan(content []byte) error {

@@ -12,14 +12,20 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// sheetReader reads the rows of a sheet.
+// sheetReader reads the rows of one sheet of an XLSX workbook, from its XML file (a part) in the ZIP archive. A row
+// looks like this:
+//
+//	<row r="7"><c r="B7" t="s"><v>12</v></c></row>
+//
+// In a cell c, r is the position, t the type, and s the style. v contains the value, f a formula, and "is" an inline
+// text. The type "s" means that the value is an index into the workbook's shared texts.
 type sheetReader struct {
 	*workbook
 	merges merges
 	line   Line
-	column int // of the next cell
-	size   int // bytes of the texts in the line that are not shared
-	value  []byte
+	column int    // the column of the next cell
+	size   int    // bytes of the texts in the line that are not shared
+	value  []byte // a buffer for the current cell's value
 }
 
 // readSheet emits the rows of a sheet. The merged ranges follow the rows in the file, so it is read twice.
@@ -48,6 +54,7 @@ func (w *workbook) readSheet(name, part string) error {
 // readMerges searches the part for merged ranges. It passes the rows without parsing them.
 func (r *sheetReader) readMerges() error {
 	const element = "mergeCell"
+	// Skip ahead, a buffer at a time, to the first mention of the element.
 	for {
 		// Valid with an error: at the end of the sheet, the window has its last bytes.
 		window, err := r.buffer.Peek(r.buffer.Size())
@@ -58,13 +65,14 @@ func (r *sheetReader) readMerges() error {
 			return nil
 		}
 		if err == nil {
-			_, err = r.buffer.Discard(len(window) - 256) // A tag may have begun.
+			_, err = r.buffer.Discard(len(window) - 256) // Keep the end, where a tag may have begun.
 		}
 		if err != nil {
 			return damaged(err)
 		}
 	}
 
+	// Read the rest tag by tag.
 	for {
 		piece, err := r.buffer.ReadSlice('>')
 		if errors.Is(err, io.EOF) {
@@ -86,6 +94,7 @@ func (r *sheetReader) readMerges() error {
 	}
 }
 
+// addMerge records the range in an attribute such as ref="A1:B3". It ignores an invalid range.
 func (r *sheetReader) addMerge(attrs []byte) error {
 	for key, value := range attributes(attrs) {
 		from, to, _ := bytes.Cut(value, []byte(":"))
@@ -105,6 +114,7 @@ func (r *sheetReader) addMerge(attrs []byte) error {
 // parseReference returns the column from 0 and the row from 1 of a reference such as B7. The column is -1 if the
 // reference is invalid.
 func parseReference(ref []byte) (column, row int) {
+	// The letters are a number in base 26. |0x20 turns a letter into lower case.
 	for len(ref) > 0 && 'a' <= ref[0]|0x20 && ref[0]|0x20 <= 'z' && column <= maxColumns {
 		column = 26*column + int(ref[0]|0x20-'a') + 1
 		ref = ref[1:]
@@ -204,8 +214,10 @@ func (r *sheetReader) readValue(x *xmlReader, kind string, style int) (cell Cell
 	}
 
 	value := bytes.TrimSpace(r.value)
+	// The other types are b (boolean), e (error), d (ISO date), str (a formula's text) and n (number, the default).
 	switch {
 	case len(value) == 0 && formula != "" && (kind != "str" || !hasValue):
+		// The formula was never calculated. An empty value of the type str, in contrast, is a real result.
 		return Cell{Text: formula, Kind: Formula}, nil
 	case len(value) == 0:
 		return Cell{}, nil

@@ -10,7 +10,8 @@ import (
 //
 //	No | NIS | Nama | No | NIS | Nama
 //
-// Each of these tables is called a side. A side gets its own finder, which sees only that side's columns.
+// Each of these tables is called a side. A side gets its own finder, which sees only that side's columns. A title is
+// known if the caller maps it to a field, such as "name".
 
 // maxSides bounds the tables that stand side by side.
 const maxSides = 60
@@ -55,13 +56,14 @@ func (r *reader) startsAt(columns Columns, first int) []int {
 
 // isOwnTable reports whether the columns in part form a separate table from the columns on their left. A column of
 // running numbers or an empty column between them shows that they do. Without such a gap, an extra field in part may
-// apply to both, as "Kelas" does in "NIS | Nama | NIS | Nama | Kelas".
+// apply to both, as the class does in "Number | Name | Number | Name | Class".
 func (r *reader) isOwnTable(part, left Columns) bool {
 	isApart := part[0].Field == "" || part[0].Index > left[len(left)-1].Index+1
 	switch {
 	case !r.IsHeader(part):
 		return false
 	case r.FitsRelative != nil && r.FitsRelative(part):
+		// The columns may describe a parent of the person on the left, so they need stronger evidence.
 		return isApart && slices.Equal(part.fields(), left.fields())
 	}
 	return isApart || len(part.fields()) <= len(left.fields())
@@ -85,6 +87,7 @@ func (f *finder) arrangeSides(h header) {
 	}
 	starts := f.starts(h.columns)
 	if f.sides != nil {
+		// A single header fits if it lies within the first side. Several fit if they begin where the current sides do.
 		fits := h.columns[len(h.columns)-1].Index < f.sides[1].offset
 		if len(starts) > 1 {
 			fits = len(starts) <= len(f.sides) && slices.EqualFunc(starts, f.sides[:len(starts)],

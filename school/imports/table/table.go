@@ -9,7 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Schema describes the tables that a caller looks for.
+// Schema describes the tables that a caller looks for in a loosely formatted file. The caller maps column titles to
+// fields, which are names of its own choice: "Nama Siswa" (pupil's name) may map to "name". Read then finds the lines
+// that are headers, and the rows below them.
 type Schema struct {
 	// Field returns the meaning of a title: a name of the caller's choice, Ignore, or "" if the title is unknown. It is
 	// also called for other cells, to find further headers. For a header of two lines, it is called with both titles
@@ -20,9 +22,9 @@ type Schema struct {
 	IsHeader func(Columns) bool
 	// Adjust may change the Field of a table's columns before its rows are read. It may be nil.
 	Adjust func(*Table)
-	// FitsRelative reports whether these columns may describe a relative, as a second "Nama | NIK" may describe a
-	// pupil's father. Such columns form a separate table only if they repeat all fields of the table on their left, and
-	// an empty column or running numbers set them apart. It may be nil.
+	// FitsRelative reports whether these columns may describe a relative, as a second pair "Name | ID number" may
+	// describe a pupil's father. Such columns form a separate table only if they repeat all fields of the table on
+	// their left, and an empty column or running numbers set them apart. It may be nil.
 	FitsRelative func(Columns) bool
 	// MaxRows limits the rows of all tables together. 0 means the limit of the package.
 	MaxRows int
@@ -95,7 +97,7 @@ type File struct {
 // "KELAS VII B". A header that is merely repeated does not.
 type Table struct {
 	Sheet   string   // name of the tab; "" unless the file is a workbook
-	Line    int      // of the header; without one, of the first line
+	Line    int      // line number of the header, or of the first line if there is no header
 	Titles  []string // the lines above the table, each with its cells joined by spaces
 	Columns Columns
 	Rows    []Row
@@ -158,7 +160,7 @@ type Skip struct {
 	Sheet string
 	Line  int
 	Text  string       // its cells joined by spaces, shortened
-	Why   invalid.Code // its text has no arguments
+	Why   invalid.Code // the reason; its message takes no arguments
 }
 
 // Read returns the tables of a file. A file without a table is not an error: File.Nearest shows what its header lacks.

@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file converts a text file to UTF-8. A CSV file does not state its encoding: Excel on Windows writes
+// Windows-1252, or UTF-16 for "Unicode text". So the encoding is guessed from the bytes.
+
 // Decode returns the text of a file in UTF-8, UTF-16 or Windows-1252, without a byte order mark and with "\n" as the
 // end of each line. For any other content the error is an invalid.Field named "file".
 func Decode(content []byte) (string, error) {
@@ -75,6 +78,7 @@ func utf16Order(content []byte) binary.ByteOrder {
 			big++
 		}
 	}
+	// Over a quarter of the units must show one order, and far fewer the other.
 	switch {
 	case little > units/4 && little > 4*big:
 		return binary.LittleEndian
@@ -105,6 +109,7 @@ func fromUTF16(content []byte, order binary.ByteOrder) string {
 			b.WriteRune(r)
 		}
 	}
+	// An odd byte at the end is half a character, unless it is a line break or padding.
 	if len(content) == 1 && content[0] != '\n' && content[0] != 0 {
 		b.WriteByte(broken)
 	}
@@ -115,7 +120,7 @@ func fromUTF16(content []byte, order binary.ByteOrder) string {
 // another encoding, or damaged UTF-8, then yields characters that do not occur in names.
 func isWindows1252(line string) bool {
 	var previous rune
-	accented := 0 // letters in a row
+	accented := 0 // non-ASCII letters since the last ASCII character
 	for i := range len(line) {
 		r := charmap.Windows1252.DecodeByte(line[i])
 		if r < utf8.RuneSelf {
@@ -125,6 +130,8 @@ func isWindows1252(line string) bool {
 		if unicode.IsLetter(r) {
 			accented++
 		}
+		// Signs of another encoding are a valid UTF-8 sequence (of two bytes only up to U+017F, the Latin letters), a
+		// rare symbol, four accented letters in a row, and an accented capital after a small letter.
 		_, size := utf8.DecodeRuneInString(line[i:])
 		isUTF8 := size > 2 || size == 2 && line[i] <= 0xc5
 		isRare := r == utf8.RuneError || unicode.IsControl(r) || strings.ContainsRune("‚ƒ„†‡ˆ‰‹˜›¤", r)

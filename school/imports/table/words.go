@@ -9,6 +9,9 @@ import (
 
 // This file recognizes the lines that are not rows by their Indonesian or English words: headings ("Kelas VII A"),
 // signatures ("Mengetahui, Kepala Sekolah"), notes ("Catatan:") and totals ("Jumlah siswa: 36").
+//
+// Words alone can mislead, so the methods of body also compare a line with the rows above it. A key is a value that
+// tells rows apart, such as a pupil's number. A long key has at least five digits, or is an email address.
 
 // phrase returns a pattern for the start of a text, in any case.
 func phrase(alternatives ...string) *regexp.Regexp {
@@ -16,6 +19,7 @@ func phrase(alternatives ...string) *regexp.Regexp {
 }
 
 var (
+	// heading matches the start of a title such as "Kelas VII A" (class) or "Daftar Siswa" (list of pupils).
 	heading = phrase(
 		`(kelas|kls|rombel|rombongan belajar|tingkat|jurusan|daftar|semester|class|grade|list of)[\s:.]`,
 		`data (siswa|guru|peserta)`, `tahun (pelajaran|ajaran)`, `wali kelas\s*:`,
@@ -23,6 +27,7 @@ var (
 	// className matches "VII B", "8A" and "X TKJ 1", and no name of a person, such as "I Made" or "Via".
 	className = regexp.MustCompile(`^((VII|VIII|IX|[1-9]|1[0-2])[ .-]?[A-Z]|[IVX]{1,4}[ .-]([A-Z]|\d\d?)|` +
 		`(XI{0,2}|1[0-2])[ .-][A-Z]{2,5}([ .-]?\d\d?| [A-Z])?)$`)
+	// approval matches the words that open a signature, such as "Mengetahui," (acknowledged by).
 	approval = phrase(
 		`(mengetahui|menyetujui|mengesahkan|tanda tangan|ttd)\s*([,:;./\n]|$|kepala)`,
 		`(diketahui|disetujui|disahkan|dibuat|diperiksa|ditetapkan)\s*([,:]|$|oleh|di\b)`,
@@ -37,8 +42,10 @@ var (
 		// A place and a date.
 		`[\pL .…]+,[\s.…_]*(\d{1,2}[\s/-]+)?(\pL+|\d{1,2})?[\s.…_/-]+(19|20)[\d.…]{2,}(\n|$)`,
 	)
+	// weekday matches the start of "Senin, 3 Mei 2032", which would otherwise pass for a place and a date.
 	weekday = phrase(`(senin|selasa|rabu|kamis|jum.?at|sabtu|minggu|ahad|\pL+day)\b`)
-	note    = phrase(
+	// note matches a remark ("Catatan:"), a footnote, a print date or a page number.
+	note = phrase(
 		`(catatan|keterangan|ket|nb|n\.b|notes?|petunjuk|sumber|source)\.?\s*(:|$)`, `\*+\)?\s*\pL+ \pL+ \pL+`,
 		`(dicetak|diunduh|tanggal (cetak|unduh)|printed|exported|generated)\b`, `(halaman|page) \d`,
 	)
@@ -98,6 +105,7 @@ func isLabel(text string) bool {
 	return slices.ContainsFunc(all, isMain) && !slices.ContainsFunc(all, isOther)
 }
 
+// isGrade reports whether a word is a Roman numeral such as "vii".
 func isGrade(word string) bool { return strings.Trim(word, "ivx") == "" }
 
 // isSum reports whether a text labels an overall total, such as "Jumlah siswa", rather than the count of one sex.
@@ -112,21 +120,24 @@ func hasLetter(c Cell) bool { return !c.Merged && strings.ContainsFunc(c.Text, u
 // name. A person's line differs in that it has a key, or a running number and no count.
 func (b *body) isTotal(l Line) bool {
 	first := slices.IndexFunc(l.Cells, hasLetter)
+	// The first text must be a label. A line with several values directly below the header is a row.
 	if first < 0 || b.rows == 0 && b.values(l) > 1 || !isLabel(l.Cells[first].Text) || b.hasOwnKey(l) {
 		return false
 	}
 	label := l.Cells[first].Text
 	hasCount := b.hasCount(l) || strings.ContainsFunc(label, isDigit)
+	// The other texts must be numbers, or words that can follow "jumlah" (total), such as "orang" (people).
 	onlyLabels := !slices.ContainsFunc(l.Cells[first+1:], func(c Cell) bool {
 		return hasLetter(c) && amount(c.Text) == 0 && !isLabel("jumlah "+c.Text)
 	})
 	switch {
 	case b.hasKey(l, long):
+		// A long number is never a count, but may be the sum of a column.
 		return isSum(label) && onlyLabels
 	case isSum(label):
 		return hasCount || b.runningNumber(l) == 0 || onlyLabels && !b.resembles(l)
 	}
-	// Putra and Putri are common names, so their number must be possible as a count.
+	// The label names one sex. Putra and Putri are common names, so their number must be possible as a count.
 	isName := strings.HasPrefix(strings.ToLower(label), "putr") &&
 		slices.ContainsFunc(b.within(l), func(p profile) bool {
 			return amount(l.Cells[p.index].Text) > float64(b.rows)
@@ -142,9 +153,12 @@ func (b *body) isHeading(l Line) bool {
 		return false
 	}
 	if count(l.Cells, isOwn) == 1 {
+		// A single cell is a heading if it is merged across columns, has a heading's words, or is a text to the left of
+		// the columns that are read.
 		return b.covers(first, c) || heading.MatchString(c.Text) || className.MatchString(c.Text) ||
 			b.isMargin(first) && hasLetter(c)
 	}
+	// Several cells are a heading if they are a label with its value, as in "Kelas | : | VII A".
 	hasColon := strings.HasSuffix(c.Text, ":") || slices.ContainsFunc(l.Cells, isColon)
 	return hasColon && hasLetter(c) || b.isMargin(first) && heading.MatchString(c.Text+" ")
 }
@@ -160,8 +174,9 @@ func isNumbering(l Line) bool {
 		text := strings.Trim(c.Text, "()[].-") // Excel turns (1) into -1.
 		n, _ := index(text)
 		if len(text) == 1 && hasLetter(c) {
-			n = int(text[0]|0x20-'a') + 1
+			n = int(text[0]|0x20-'a') + 1 // a and A count as 1
 		}
+		// A regular number skips at most two deleted columns.
 		if n > last && n <= last+3 {
 			regular++
 		} else {

@@ -42,6 +42,7 @@ func damaged(cause error) error {
 	return problem.InvalidBody(why).Because(errors.Join(why, cause))
 }
 
+// scanWorkbook emits the lines of all visible sheets of an XLSX file.
 func (s *scanner) scanWorkbook(content []byte) error {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -52,6 +53,7 @@ func (s *scanner) scanWorkbook(content []byte) error {
 		w.parts[partName("", file.Name)] = file
 	}
 
+	// Find the sheets. An archive without any is another format, which the error names.
 	main, err := w.mainPart()
 	if err != nil {
 		return err
@@ -70,6 +72,7 @@ func (s *scanner) scanWorkbook(content []byte) error {
 	if len(ids) == 0 {
 		return nameArchive(archive)
 	}
+	// Read what the cells refer to: the number formats and the shared texts.
 	if err := w.readStyles(w.related(relations, "styles")); err != nil {
 		return err
 	}
@@ -88,7 +91,7 @@ func (s *scanner) scanWorkbook(content []byte) error {
 	return nil
 }
 
-// partName resolves a reference from a directory.
+// partName returns the key in workbook.parts for a reference to target from the directory dir.
 func partName(dir, target string) string {
 	target = strings.ToLower(strings.ReplaceAll(target, `\`, "/"))
 	if strings.HasPrefix(target, "/") {
@@ -162,6 +165,7 @@ func (w *workbook) readRelations(part string) (map[string]relation, error) {
 			return nil
 		}
 		size += len(x.tag)
+		// Nearly all relations are sheets, so the error blames their number.
 		if size > 4*maxToken {
 			return tooLarge(invalid.ManySheets, maxSheets)
 		}
@@ -211,7 +215,8 @@ func shorten(s string, size int) string {
 	return strings.Clone(strings.ToValidUTF8(input.Shorten(s, size), string(utf8.RuneError)))
 }
 
-// readStyles fills w.formats.
+// readStyles fills w.formats. The element numFmts defines the custom number formats. cellXfs lists the styles to which
+// cells refer, each with the id of a custom or a built-in format.
 func (w *workbook) readStyles(part string) error {
 	if part == "" {
 		return nil

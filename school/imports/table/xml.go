@@ -17,8 +17,9 @@ const (
 
 var errXML = errors.New("malformed XML")
 
-// xmlReader reads the tags of an XML document without allocating. It checks that they are nested, so a part that is
-// cut off is an error. It drops the prefixes of names.
+// xmlReader reads the tags of an XML document without allocating. encoding/xml allocates for every tag, and a small
+// workbook can contain tens of millions of tags. xmlReader checks that the tags are nested, so a document that is cut
+// off is an error. It drops the namespace prefixes of names.
 type xmlReader struct {
 	in  *bufio.Reader
 	err error
@@ -29,17 +30,17 @@ type xmlReader struct {
 	text  []byte // between the previous tag and this one
 	attrs []byte
 
-	tag     []byte
-	isEmpty bool // the tag ends its own element
-	open    [maxDepth][]byte
+	tag     []byte           // the text between < and >
+	isEmpty bool             // the tag ends its own element
+	open    [maxDepth][]byte // the names of the open elements, up to depth
 	depth   int
-	hasRoot bool
+	hasRoot bool // an element has been read
 }
 
 // next advances to the next start or end of an element. After it has reported false, x.err is the error or nil.
 func (x *xmlReader) next() bool {
 	x.text = x.text[:0]
-	if x.isEmpty {
+	if x.isEmpty { // A tag such as <c/> is reported twice: as a start, and then as an end.
 		x.isEmpty, x.isEnd = false, true
 		return true
 	}
@@ -56,6 +57,7 @@ func (x *xmlReader) next() bool {
 			return false
 		}
 
+		// CDATA is text. Declarations and comments are skipped.
 		if data, ok := bytes.CutPrefix(x.tag, []byte("![CDATA[")); ok {
 			x.text = append(x.text, data[:len(data)-len("]]")]...)
 		} else if x.tag[0] != '?' && x.tag[0] != '!' {
@@ -100,7 +102,7 @@ func (x *xmlReader) readTag() bool {
 	}
 }
 
-// openQuote returns the quotation mark that is open after a text, or 0.
+// openQuote returns the quotation mark that is open after a text, or 0. quote is the mark that was open before it.
 func openQuote(text []byte, quote byte) byte {
 	for _, c := range text {
 		if c == quote {
@@ -112,6 +114,8 @@ func openQuote(text []byte, quote byte) byte {
 	return quote
 }
 
+// parseTag splits x.tag into its name and attributes. It fails if an end tag does not match the open element, or if the
+// nesting is too deep or a name too long.
 func (x *xmlReader) parseTag() bool {
 	tag := x.tag
 	x.isEnd = tag[0] == '/'
