@@ -1,9 +1,10 @@
 // Package incomplete reports whether check-ins may be missing from this node's data, and why.
 //
-// A queued check-in affects no attendance code until it is decided, so a pupil may wrongly appear absent. Code that
-// shows attendance codes therefore obtains the [Doubts] before it reads, and reports the reasons that apply to the
-// days shown. The reasons from [Monitor] apply to all days. A pending time correction applies only to the days in the
-// [ShiftIndex].
+// While the cluster cannot decide check-ins, as without a leader, nodes keep them in a queue. A queued check-in affects
+// no attendance code until it is decided, so a pupil may wrongly appear absent. Code that shows attendance codes
+// therefore obtains the [Doubts] before it reads, and reports the reasons that apply to the days shown. The reasons
+// from [Monitor] apply to all days. A pending time correction, which would move the records that a wrong clock has
+// dated, applies only to the days in the [ShiftIndex].
 //
 // # Invariants
 //

@@ -13,12 +13,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Topics on which each node publishes how many check-ins in its queue are waiting, and how many are set aside.
+// On these topics, each node publishes how many check-ins are waiting in its queue, and how many are set aside because
+// they cannot be decided and need an administrator.
 const (
 	WaitingTopic  = "outbox"
-	setAsideTopic = "set_aside" // unknown to 0.2.0
+	setAsideTopic = "set_aside" // nodes of release 0.2.0 do not publish it
 )
 
+// interval is the time between two updates of a monitor.
 const interval = 250 * time.Millisecond
 
 // Node is the part of the cluster that a Monitor uses. *cluster.Node implements it.
@@ -39,7 +41,12 @@ type Config struct {
 	InRedis func() bool
 }
 
-// Monitor watches the nodes and their queues. Its methods may be called concurrently.
+// Monitor determines whether check-ins may be missing from this node's data, so that a page can warn that a pupil shown
+// as absent may have arrived. While the cluster cannot decide check-ins, as without a leader, they wait in a node's
+// queue (its outbox) or in Redis. So each node publishes the size of its queue, and Monitor combines those sizes with
+// the health of the cluster.
+//
+// Its methods may be called concurrently.
 type Monitor struct {
 	cfg Config
 
@@ -110,6 +117,7 @@ func (m *Monitor) ofQueues(status cluster.Status) (r Reasons) {
 	waiting := m.cfg.Node.PeerStates(WaitingTopic)
 	for _, n := range status.Nodes {
 		published := func(s cluster.PeerState) bool { return s.ID == n.ID }
+		// A member's queue is unknown if the member is unreachable, or is another node that has published nothing yet.
 		if !n.Reachable || (n.Name != status.Node && !slices.ContainsFunc(waiting, published)) {
 			r |= NodeAway
 		}
@@ -125,4 +133,5 @@ func (m *Monitor) ofQueues(status cluster.Status) (r Reasons) {
 	return r
 }
 
+// hasSome reports whether a node has published a count above zero.
 func hasSome(s cluster.PeerState) bool { return string(s.Body) != "0" }

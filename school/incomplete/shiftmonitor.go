@@ -18,8 +18,12 @@ type Replica interface {
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 }
 
-// ShiftMonitor maintains a [ShiftIndex] in the background, so that no request waits for a scan of the events. All
-// exported fields are required.
+// ShiftMonitor tracks the days whose attendance is unreliable because the cluster's clock was wrong. A shift is a
+// pending time correction, such as "move these check-ins back by seven hours"; it is unrelated to a work shift. Finding
+// its days needs a scan of the events. ShiftMonitor does that in the background with a [ShiftIndex], so that no request
+// waits for it.
+//
+// All exported fields are required.
 type ShiftMonitor struct {
 	Node  Replica
 	Clock clock.Clock
@@ -29,6 +33,7 @@ type ShiftMonitor struct {
 	result atomic.Pointer[shiftResult]
 }
 
+// shiftResult is the outcome of an update: the corrections that were indexed, their days, and the school's time zone.
 type shiftResult struct {
 	shifts []attendance.Shift
 	days   attendance.DaySet

@@ -18,7 +18,7 @@ import (
 type ShiftIndex struct {
 	events store.EventFollower
 	shifts []attendance.Shift
-	runs   attendance.ClockRuns
+	runs   attendance.ClockRuns // the intervals in which the clock ran without a jump or a restart
 	days   attendance.DaySet
 	byUser map[uint64]attendance.DaySet
 }
@@ -55,14 +55,16 @@ func (x *ShiftIndex) Follow(tx *store.ReadTx) error {
 func rebuildIfNeeded(tx *store.ReadTx, e attendance.Event) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		if d.ReviewOf != 0 {
+		if d.ReviewOf != 0 { // A Tap is a check-in. This event is the review of an earlier check-in.
 			return store.ErrRebuild
 		}
 	case attendance.Fact:
+		// The event sets an attendance code by hand, or assigns a schedule.
 		if d.Kind() == attendance.CorrectionFact || d.Kind() == attendance.AssignmentFact {
 			return store.ErrRebuild
 		}
 	}
+	// The event affects the whole school, as a holiday does.
 	if e.Effect(tx.Params().Zone).Everyone {
 		return store.ErrRebuild
 	}
@@ -90,7 +92,7 @@ func DaysOf(tx *store.ReadTx, shift attendance.Shift) (attendance.DaySet, error)
 // shiftScan collects the days that time corrections affect.
 type shiftScan struct {
 	tx        *store.ReadTx
-	registers map[attendance.Day]*store.Register
+	registers map[attendance.Day]*store.Register // caches the readers of people's schedules, by day
 	days      attendance.DaySet
 	byUser    map[uint64]attendance.DaySet
 	possible  attendance.DayRange // the possibleDays of the current correction
@@ -128,10 +130,12 @@ const maxDaysBeforeStep = 7
 // On Tuesday a PC starts with Monday 15:20, stores some check-ins and restarts. Its clock is then set to Tuesday 06:50.
 // Those check-ins may belong to Monday or Tuesday, but not to Wednesday.
 func possibleDays(shift attendance.Shift, runs attendance.ClockRuns, zone attendance.Zone) attendance.DayRange {
+	// next is the run of the clock that begins right after the correction's last event.
 	next := slices.IndexFunc(runs, func(r attendance.ClockRun) bool { return r.First == shift.Last+1 })
 	if shift.By != 0 || next < 0 {
 		return attendance.DayRange{}
 	}
+	// A restart that did not set the clock back reveals nothing about the true time. All other runs count as steps.
 	isPlainStart := func(r attendance.ClockRun) bool { return r.IsStart && !r.IsBehind() }
 	steps := slices.DeleteFunc(slices.Clone(runs[next:]), isPlainStart)
 	if len(steps) == 0 {
@@ -142,6 +146,7 @@ func possibleDays(shift attendance.Shift, runs attendance.ClockRuns, zone attend
 	for _, later := range steps[1:] { // The first step may have set the clock too far ahead.
 		steppedAt = min(steppedAt, later.Began)
 	}
+	// If the clock was set back, the records' times are too late by that much.
 	setBack := max(steps[0].After-steppedAt, 0)
 	first, _ := zone.Day(shift.From - setBack)
 	last, _ := zone.Day(steppedAt)
@@ -155,6 +160,7 @@ func (s *shiftScan) add(days attendance.DayRange, users ...uint64) {
 	}
 }
 
+// addEvent adds the days that moving an event by the given time affects.
 func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
@@ -165,6 +171,7 @@ func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
 	return s.addListChange(e, by)
 }
 
+// addCheckIn adds the days of a check-in before and after the correction.
 func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
 	times := []attendance.Millis{tap.At, tap.At + by}
 	// A check-in with a device's own time may be under review because of the wrong clock. After the correction, it gets
@@ -180,6 +187,7 @@ func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
 	return nil
 }
 
+// addFact adds the days of an entered record, such as a roll call, and the days of its corrected time.
 func (s *shiftScan) addFact(e attendance.Event, f attendance.Fact, by attendance.Millis) error {
 	users, err := s.tx.UsersOf(e.Effect(s.tx.Params().Zone))
 	if err != nil {
@@ -218,7 +226,8 @@ func (s *shiftScan) addListChange(e attendance.Event, by attendance.Millis) erro
 }
 
 // addTime adds the days for which a user's record counts at a time: the calendar day, and an adjacent day whose session
-// is open then. A check-out before the day's first session opens can also end the stay of the previous day.
+// is open then. A check-out before the day's first session opens can also end the stay of the previous day. A session
+// is a block of school hours, and is open while it accepts check-ins.
 func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) error {
 	zone := s.tx.Params().Zone
 	day, _ := zone.Day(at)
@@ -246,6 +255,7 @@ func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) 
 	return nil
 }
 
+// schedule returns the data from which a user's hours around a day are computed.
 func (s *shiftScan) schedule(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
 	if s.registers[day] == nil {
 		register, err := s.tx.Register(day.Only())

@@ -18,11 +18,12 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Body is a JSON object whose fields are read one by one. Done reports all errors at
-// once: fields that are missing, invalid, or were not read.
+// Body is a request's JSON object, whose fields are read one by one. A method such as Text or Int returns a field's
+// value, and records an error if it is invalid. Done then reports all errors at once: fields that are missing, invalid,
+// or were not read. So a misspelled field is an error instead of being ignored.
 type Body struct {
-	err   error // of the body as a whole
-	raw   map[string]json.RawMessage
+	err   error                      // an error of the body as a whole, such as invalid JSON
+	raw   map[string]json.RawMessage // the fields that have not been read yet
 	errs  []invalid.Field
 	taken []string // fields that were present and read
 }
@@ -70,8 +71,10 @@ func (b *Body) parse(text []byte) error {
 		return problem.InvalidField("", invalid.NotObject)
 	}
 	b.raw = make(map[string]json.RawMessage)
+	// The text is valid JSON, so it can be cut without further checks. text[0] is the brace or comma before a field,
+	// and rest[0] is the colon.
 	for text[0] != '}' {
-		name, rest := cutValue(text[1:]) // after the brace or a comma
+		name, rest := cutValue(text[1:])
 		if len(name) == 0 {
 			break // the object is empty
 		}
@@ -317,7 +320,8 @@ func (b *Body) Int(field string, lowest, highest int) (n int, ok bool) {
 	return n, ok
 }
 
-// Scaled returns a number times 10^places, see FixedPoint.
+// Scaled returns a decimal number as an integer, multiplied by 10^places. With 2 places, 1.5 becomes 150. The bounds
+// apply to the result. See FixedPoint.
 func (b *Body) Scaled(field string, places int, lowest, highest int64) (n int64, ok bool) {
 	v, ok := b.Raw(field)
 	if !ok {
@@ -381,13 +385,15 @@ func FixedPoint(number string, places int, lowest, highest int64) (n int64, ok b
 	if len(number) > maxNumber {
 		return 0, false
 	}
-	// Most numbers have few digits and no exponent.
+	// Most numbers have few digits and no exponent. Pad their fraction with zeros, and drop the point. At most 8 + 9
+	// digits always fit an int64.
 	const zeros = "0000000000"
 	if whole, fraction, _ := strings.Cut(number, "."); len(whole) < 9 && len(fraction) <= places && places < 10 {
 		if n, err := strconv.ParseInt(whole+fraction+zeros[len(fraction):places], 10, 64); err == nil {
 			return n, lowest <= n && n <= highest
 		}
 	}
+	// Compute any other number exactly.
 	digits, exponent, _ := strings.Cut(strings.ToLower(number), "e")
 	e, _ := strconv.Atoi(exponent) // 0 without one, and the nearest int for a huge one
 	e = min(max(e, -maxExponent), maxExponent) + places

@@ -83,7 +83,7 @@ func (q *Query) Flag(name string) bool {
 	return false
 }
 
-// Number returns an integer parameter within bounds.
+// Number returns an integer parameter within bounds. It returns absent if the parameter is missing or invalid.
 func (q *Query) Number(name string, lowest, highest, absent uint64) uint64 {
 	s := q.Text(name)
 	if s == "" {
@@ -97,7 +97,8 @@ func (q *Query) Number(name string, lowest, highest, absent uint64) uint64 {
 	return n
 }
 
-// MaxID is the highest id. Other languages lose the upper bits of larger integers.
+// MaxID is the highest id. It fits a signed 64-bit integer, because clients in other languages may lack an unsigned
+// type.
 const MaxID = 1<<63 - 1
 
 // ID returns an id, or 0.
@@ -147,8 +148,8 @@ func (q *Query) Time(name string, absent attendance.Millis) attendance.Millis {
 	return parseTime(name, strings.ReplaceAll(s, " ", "+"), q.Wrong) // the + of an offset is often unescaped
 }
 
-// MaxPages bounds how many pages of the store one request reads when a filter leaves little
-// of each.
+// MaxPages bounds how many pages of the store one request reads. Without it, a filter that matches few items could make
+// a single request scan everything.
 const MaxPages = 25
 
 // DefaultLimit is the number of items of a page without the parameter limit.
@@ -159,7 +160,8 @@ func (q *Query) Limit() int { return int(q.Number("limit", 1, store.MaxPage, Def
 
 const maxStaleMS = 24 * 3600 * 1000
 
-// Fresh returns how recent the response must be.
+// Fresh returns how recent the data of the response must be. A node may lag behind the leader, so a client can ask for
+// at least a Raft index (min_index), a maximum age (max_stale_ms), or a strongly consistent read.
 func (q *Query) Fresh() cluster.Read {
 	how := cluster.Read{
 		MinIndex: q.Number("min_index", 0, MaxID, 0),

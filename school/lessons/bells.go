@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school divides its day into numbered periods by ringing a bell: period 1 from 07:00 to 07:40, period 2 from 07:40
+// to 08:20, and so on. This file stores these bell times, so that a teacher can enter a lesson as "periods 3 to 4".
+// Setting them also switches the recording of lessons on.
+
 // Period is the time between two bells.
 type Period struct {
 	Number uint8             `json:"number"`
@@ -48,8 +52,8 @@ func (all Periods) At(minute attendance.Minute) (Period, bool) {
 
 // check returns an invalid.Field for the first period that is not valid, with a name such as "week[0][2].from".
 func (all Periods) check(name string) error {
-	var number int
-	var from attendance.Minute
+	var number int             // the lowest number that the next period may have
+	var from attendance.Minute // the earliest time at which it may begin
 	for i, p := range all {
 		field := fmt.Sprintf("%s[%d].", name, i)
 		switch {
@@ -68,9 +72,10 @@ func (all Periods) check(name string) error {
 // Bells are the bell times of the school. Each lesson stores its own times, so only the current bell times are kept.
 type Bells struct {
 	Week    [7]Periods `json:"week"`    // Monday first
-	Special Periods    `json:"special"` // for days with special hours, unless the weekday's bells fit better
+	Special Periods    `json:"special"` // for days with other hours, as in Ramadan, unless the weekday fits better
 }
 
+// storedBells reads and writes the bell times in the replicated state.
 var storedBells = items.Plain[Bells](access.BellsItem)
 
 // ReadBells returns the bell times, which are zero while lessons are off.
@@ -90,6 +95,7 @@ func SetBells(ctx context.Context, c *access.Caller, key string, b Bells) error 
 	}
 
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		// The cluster cannot store lessons until all its nodes are upgraded.
 		if s.Meta().Level < attendance.LessonLevel {
 			return cluster.ErrUpgrading
 		}
@@ -124,6 +130,7 @@ func (b Bells) check() error {
 // On returns the periods of a group on a day. They are adjusted to the group's hours on that day; see
 // [classDay.periods]. A holiday has no periods.
 func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, error) {
+	// site describes the hours of the whole school, and own those of the group.
 	site, own, err := readHours(tx, group, day)
 	if err != nil {
 		return nil, err
@@ -153,6 +160,7 @@ func BellsOf(in *input.Body) (b Bells, _ error) {
 		days = nil
 	}
 
+	// Periods are numbered from 0, so a day has up to MaxPeriod+1.
 	for i, day := range days {
 		in.Objects(fmt.Sprintf("week[%d]", i), day, attendance.MaxPeriod+1, b.Week[i].read)
 	}

@@ -13,12 +13,12 @@ import (
 // so that a new lesson's form can suggest the subject and the pupils.
 
 const (
-	week        = 7 // days
-	recentWeeks = 2 // the school weeks that show what is usual
-	lookBack    = access.LessonLookBack
+	week        = 7                     // days
+	recentWeeks = 2                     // number of past school weeks that show which lessons are usual
+	lookBack    = access.LessonLookBack // days in which earlier lessons are searched
 )
 
-// ownerOf returns the teacher to whose course a lesson belongs.
+// ownerOf returns the teacher to whose course a lesson belongs. ForID is set if a substitute held it for that teacher.
 func ownerOf(l attendance.Lesson) uint64 { return cmp.Or(l.ForID, l.TeacherID) }
 
 // isByOwner reports whether the owner of the course has held the lesson, rather than a substitute.
@@ -83,7 +83,8 @@ func recentSince(s *access.Scope, l attendance.Lesson) (attendance.Day, error) {
 	return day, nil
 }
 
-// isLostOn reports whether a special day leaves no room for a lesson on a day. See recentSince.
+// isLostOn reports whether a special day (a holiday, or a day with other hours) leaves no room on day for the weekly
+// lesson l. If l has no group, any special day counts.
 func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, error) {
 	site, err := s.SiteFacts(day.Only().Widen(1))
 	if err != nil {
@@ -117,13 +118,15 @@ func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, e
 //   - If the course has no lesson at that time, the form includes all pupils of the course.
 //   - A member who has joined the group since is always included.
 func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) ([]uint64, error) {
-	var between []uint64
+	// skippedPupils contains the pupils of a last lesson that is passed over. They count as members, so they are left
+	// out unless the copied lesson lists them.
+	var skippedPupils []uint64
 	weekly := slices.DeleteFunc(slices.Clone(course), func(x attendance.Lesson) bool {
 		return x.Day == l.Day || !inOneSlot(x, l)
 	})
 	switch {
 	case len(weekly) > 1 && interrupts(weekly[0], weekly[1]):
-		course, between = weekly[1:2], weekly[0].Pupils()
+		course, skippedPupils = weekly[1:2], weekly[0].Pupils()
 	case len(weekly) > 0:
 		course = weekly[:1]
 	case len(course) == 0:
@@ -134,7 +137,7 @@ func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) (
 	if err != nil {
 		return nil, err
 	}
-	members = attendance.Union(members, between)
+	members = attendance.Union(members, skippedPupils)
 	for _, x := range course {
 		members = attendance.Minus(members, x.Pupils())
 	}
@@ -144,7 +147,7 @@ func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) (
 // interrupts reports whether the later of two lessons includes under half of the pupils of the earlier one. It is false
 // for two lessons on the same day.
 func interrupts(last, before attendance.Lesson) bool {
-	these, those := last.Pupils(), before.Pupils()
-	shared := len(these) + len(those) - len(attendance.Union(these, those))
-	return last.Day != before.Day && 2*shared < len(those)
+	later, earlier := last.Pupils(), before.Pupils()
+	shared := len(later) + len(earlier) - len(attendance.Union(later, earlier))
+	return last.Day != before.Day && 2*shared < len(earlier)
 }

@@ -1,15 +1,17 @@
 // Package lessons lets teachers record lessons and activities with their attendance, without a timetable.
 //
-// A pupil's mark in a lesson is an attendance code, or B (bolos) for a skipped lesson. A B is certain if the pupil is
-// known to have been at school. A lesson covers one or more periods, which are the numbered times between two bells. An
-// activity, such as a prayer, has times but no periods. A course is a combination of teacher, group and subject, and is
-// inferred from earlier lessons.
+// A pupil's mark in a lesson is an attendance code, such as present or sick, or B ("bolos", truant) for a skipped
+// lesson. A B is certain if the pupil is known to have been at school. A lesson covers one or more periods, which are
+// the numbered times between two bells. An activity, such as a prayer, has times but no periods. A course is a
+// combination of teacher, group and subject, and is inferred from earlier lessons. A note records leave, and a
+// correction sets an attendance code by hand.
 //
 // A teacher chooses from [Suggestions], which are based on the last two school weeks, or from [Groups]. [NewDraft]
 // and [ReadDraft] fill in the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and
 // [OfPupil] returns one pupil's lessons. The bell times ([Bells]) only prefill forms and identify the current period.
 //
-// A caller that displays marks must also display [access.Caller.Incomplete], as it does for attendance codes.
+// A caller that displays marks must also display [access.Caller.Incomplete], the warning that check-ins may be missing,
+// as it does for attendance codes.
 //
 // # Invariants
 //

@@ -11,6 +11,13 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
+// This file prefills the form in which a teacher records a lesson, so that the usual case needs only a confirmation. At
+// 08:50, the form suggests the current period and last week's subject, and shows the pupils who have checked in as
+// present.
+//
+// A course is what one teacher, its owner, teaches to a group in one subject; it includes the lessons of substitutes. A
+// session is a block of school hours, for which each pupil has one attendance code, such as present or sick.
+
 // Answer is the mark that a teacher enters for a pupil. The values are the names of the lists in the API.
 type Answer string
 
@@ -25,6 +32,7 @@ const (
 	NotPart Answer = "not_part" // the pupil is in the group, but does not take part in this lesson
 )
 
+// listAnswers maps the code under which a stored lesson lists a pupil to the answer on the form.
 var listAnswers = map[attendance.Code]Answer{
 	attendance.Present: Present, attendance.Late: Late, attendance.Absent: Missing,
 }
@@ -37,10 +45,12 @@ type Draft struct {
 	Rows              []Row // by name
 	HasPupils         bool  // the stored lesson lists at least one pupil
 
-	Periods   Periods  // of the group on that day
-	Subjects  []string // of earlier lessons: the teacher's in this group, the teacher's others, the group's others
-	LastTopic string   // of the last lesson of the course, if the caller may read it
-	Existing  uint64   // id of a stored lesson with the same teacher and group at that time; 0 for none
+	Periods Periods // the group's periods on that day
+	// Subjects lists suggestions from earlier lessons: first the teacher's in this group, then the teacher's in other
+	// groups, and then those of the group's other teachers.
+	Subjects  []string
+	LastTopic string // topic of the course's last lesson, if the caller may read it
+	Existing  uint64 // id of a stored lesson with the same teacher and group at that time; 0 for none
 }
 
 // OffersAll reports whether the form shows the button "all are present". It does so if nothing is known about most of
@@ -64,9 +74,11 @@ type Row struct {
 	Mark   attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
 	Answer Answer
 
-	Expected attendance.Expectation // what is known of the pupil; ExpectAway if the stored lesson lists the pupil
-	Seen     register.Seen          // what another teacher has marked
-	Session  attendance.Mark        // the pupil's mark in the school session that contains the lesson
+	// Expected is whether the pupil is known to be at school, known to be away, or neither. It is always ExpectAway if
+	// the stored lesson lists the pupil.
+	Expected attendance.Expectation
+	Seen     register.Seen   // what another teacher has marked
+	Session  attendance.Mark // the pupil's mark in the school session that contains the lesson
 }
 
 // NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l must name a group, and must
@@ -92,6 +104,7 @@ func ReadDraft(s *access.Scope, id uint64) (Draft, error) {
 	return readDraft(s, unmarked(f))
 }
 
+// readDraft returns the form of a lesson, which is new if m.ID is 0.
 func readDraft(s *access.Scope, m Marked) (Draft, error) {
 	if err := s.NeedToEnterLesson(m.Lesson); err != nil {
 		return Draft{}, err
@@ -153,7 +166,9 @@ func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ erro
 		return nil, err
 	}
 
-	var here, asSubstitute []attendance.Lesson
+	// Find the group's lessons by the same owner, the latest first. If there are none, use those that this teacher has
+	// held in the group for another teacher.
+	var ofOwner, asSubstitute []attendance.Lesson
 	for _, m := range slices.Backward(ofGroup) {
 		if m.ID == d.ID {
 			continue
@@ -162,22 +177,24 @@ func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ erro
 			d.Existing = m.ID
 		}
 		if ownerOf(m.Lesson) == ownerOf(d.Lesson) {
-			here = append(here, m.Lesson)
+			ofOwner = append(ofOwner, m.Lesson)
 			d.addSubject(m.Title)
 		} else if m.TeacherID == d.TeacherID {
 			asSubstitute = append(asSubstitute, m.Lesson)
 		}
 	}
-	if len(here) == 0 {
-		here = asSubstitute
+	if len(ofOwner) == 0 {
+		ofOwner = asSubstitute
 	}
+	// Offer the other subjects too, and choose the default. The owner's own lessons take precedence.
 	for _, m := range slices.Backward(slices.Concat(ofGroup, ofTeacher)) {
 		d.addSubject(m.Title)
 	}
-	byOwner := slices.DeleteFunc(slices.Clone(here), func(l attendance.Lesson) bool { return !isByOwner(l) })
-	d.Title = cmp.Or(d.Title, usualTitle(byOwner, d.Lesson), usualTitle(here, d.Lesson))
+	byOwner := slices.DeleteFunc(slices.Clone(ofOwner), func(l attendance.Lesson) bool { return !isByOwner(l) })
+	d.Title = cmp.Or(d.Title, usualTitle(byOwner, d.Lesson), usualTitle(ofOwner, d.Lesson))
 
-	for _, l := range here {
+	// The course consists of the earlier lessons in that subject that were not cancelled.
+	for _, l := range ofOwner {
 		isBefore := l.Day < d.Day || l.From < d.From
 		if !isBefore || !strings.EqualFold(l.Title, d.Title) || l.State == attendance.LessonCancelled {
 			continue
@@ -210,6 +227,8 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 	}
 	listed := stored.Pupils()
 
+	// Compute each pupil's mark as if all were missing, so that the form can show what the answer Missing would mean,
+	// such as sick or truant.
 	marker, allMissing := NewMarker(s, d.Lesson.Days()), d.Lesson
 	marker.expects, allMissing.At = true, s.Now()
 	for _, id := range attendance.Union(members, listed) {
@@ -241,7 +260,7 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 		switch {
 		case stored.Listed(p.ID) != 0:
 			row.Answer, row.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
-		case len(listed) > 0 || slices.Contains(notPart, p.ID):
+		case len(listed) > 0 || slices.Contains(notPart, p.ID): // A stored lesson omits those who took no part.
 			row.Answer = NotPart
 		default:
 			row.Answer = row.AsPart()
@@ -269,6 +288,7 @@ func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance
 	}
 	look, isDuring := f.LookAtLesson(slot, at)
 	if !isDuring {
+		// The codes from Sick to OnDuty are the kinds of leave.
 		if attendance.Sick <= row.Mark.Code && row.Mark.Code <= attendance.OnDuty {
 			row.Expected = attendance.ExpectAway
 		}

@@ -9,10 +9,14 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
+// This file finds the classes whose teacher seems not to have come, so that the front desk can send a substitute. The
+// school enters no timetable, so the only sign is that no lesson has been entered for the current period. Earlier weeks
+// show who usually teaches then. A register.Roll is a class list with today's attendance.
+
 const gapAfter attendance.Minute = 10 // how long after the start of a period a missing lesson becomes a gap
 
 // Gap is a running period in which pupils of a class have no lesson. It only alerts the front desk. It is never stored
-// or counted, because the teacher may be in the room without a signal.
+// or counted, because the teacher may be in the room without a network connection.
 type Gap struct {
 	Group           attendance.Group
 	Waiting, Pupils int // the pupils without a lesson, and all of the class
@@ -20,7 +24,7 @@ type Gap struct {
 	// Lesson is the entry that is missing. Its group, subject and teacher are those that the waiting pupils usually
 	// have in that period. Without a usual lesson, it has the class and the period only.
 	Lesson  attendance.Lesson
-	Teacher register.Member // in today's session; zero for none
+	Teacher register.Member // the usual teacher, with today's attendance; zero if unknown
 }
 
 // Gaps returns the current gaps of those classes whose lessons the caller may see. next is the time at which the result
@@ -75,6 +79,7 @@ func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance
 		}
 	}
 
+	// A gap may also open when a lesson ends; see fills.
 	for _, m := range w.lessons[today] {
 		if m.Until > w.now {
 			next = min(cmp.Or(next, attendance.MaxMillis), zone.At(today, m.Until))
@@ -110,6 +115,7 @@ func (w gapFinder) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpe
 		return Gap{}, false, err
 	}
 	pupils := class.Only(func(m register.Member) bool { return m.Role == attendance.Student })
+	// A pupil waits who has no lesson, although the pupil should be in one both now and gapAfter ago.
 	waiting := pupils.Only(func(m register.Member) bool {
 		return !served[m.ID] && m.OwesLesson(l.Day, w.now) && m.OwesLesson(l.Day, w.now-gapAfter)
 	}).Members
@@ -128,11 +134,13 @@ func (w gapFinder) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpe
 
 	gap := Gap{Group: class.Group, Waiting: len(waiting), Pupils: len(pupils.Members), Lesson: l}
 	isOpen = gap.Waiting == gap.Pupils || attendance.ExceedsQuarter(gap.Waiting, gap.Pupils)
+	// Without a usual lesson, report the gap only if the class has recorded any lesson recently.
 	if usual.GroupID == 0 {
 		isInUse, err := w.hasLesson(l.GroupID, attendance.DayRange{Since: since, Until: l.Day + 1})
 		return gap, isOpen && isInUse, err
 	}
 
+	// A small elective has a gap if one of its waiting pupils is at school, and most of its pupils have no lesson.
 	unserved := slices.DeleteFunc(usual.Pupils(), func(id uint64) bool { return served[id] })
 	isAwaited := slices.ContainsFunc(waiting, func(m register.Member) bool {
 		return m.Arrived() && usual.Listed(m.ID) != 0
@@ -226,6 +234,7 @@ func (w gapFinder) usual(
 				continue
 			}
 			listed := register.Roll{Members: waiting}.Only(func(p register.Member) bool { return m.Listed(p.ID) != 0 })
+			// A lesson of the class itself qualifies even if it lists none of them. That is why most starts at -1.
 			if n := len(listed.Members); n > most && (n > 0 || m.GroupID == l.GroupID) {
 				usual, most = m.Lesson, n
 			}

@@ -15,6 +15,10 @@ import (
 // afternoon shift may start at 12:30, and in Ramadan all classes may start an hour late. This file adjusts the bell
 // times to the hours of one group on one day. For example, if bells that begin at 07:00 belong to a day that starts at
 // 07:00, a start at 08:00 moves every period by an hour.
+//
+// A session is a block of school hours, such as 07:00 to 14:15. A special day overrides the weekly schedule with a
+// holiday or other hours. An attendance.JudgeInput contains the schedules and special days from which sessions are
+// computed.
 
 const (
 	maxAssembly attendance.Minute = 90  // longest time from the start of school to period 1, as for a flag ceremony
@@ -22,9 +26,9 @@ const (
 	nearStart   attendance.Minute = 15  // how much earlier than its shift that first period may begin
 )
 
-// readHours returns the facts that determine the hours of the whole school (site) and of a group (own). The pupils of
-// an elective follow their class. So a department gets the hours of the class that contains most of its members, among
-// the classes that have school on that day.
+// readHours returns the data that determines the hours of the whole school (site) and of a group (own). The pupils of
+// an elective follow their class. So a group that is not a class gets the hours of the class that contains most of its
+// members, among the classes that have school on that day.
 func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.JudgeInput, _ error) {
 	site, err := tx.SiteFacts(day.Only().Widen(1))
 	if err != nil {
@@ -105,11 +109,15 @@ type classDay struct {
 // before school or a ninth after it.
 func (d classDay) periods(weekday, special Periods) Periods {
 	day := attendance.Extent(d.sessions)
+	// enteredFor is the start of school for which the bells were entered. By default, it is period 1 minus the
+	// assembly.
 	bells, enteredFor := weekday, weekday.start()-d.assembly(weekday)
 	switch {
 	case d.isSpecial && special.distance(day.Start) <= weekday.distance(day.Start):
+		// The bells for special hours begin at least as near to today's start as the weekday's bells.
 		bells, enteredFor = special, special.start()-d.assembly(weekday)
 	case d.usual.End != 0 && (d.usual.Start == d.site.Start || weekday.serve(d.usual)):
+		// The group usually starts with the school, or the bells fit its usual hours. So they count from that start.
 		enteredFor = d.usual.Start
 	}
 
@@ -156,6 +164,7 @@ func (all Periods) serve(day attendance.Hours) bool {
 		return all.distance(day.Start) <= maxAssembly
 	}
 
+	// The day starts after period 1. Find the period that would open a second shift.
 	i := slices.IndexFunc(all, func(p Period) bool { return p.Until > day.Start+nearStart })
 	if i < 0 || all[i].From < max(day.Start-nearStart, all.start()+minShift) {
 		return false
@@ -226,6 +235,7 @@ func FindOutside(ctx context.Context, c *access.Caller, e Entry) (found *Outside
 			return err
 		}
 		sessions, isSpecial := own.Planned(day)
+		// If neither a special day nor a schedule applies, the school has no hours to compare with.
 		if (isSpecial || own.Version(day) != nil) && !isDuring(sessions, from, until) {
 			found = &Outside{From: from, Until: until, Sessions: sessions}
 		}

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file lists stored lessons, such as those of class 7A in March, with the pupils' marks. A mark, such as present,
+// sick or truant, is not stored. It is computed on each read, so that leave that is entered later corrects it. An
+// access.Scope is a read transaction with the caller's permissions.
+
 // Find returns a lesson that the caller may read.
 func Find(s *access.Scope, id uint64) (Marked, error) {
 	f, err := s.Fact(attendance.LessonFact, id)
@@ -60,7 +64,7 @@ const (
 // current day.
 const maxExamined = 20_000
 
-// position returns the place of a lesson in a list.
+// position returns the lesson's sort key, which also serves as a cursor.
 func (m Marked) position() uint64 { return uint64(m.Day)<<dayBits | uint64(m.From)<<idBits | m.ID }
 
 // Page returns the lessons that the caller may read, by day, start and id. It also returns the cursor of the next page,
@@ -137,9 +141,10 @@ func (l List) readOf(
 	s *access.Scope, groups []uint64, keep func(attendance.Lesson) bool,
 ) (page []Marked, next uint64, _ error) {
 	days := l.Days.Within(attendance.Day(l.After >> dayBits).Onwards())
-	examined, end := 0, attendance.Forever // The page has no lesson on the day end or later.
-	// selects filters by the slot alone, before the lesson is decoded. It lets a lesson on the day end or later pass,
-	// so that the loop below sees it and stops.
+	// end is the first day that this page leaves to the next page, once maxExamined is reached.
+	examined, end := 0, attendance.Forever
+	// selects filters by the slot (teacher, group and time) alone, before the lesson is decoded. It lets a lesson pass
+	// if its day is end or later, so that the loop below sees it and stops.
 	selects := func(slot attendance.Slot) bool {
 		examined++
 		if l.Limit != 0 && examined == maxExamined {
@@ -147,6 +152,7 @@ func (l List) readOf(
 		}
 		return slot.Day >= end || l.WithSubstitutes || cmp.Or(l.TeacherID, slot.TeacherID) == slot.TeacherID
 	}
+	// A full page has one lesson too many, which proves that there is a next page.
 	isFull := func() bool { return l.Limit != 0 && len(page) > l.Limit }
 
 	stored := s.Lessons(days, selects)
@@ -164,7 +170,7 @@ func (l List) readOf(
 			break
 		}
 		if m.Day >= end {
-			next = uint64(m.Day) << dayBits
+			next = uint64(m.Day) << dayBits // the cursor just before the first lesson of that day
 			break
 		}
 		if m.position() > l.After && l.has(m.Lesson) && keep(m.Lesson) {
@@ -188,8 +194,8 @@ func (l List) has(x attendance.Lesson) bool {
 
 func anyLesson(attendance.Lesson) bool { return true }
 
-// OfPupil returns the lessons of a pupil on the days of a period on which the caller may see that pupil, in the order
-// of Page. Each has only the mark of that pupil, and no lists. So it also serves the pupil and the guardians.
+// OfPupil returns the lessons of a pupil on those of days on which the caller may see that pupil, in the order of Page.
+// Each has only that pupil's mark, and no lists of classmates. So it can also be shown to the pupil and the guardians.
 func OfPupil(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, error) {
 	return ofPupil(s, user, days, nil)
 }

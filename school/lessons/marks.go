@@ -9,6 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A stored lesson lists its pupils only as present, late or missing. This file computes what a missing pupil's absence
+// means, the mark: sick if the pupil has sick leave, or skipped if the pupil checked in at the gate that morning. The
+// inputs are the pupil's facts of that day: hours, check-ins and leave. A session is a block of school hours, for which
+// each pupil has one attendance code.
+
 // Mark is the mark of a pupil in a lesson.
 type Mark struct {
 	UserID uint64
@@ -19,7 +24,7 @@ type Mark struct {
 type Marked struct {
 	ID, Seq uint64
 	attendance.Lesson
-	Marks []Mark // by user
+	Marks []Mark // ascending by user id
 }
 
 // Fact returns the lesson as it is stored.
@@ -61,12 +66,12 @@ func Counted(all []Marked) map[uint64][]Mark {
 // day's facts, so it is fastest for lessons in date order. It is valid as long as its transaction.
 type Marker struct {
 	tx       *store.ReadTx
-	turnouts *store.Turnouts
-	expects  bool // also read whether check-ins were remote, which attendance.JudgeInput.Expect needs
+	turnouts *store.Turnouts // decides whether a pupil without a check-in is absent or unknown
+	expects  bool            // also read whether check-ins were remote, which attendance.JudgeInput.Expect needs
 
 	day      attendance.Day
-	register *store.Register
-	pupils   map[uint64]pupil
+	register *store.Register  // reads the facts of day
+	pupils   map[uint64]pupil // the users who were read for day
 }
 
 // pupil is a user with the facts of one day.
@@ -158,6 +163,7 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 		if m.register, err = m.tx.Register(day.Only()); err != nil {
 			return p, err
 		}
+		// Unless expects is set, read only what attendance codes (letters) need.
 		m.register.LettersOnly = !m.expects
 		m.day, m.pupils = day, make(map[uint64]pupil)
 	}
@@ -189,12 +195,14 @@ func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson)
 	return mark, nil
 }
 
-// sessionMark returns the mark of a pupil for the session of a slot; zero on a day in no group.
+// sessionMark returns a pupil's attendance in the school session of a lesson's time slot. It is zero on a day on which
+// the pupil is in no group.
 func (m *Marker) sessionMark(p pupil, slot attendance.Slot) (attendance.Mark, error) {
 	session, _ := p.facts.SessionOf(slot)
 	v, err := m.turnouts.Judge(p.User, p.facts, session.Day)
 	if err != nil || len(v.Marks) == 0 {
 		return attendance.Mark{}, err
 	}
+	// Sessions count from 1. For the number 0, the day's first mark applies.
 	return v.Marks[max(session.Number, 1)-1], nil
 }

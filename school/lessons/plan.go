@@ -9,14 +9,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Plan describes a day whose periods all have the same length.
+// Plan describes a school day whose periods (the times between two bells) all have the same length, such as eight
+// periods of 40 minutes from 07:00. It saves typing each bell time.
 type Plan struct {
 	Start, Length attendance.Minute
 	Count         uint8
-	Breaks        map[uint8]attendance.Minute // their lengths, by the period that each follows
+	Breaks        map[uint8]attendance.Minute // the length of each break, by the period that it follows
 }
 
-// Periods returns the periods from 1 on. With 40 minutes from 07:00 and 15 after the second, the third begins at 08:35.
+// Periods returns the periods, numbered from 1. With periods of 40 minutes from 07:00, and a break of 15 minutes after
+// the second, the third begins at 08:35.
 func (p Plan) Periods() (all Periods) {
 	from := p.Start
 	for i := range p.Count {

@@ -15,8 +15,8 @@ import (
 )
 
 // A class may have no roll call when its first lesson begins. The subject teacher can then save that lesson as the roll
-// call, too (the API field as_roll). That is allowed only if the pupils about whom nothing is known outnumber those who
-// are known to be at school.
+// call of the session (the block of school hours), too, with the API field as_roll. That is allowed only if the pupils
+// about whom nothing is known outnumber those who are known to be at school, for example from a check-in.
 
 // errNoRoll means that a lesson cannot be the roll call of its session.
 var errNoRoll = errors.New("class has a roll call or an earlier lesson, or most of its pupils were known")
@@ -33,9 +33,10 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 }
 
 // asRoll returns the roll call that a lesson implies, or errNoRoll. The pupils' attendance codes follow from the marks
-// that the lesson has stored (its observations), so they change with the lesson. Below the command level
-// ObservationLevel, the roll call stores corrections instead.
+// that the lesson has stored (its observations), so they change with the lesson. A cluster whose command level is below
+// ObservationLevel cannot store observations, so there the roll call sets the codes directly, as corrections.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
+	// For this roll call, the subject teacher gets the permissions of the homeroom teacher.
 	if err := s.AdoptClass(m.Lesson); err != nil {
 		return roll, err
 	}
@@ -55,6 +56,8 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 		if err != nil {
 			return roll, err
 		}
+		// Determine what was known about the pupil without this lesson. Skip a pupil for whom the lesson is outside
+		// that day's sessions, or for whom the group is not the class.
 		p.facts.Observations = slices.DeleteFunc(p.facts.Observations, m.hasObserved)
 		look, isDuring := p.facts.LookAtLesson(m.Slot, s.Now())
 		if !isDuring || look.Session.Day != m.Day || !p.facts.InClass(m.Day, m.GroupID) {
@@ -66,11 +69,13 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 		expected[e]++
 		switch {
 		case saw == attendance.Absent && e != attendance.ExpectInside:
+			// The pupil is missing, and is not known to be at school.
 			roll.Call.Missing = append(roll.Call.Missing, id)
 			if roll.Call.IsObserved && !m.HasPeriods { // An activity itself stores no absent mark.
 				roll.Observations.Added = append(roll.Observations.Added, look.Observation(id, m.GroupID, saw))
 			}
 		case saw != 0 && e == attendance.ExpectUnknown && !roll.Call.IsObserved:
+			// Only this lesson shows that the pupil came, and observations are unavailable. Store a correction.
 			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: id, Corrected: saw})
 		}
 	}
@@ -85,7 +90,8 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 // hasObserved reports whether the lesson is the source of an observation.
 func (m Marked) hasObserved(o attendance.Observed) bool { return m.ID != 0 && o.LessonID == m.ID }
 
-// checkIsFirst returns errNoRoll if a session has a roll call or an earlier lesson with pupils, or its month is closed.
+// checkIsFirst returns errNoRoll if a session has a roll call or an earlier lesson with pupils, or if its month is
+// closed because the attendance report is signed.
 func (m Marked) checkIsFirst(s *access.Scope, session attendance.DatedSession) error {
 	earlier, _, err := List{Days: m.Days(), GroupID: m.GroupID}.read(s, func(l attendance.Lesson) bool {
 		return l.Until <= m.From && l.Until > session.Start

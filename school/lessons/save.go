@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file stores the lessons that teachers record: who was present, late or missing. Put takes a request of the API.
+// Save takes the web form, and converts it into such a request, so both follow the same rules.
+
 // Saved is a lesson that was stored.
 type Saved struct {
 	Marked
@@ -31,6 +34,7 @@ func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input
 	return put(ctx, c, key, id, in, facts.LessonForm{})
 }
 
+// put stores a lesson, then its roll call if the body asks for that, and reads the pupils' marks for the response.
 func put(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, form facts.LessonForm,
 ) (Saved, error) {
@@ -42,6 +46,8 @@ func put(
 
 	saved := Saved{Marked: unmarked(f)}
 	if asRoll {
+		// The roll call uses a key of its own. Afterwards, restore the lesson's key and replay status as those of the
+		// request.
 		first := c.Trace()
 		saved.IsRoll, err = takeRoll(ctx, c, key, saved.Marked)
 		c.Decided(key, cluster.Result{Outcome: attendance.Outcome{Replayed: first.Replayed}})
@@ -59,7 +65,8 @@ func put(
 	return saved, nil
 }
 
-// Delete deletes a lesson with its observations, and withdraws its requests that still wait.
+// Delete deletes a lesson with its observations (the stored records of who was seen), and withdraws the leave requests
+// from the lesson that are still undecided.
 func Delete(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return facts.Delete(ctx, c, key, facts.Ref{Kind: attendance.LessonFact, ID: id}, 0)
 }
@@ -67,7 +74,7 @@ func Delete(ctx context.Context, c *access.Caller, key string, id uint64) error 
 // Entry is a submitted lesson form. Its texts are as they were typed, and a problem refers to them by their API names:
 // date, first, last, from, until, subject, topic, state.
 type Entry struct {
-	ID, Seq            uint64 // of the draft; 0 for a new lesson
+	ID, Seq            uint64 // id and version that the form showed; 0 for a new lesson
 	GroupID, TeacherID uint64 // a TeacherID of 0 means the caller, or the stored lesson's teacher
 	ForID              uint64 // the teacher whom a substitute replaces; 0 for none
 
@@ -159,6 +166,8 @@ func (e Entry) fields() (map[string]any, error) {
 		"first": number(e.First), "last": number(e.Last), "from": minute(e.From), "until": minute(e.Until),
 		"state": cmp.Or(e.State, attendance.LessonHeld.String()), "activity": e.First == "",
 	}
+	// Omit the empty fields, so that they get their defaults. The next three are always sent, so that they can be
+	// cleared.
 	maps.DeleteFunc(fields, func(_ string, v any) bool { return v == "" || v == uint64(0) || v == false })
 	maps.Copy(fields, map[string]any{"for_id": e.ForID, "subject": e.Subject, "topic": e.Topic})
 
@@ -178,6 +187,7 @@ func (e Entry) fields() (map[string]any, error) {
 	return fields, nil
 }
 
+// number returns a typed number as an int, or else the text itself.
 func number(typed string) any {
 	if n, err := strconv.Atoi(strings.TrimSpace(typed)); err == nil {
 		return n
@@ -185,6 +195,7 @@ func number(typed string) any {
 	return typed
 }
 
+// minute returns a typed time, such as "7.30", in the API's form "07:30", or else the text itself.
 func minute(typed string) string {
 	if m, ok := attendance.ParseTypedMinute(typed); ok {
 		return m.String()
