@@ -13,8 +13,8 @@ import { asViewer } from "./lib/viewer";
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
 if (document.body.dataset["viewer"]) clearOnSignOut("user", "/");
 
-// A staff member's home page lacks the check-in script. It redirects to the check-in page if the user has scanned the
-// QR code at the gate, or if this phone has an unsent check-in.
+// A staff member's home page, which is the first link of the navigation, lacks the check-in script. It redirects to the
+// check-in page if the user has scanned the QR code at the gate, or if this phone has an unsent check-in.
 if (document.querySelector(".rail .brand + a")?.getAttribute("href") === location.pathname && !document.querySelector(".checkin")) {
   const handOver = (): void => {
     if (location.hash.startsWith("#gate=") || recall()?.unsent) location.replace(`/check-in${location.hash}`);
@@ -49,7 +49,9 @@ document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => 
   form.addEventListener("submit", submitOnce);
 });
 
-// Another user may have signed in since this page was loaded. This listener runs last, just before the submission.
+// Another user may have signed in since this page was loaded. So each form names the user for whom the page was made
+// (the viewer), and the server refuses it in another user's session. This listener runs last, just before the
+// submission.
 addEventListener("submit", ({ target, submitter, defaultPrevented }) => {
   const form = target as HTMLFormElement;
   if (defaultPrevented || !form.matches('[data-viewer] [method="post"]')) return;

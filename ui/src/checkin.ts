@@ -1,5 +1,10 @@
 // The check-in page. Without this script, its two buttons are plain forms. With it, a press stores the check-in on the
 // phone (lib/outbox.ts), sends it until a server has decided it, and shows its state on a receipt (lib/receipt.ts).
+//
+// The receipt is the panel that shows the result, such as "accepted" or "late"; that state is its look. The outbox is
+// the phone's queue of undecided check-ins. A check-in there is "waiting" until a node has stored it, and then
+// "recorded" until the cluster has decided it. A gate code is the QR code at the gate, which proves that the phone was
+// there.
 import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { pageClock } from "./lib/clock";
@@ -33,8 +38,10 @@ Alpine.data("checkin", () => ({
   placeState: "seeking",
   gate: "" as "" | "fresh" | "expired", // the scanned code
   gateLeft: 0, // seconds
-  first: "", // the kind of the larger button
-  kind: "" as "" | Direction, // of the check-in on the receipt
+  // first is the direction of the larger button: "in" or "out".
+  first: "",
+  // kind is the direction of the check-in on the receipt.
+  kind: "" as "" | Direction,
   look: "" as "" | Look,
   failed: false, // the receipt offers another try
   icon: "",
@@ -76,11 +83,13 @@ Alpine.data("checkin", () => ({
     let sendPlainly: (() => void) | undefined; // submits the pressed form if the first attempt throws
     let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
     if (scan && scan.until < clock.now()) scan = undefined;
-    // By sequence number, because the stream may be faster than the response with the number.
+    // progress records how many nodes have each event, by sequence number. The stream may report that before the
+    // response reveals which number the check-in has.
     const progress = new Map<number, Progress>();
     // Keys of this person's check-ins that wait on a node, from any device.
     const recorded = new Set<string>();
 
+    /** look sets the receipt's state, icon and texts. detail is the key of a text. */
     const look = (kind: Direction, now: Look, detail: string, ...values: string[]): void => {
       this.kind = kind;
       this.look = now;
@@ -90,15 +99,20 @@ Alpine.data("checkin", () => ({
       this.detail = detail && text(detail, ...values);
     };
 
+    /** show draws the receipt of the current check-in. */
     const show = (): void => {
       if (!current) return;
       const d = (current.answer ?? {}) as Decision;
       const at = d.attendance?.first_seen_at ?? d.received_at ?? current.body.client_time;
+      // The server has written today's attendance code, such as "late", into the page.
       const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
+      // An unsent check-in that could be lost with this page is shown as refused, so that the user tries again.
       const isAtRisk = broken || (!sending && !store.isSafe(current.key));
       const now = isAtRisk && current.state === "waiting" ? "refused" : lookOf(current, sending, letter);
       let detail = `checkin.${now}.text`;
       const why = d.reason ?? d.code;
+      // Some reasons have their own text. A claim is a check-in that was made offline, so only the phone knows its
+      // time.
       if (why === "claim_exists" || why === "claim_expired" || why === "unproven_place") detail = `checkin.${why}`;
       if (codeOf(current, letter) === "present") detail = "checkin.on_time";
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
@@ -114,6 +128,7 @@ Alpine.data("checkin", () => ({
       this.proof = stored > 0 ? texts.count("proof.stored", stored, stored) : text("proof.heading");
     };
 
+    /** count shows how many other check-ins are undecided, and tells the home page whether one is unsent. */
     const count = async (): Promise<void> => {
       const undecided = await outbox.undecided();
       const unsent = undecided.some((checkIn) => checkIn.state === "waiting");
@@ -170,6 +185,7 @@ Alpine.data("checkin", () => ({
       owner,
     );
 
+    /** press stores a new check-in in the outbox, which sends it, and shows its receipt. */
     const press = async (form: HTMLFormElement): Promise<void> => {
       const type = form.dataset["kind"] as Direction;
       const reachable = connected || clock.now() - lastResponse < recent;
@@ -224,6 +240,7 @@ Alpine.data("checkin", () => ({
       void count();
     };
 
+    // The event stream brings the decisions of queued check-ins, and the progress of their replication.
     const watcher: Watcher = {
       event: (frame) => {
         if (typeof frame["id"] !== "string") return;
@@ -251,6 +268,7 @@ Alpine.data("checkin", () => ({
     if (chosenNode) followNode(chosenNode, topics, position, watcher);
     else follow(topics, online ? position : undefined, watcher);
 
+    // Send what earlier visits have left in the outbox, and try again whenever the phone may have a connection.
     document.querySelector(".today")?.addEventListener("hadir:shown", show);
     optional(() => navigator.storage?.persist());
     optional(() => outbox.drain().then(count));
@@ -292,6 +310,7 @@ Alpine.data("checkin", () => ({
       this.skew = text("checkin.skew", Math.round(Math.abs(Date.now() - server) / 60_000));
     }
     this.first = document.querySelector<HTMLElement>(".taps")?.dataset["first"] ?? "";
+    /** tick updates the clock and the gate code's countdown at each full second. */
     const tick = (): void => {
       const now = clock.now();
       this.time = clock.short(now);

@@ -47,12 +47,15 @@ const watch = new Watch(JSON.parse(root.dataset["nodes"] ?? "[]") as string[], n
 
 /** page is what the templates show. */
 const page = Alpine.reactive({
+  // verdict is the cluster's health status, such as "healthy" or "electing".
   verdict: "",
   waiting: "waiting" in stage.dataset, // check-ins cannot be recorded
   figure: undefined as Figure | undefined,
   headline: [] as string[], // its sentences
   detail: stage.querySelector("h1 + p")?.textContent ?? "",
+  // terms are the parts of the equation that accounts for the morning's check-ins.
   terms: [] as Tally["terms"],
+  // loss states how many of those check-ins were lost.
   loss: { value: "", name: "", tone: "plain" } as Tally["loss"],
   front: "",
   rate: "",
@@ -76,7 +79,9 @@ const page = Alpine.reactive({
 let ahead = 0; // the server's clock minus the page's clock, which starts late by the time that loading took
 let scene: Scene | undefined;
 let morning: Morning | undefined;
+// queues is the last report on the SQL exports and Redis.
 let queues: QueueFrame | undefined;
+// online is the number of connected people, by node.
 let online: Map<string, number> | undefined;
 let shownAt = 0;
 let hurryUntil = 0;
@@ -88,6 +93,7 @@ let streamNode = ""; // empty while the stream is lost
  */
 function now(view?: View): number {
   const own = clock.now();
+  // lead is how far the view's time is ahead of the page's clock. It is NaN without a view, which changes nothing.
   const lead = Date.parse(view?.now ?? view?.as_of ?? "") - own;
   if (lead > ahead || (lead < ahead - setBack && !view?.stale)) ahead = lead;
   return own + ahead;
@@ -108,6 +114,9 @@ function update(): void {
 
 const set = (fields: Partial<typeof page>): void => assignChanged(page, fields);
 
+/**
+ * show writes a scene into the page: the headline, the nodes' cards, the story of the last failover, and the drawings.
+ */
 function show(scene: Scene): void {
   const { summary } = scene;
   const failover = failoverOf(scene);
@@ -186,11 +195,15 @@ function showButtons(scene: Scene): void {
  */
 function intervalOf(id: string): number {
   if (awayNodes().has(id)) return Infinity;
+  // A node is polled often for at most 20 seconds after its return.
   const isReturning = scene?.faults.some((f) => f.node === id && f.caughtUp === Infinity && now() - f.until < 10 * hurry);
   return isReturning ? fastInterval : performance.now() < hurryUntil ? drawInterval : interval;
 }
 
 let morningAt = -Infinity; // when the last request to the demo ended; Infinity during a request
+/**
+ * askDemo requests the demo's report when that is due. It asks more often after a button press and during an outage.
+ */
 async function askDemo(): Promise<void> {
   const every = performance.now() < hurryUntil || (page.running && morning?.gap?.over === false) ? drawInterval : interval;
   if (performance.now() - morningAt < every) return;

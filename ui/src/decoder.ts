@@ -1,5 +1,5 @@
-// A worker that reads the codes in pictures, for browsers without a BarcodeDetector. It answers each picture with its
-// texts, or with null after an error.
+// A web worker that reads QR codes and barcodes in camera pictures, for browsers without a BarcodeDetector. It answers
+// each picture with the texts of its codes, or with null after an error.
 import { prepareZXingModule, readBarcodes } from "zxing-wasm/reader";
 import { withoutEnds } from "./lib/codabar";
 

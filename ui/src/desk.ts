@@ -1,6 +1,6 @@
-// The script of the staff's live lists, such as the front desk and a teacher's class. It submits the buttons in a row
-// without leaving the page. While the user works on the list, it holds the rows in place, so that a refresh cannot move
-// another pupil under the user's finger.
+// The script of the staff's live lists of pupils, such as a teacher's class, or the front desk's list of late and
+// missing pupils. It submits the buttons in a row without leaving the page. While the user works on the list, it holds
+// the rows in place, so that a refresh cannot move another pupil under the user's finger.
 import { isSignedOut, pageOf, reasonIn } from "./lib/deliver";
 import { encode, type Fields, read } from "./lib/fields";
 import { submitOnce } from "./lib/once";
@@ -18,6 +18,7 @@ const holdTime = 4000; // how long the rows keep their order after a touch
 const minBusyTime = 500; // a row stays busy this long, so that a double tap cannot hit the undo button
 const timeout = 10_000; // of one attempt
 
+// part is the element that lib/poll.ts refreshes from the server. It gets the event hadir:shown after each refresh.
 const part = document.querySelector("[data-live]") as HTMLElement;
 const toast = document.querySelector(".toast") as HTMLElement;
 const texts = new Texts(toast.dataset["texts"] ?? "{}");
@@ -43,6 +44,7 @@ function showOutcome(row: HTMLElement): void {
   row.querySelector(".letter")?.remove();
 }
 
+/** show applies this script's state to the rows, which a refresh resets, and lists the problems in the toast. */
 function show(): void {
   for (const row of rows()) {
     row.classList.toggle("busy", busy.has(row.id));
@@ -67,8 +69,9 @@ function shown(index: number): Promise<void> {
 }
 
 /**
- * stamp returns the fields that a form needs to be resent after a restore: its origin, and the time of the press. The
- * origin also gets the current time, because the rows are refreshed continuously.
+ * stamp returns the fields that a form needs to be resent after a restore from a backup: the time of the press, and the
+ * origin, which states for which school and user, and when, the rows were read. That is now, because the rows are
+ * refreshed continuously.
  */
 function stamp(): Fields {
   const now = Date.now() + sender.ahead;
@@ -93,6 +96,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   refusals.delete(id);
   outcomes.delete(id);
   show();
+  // Send the form until a server has decided it.
   const response = await withSession(() => send({
     post: () => fetch(asViewer(action), { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
     waiting: () => {
@@ -111,6 +115,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
     if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender, response);
     if (done) outcomes.set(id, done);
   }
+  // The row stays busy until a refresh includes this change.
   const index = Number(response.headers.get("X-Hadir-Index"));
   show();
   refresh(index);
@@ -151,7 +156,7 @@ part.addEventListener("submit", (event) => {
 const unansweredSearch = document.querySelector<HTMLElement>("#unanswered");
 if (unansweredSearch) seek(document.querySelector("#q") as HTMLInputElement, part, unansweredSearch);
 
-// The form for a late arrival is loaded once: a refresh would replace its key and the chosen reason.
+// The dialog for a late arrival is loaded once: a refresh would replace its idempotency key and the chosen reason.
 const sheet = document.querySelector<HTMLElement>(".sheet [data-poll]");
 sheet?.addEventListener("hadir:shown", () => sheet.querySelector(".reason") && (sheet.dataset["poll"] = ""));
 sheet?.addEventListener("submit", submitOnce);

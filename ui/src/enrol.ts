@@ -38,9 +38,12 @@ const rowOf = (user: string): HTMLElement | undefined => rows.find((row) => row.
 let format = form.dataset["format"] ?? "untested";
 let early = JSON.parse(optional(() => sessionStorage.getItem(earlyKey)) ?? "[]") as Card[]; // read before the format was known
 const keepEarly = (): void => optional(() => sessionStorage.setItem(earlyKey, JSON.stringify(early)));
+// turn is the row of the person who gets the next card.
 let turn = rows.find((row) => row.hasAttribute("aria-current"));
+// last is the card that was read last.
 let last: Card | undefined;
 let refusal = { at: -Infinity, text: "" };
+// queue saves the cards one after the other.
 let queue = Promise.resolve();
 let unsaved = 0;
 const failures = new Map<string, string>(); // by user
@@ -148,6 +151,7 @@ function isOfAnotherReader(text: string): boolean {
   return false;
 }
 
+/** read assigns a scan to the person whose turn it is, unless the scan is incomplete, repeated or doubtful. */
 function read({ text, kind }: Scan): void {
   if (!turn) return refuse(text, texts.get("card.end"));
   const { user = "", name = "" } = turn.dataset;

@@ -1,4 +1,5 @@
-// The check-in page does not load more.ts. For staff, this script makes it send the roll calls that wait on this phone.
+// A teacher's phone stores the roll calls that it could not send. Most pages send them through more.ts, which the
+// check-in page does not load. For staff, that page loads this script instead.
 import { loadFormsIfAny } from "./lib/formloader";
 
 loadFormsIfAny();

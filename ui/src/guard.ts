@@ -8,10 +8,13 @@ const guarded = 'main form[method="post"]:not([action^="/check-in"])';
 const typedFields = "textarea, select, input:not([type=hidden]):not([type=checkbox])";
 
 const edited = new WeakSet<Element>();
+// held contains the forms whose session is being checked.
 const held = new WeakSet<HTMLFormElement>();
-let released: HTMLFormElement | undefined; // during its submit event
+// released is the form that has passed the check, and is being submitted right now.
+let released: HTMLFormElement | undefined;
 let hasAsked = false; // the sign-in dialog was offered because a refresh found the session ended
 
+/** hold stops the submission of a guarded form, and checks the session first. */
 function hold(event: SubmitEvent): void {
   const form = event.target as HTMLFormElement;
   if (event.defaultPrevented || form === released || !form.matches(guarded)) return;

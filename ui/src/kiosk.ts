@@ -1,5 +1,9 @@
 // The kiosk: a tablet at the gate at which people scan their cards. In this file, a card also means one such scan. Each
 // card is stored on the tablet before it is sent, and gets a result on the screen within a second.
+//
+// The outbox is the tablet's queue of unsent cards. A card's direction is "in" for an arrival and "out" for a
+// departure. A look is the kind of result on the screen. For example, "stored" means that the card waits on the tablet,
+// and "desk" sends its holder to the school's front desk.
 import { browser } from "./lib/browser";
 import { onCamera } from "./lib/camera";
 import { warn } from "./lib/compare";
@@ -22,7 +26,7 @@ interface KioskState extends State, History {
   format: string;
   departures?: Array<[number, number]>; // the time ranges in which most cards are departures
   by_schedule?: boolean; // all nodes can derive a card's direction from the schedule
-  barcodes?: boolean; // the barcode of a pupil number (NIS or NISN) counts as a card
+  barcodes?: boolean; // the barcode of a pupil's school number or national number counts as a card
 }
 
 /** Memory is what the kiosk stores in localStorage, so that it survives a reload. */
@@ -72,6 +76,7 @@ function usual(): Direction {
   return memory.state?.departures?.some(([from, until]) => from <= kiosk.now() && kiosk.now() < until) ? "out" : "in";
 }
 
+/** chosen returns the direction that was chosen with the button, until that choice expires. */
 function chosen(): Direction | undefined {
   return pressed && performance.now() < pressed.until ? pressed.direction : undefined;
 }
@@ -87,6 +92,7 @@ function offered(): Direction | undefined {
   return chosen() === usual() ? undefined : usual();
 }
 
+/** showWaiting updates the idle screen: the direction, the time, and today's count. */
 function showWaiting(): void {
   const day = kiosk.clock().day(kiosk.now());
   if (memory.day !== day) Object.assign(memory, { day, count: 0, latest: [] });
@@ -129,6 +135,7 @@ async function countUnsent(): Promise<void> {
   write("unsent", count > 0 ? texts.get("kiosk.unsent", count) : "");
 }
 
+/** changed shows the server's response to a card, if the screen is still about that card. */
 function changed({ body, state, answer }: CheckIn): void {
   if (state === "waiting" || body.client_time !== current?.client_time || body.card !== current.card) return;
   const result: Result = state === "refused" ? { look: "unreadable" } : (answer as Result);
@@ -188,6 +195,7 @@ async function scanned(text: string): Promise<void> {
   const began = performance.now();
   current = body;
   pressed = undefined;
+  // Store the card, and count it unless it repeats a card that still waits.
   const stored = await outbox.add(body).catch(failed);
   if (stored?.body === body) {
     memory.count += 1;
@@ -198,6 +206,7 @@ async function scanned(text: string): Promise<void> {
   if (current !== body || element("result").dataset["look"]) return; // another card or the response was faster
   if (!stored) return showResult({ look: "desk" });
   current = stored.body; // an earlier one, if the card is still waiting
+  // If no server responds in time, show whether the card is safe on the tablet.
   showUnsent = () => {
     showResult({ look: store.isSafe(stored.key) && !broken ? "stored" : "desk", at: Date.parse(stored.body.client_time) });
   };

@@ -4,7 +4,7 @@ import { type Run, runsOf, spell } from "./lib/spelled";
 import { Texts } from "./lib/texts";
 import { sendWithPhoto } from "./lib/withphoto";
 
-/** Overruled is a session whose code the note would replace. */
+/** Overruled is a session (a part of a school day) whose attendance code the leave would replace. */
 interface Overruled {
   day: string;
   number: number; // of the session
@@ -22,11 +22,13 @@ const texts = new Texts(form.dataset["texts"] ?? "");
 const overruled = JSON.parse(form.dataset["overruled"] ?? "") as Record<string, Overruled[] | null>;
 const today = form.dataset["today"] ?? "";
 const isRequest = form.hasAttribute("data-request");
+// guess is the checkbox of the day that the server has preselected.
 let guess = form.querySelector<HTMLInputElement>("[data-guess]");
 
 const valueOf = (name: string): string => String(new FormData(form).get(name) ?? "").trim();
 const wordFor = (kind: string): string => texts.get(`leaveword.${kind}`);
 
+/** chosenRuns returns the chosen days as ranges of consecutive days. */
 function chosenRuns(): Run[] {
   if (!otherDates?.checked) return runsOf(tiles.filter((tile) => tile.checked).map((tile) => tile.value));
   const first = valueOf("first");
@@ -34,6 +36,7 @@ function chosenRuns(): Run[] {
   return first && first <= last ? [[first, last]] : [];
 }
 
+/** describe writes the chosen kind, days and hours on the button, and updates the notice. */
 function describe(): void {
   const runs = chosenRuns();
   const kind = valueOf("kind") || valueOf("code");

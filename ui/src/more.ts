@@ -47,10 +47,12 @@ document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').f
   field.form?.addEventListener("submit", () => (field.value = String(Date.now())));
 });
 
-keptClasses(); // It removes those that are too old.
+// Reading the classes that this phone stores for offline roll calls removes them if they are too old.
+keptClasses();
 loadFormsIfAny();
 
-// Without a signal, the button "I'm here" opens the shell of the check-in page, which needs to know the user.
+// Without a signal, the button "I'm here" opens a cached check-in page without personal data. That page needs to know
+// the user, so store the user on this phone, unless the same user of the same school is stored already.
 const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["user"]);
 if (now && user && document.querySelector('form[action="/check-in"]')) {
   const ahead = Number(now.dataset["now"]) - Date.now();
@@ -77,11 +79,13 @@ if (live) {
   const refreshAfter = (index: number): void => paced.forEach((refresh) => refresh(index));
   const group = Number(live.dataset["group"] ?? 0);
   const isMine = aboutGroup(group);
+  // isElsewhere reports whether an event is about a person whom this group's page does not list.
   const isElsewhere = (user: unknown): boolean => group > 0 && typeof user === "number" && !document.getElementById(`person-${user}`);
   const position = { epoch: live.dataset["epoch"] ?? "", seq: Number(live.dataset["seq"]) };
   follow(["attendance", "facts"], position, {
     ...indicator,
     event: (frame) => {
+      // Facts are the data other than check-ins. The frame "facts" below handles their changes.
       if (!String(frame["type"]).startsWith("fact.") && !isElsewhere(frame["user_id"])) refreshAfter(Number(frame["index"]));
     },
     reset: () => refreshSoon(),

@@ -60,7 +60,7 @@ function showForm(classes: Classes, roll: Roll): void {
   template.replaceWith(form);
 }
 
-/** showTabs links the rolls of a teacher who has several today. */
+/** showTabs links to the other roll calls of a teacher who has several today. */
 function showTabs(rolls: Roll[], shown: Roll | undefined): void {
   const tabs = find("#rolls");
   for (const roll of rolls) {
@@ -70,7 +70,11 @@ function showTabs(rolls: Roll[], shown: Roll | undefined): void {
   tabs.hidden = rolls.every((roll) => roll === shown);
 }
 
-/** askedRoll returns the roll call that the page's URL asks for, or undefined if this phone lacks it. */
+/**
+ * askedRoll returns the roll call that the page's URL asks for, or undefined if this phone lacks it. A URL with a date
+ * may ask for any roll call that has begun. Otherwise it gets today's most likely one: of the class in the URL, or of
+ * any class on the home page.
+ */
 function askedRoll(begun: Roll[], open: Roll[]): Roll | undefined {
   const { pathname, search, searchParams } = new URL(location.href);
   if (searchParams.has("date")) return begun.find(({ url }) => (pathname + search).startsWith(url));
@@ -86,8 +90,9 @@ if (classes) {
   if (roll) showForm(classes, roll);
   showTabs(classes.rolls.filter((other) => open.includes(other)), roll);
 
-  // The shell knows no newer epoch than that of the classes, so it resends nothing. The next page of a server does.
-  const list = new UnsentList({ ...classes, epoch: classes.epoch ?? "" }); // Version 0.5.0 has stored no epoch.
+  // Each restore from a backup begins a new epoch, after which phones resend their forms. This offline page knows only
+  // the epoch of the stored classes, so it resends nothing. The next page from a server does.
+  const list = new UnsentList({ ...classes, epoch: classes.epoch ?? "" });
   takeOverForm(list);
   void list.sendDue().then((confirmation) => confirmation && !roll && location.replace(confirmation));
   void list.recovered.then(forgetOldNames);

@@ -1,4 +1,4 @@
-// The offline check-in page links to the roll call, if this phone has stored a class with an open session.
+// The offline check-in page links to the roll call, if this phone has stored a class whose roll call can be taken now.
 import { keptClasses, openRolls } from "./lib/classes";
 
 const classes = keptClasses();

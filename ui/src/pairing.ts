@@ -1,5 +1,6 @@
-// The pairing form. An empty server shows it to every device until a backup is restored. The old pairing is then valid
-// again, so the device returns to its page unattended.
+// The form in which a device, such as the tablet at the gate, is paired with the school by a code. After a server is
+// replaced, every device gets this form until a backup is restored. The old pairing is then valid again, so this script
+// keeps checking, and returns the device to its page unattended.
 import { checkCertificate } from "./lib/certificate";
 import { isFromNode } from "./lib/node";
 import { refreshInterval, responseTimeout } from "./lib/paired";

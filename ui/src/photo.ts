@@ -1,4 +1,4 @@
-// The page that adds the photo of a letter to a stored note.
+// The page that adds the photo of a letter, such as a doctor's, to a stored entry of leave.
 import { Picker } from "./lib/photo";
 
 const form = document.querySelector("[data-photo-form]") as HTMLFormElement;

@@ -1,4 +1,5 @@
-// The button that adds the present location to the points of a new place.
+// An administrator outlines the school's grounds by walking to each corner, and pressing a button there. This script
+// adds the phone's location to the form's list of corners.
 import { type Place, watch } from "./lib/place";
 import { Texts } from "./lib/texts";
 

@@ -1,4 +1,8 @@
 // The live table of check-ins. New rows appear at the top, unless the user is reading or has paused the table.
+//
+// lib/poll.ts refreshes the table. It sends hadir:fresh before it shows a response, and hadir:shown afterwards. To keep
+// responses small, the server replaces the rows that the page already has by placeholder rows, which list their
+// numbers.
 import { Texts } from "./lib/texts";
 
 const fullInterval = 10_000; // between two requests for all rows, which also bring changed names and erasures
@@ -33,7 +37,7 @@ function askForNewRows(): void {
   table.dataset["since"] = new URLSearchParams({ epoch, after: seq }).toString();
 }
 
-/** knownIn returns the ids of the rows that an empty row of a response stands for. */
+/** knownIn returns the ids of the rows that a placeholder row stands for. */
 const knownIn = (row: HTMLElement): string[] => row.dataset["known"]?.split(" ").map((seq) => `event-${seq}`) ?? [];
 
 /** announce shows how many rows are held back. If new rows fill the whole response, its next page may have more. */

@@ -1,5 +1,6 @@
-// The demo's Replicas page. This file collects what each node reports in a Scene. The parts in replicas/ act on the
-// scene, and turn it into texts.
+// The demo's Replicas page shows each node's own copy of the check-ins in a column. A presenter runs five
+// demonstrations, called steps, such as cutting a node off and watching it catch up. This file collects what each node
+// reports in a Scene. The modules in replicas/ act on the scene, and turn it into texts.
 import Alpine from "@alpinejs/csp";
 import { pageClock } from "./lib/clock";
 import { Texts } from "./lib/texts";
@@ -89,6 +90,7 @@ function view() {
   };
 }
 
+/** draw updates the page from the scene. It assigns only what has changed, so that Alpine renders little. */
 function draw(): void {
   isOutdated = false;
   scene.now = performance.now();

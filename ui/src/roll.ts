@@ -1,4 +1,8 @@
 // The script of the pages with a roll call or a lesson. The staff's other pages load it if this phone keeps a form.
+//
+// The phone keeps each such form until a server has stored it, and for some days afterwards, because a restore from a
+// backup may lose it. Each restore begins a new epoch. This script sends the forms that wait, and resends the forms of
+// earlier epochs.
 import { confirmed, expireConfirmed, needsAttention } from "./lib/confirmedforms";
 import { optional } from "./lib/optional";
 import { outdated } from "./lib/resend";
@@ -14,6 +18,7 @@ const isAboutRolls = document.querySelector("#rolls-page") !== null; // Only suc
 let hasInput = false;
 for (const type of ["input", "submit"]) document.addEventListener(type, () => (hasInput = true));
 
+// The status line (the pulse) is refreshed regularly. If it names a new epoch of this school, a restore has happened.
 let { epoch } = sender;
 document.querySelector(".pulse")?.addEventListener("hadir:shown", () => {
   const server = currentServer();
@@ -29,6 +34,7 @@ function reloadAfterResend(): void {
   location.replace(url.href);
 }
 
+/** sendAll sends all forms that the server lacks. It then shows the result, unless the user has begun to type. */
 async function sendAll(): Promise<void> {
   list.resend(sender.epoch);
   takeOverForm(list);

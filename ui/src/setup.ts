@@ -1,4 +1,5 @@
-// The form for a new school suggests the time zone of the browser, and staff attendance for a school with a gate.
+// The form for a new school. It suggests the browser's time zone. If pupils will check in at a gate, it also suggests
+// recording the staff's attendance.
 const zones = document.querySelector<HTMLSelectElement>("#zone[data-suggest]");
 const other = document.querySelector<HTMLInputElement>("#other_zone");
 const own = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -1,5 +1,6 @@
-// The buttons that sign out. Once a server has answered, the profile, the classes and the user's own forms leave this
-// phone. Waiting check-ins stay, under their owner.
+// The buttons that sign out. Once a server has confirmed the sign-out, this phone deletes what it has stored for
+// working offline: the user's id, classes and roll calls. If a roll call exists only on this phone, the user is asked
+// first. Unsent check-ins stay, and are sent when their user signs in again.
 import { forgetClasses } from "./lib/classes";
 import { forgetForms, onlyOnThisPhone, recoverForms } from "./lib/keptforms";
 import { isFromNode } from "./lib/node";

@@ -1,6 +1,7 @@
 // The service worker. When no server responds, it shows a shell: a cached page without personal data. A phone has a
-// shell for the check-in page, and a teacher's phone also has one for the roll call. A kiosk and a gate screen each
-// register this worker with their own scope and shell. Only shells and assets are cached.
+// shell for the check-in page, and a teacher's phone also has one for the roll call. The tablet that reads cards (the
+// kiosk) and the screen with the gate's QR code each register this worker with their own scope and shell. Only shells
+// and assets are cached.
 import { isFromNode } from "./lib/node";
 import { cacheShell, firstPath, isExact, probeScope, rollCache, rollShell } from "./lib/shell";
 
@@ -63,6 +64,7 @@ async function cacheShells(): Promise<void> {
 }
 
 worker.addEventListener("install", (event) => {
+  // A worker with probeScope only tests the certificate, and caches nothing.
   if (`/${device}` !== probeScope) event.waitUntil(cacheShells().then(() => worker.skipWaiting()));
 });
 
@@ -77,6 +79,7 @@ worker.addEventListener("fetch", (event) => {
   if ((request.method !== "GET" && !isCheckIn) || origin !== location.origin) return;
   // An untrusted certificate fails like a lost connection. No shell may hide the page that installs a new certificate.
   if (pathname.startsWith("/certificate")) return;
+  // An asset comes from the cache, unless the cached file is from another release than its URL names.
   if (pathname.includes("/assets/")) {
     event.respondWith(caches.match(request).catch(() => undefined).then((kept) => (kept && isExact(kept) ? kept : fetch(request))));
   } else if (request.mode === "navigate") {

@@ -1,4 +1,5 @@
-// The wall display. Its clock keeps running without a connection, and its cells shrink until all classes fit.
+// The wall display shows today's attendance, with one cell for each pupil. Its clock keeps running without a
+// connection, and its cells shrink until all classes fit.
 import { pageClock } from "./lib/clock";
 import { onResume, Paired, refreshInterval } from "./lib/paired";
 
@@ -39,7 +40,7 @@ setInterval(() => {
   if (clock.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
 }, 500);
 
-// The counts come with the page's fragment. The state request serves the certificate check and upgrades.
+// lib/poll.ts refreshes the counts. This separate request only checks the certificate, and reloads after an upgrade.
 const screen = new Paired("wall", {}, false);
 void onResume(() => screen.refresh());
 setInterval(() => void screen.refresh(), refreshInterval);

@@ -1,4 +1,5 @@
-// The camera of a kiosk. One button turns it on, and another switches to the next camera. The browser remembers both.
+// The camera of a kiosk: the tablet at the gate at which people show their cards. One button turns the camera on, and
+// another switches to the next camera. The browser remembers both.
 import { cameraAfter, type CameraChoice, listCameras, openCamera } from "./camerachoice";
 import { detector } from "./detector";
 import { element } from "./paired";
@@ -11,7 +12,10 @@ const retryDelay = 3000;
 
 const pause = (time: number): Promise<void> => new Promise((done) => setTimeout(done, time));
 
-/** onCamera calls read once with each card that the camera sees. barcodes reports whether a NIS counts as a card. */
+/**
+ * onCamera calls read once with each card that the camera sees. barcodes reports whether the barcode of a pupil's
+ * number counts as a card.
+ */
 export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: string) => void): void {
   const [figure, button] = [element("camera"), element("camera-switch")];
   const nextButton = element("camera-next");
@@ -68,6 +72,7 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
     }
   }
 
+  /** run updates the buttons, and keeps the camera open while it is wanted. It reopens the camera after an error. */
   async function run(): Promise<void> {
     figure.hidden = !wanted;
     nextButton.hidden = !wanted || cameras.length < 2;

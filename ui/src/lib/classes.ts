@@ -13,13 +13,17 @@ export interface Pupil {
   hue: number;
 }
 
-/** Roll is one session of a class. Its times are those of the site's clock, in milliseconds. */
+/**
+ * Roll is the roll call of a class for one session: a part of the school day, such as the morning. Its times are in
+ * milliseconds, by the server's clock.
+ */
 export interface Roll {
   url: string; // of its form
   group: string; // with the session, if the day has several
   date: string;
   day: string; // the date in words
   session: number;
+  // The roll call can be taken from opens on, and the session is over at ends.
   opens: number;
   ends: number;
   until: number; // the end of its day or its night
@@ -70,6 +74,7 @@ export async function refreshClasses(): Promise<void> {
 
 /** openRolls returns the sessions of today that have opened. The first is the one that the teacher most likely wants. */
 export function openRolls(rolls: Roll[], now: number): Roll[] {
+  // A roll call that is still to be taken comes first, and then a session that is still running.
   const rank = (roll: Roll): number => Number(roll.is_taken) * 2 + Number(now >= roll.ends);
   return rolls.filter((roll) => roll.opens <= now && now < roll.until).sort((a, b) => rank(a) - rank(b) || a.opens - b.opens);
 }

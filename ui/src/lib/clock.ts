@@ -1,4 +1,4 @@
-// The server's clock in the site's time zone. Pages use it, because the device's own clock may be wrong.
+// The server's clock in the school's time zone. Pages use it, because the device's own clock may be wrong.
 import { recall } from "./profile";
 
 export class Clock {

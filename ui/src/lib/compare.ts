@@ -1,5 +1,5 @@
-// Compares the server's clock with that of the browser, which a phone gets from its network. Both are instants, so the
-// time zone of the browser has no effect. They are shown in the time zone of the site.
+// Warns if the server's clock seems wrong. It compares that clock with the browser's, which a phone gets from its
+// network. Both are instants, so the browser's time zone has no effect. They are shown in the school's time zone.
 import type { Clock } from "./clock";
 
 const tolerance = 120_000;
@@ -7,7 +7,7 @@ const warnTime = 60_000; // how long a warning stays after the response that has
 
 let expiry = 0;
 
-/** differs reports whether the present time of the server is further from the browser's than a slow page explains. */
+/** differs reports whether the server's time is further from the browser's time than a slow page load explains. */
 export const differs = (server: number): boolean => Math.abs(server - Date.now()) > tolerance;
 
 function show(selector: string, shown: boolean): void {

@@ -1,5 +1,6 @@
-// The cards that a server has confirmed to a kiosk. The kiosk keeps them for three days, and resends those that a
-// restore has lost. They have a database of their own, so their number does not affect the outbox.
+// A kiosk is the tablet at the gate at which people scan their cards. Here, a card means one such scan. The kiosk keeps
+// the cards that a server has confirmed for three days, and resends those that a restore from a backup has lost. They
+// have a database of their own, so that their number does not slow down the queue of unsent cards (the outbox).
 //
 // Each card has a receipt with the epoch and the sequence number of its event. Every restore begins a new epoch. For
 // example, a backup ends at event 900 of epoch A. After its restore, the card with the receipt (A, 950) is resent. Only
@@ -137,15 +138,19 @@ export class ConfirmedCards {
     return true;
   }
 
-  /** expireOrLabel deletes an old card of a history's school, and labels a remaining card of version 0.6.0. */
+  /**
+   * expireOrLabel deletes a card of this school that is older than keepTime. A card from version 0.6.0 names no school,
+   * so if it stays, it is labelled with what is known about its school.
+   */
   private async expireOrLabel(card: Card, history: History): Promise<void> {
     const receipt = labelled(serverOf(history), card.receipt, card.receipt.epoch);
-    const age = this.deps.now() - Math.max(card.confirmedAt, history.restored_at ?? 0); // An older backup may follow.
+    // The age counts from the last restore at the earliest, because an even older backup may be restored next.
+    const age = this.deps.now() - Math.max(card.confirmedAt, history.restored_at ?? 0);
     if (isOwn(receipt, history) && age > keepTime) await this.deps.store.remove(card.key);
     else if (receipt !== card.receipt) await this.deps.store.put({ ...card, receipt });
   }
 
-  /** resend sends a card as it was decided. */
+  /** resend sends a card again, with the time, the direction and the holder that the server decided the first time. */
   private async resend(card: Card): Promise<"decided" | "refused" | "undecided"> {
     const { at, type, holder_id } = card.receipt;
     const decided = { client_time: new Date(at).toISOString(), ...(type && { type }), ...(holder_id && { holder_id }) };

@@ -19,7 +19,9 @@ export interface SavedForm extends Labelled {
   fields: Fields;
   answers?: Answer[] | undefined; // version 0.5.0 has stored none
   refusal?: string | undefined; // the reason for which a server has refused it
-  overruledURL?: string | undefined; // it is stored, and this page names the answers that were overruled
+  // overruledURL is set if the server has stored the form, but has kept other entries instead of some of its answers.
+  // It is the URL of the page that lists those answers.
+  overruledURL?: string | undefined;
 }
 
 export interface Confirmed extends SavedForm {
@@ -27,7 +29,8 @@ export interface Confirmed extends SavedForm {
   epoch: string; // the epoch in which a server has last decided it; every restore begins a new one
   confirmedAt: number; // the time of that decision, by this phone's clock
   receipt: string; // identifies that decision to a server
-  lostRows?: string[] | undefined; // it is stored without these pupils, whom a restore has lost
+  // lostRows lists the pupils whose rows the server has skipped, because a restore has lost these pupils.
+  lostRows?: string[] | undefined;
 }
 
 const maxAge = 3 * 86_400_000;
@@ -45,6 +48,7 @@ export const confirmedForms = new DurableMap(confirmedName, layout, copyStore(co
 /** epochOf returns the last epoch that a form is known from, or "" for a form of version 0.5.0. */
 export const epochOf = (form: SavedForm & { epoch?: string }): string => form.epoch || (form.fields["origin_epoch"] ?? "");
 
+/** isFrom reports whether a form belongs to the server's school. */
 export const isFrom = (server: Server, form: SavedForm): boolean => belongsTo(server, form, epochOf(form));
 export const isOwn = (owner: Owner, form: SavedForm): boolean => form.user === owner.user && isFrom(owner, form);
 

@@ -1,4 +1,5 @@
-// Finds the codes in a picture: with the browser's detector where it has one, else with the library in a worker.
+// Finds the QR codes and barcodes in a camera picture. It uses the browser's BarcodeDetector if there is one, and
+// otherwise the ZXing library in a web worker.
 import type { Picture } from "../decoder";
 import { withoutEnds } from "./codabar";
 
@@ -14,6 +15,7 @@ const barFormats = ["code_128", "code_39", "code_93", "codabar", "itf"];
 const codeWidth = 800; // of the picture for the library, in pixels; bars need the full one
 const workerTimeout = 30_000; // includes the download of the library
 
+/** native returns the browser's own detector, or undefined if the browser cannot read QR codes. */
 async function native(): Promise<Detect | undefined> {
   if (typeof BarcodeDetector === "undefined") return undefined;
   const supported = await BarcodeDetector.getSupportedFormats();
@@ -26,7 +28,10 @@ async function native(): Promise<Detect | undefined> {
   };
 }
 
-/** inWorker starts its worker with the first picture, and again after an error. */
+/**
+ * inWorker returns a detector that uses the library. It starts its worker with the first picture, and again after an
+ * error.
+ */
 function inWorker(script: string, library: string): Detect {
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d", { willReadFrequently: true }) as CanvasRenderingContext2D;

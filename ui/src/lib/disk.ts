@@ -1,4 +1,5 @@
-// The phone's disk: IndexedDB.
+// Stores data in IndexedDB, which these scripts call the disk. It works around browsers in which IndexedDB hangs or
+// loses its connection.
 import type { CheckIn, Store } from "./outbox";
 
 /** Transact runs one request in a transaction. With strict durability it resolves only when the change is on disk. */

@@ -58,6 +58,8 @@ export class DurableMap<T> {
     const copies = (await this.disk.all()).sort((a, b) => a.version - b.version);
     const recovered: string[] = [];
     for (const { id, version, json } of copies) {
+      // Either localStorage has lost a change, or the disk lacks one, or both agree on a removal that is old enough to
+      // forget.
       if (version > this.versionOf(id)) {
         if (this.store(id, json === undefined ? undefined : (JSON.parse(json) as T), version)) recovered.push(id);
       } else if (json !== this.jsonOf(id)) {
@@ -74,6 +76,7 @@ export class DurableMap<T> {
     return recovered;
   }
 
+  /** store writes an entry and its version to localStorage, or neither. It reports whether it has succeeded. */
   private store(id: string, value: T | undefined, version: number): boolean {
     const before = this.layout.read();
     const after = { ...before };

@@ -1,4 +1,5 @@
-// Where this phone stores forms. Each name is that of an item in localStorage, and of a database with its copies.
+// Where this phone stores the forms of roll calls and lessons: the unsent forms, and those that a server has confirmed.
+// Each of the two names identifies an item in localStorage, and an IndexedDB database with copies that survive a crash.
 import { openStore } from "./disk";
 import type { Copy, CopyStore } from "./durable";
 

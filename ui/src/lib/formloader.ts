@@ -1,7 +1,10 @@
 import { confirmedName, openCopies, unsentName } from "./formdisk";
 import { recall } from "./storage";
 
-/** loadFormsIfAny loads roll.ts if this phone stores a form. After a crash, the form may be only in IndexedDB. */
+/**
+ * loadFormsIfAny loads roll.ts, which sends roll calls and lessons, if this phone stores such a form. After a crash,
+ * the form may be only in IndexedDB.
+ */
 export function loadFormsIfAny(): void {
   const src = document.querySelector<HTMLElement>("#unsent")?.dataset["script"];
   if (!src) return;

@@ -1,4 +1,6 @@
-// Moves the time "absent from" of a form while the user types. school/facts/cutoff.go has the same rule.
+// The form for school hours has a start, a tolerance in minutes before an arrival is late, and a cut-off ("absent
+// from"). This module moves the cut-off while the user types: if the start changes from 07:00 to 07:30, a cut-off of
+// 08:00 becomes 08:30. school/facts/cutoff.go has the same rule.
 const day = 24 * 60;
 const usual = 60; // minutes from the start to the cut-off
 
@@ -33,6 +35,7 @@ export function keepCutOff(absent: HTMLInputElement): void {
   if (!start) return;
   field("shown")?.remove(); // Otherwise the server would move a time that the user has typed back.
 
+  // minutes is the distance from the start to the cut-off. NaN stops the moving, once the user has typed a cut-off.
   let minutes = absent.hasAttribute("aria-invalid") ? usual : after(start.value, absent.value);
   absent.addEventListener("input", () => (minutes = NaN));
   const move = (): void => {

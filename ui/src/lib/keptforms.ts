@@ -1,4 +1,5 @@
-// Operations on all forms that this phone keeps, both unsent and confirmed.
+// This phone keeps the forms of roll calls and lessons: unsent forms until a server stores them, and confirmed forms
+// for some days, in case a restore from a backup loses them. This module has the operations on both kinds.
 import { allConfirmed, confirmedForms, epochOf, isFrom, isOwn, type Owner, type SavedForm } from "./confirmedforms";
 import type { DurableMap } from "./durable";
 import { labelled, type Server } from "./school";
@@ -36,7 +37,10 @@ export async function flushForms(): Promise<boolean> {
 
 /** onlyOnThisPhone returns the forms of all users of a server's school that the server may lack. */
 export function onlyOnThisPhone(server: Server): SavedForm[] {
+  // A confirmed form may be missing if a restore has begun a new epoch since, or if its resend has failed in whole or
+  // in part.
   const lost = allConfirmed().filter((form) => form.epoch !== server.epoch || (form.refusal ?? form.lostRows) !== undefined);
+  // An entry with overruledURL is only a reminder about a form that the server has stored.
   const waiting = unsentForms.entries().flatMap(([, form]) => (form.overruledURL ? [] : form));
   return [...lost, ...waiting].filter((form) => isFrom(server, form));
 }

@@ -72,13 +72,16 @@ export interface Limits {
 }
 
 const phone: Limits = { maxWait: 60_000, maxDelay: 30_000 };
-const repeatWithin = 5 * 60_000; // a later check-in may be for another session
+// Within repeatWithin, a second press repeats the first. A later one may be for another part of the school day.
+const repeatWithin = 5 * 60_000;
 
 const isUndecided = ({ state }: CheckIn): boolean => state === "waiting" || state === "recorded";
 
 export class Outbox {
+  // failed counts the retries since the last success, for the backoff.
   private failed = 0;
   private draining = false;
+  // again is set if drain was called while it was running, so that it makes another pass.
   private again = false;
   private scheduled = false; // a retry
   // These undecided check-ins have been reported to this page, by key. Another page may send and delete them. This page
@@ -153,6 +156,7 @@ export class Outbox {
     const all = await this.undecided();
     for (const checkIn of [...all.filter((c) => c.state === "waiting"), ...all.filter((c) => c.state === "recorded")]) {
       const wasRecorded = checkIn.state === "recorded";
+      // A new check-in may be waiting, and goes first in the next pass.
       if (wasRecorded && this.again) return;
       checkIn.tries += 1;
       const reply = await this.deliver(checkIn);
@@ -190,6 +194,7 @@ export class Outbox {
     return this.deps.send(checkIn);
   }
 
+  /** finish stores the new state of a check-in, and reports it to the page. */
   private async finish(checkIn: CheckIn, state: State, answer: unknown): Promise<void> {
     Object.assign(checkIn, { state, answer });
     if (state === "recorded") checkIn.wasQueued = true;
@@ -215,11 +220,15 @@ export class Outbox {
   }
 }
 
-/** outcome returns what a response means for a check-in. A review is a decision. */
+/**
+ * outcome returns what a response means for a check-in. The status "review", with which a check-in waits for approval
+ * by staff, counts as a decision.
+ */
 export function outcome(status: number, answer?: unknown): "recorded" | "decided" | "refused" | "later" {
   if (status === 202) return (answer as { status?: unknown } | undefined)?.status === "review" ? "decided" : "recorded";
+  // The check-in was accepted (201), is a duplicate (409), or was rejected (422).
   if (status === 201 || status === 409 || status === 422) return "decided";
-  // An expired session, a failed node or a rate limit passes; other client errors stay.
+  // An expired session, a timeout, a rate limit and a failed node are temporary. Other client errors are final.
   if (status === 401 || status === 408 || status === 429 || status >= 500 || status < 400) return "later";
   return "refused";
 }

@@ -1,5 +1,6 @@
-// The code that kiosks, gate screens and wall displays share. Such a browser is paired: it has signed in as a device,
-// with a pairing code. It stores its last state and the server's time, so that it also works offline.
+// The code that the school's unattended devices share: the tablet that reads cards (the kiosk), the screen with the
+// gate's QR code, and the wall display. Such a browser is paired: it has signed in as a device, with a pairing code. It
+// stores its last state and the server's time, so that it also works offline.
 import { keepAwake } from "./awake";
 import { Clock } from "./clock";
 import { isFromNode } from "./node";
@@ -11,7 +12,7 @@ import { Upkeep } from "./upkeep";
 export const responseTimeout = 4000;
 export const refreshInterval = 20_000;
 
-/** State is the common part of the states. Times are in milliseconds. */
+/** State contains the fields that the server sends to every kind of device. Times are in milliseconds. */
 export interface State {
   name: string;
   now: number;
@@ -26,7 +27,10 @@ export class Paired<S extends State, M = object> {
   readonly upkeep: Upkeep;
   private serverClock: Clock;
 
-  /** name is the path of the page, without its slash. */
+  /**
+   * name is the path of the page, without its slash. hasShell is true if a service worker caches the page for offline
+   * use.
+   */
   constructor(private readonly name: string, initial: M, hasShell = true) {
     this.memory = { ahead: 0, ...initial, ...recall(name) };
     this.serverClock = this.startClock();

@@ -1,5 +1,8 @@
 // Refreshes parts of a page: the content of each element with data-poll is fetched from
 // that URL, where the server renders it. Only elements that differ are changed.
+//
+// A part gets the event hadir:fresh before a response is shown, and hadir:shown afterwards. The pulse is the part that
+// shows the state of the servers on every page.
 import morphdom from "morphdom";
 import { isFromNode } from "./node";
 import { abortAfter, growing } from "./timeout";
@@ -23,6 +26,9 @@ export function poll(part: HTMLElement): void {
   let sortedAt = performance.now();
   let dueAt = dueOf(part); // when the content changes without an event
 
+  /**
+   * show merges a response into the part. A list with data-steady keeps its order while the user may be pointing at it.
+   */
   const show = (fresh: HTMLElement, index: number): void => {
     const start = performance.now();
     const lists = [...part.querySelectorAll("[data-steady]")];
@@ -37,6 +43,7 @@ export function poll(part: HTMLElement): void {
     part.dispatchEvent(new CustomEvent("hadir:shown", { detail: index }));
   };
 
+  /** load fetches the part's content, and shows it. With an index, the content must include that Raft index. */
   const load = async (url: string, index?: number): Promise<void> => {
     const requestedAt = performance.now();
     // A request for a known change adds data-since, with which a script can ask for less than the whole content.
@@ -48,6 +55,8 @@ export function poll(part: HTMLElement): void {
     const refused = response.status === 403; // the user has lost the permission, and the response says so
     if (!response.ok && !refused) throw new Error(String(response.status));
     const html = await response.text();
+    // Drop the response if a later request has overtaken it, the part has another URL, or the user is filling in a
+    // form.
     if (requestedAt < shownAt || url !== part.dataset["poll"] || (!refused && inUse(part))) return;
     const page = new DOMParser().parseFromString(html, "text/html");
     const fresh = page.querySelector("main") ?? page.body;
@@ -58,6 +67,7 @@ export function poll(part: HTMLElement): void {
     show(fresh, Number(response.headers.get("X-Hadir-Index")));
   };
 
+  /** refresh loads the part unless the page is hidden, and schedules the next refresh. */
   const refresh = async (index?: number): Promise<void> => {
     clearTimeout(timer);
     const url = part.dataset["poll"];
@@ -112,7 +122,10 @@ function isPointedAt(element: Element): boolean {
   return element.matches(":hover") || element.querySelector(focus) !== null;
 }
 
-/** positionOf returns the epoch and the last event that the content of a part includes; "" and 0 if it names none. */
+/**
+ * positionOf returns the epoch and the last event that the content of a part includes; "" and 0 if it names none. Each
+ * restore from a backup begins a new epoch.
+ */
 function positionOf(part: HTMLElement): { epoch: string; seq: number } {
   const { epoch = "", seq = "0" } = part.querySelector<HTMLElement>("[data-seq]")?.dataset ?? {};
   return { epoch, seq: Number(seq) };
@@ -141,7 +154,10 @@ function prepare(shown: HTMLElement, fresh: HTMLElement): boolean {
 
 const unpacked = new WeakMap<Element, string>();
 
-/** unpack gives an element one cell for each word of its data-cells. */
+/**
+ * unpack gives an element one cell for each word of its data-cells. A word is an attendance code, and becomes the
+ * cell's class. The server sends words because they are shorter than the cells' HTML.
+ */
 function unpack(cells: HTMLElement): void {
   const packed = cells.dataset["cells"] ?? "";
   if (unpacked.get(cells) === packed) return;

@@ -1,4 +1,6 @@
-// The code of a printed card has only digits; see attendance.IsPrintedCode.
+// The QR code on a card that the school has printed contains 27 digits, and begins with 9; see
+// attendance.IsPrintedCode. A scanner types that code like a keyboard, so the device's keyboard layout can turn the
+// digits into other characters.
 
 export const isPrinted = (text: string): boolean => /^9\d{26}$/.test(text);
 

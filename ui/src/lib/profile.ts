@@ -5,9 +5,9 @@ import * as storage from "./storage";
 export interface Profile {
   user: number;
   school?: string | undefined; // of that user
-  offset: number; // of the site's time zone from UTC, in minutes
+  offset: number; // of the school's time zone from UTC, in minutes
   ahead: number; // server's clock minus this phone's, in milliseconds
-  locate?: boolean; // the school has an area
+  locate?: boolean; // the school has outlined its grounds, so a check-in includes the phone's location
   unsent?: boolean; // a check-in is only on this phone
 }
 

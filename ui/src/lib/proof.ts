@@ -32,6 +32,7 @@ interface Scan {
 /** scanOf returns the gate code in a fragment, if there is one. */
 export function scanOf(fragment: string): Scan | undefined {
   const [, code, step] = new RegExp(`^${prefix}(\\d{1,19}\\.(\\d{1,12})\\.[\\w-]{16})$`).exec(fragment) ?? [];
+  // A code is valid during its own step of 15 seconds, and during the next.
   return code ? { code, until: (Number(step) + 2) * stepTime } : undefined;
 }
 

@@ -18,6 +18,7 @@ export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () 
   let activeAt = -Infinity; // the last key of a scan
   let keyAt: number | undefined; // of the key whose character is about to reach the field
 
+  /** end passes the collected text to read. byKey is true after Enter or Tab, and false after a pause. */
   const end = (byKey: boolean): void => {
     clearTimeout(timer);
     if (!byKey && field.form && (scanner.isTyped() || field.value.length < 3)) return; // a person is typing
@@ -27,6 +28,7 @@ export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () 
     remember("reader", scanner.habits);
   };
 
+  /** change records the field's new text, and ends the scan unless another key follows in time. */
   const change = (at: number): void => {
     activeAt = performance.now();
     scanner.change(field.value.trim(), at);
@@ -45,10 +47,13 @@ export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () 
     const { key = "" } = event;
     keyAt = undefined;
     if (key === "Enter" || key === "Tab" || (event.ctrlKey && /^[jm]$/.test(key))) { // also LF and CR as control keys
+      // Between scans, these keys keep their usual effect, except Enter in the field.
       if (!isScanning && (key !== "Enter" || event.target !== field)) return;
       event.preventDefault();
       end(true);
     } else if (key.length === 1 && !event.ctrlKey && !event.metaKey && (key !== " " || isScanning)) {
+      // The key is a character. In a form's field, the browser inserts it, and the input event follows. Elsewhere this
+      // listener appends it to the field.
       if (field.form && event.target === field) {
         keyAt = event.timeStamp;
         return;
@@ -60,6 +65,7 @@ export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () 
     }
   }, true);
 
+  // Keep the focus in the field, except while the user selects text.
   const focus = (): void => field.focus({ preventScroll: true });
   document.addEventListener("click", () => setTimeout(() => getSelection()?.type === "Range" || focus()));
   addEventListener("focus", focus);

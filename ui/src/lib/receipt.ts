@@ -1,4 +1,5 @@
-// The receipt of a check-in: its state, and its path from the phone to all nodes.
+// The receipt is the panel that a phone shows after a check-in. This module computes its content: the check-in's state
+// (its look), and its path from the phone to all nodes.
 import type { CheckIn } from "./outbox";
 
 /** Decision has the fields that are read from the response to POST /checkins. */
@@ -42,7 +43,10 @@ export function decisionOf(answer: unknown): (typeof decisions)[number] | undefi
   return decisions.find((status) => status === (answer as Decision | undefined)?.status);
 }
 
-/** Letter is the attendance code that the server has computed for the current session. Times are in milliseconds. */
+/**
+ * Letter is the user's attendance code, such as "late", for the current part of the school day. The server writes it
+ * into the page. Times are in milliseconds.
+ */
 export interface Letter {
   lateFrom?: string; // from when an arrival is late; absent once the user has arrived
   arrived?: string;
@@ -56,7 +60,7 @@ function seenAt(checkIn: CheckIn): number {
   return checkIn.body.type === "in" && d?.status === "accepted" ? Date.parse(d.attendance?.first_seen_at ?? "") : NaN;
 }
 
-/** codeOf returns the session's attendance code if it was computed from this check-in, and otherwise undefined. */
+/** codeOf returns the attendance code if it was computed from this check-in, and otherwise undefined. */
 export function codeOf(checkIn: CheckIn, letter: Letter): string | undefined {
   return seenAt(checkIn) === Number(letter.arrived) ? letter.code : undefined;
 }
@@ -66,6 +70,7 @@ export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}):
   if (checkIn.state === "waiting") return sending ? "sending" : "waiting";
   if (checkIn.state !== "decided") return checkIn.state;
   const reason = (checkIn.answer as Decision | undefined)?.reason;
+  // A claim is a check-in that was made offline. Only the phone knows its time, so the school may check that.
   if (reason === "offline_claim" || reason === "claim_exists") return "claimed";
   if (codeOf(checkIn, letter) === "late") return "late";
   if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // it may be late, so wait for the code
@@ -135,7 +140,10 @@ export interface Step {
   look: string; // a class that colours the name
 }
 
-/** hueOf returns the class that colours a node's name. nodeHue in checkin_records.go has the same rule. */
+/**
+ * hueOf returns the class that colours a node's name. The last character selects one of five colours, so n1, n2 and n3
+ * differ. nodeHue in checkin_records.go has the same rule.
+ */
 export const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
 
 /** stepsOf returns the path of a check-in. A step is done only after a response or the stream confirms it. */

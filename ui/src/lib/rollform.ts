@@ -2,6 +2,9 @@
 // stored it, and sends it when the network is back. All attempts have the same idempotency key, so it is stored once.
 //
 // A form is a draft until the teacher presses Save. From then on it is due: it is sent until a server has decided it.
+//
+// Each pupil's row has an answer, such as "present" or "sick". The form's origin states for which school and user, and
+// when, its page was read. A server needs that if the form is resent after a restore from a backup.
 import { type Answer, readAnswers } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
@@ -40,7 +43,8 @@ class OutboxForm {
   private isInStorage = false;
   private isSending = false;
   private isWaiting = false; // for a connection, or for older forms
-  private isPaused = false; // the teacher changes a roll that is due, and has yet to save that
+  // isPaused is set while the teacher edits a due roll call, and has yet to save the edit.
+  private isPaused = false;
 
   constructor(private readonly form: HTMLFormElement, private readonly list: UnsentList) {
     this.sender = list.sender;
@@ -93,6 +97,7 @@ class OutboxForm {
     return this.form.querySelector(`[name="${name}"]`) as HTMLInputElement;
   }
 
+  /** takeFields reads the form's current input, and stores it on the phone. */
   private takeFields(): void {
     // The field device has the phone's time of the first input. The server compares it with the day of the lesson, so
     // the two still agree if the form is sent on the next day.
@@ -135,6 +140,7 @@ class OutboxForm {
     keep(this.sender, this.url, undefined);
   }
 
+  /** save handles the Save button: it makes the form due, and starts to send it. */
   private save(): void {
     this.field("device").value ||= String(Date.now());
     this.field("taken_at").value ||= String(Date.now() + this.sender.ahead);
@@ -147,6 +153,7 @@ class OutboxForm {
     else void this.send();
   }
 
+  /** pause stops sending a due form, so that the teacher can edit it. */
   private pause(): void {
     this.isPaused = true;
     this.form.classList.remove("waits");
@@ -172,6 +179,10 @@ class OutboxForm {
     throw new Error("another tab has the form");
   }
 
+  /**
+   * send sends the form until a server has decided it, and then opens the confirmation or shows the refusal. If the
+   * teacher has edited the form meanwhile, it sends the new version too.
+   */
   private async send(): Promise<void> {
     this.isSending = true;
     this.status.textContent = this.texts.get("unsent.sending");

@@ -1,4 +1,5 @@
-// Finds the scans in what a reader types. Times are in milliseconds.
+// A card reader types a card's number like a keyboard. This module splits the keys into scans. Times are in
+// milliseconds.
 //
 // A scan can be cut in two, or lose its first keys, and the remaining digits may be the number of another person's
 // card. For example, a reader that usually types ten digits and Enter delivers only seven digits, without Enter. A text
@@ -32,7 +33,10 @@ export interface Scan {
 
 const isNumber = (text: string): boolean => /^[\da-f,]+$/i.test(text);
 
-/** isShort reports whether a text looks like what is left of a longer number. */
+/**
+ * isShort reports whether a text looks like what is left of a longer number. A usual number has at least ten digits,
+ * nine characters with a comma, or eight hexadecimal digits.
+ */
 function isShort(text: string): boolean {
   const isFourBytes = text.length === 8 && /[a-f]/i.test(text);
   return isNumber(text) && !isFourBytes && text.length < (text.includes(",") ? 9 : 10);
@@ -43,7 +47,8 @@ export class Scanner {
   private times: number[] = []; // of each change of the text
   private lengths: number[] = []; // of the text after each change
   private refused = ""; // the last text, if it was broken
-  private cut = { at: -Infinity, refused: false }; // when the last text ended, if it had no Enter or Tab
+  // cut describes the last text: when it ended, if that was without Enter or Tab, and whether it was refused.
+  private cut = { at: -Infinity, refused: false };
 
   constructor(readonly habits: Habits, private readonly startedAt: number) {}
 
@@ -59,6 +64,8 @@ export class Scanner {
     const [first = "", ...others] = this.pieces();
     const repeats = others.length > 0 && first.length >= 8 && others.every((piece) => piece.length === first.length);
     const isUsual = this.knows(this.text) && !(isShort(this.text) && this.knowsLonger(this.text));
+    // The short wait is enough if the text is several numbers of equal length, or has a usual length and this reader
+    // sends no Enter.
     return repeats || (isUsual && !this.habits.endsWithKey) ? this.pause() : longPause;
   }
 
@@ -85,12 +92,14 @@ export class Scanner {
     return scans;
   }
 
+  /** judge splits the text into scans, and classifies each as whole, broken or typed. */
   private judge(byKey: boolean): Scan[] {
     const { text } = this;
     if (text.length < minLength && !byKey) return []; // a stray key
     if (this.isTyped()) return [{ text, kind: "typed" }];
     if (text.length < minLength) return [{ text, kind: "broken" }];
 
+    // A text of an unknown length with pauses in it may be several cards from a reader that sends no Enter.
     const pieces = this.pieces();
     const mayBeSeveral = pieces.length > 1 && !this.knows(text);
     if (mayBeSeveral && !byKey && pieces.every((piece) => piece.length >= minCardLength)) {
@@ -98,6 +107,7 @@ export class Scanner {
       const areWhole = isEven || !pieces.some((piece) => this.doubts(piece, byKey));
       return areWhole ? pieces.map((piece) => ({ text: piece, kind: "whole" })) : [{ text, kind: "broken" }];
     }
+    // A complete number is joined to other keys. As below, a text that repeats the last broken one is accepted.
     if (mayBeSeveral && pieces.some((piece) => this.knows(piece)) && text !== this.refused) return [{ text, kind: "broken" }];
     return [{ text, kind: text !== this.refused && this.doubts(text, byKey) ? "broken" : "whole" }];
   }
@@ -109,9 +119,13 @@ export class Scanner {
     const known = this.knows(text);
     const longer = this.knowsLonger(text);
     const mayBeHead = !byKey && this.times.length > 1; // a text that fills the field at once is complete
+    // followsHead is true if the text comes soon after an unfinished one, whose rest it may be.
     const followsHead = began - this.cut.at < tailTime && (this.cut.refused || byKey);
+    // A long text is doubtful only with a new length: after a refused text, or if it stops short of a known length.
     if (!isShort(text)) return !known && ((followsHead && this.cut.refused) || (mayBeHead && longer));
+    // A short text of a known length is doubtful only if this reader also types longer numbers.
     if (known) return longer && (followsHead || (mayBeHead && this.habits.endsWithKey));
+    // A short text of a new length is doubtful at any sign of a cut, including a start just after the page has loaded.
     return mayBeHead || followsHead || began - this.startedAt < startTime || (longer && !this.mayLackZero(text));
   }
 
@@ -133,6 +147,7 @@ export class Scanner {
     habits.pads ||= text.startsWith("0");
   }
 
+  /** knows reports whether the reader has typed a number of this length before. */
   private knows(text: string): boolean {
     return this.habits.lengths.includes(text.length);
   }
@@ -145,6 +160,7 @@ export class Scanner {
     return this.times.slice(1).map((at, i) => at - (this.times[i] ?? 0));
   }
 
+  /** pace returns the median time between two keys. */
   private pace(): number {
     const gaps = this.gaps().sort((a, b) => a - b);
     return gaps[(gaps.length - 1) >> 1] ?? 0;

@@ -1,6 +1,9 @@
 // Decides to which school a stored entry belongs. A browser separates its storage only by address, and a new school, a
 // new demo or an empty spare server may take over an address. The entries of other schools are neither sent, shown nor
 // deleted, because their own school may still be restored.
+//
+// An entry is a check-in or a form that the browser keeps. An epoch identifies one history of a school's data: each
+// restore from a backup begins a new epoch.
 
 /** Server describes the school that responds at this address. */
 export interface Server {

@@ -1,5 +1,6 @@
-// The front desk's search, which runs while the user types. The results belong to the page's live part. A search
-// changes that part's URL and refreshes it, and poll drops any response to an older URL.
+// The search for a pupil on the front desk's page, which runs while the user types. The results belong to the part of
+// the page that poll.ts refreshes. A search changes that part's URL and refreshes it, and poll drops any response to an
+// older URL.
 
 const minLetters = 2;
 const pause = 120; // after a key, before the request
@@ -11,6 +12,7 @@ function queryOf(typed: string, min = minLetters): string {
   return [...text].length < min ? "" : text;
 }
 
+/** seek searches for the text in field. It shows failure while a response is overdue. */
 export function seek(field: HTMLInputElement, part: HTMLElement, failure: HTMLElement): void {
   const shown = (): string => part.querySelector<HTMLElement>("#found")?.dataset["query"] ?? "";
   let wanted = shown();

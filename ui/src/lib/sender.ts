@@ -1,11 +1,12 @@
-// The user of a page, and the state of the server that the page shows.
+// The sender of a form is the user of its page, together with the school, the epoch and the time of that page. Each
+// restore from a backup begins a new epoch.
 import type { Owner } from "./confirmedforms";
 import type { Fields } from "./fields";
 import { currentServer } from "./school";
 
 export interface Sender extends Owner {
-  now: number; // of the site, when the page was read
-  ahead: number; // the site's clock minus this phone's, in milliseconds
+  now: number; // the server's time when the page was read
+  ahead: number; // the server's clock minus this phone's, in milliseconds
 }
 
 const dataOf = (selector: string): DOMStringMap => document.querySelector<HTMLElement>(selector)?.dataset ?? {};

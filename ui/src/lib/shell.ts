@@ -37,8 +37,9 @@ async function replaceAll(name: string, entries: Map<string, Response>): Promise
 }
 
 /**
- * cacheShell replaces the content of a cache by a shell and its assets. It rejects, and leaves the cache unchanged, unless
- * all files are from one release. If version is given, the shell must have that version of the assets.
+ * cacheShell replaces the content of a cache by a shell and its assets. It also stores the shell under each path in
+ * aliases. It rejects, and leaves the cache unchanged, unless all files are from one release. If version is given, the
+ * shell must have that version of the assets.
  */
 export async function cacheShell(name: string, shell: string, aliases: string[], version = ""): Promise<void> {
   const page = await fetchFromNode(shell);

@@ -25,6 +25,7 @@ export class Sightings {
     for (const text of new Set(texts.map((text) => text.trim()))) {
       if (!isPrinted(text) && !(barcodes && isNumber(text))) continue;
       const last = this.seen.get(text);
+      // A card counts once while it is in view: a printed card at once, and a barcode at its second reading.
       const counts = !last?.counted && (isPrinted(text) || last !== undefined) && at - this.countedAt >= turn;
       this.seen.set(text, { at, counted: counts || Boolean(last?.counted) });
       if (counts) [scan, this.countedAt] = [text, at];

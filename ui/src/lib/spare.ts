@@ -5,8 +5,10 @@ const restTime = 5000; // the disk is skipped this long after a failure, so that
 
 /** SpareStore never rejects. It keeps in memory what its disk has refused, and writes that when the disk is back. */
 export class SpareStore implements Store {
-  private readonly unsaved = new Map<string, CheckIn | undefined>(); // undefined stands for a removal
-  private readonly failedAt = { read: -Infinity, write: -Infinity }; // a full disk still reads
+  // unsaved contains the changes that the disk has refused, by key. undefined stands for a removal.
+  private readonly unsaved = new Map<string, CheckIn | undefined>();
+  // Reads and writes fail separately, because a full disk can still be read.
+  private readonly failedAt = { read: -Infinity, write: -Infinity };
 
   constructor(private readonly disk: Store, private readonly now: () => number) {}
 
@@ -36,6 +38,7 @@ export class SpareStore implements Store {
     else this.unsaved.set(key, checkIn);
   }
 
+  /** save tries again to write a change that is only in memory. */
   private async save(key: string): Promise<void> {
     const checkIn = this.unsaved.get(key);
     if (this.isSafe(key) || !(await this.write(key, checkIn))) return;

@@ -1,7 +1,9 @@
-// A connection to the stream that is restored when it is lost: the first attempt comes
-// within 400 ms, at any node, and resumes after the last event that was received.
-// A connection also counts as lost if it falls silent, or if its node is cut off while another node is ready.
-// A hidden page closes its connection, because a node allows each user only a few.
+// The stream is a WebSocket over which a node sends numbered events, such as check-ins, to open pages. This module
+// restores the connection when it is lost: the first attempt comes within 400 ms, at any node, and resumes after the
+// last event that was received.
+//
+// A connection also counts as lost if it falls silent, or if its node is cut off while another node is ready. A hidden
+// page closes its connection, because a node allows each user only a few.
 import { wait } from "./backoff";
 import { optional } from "./optional";
 import { abortAfter, growing } from "./timeout";
@@ -12,6 +14,7 @@ export interface Frame {
   [field: string]: unknown;
 }
 
+/** Position identifies the last event that a page has. Each restore from a backup begins a new epoch. */
 export interface Position {
   epoch: string;
   seq: number;
@@ -179,6 +182,7 @@ export class Stream {
       case "status":
         this.status(frame["data"] as NodeStatus);
         return;
+      // A "mark" only advances the position, past events that this page does not receive.
       case "event":
       case "mark":
         if (frame.seq === undefined || (this.position && frame.seq <= this.position.seq)) return;
@@ -197,6 +201,9 @@ export class Stream {
     else this.search = { at: 0, pause: 0 };
   }
 
+  /**
+   * hello handles a connection's first frame. If the node cannot resume, the stream continues at the node's position.
+   */
   private hello(frame: Frame): void {
     const epoch = String(frame["epoch"]);
     const first = this.position === undefined;

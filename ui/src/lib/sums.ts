@@ -1,3 +1,5 @@
+// A teacher copies each pupil's days of sickness, leave and absence from a paper register into a form. This module
+// shows the sum of each column while she types.
 import { Texts } from "./texts";
 
 /** sumOf adds the whole numbers among some typed texts. The server reports the other texts. */

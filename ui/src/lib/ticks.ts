@@ -4,9 +4,9 @@
 const tickOf = (seat: Element): HTMLInputElement => seat.querySelector(".here") as HTMLInputElement;
 
 /**
- * markOf returns the hidden checkbox all.ID of a row, and creates it if necessary. It is checked in two cases. If "all
- * are present" has set the tick, the server prefers any entry that the form has not shown. If the teacher has removed
- * the tick, the server treats the row as answered.
+ * markOf returns the hidden checkbox all.ID of a row, and creates it if necessary. It is checked in two cases. First,
+ * "all are present" has set the tick. The server then keeps any entry that the form has not shown, such as a
+ * colleague's "sick". Second, the teacher has removed the tick. The server then treats the row as answered.
  */
 function markOf(seat: Element): HTMLInputElement {
   const name = tickOf(seat).name.replace("pick", "all");
@@ -16,7 +16,10 @@ function markOf(seat: Element): HTMLInputElement {
   return seat.appendChild(Object.assign(document.createElement("input"), { type: "checkbox", name, hidden: true, checked: sent !== null }));
 }
 
-/** restoreClass does what the server does for "whole class". The button's value has the pupils who get a tick. */
+/**
+ * restoreClass does what the server does for "whole class": each pupil who was left out (not_part) gets the reason
+ * "absent". The button's value lists the ids of the pupils who are marked present instead.
+ */
 function restoreClass(form: HTMLFormElement, button: HTMLButtonElement): void {
   for (const reason of form.querySelectorAll("[value=not_part]:checked")) {
     const seat = reason.closest(".seat") as HTMLElement;
@@ -32,6 +35,7 @@ export function watchTicks(form: HTMLFormElement, changed: () => void): void {
   const all = form.querySelector<HTMLButtonElement>("button[name=all]");
   const heading = all?.parentElement;
 
+  // begin ends the untouched state, and moves "all are present" back above the rows.
   const begin = (): void => {
     form.classList.remove("untouched");
     if (!all || all.parentElement === heading) return;
@@ -61,6 +65,7 @@ export function watchTicks(form: HTMLFormElement, changed: () => void): void {
   all?.addEventListener("click", (event) => {
     event.preventDefault();
     for (const seat of form.querySelectorAll("[data-unknown]")) {
+      // A row keeps a reason that the teacher has chosen, such as "sick". "absent" is only the default.
       if (tickOf(seat).checked || !seat.querySelector("[value=absent]:checked")) continue;
       tickOf(seat).checked = true;
       if (isRoll) markOf(seat).checked = true;

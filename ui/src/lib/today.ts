@@ -22,6 +22,7 @@ export function watchInput(): () => boolean {
 export function todayURL(href: string, day: string): string {
   const url = new URL(href);
   if (url.searchParams.get("date") === day) url.search = "";
+  // These parameters belong to the confirmation of yesterday's form.
   for (const name of ["did", "min_index"]) url.searchParams.delete(name);
   return url.href;
 }
@@ -49,6 +50,8 @@ export function showTodayOnNewDay(hasInput: () => boolean): void {
     notice.href = data.dataset["href"] ?? todayURL(location.origin + location.pathname + location.search, day);
     document.querySelector("main")?.prepend(notice);
 
+    // The status line (the pulse) is refreshed only when a server responds. The check-in page and the roll call have
+    // offline versions, so they reload at once.
     const pulse = document.querySelector(".pulse");
     if (!pulse || document.querySelector(".checkin, .roll")) reload();
     pulse?.addEventListener("hadir:shown", reload);

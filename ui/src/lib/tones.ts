@@ -1,4 +1,4 @@
-// The tones of a kiosk. With them the teacher at the gate need not look at the screen.
+// The tones that a card scan causes, so that the teacher at the gate need not look at the tablet's screen.
 import { optional } from "./optional";
 
 /** Each beep has its frequency in hertz, its start and its length in seconds. */

@@ -24,11 +24,12 @@ const entriesOf = (owner: Owner): Array<[string, Unsent]> => unsentForms.entries
 export const unsent = (owner: Owner): Map<string, Unsent> => new Map(entriesOf(owner).map(([id, form]) => [urlOf(id), form]));
 
 /**
- * keep stores a user's form for a URL, or removes it, and reports whether it could. Confirmed forms make room. The change
- * is on disk only after flushForms.
+ * keep stores a user's form for a URL, or removes it, and reports whether it could. If the storage is full, it deletes
+ * old forms that a server has confirmed. The change is on disk only after flushForms.
  */
 export function keep(owner: Owner, url: string, form: Unsent | undefined): boolean {
   const { user, school } = owner;
+  // Reuse the id of the user's last form for this URL, if there is one.
   const [id] = entriesOf(owner).reverse().find(([id]) => urlOf(id) === url) ?? [`${url}#${user}@${school ?? ""}`];
   return withRoom(() => unsentForms.set(id, form && { ...form, school }));
 }

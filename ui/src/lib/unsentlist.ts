@@ -1,4 +1,8 @@
 // Lists the roll calls and lessons that the server lacks, and sends those that are due.
+//
+// The phone keeps two kinds of forms. An unsent form is due once the teacher has pressed Save. A confirmed form was
+// stored by a server, and is resent if a restore from a backup has begun a new epoch. An answer, such as "absent", is
+// overruled if the server has kept another entry for that pupil, such as a colleague's "sick".
 import { readAnswers } from "./answers";
 import { markTaken } from "./classes";
 import { type Confirmed, confirmed, needsAttention, removeConfirmed, type SavedForm, updateConfirmed } from "./confirmedforms";
@@ -95,6 +99,7 @@ export class UnsentList {
     }
   }
 
+  /** others returns the unsent forms that this list handles. The form on the page sends itself, and is left out. */
   private others(): Array<[string, Unsent]> {
     return [...unsent(this.sender)].filter(([url, form]) => url !== this.shown || form.overruledURL);
   }
@@ -135,11 +140,13 @@ export class UnsentList {
     return notice(texts.get("unsent.listed", form.title), open, discard);
   }
 
+  /** confirmedRow returns the row of a resent form that was refused, was overruled, or has lost some pupils. */
   private confirmedRow(form: Confirmed): HTMLElement {
     const { texts } = this;
     const heading = texts.get("unsent.lost", form.title);
     if (form.refusal !== undefined) {
       const retry = this.action(texts.get("unsent.retry"), () => {
+        // Without an epoch, the form counts as outdated, and is resent.
         updateConfirmed({ ...form, epoch: "" });
         this.resend(this.epoch);
       });

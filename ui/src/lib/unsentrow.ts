@@ -1,4 +1,4 @@
-// One row in the list of the forms that need the teacher's attention.
+// Builds the rows that tell a teacher about a roll call or a lesson that the server has not stored as she entered it.
 import { namesWith, summarize } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import type { Texts } from "./texts";
@@ -18,7 +18,10 @@ export const button = (text: string, onclick: () => void, className = ""): HTMLE
 export const notice = (text: string, ...actions: HTMLElement[]): HTMLElement =>
   element("p", "alert health", element("span", "", text), ...actions);
 
-/** inputOf returns the topic and the answers. Those who are present are folded, because they would fill the screen. */
+/**
+ * inputOf returns what the teacher has entered: the lesson's topic, and the pupils by reason of absence. The pupils who
+ * are present are folded, because they would fill the screen.
+ */
 function inputOf(texts: Texts, { fields, answers = [] }: SavedForm): HTMLElement[] {
   const lines = [fields["topic"], ...summarize(answers)].flatMap((line) => (line ? element("p", "", line) : []));
   const present = namesWith(answers);

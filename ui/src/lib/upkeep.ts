@@ -1,5 +1,5 @@
-// Maintains an unattended screen, such as a kiosk: reloads it after the server was upgraded, and checks that its
-// browser trusts the server's certificate.
+// Maintains an unattended screen, such as the tablet that reads cards at the gate. It reloads the screen after the
+// server was upgraded, and checks that its browser trusts the server's certificate.
 import { type Certificate, checkCertificate } from "./certificate";
 import { optional } from "./optional";
 

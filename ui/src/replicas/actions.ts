@@ -1,4 +1,5 @@
-// What the buttons do. Each action sends real requests, and records their results in the scene.
+// The buttons of the demo's Replicas page. Each sends real requests, and records their results in the scene, which is
+// the page's state. A step is one of the page's five demonstrations, and a trial is one run of a step.
 import { ulid } from "../lib/ulid";
 import { areEqualAt } from "./history";
 import { batch } from "./outcome";
@@ -13,7 +14,8 @@ const maxInFlight = 3;
 export const newestSeq = ({ replicas }: Scene): number => Math.max(0, ...replicas.map(({ state }) => state?.seq ?? 0));
 
 export class Actions {
-  private cutsAt = 0; // when the cuts of the scene were requested
+  // cutsAt is when the scene's list of cut-off nodes was requested.
+  private cutsAt = 0;
 
   constructor(private readonly scene: Scene, private readonly redraw: () => void) {}
 
@@ -31,10 +33,12 @@ export class Actions {
     const { scene } = this;
     const [cut] = scene.cuts.keys();
     switch (scene.trial.step) {
+      // Send many check-ins through the load balancer, for which the target "" stands.
       case "balance":
         return this.begin("balance", [], (trial) => this.sendTo(trial, Array<string>(batch).fill("")));
       case "realtime":
         return this.checkInAt(followerOf(scene));
+      // Send the same pupil's check-in to all nodes at once. Only one may be accepted.
       case "conflict":
         return this.begin("conflict", [], async (trial) => {
           const pupils = await reservePupils(1);

@@ -1,4 +1,5 @@
-// The panel that invites the audience: its QR code and its counts, as the demo reports them.
+// People who watch a demo can scan a QR code, and check in with their own phones. This is the panel with that code, and
+// with the counts of their phones and check-ins.
 import { optional } from "../lib/optional";
 import type { Words } from "../stage/words";
 
@@ -18,7 +19,8 @@ const hiddenKey = "hadir-audience-hidden";
 
 export class Audience {
   private report: Report | undefined;
-  private isHidden = optional(() => sessionStorage.getItem(hiddenKey)) === "true"; // the QR code; it outlasts a visit to another tab
+  // isHidden is set if the presenter has hidden the QR code. The choice outlasts a visit to another page.
+  private isHidden = optional(() => sessionStorage.getItem(hiddenKey)) === "true";
   private isExplained = false; // the panel says how to admit an audience
 
   constructor(private readonly words: Words) {}
@@ -32,6 +34,7 @@ export class Audience {
     return this.report?.pupils?.includes(user) ?? false;
   }
 
+  /** toggle shows or hides the QR code. In a demo without an audience, it shows or hides how to admit one. */
   toggle(): void {
     if (!this.report?.link) {
       this.isExplained = !this.isExplained;

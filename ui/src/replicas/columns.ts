@@ -1,4 +1,7 @@
 // Builds the column that the Replicas page shows for each node: its role, its last response and its latest check-ins.
+//
+// The scene is the page's state. Its trial is the latest run of a demonstration (a step), and the trial's attempts are
+// the check-ins that this page has sent. Its roster is the demo's list of servers.
 import type { Clock } from "../lib/clock";
 import { hueOf } from "../lib/receipt";
 import { maxLag } from "../stage/cards";
@@ -33,6 +36,7 @@ export interface Format {
   names: Record<number, string>;
 }
 
+// phoneRows is how many rows a column shows on a narrow screen.
 const phoneRows = 3;
 const crowdedRows = 5; // The QR code, or the button that removes a server, needs the room.
 const maxPinned = 6; // limits the highlighted rows, so that new check-ins still appear
@@ -131,6 +135,7 @@ function replyOf(id: string, { trial }: Scene, format: Format): Column["reply"] 
   return { tone, title: words.text("replicas.reply.share", own.length, trial.attempts.length), detail: tally(own, words) };
 }
 
+/** describe returns the box for a check-in that was sent to one node: failed, queued, or decided. */
 function describe({ to, pupil, reply, seen }: Attempt, { words, clock }: Format): Column["reply"] {
   const { text } = words;
   if (!reply) return { tone: "plain", title: text("replicas.sending"), detail: pupil.name };
@@ -151,6 +156,7 @@ const newestFirst = (rows: Row[]): Row[] => [...rows].sort((a, b) => b.seq - a.s
 
 /** rowsOf returns a node's latest rows. Those of the selected step and of real phones stay among them. */
 function rowsOf({ id, rows }: Replica, { trial, visits, replicas, isInviting }: Scene, { words, clock, names }: Format): Column["rows"] {
+  // notes contains the rows to highlight, each with a remark: the time of a queued check-in, or the delay of its event.
   const notes = new Map<Row, string>();
   for (const visit of visits.get(id) ?? []) notes.set(visit, "");
   for (const { seen, reply } of trial.attempts) {
@@ -160,6 +166,7 @@ function rowsOf({ id, rows }: Replica, { trial, visits, replicas, isInviting }: 
     notes.set(sighting.row, reply?.status === "queued" ? clock.exact(sighting.row.time) : delay);
   }
 
+  // The highlighted rows get their places first, and the newest other rows fill the rest.
   const pinned = newestFirst([...notes.keys()]).slice(0, maxPinned);
   const ranked = [...new Set([...pinned, ...rows])].slice(0, replicas.length > 3 || isInviting ? crowdedRows : maxRows);
   return newestFirst(ranked).map((row) => ({

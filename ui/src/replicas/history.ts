@@ -27,8 +27,10 @@ export function historyOf(replica: Replica, all: Replica[]): History {
 
   const current = all.filter((other) => other.isUp && lagOf(other) === 0);
   const lists = current.map(({ state }) => state?.hashes ?? {});
+  // event is the newest sequence number that is in every list of hashes.
   const event = Math.max(...Object.keys(lists[0] ?? {}).map(Number).filter((n) => lists.every((list) => n in list)));
   const hash = hashes[event];
+  // Nothing can be compared if this node lacks that event, or is the only node that is up to date.
   if (hash === undefined || current.every((other) => other === replica)) return own.behind > 0 ? { ...own, agreement: "behind" } : own;
   return { ...own, seq: event, hash, agreement: lists.every((list) => list[event] === hash) ? "same" : "different" };
 }

@@ -1,4 +1,6 @@
-// The headline and the main button of each step. A headline reports only what responses and streams have shown.
+// The demo's Replicas page offers five demonstrations, called steps. This module returns the headline and the main
+// button of each. A headline reports only what responses and streams have shown. A trial is the latest run of a step,
+// and its attempts are the check-ins that it has sent.
 import type { Words } from "../stage/words";
 import { historyOf } from "./history";
 import { type Attempt, followerOf, type Reconnection, type Scene, statusOf } from "./scene";
@@ -18,6 +20,9 @@ const withStatus = (attempts: Attempt[], status: string): Attempt[] => attempts.
 
 const waitingSince = (at: number, { now }: Scene): Outcome["verdict"] => (now - at < patience ? "pending" : "failed");
 
+/**
+ * outcomeOf returns the headline. A problem of the whole demo takes precedence over the result of the selected step.
+ */
 export function outcomeOf(scene: Scene, words: Words): Outcome {
   const { text } = words;
   const { replicas, trial } = scene;
@@ -48,6 +53,10 @@ export function tally(attempts: Attempt[], { text }: Words): string {
   return statuses.map((status) => text(`replicas.status.${status}`) + ": " + withStatus(attempts, status).length).join(" · ");
 }
 
+/**
+ * balance shows how the load balancer has spread the check-ins. Like the other steps, it returns undefined before a
+ * run.
+ */
 function balance({ replicas, trial: { attempts } }: Scene, words: Words): Outcome | undefined {
   const { text } = words;
   if (attempts.length === 0) return undefined;
@@ -58,6 +67,7 @@ function balance({ replicas, trial: { attempts } }: Scene, words: Words): Outcom
   return outcome("done", text("replicas.balance.done", accepted, words.list(shares)), text("replicas.balance.why"));
 }
 
+/** realtime shows how long one check-in took to appear on all nodes. */
 function realtime(scene: Scene, words: Words): Outcome | undefined {
   const { text } = words;
   const [attempt] = scene.trial.attempts;
@@ -75,6 +85,7 @@ function realtime(scene: Scene, words: Words): Outcome | undefined {
   return outcome("done", headline, why);
 }
 
+/** conflict shows that only one of a pupil's simultaneous check-ins was accepted. */
 function conflict({ trial: { attempts } }: Scene, words: Words): Outcome | undefined {
   const { text } = words;
   if (attempts.length === 0) return undefined;
@@ -86,6 +97,7 @@ function conflict({ trial: { attempts } }: Scene, words: Words): Outcome | undef
   return isDecided ? outcome("done", headline, text("replicas.conflict.why")) : outcome("failed", headline, tally(attempts, words));
 }
 
+/** sync shows that the other nodes keep accepting check-ins while one is cut off. */
 function sync(scene: Scene, words: Words): Outcome | undefined {
   const { text } = words;
   const { cuts, trial: { attempts, reconnection } } = scene;
@@ -100,6 +112,7 @@ function sync(scene: Scene, words: Words): Outcome | undefined {
   return outcome("cut", cut + " " + words.byCount("replicas.sync.recording", recording), text("replicas.sync.why"));
 }
 
+/** catchUp shows how long a reconnected node took to have the same data as the others. */
 function catchUp(scene: Scene, { node, at, equalAfter }: Reconnection, words: Words): Outcome {
   const { text } = words;
   const { attempts } = scene.trial;
@@ -110,6 +123,7 @@ function catchUp(scene: Scene, { node, at, equalAfter }: Reconnection, words: Wo
   return outcome("done", text("replicas.sync.done", node, words.duration(equalAfter)), detail);
 }
 
+/** resilience shows that a background job was started that fails on purpose. */
 function resilience({ trial }: Scene, { text }: Words): Outcome | undefined {
   return trial.hasJob ? outcome("done", text("replicas.job.done"), text("replicas.job.why")) : undefined;
 }

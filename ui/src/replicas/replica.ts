@@ -12,7 +12,8 @@ export interface Row {
   node: string; // that received the request
   kind: "in" | "out";
   decision: Decision;
-  record: number; // that the check-in created or duplicates
+  // record is the id of the attendance record that the check-in has created, or duplicates.
+  record: number;
   time: number; // from which the check-in counts
 }
 
@@ -31,7 +32,9 @@ export interface State {
   has_leader: boolean;
   epoch: string;
   seq: number;
+  // hashes contains the hash of the node's history after each recent event, by sequence number.
   hashes: Record<number, string>;
+  // after is the event after which the page starts the stream, so that it gets the latest rows.
   after: number;
   members: Member[];
 }

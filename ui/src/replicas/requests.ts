@@ -1,4 +1,4 @@
-// The requests that the page's buttons send.
+// The requests that the buttons of the demo's Replicas page send.
 import { abortAfter } from "../lib/timeout";
 import type { Server } from "../stage/demo";
 import type { Report } from "./audience";
@@ -7,7 +7,8 @@ import type { Decision } from "./replica";
 export interface Pupil {
   id: number;
   name: string;
-  type: string; // of a check-in that is not a duplicate
+  // type is the direction, "in" or "out", with which the pupil's next check-in is not a duplicate.
+  type: string;
 }
 
 /** Reply is the response to a check-in. */
@@ -43,7 +44,9 @@ async function call<T>(method: string, path: string): Promise<T> {
   return (await response.json().catch(unanswered)) as T;
 }
 
-/** reservePupils returns sample pupils whom the school morning leaves alone. */
+/**
+ * reservePupils returns sample pupils for this page. The demo's simulated school morning sends no check-ins for them.
+ */
 export async function reservePupils(count: number): Promise<Pupil[]> {
   return (await call<{ pupils: Pupil[] }>("POST", `/demo/pupils?count=${count}`)).pupils;
 }

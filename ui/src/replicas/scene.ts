@@ -1,4 +1,5 @@
-// The state of the Replicas page. Times are values of performance.now().
+// The state of the demo's Replicas page, which shows each node's own copy of the check-ins in a column. Times are
+// values of performance.now().
 import type { Member, Replica, Row } from "./replica";
 import type { Failure, Pupil, Reply, Roster } from "./requests";
 

@@ -1,4 +1,5 @@
-// Adds and removes servers, and keeps the scene's replicas in step with the demo's list.
+// Adds and removes servers on the demo's Replicas page. The page's state (the scene) has one replica for each server
+// that is serving, and this module keeps these in step with the demo's list of servers (the roster).
 import type { Replica } from "./replica";
 import { addServer, Failure, readRoster, removeServer } from "./requests";
 import { connected, type Scene } from "./scene";
@@ -34,7 +35,10 @@ export class Servers {
     if (source) this.scene.members = source.members;
   }
 
-  /** follow replaces the replicas. That clears the step's result, which was about other servers, unless a node is cut off. */
+  /**
+   * follow makes the replicas match the given servers. It also clears the result of the last demonstration, which was
+   * about other servers, unless that is still running or a node is cut off.
+   */
   private follow(ids: string[]): void {
     const { scene } = this;
     const old = scene.replicas;

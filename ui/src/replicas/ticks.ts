@@ -1,4 +1,5 @@
-// The steps that have succeeded. The browser's tab keeps them while the presenter visits other pages.
+// The demo's Replicas page offers five demonstrations (steps), and ticks those that have succeeded. The browser's tab
+// keeps the ticks while the presenter visits other pages.
 import { optional } from "../lib/optional";
 import type { Step } from "./scene";
 

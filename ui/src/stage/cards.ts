@@ -1,4 +1,7 @@
 // The card of each node on the Servers page: its role, its counters, and the demo's buttons and commands.
+//
+// The scene is all that the page knows at one moment. Its morning is the demo's report, and is undefined outside a
+// demo. A fault is a failure of a node; its field until is Infinity while it lasts.
 import { canAct, type Compose, standingOf } from "./demo";
 import { lastingOf } from "./faults";
 import { lastFault, leaderAt, type Scene } from "./scene";
@@ -49,17 +52,22 @@ export interface Card {
   href: string; // of the node's own page, if this page has lost all contact
 }
 
+/** roleOf returns the role on a node's card. The first rule that matches wins, so failures come before Raft's roles. */
 export function roleOf(scene: Scene, member: Member): Role {
   const { verdict, leader } = scene.summary;
   const fault = lastFault(scene, member.id);
   const isOpen = fault?.until === Infinity;
+  // The demo has seen this node freeze or end.
   if (isOpen && fault.kind !== "silent" && fault.kind !== "cut") return fault.kind === "frozen" ? "frozen" : "down";
   if (lastingOf(scene.faults, "cut").has(member.id)) return "cut";
   if (standingOf(member.id, scene.morning?.servers) === "joining" && member.id !== leader) return "joining";
+  // The node's fault is over, but it does not respond yet.
   if (!member.up && fault?.caughtUp === Infinity) return "starting";
+  // The node may be running if the page reaches no node at all, or if only connections to it are blocked.
   if (!member.up) return verdict === "unreachable" || scene.summary.blocked?.includes(member.id) ? "unknown" : "down";
   if (member.stall || member.damaged) return "stuck";
   if (member.id === leader) return "leader";
+  // The node runs, but lacks a quorum.
   if (verdict === "stopped" || member.isCutOff) return "alone";
   if (!leader && member.state === "candidate") return "candidate";
   if (member.lag > maxLag || (leader && fault?.caughtUp === Infinity)) return "behind";
@@ -78,6 +86,7 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
     const role = roles[i] ?? "unknown";
     const figure = (name: string, n: number | undefined, tone = ""): Card["figures"][number] =>
       ({ name, value: n === undefined ? "–" : words.number(n), tone: n ? tone : "" });
+    // A node that is down or cut off cannot report its lag, so that is computed from its last known event.
     const lag = member.up && !member.isCutOff ? member.lag : member.seq > 0 && summary.leader ? summary.seq - member.seq : undefined;
     const [icon, tone] = looks[role];
     const buttons = scene.isDemo && !isOutside(scene, member) ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [];
@@ -111,6 +120,7 @@ function commandOf(action: Button["action"], id: string, { repairs }: Compose): 
   return repair ? [repair] : [];
 }
 
+/** aboutOf returns the line below a card's role, such as how long ago the node was killed. */
 function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string {
   if (role === "stuck") return member.damaged ? words.text("stage.damaged") : words.text(`stage.stall.${member.stall}`);
   if (member.up && isOutside(scene, member)) return words.text("stage.outside");

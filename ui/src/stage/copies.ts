@@ -1,5 +1,5 @@
-// The boxes for the cluster's external copies, the SQL exports and Redis. Their data comes from the stream topic
-// "queue".
+// The boxes on the Servers page for the cluster's external copies: the SQL exports, and Redis, which keeps copies of
+// queued check-ins. Their data comes from the stream topic "queue".
 import type { Scene } from "./scene";
 import type { Words } from "./words";
 
@@ -15,13 +15,16 @@ export interface Copy {
   icon: string;
   about: string;
   value: string;
+  // tone colours the box: "" is working, "kept" is waiting, and "unset" is not configured.
   tone: "" | "kept" | "failed" | "unset";
   count: number; // grows with what it receives
 }
 
+/** copiesOf returns the boxes. While no node responds, the state of each configured copy is shown as unknown. */
 export function copiesOf(scene: Scene, frame: QueueFrame, words: Words): Copy[] {
   const { text } = words;
   const sql = frame.exports.filter(({ state }) => state !== "unknown").map((target) => sqlOf(scene, target, words));
+  // An empty box explains how to add MySQL if there is no SQL export, or if a demo has only SQLite.
   const isOffered = sql.length === 0 || (scene.isDemo && !sql.some(({ name }) => name === "MySQL"));
   const mysql = isOffered ? [unset("MySQL", "database", scene.isDemo ? text("stage.mysql.demo") : text("stage.mysql.how"))] : [];
   const all = [...mysql, ...sql, redisOf(scene, frame, words)];

@@ -1,4 +1,5 @@
-// The routes of the demo's own process. They respond even when no node does.
+// Requests to the demo's own process, which runs the nodes behind a load balancer (the front), and can kill or freeze
+// them. It responds even when no node does.
 import { abortAfter } from "../lib/timeout";
 import type { Fault } from "./faults";
 
@@ -37,7 +38,9 @@ export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "rev
   state: string;
   gap: Gap | undefined;
   faults: Fault[];
-  lost: number | null; // unknown before the nodes are compared
+  // lost and doubled count the check-ins that are missing, and that are stored twice. They are null until the demo has
+  // compared the nodes.
+  lost: number | null;
   doubled: number | null;
   compared: number;
   checked: string[] | null;
@@ -63,6 +66,7 @@ export async function readMorning(now: () => number): Promise<Morning | undefine
     if (!response.ok) return undefined;
     const report = (await response.json()) as Report;
     const ahead = now() - Date.parse(report.now);
+    // time converts a time of the demo to the server's clock. A small difference is only the delay of the request.
     const time = (text: string): number => Date.parse(text) + (Math.abs(ahead) < sameClock ? 0 : Math.round(ahead / 1000) * 1000);
     return {
       ...report,

@@ -1,5 +1,5 @@
-// What has happened to the nodes. The demo reports the faults that it has caused or observed. All others follow from
-// which nodes answer, and from the elections.
+// The Servers page shows when each node has failed and returned. This module collects these faults. The demo reports
+// the faults that it has caused or observed. All others follow from which nodes answer, and from the elections.
 import type { Election, Member, Summary } from "./summary";
 
 /**
@@ -45,10 +45,13 @@ export class Faults {
   update(s: Summary, known: Fault[], now: number): Fault[] {
     if (s.verdict !== "unreachable") for (const member of s.members) this.listen(member, now);
     this.silent = this.silent.filter((f) => s.members.some(({ id }) => id === f.node)); // A node may have been removed.
+    // Merge the demo's faults with the silences that they do not explain, and correct their times by the elections.
     const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k)));
     const seen = s.elections.reduce(sharpen, [...known.map((f) => endAtStart(f, s.members)), ...silent].sort((a, b) => a.at - b.at));
+    // An election without a known cause implies a fault of the former leader.
     const unexplained = s.elections.filter((e) => e.former && !Number.isNaN(e.called) && !seen.some((f) => endsWith(f, e)));
     const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members, seen))].sort((a, b) => a.at - b.at);
+    // Only the last fault of each node is followed until the node has caught up.
     return all.map((f, i) => (all.slice(i + 1).some((later) => later.node === f.node) ? f : this.follow(f, s, now)));
   }
 
@@ -74,6 +77,7 @@ export class Faults {
 
     const back = this.returns.get(f.node);
     if (!back) return f;
+    // The node has caught up once it follows the current leader, and has all events that existed at its return.
     back.seq ??= s.seq;
     const follows = member.up && s.leader !== "" && member.term >= (s.elections[s.elections.length - 1]?.term ?? 0);
     if (follows && member.seq >= back.seq) back.caughtUp ??= Math.max(now, f.until);
@@ -81,6 +85,7 @@ export class Faults {
   }
 }
 
+/** startAfter returns when a node's process has started, if that was after the time at. */
 function startAfter(member: Member | undefined, at: number): number | undefined {
   const started = Date.parse(member?.started_at ?? "");
   return started > at ? started : undefined;

@@ -1,5 +1,6 @@
-// Draws the wires: the lines between the load balancer (the front), the nodes' cards and the external copies. Moving
-// dots show the rate of check-ins on a wire. The wires are drawn only while all cards stand in one row.
+// Draws the wires of the Servers page: the lines between the load balancer (the front), the nodes' cards and the
+// external copies. Moving dots show the rate of check-ins on a wire. The wires are drawn only while all cards stand in
+// one row.
 import { add, framesOf, isStill } from "./svg";
 
 /** Wire connects two elements, named by their data-end. It carries check-ins ("in") or copies, or is cut. */
@@ -32,21 +33,28 @@ const hasSize = (box: Box): boolean => box.left < box.right && box.top < box.bot
 export function routeOf(a: Box, b: Box, kind: Wire["kind"]): Point[] {
   if (!hasSize(a) || !hasSize(b)) return [];
   if (a.top === b.top) return betweenCards(a, b, kind);
+  // a is above b. If they overlap far enough from their corners, the wire goes straight down. All numbers are pixels.
   const [from, to] = [Math.max(a.left, b.left) + 24, Math.min(a.right, b.right) - 24];
+  // The load balancer's box is less tall than a card.
   const isFront = a.bottom - a.top < b.bottom - b.top;
   const x = isFront ? middle(b) : Math.min(Math.max(middle(a), from), to);
   if (from <= x && x <= to) return [[x, a.bottom + clear], [x, b.top - clear]];
 
+  // A card beside the load balancer gets a wire that leaves the balancer's side, and turns down.
   if (isFront && (x < a.left - 24 || x > a.right + 24)) {
     const y = Math.round((a.top + a.bottom) / 2);
     return [[x < a.left ? a.left - clear : a.right + clear, y], [x, y], [x, b.top - clear]];
   }
+  // Any other wire goes down, across just above b, and down again.
   const y = b.top - 15;
   const start = isFront ? Math.min(Math.max(x, a.left + 48), a.right - 48) : middle(a);
   return [[start, a.bottom + clear], [start, y], [middle(b), y], [middle(b), b.top - clear]];
 }
 
-/** betweenCards passes between neighbours that leave room, and otherwise below the row. */
+/**
+ * betweenCards returns the corners of a wire between two cards. It runs straight between neighbours that leave room,
+ * and otherwise below the row. Each kind has its own offset, so that the wires do not overlap.
+ */
 function betweenCards(a: Box, b: Box, kind: Wire["kind"]): Point[] {
   const [from, to] = a.left < b.left ? [a.right + clear, b.left - clear] : [a.left - clear, b.right + clear];
   const gap = Math.abs(to - from);
@@ -87,6 +95,7 @@ export class Flow {
       const [a, b] = [boxes.get(wire.from), boxes.get(wire.to)];
       const points = a && b ? routeOf(a, b, wire.kind) : [];
       if (points.length === 0) continue;
+      // step is the distance between two dots, so that one dot passes for each check-in. 0 means no dots.
       const step = wire.rate > 0 ? Math.max(minStep, Math.round(speed / Math.max(1, Math.round(wire.rate)))) : 0;
       const key = JSON.stringify([points, wire.kind, step]);
       drawn.set(key, drawn.get(key) ?? this.drawn.get(key) ?? this.add(wire, points, step));
@@ -95,6 +104,7 @@ export class Flow {
     this.drawn = drawn;
   }
 
+  /** measure returns the boxes that wires can connect, by data-end. It returns none unless the cards are in one row. */
   private measure(): Map<string, Box> {
     const origin = this.svg.getBoundingClientRect();
     const cards = [...(this.svg.parentElement?.querySelectorAll(".machine") ?? [])];
@@ -106,6 +116,7 @@ export class Flow {
     }));
   }
 
+  /** add draws one wire: a cross if it is cut, and otherwise an arrowhead, a label and the moving dots. */
   private add({ kind, label }: Wire, points: Point[], step: number): SVGElement {
     const group = add(this.svg, "g", { class: kind });
     const [first = [0, 0], second = first] = points;

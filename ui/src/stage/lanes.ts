@@ -1,5 +1,6 @@
-// A timeline of the last 12 seconds: one lane for each node, with a bar for each check-in that the node has. The
-// leader's lane is shaded. Everything is drawn at its time, and the whole drawing moves to the left.
+// The timeline on the Servers page, which shows the last 12 seconds. It has one lane for each node, with a bar for each
+// check-in that the node has. The leader's lane is shaded. Everything is drawn at its time, and the whole drawing moves
+// to the left.
 import type { Clock } from "../lib/clock";
 import type { Fault } from "./faults";
 import { type Failover, type Scene, together, waitingOf } from "./scene";
@@ -51,6 +52,7 @@ export class Lanes {
   draw(scene: Scene, failover: Failover | undefined): void {
     const { now, summary, faults } = scene;
     const { text } = this.words;
+    // Compute the layout, in pixels. The names take the left margin, and x converts a time to a position.
     const width = this.svg.clientWidth;
     const left = Math.min(width / 3, Math.max(text("stage.held").length * letterWidth, ...summary.members.map(({ id }) => id.length * 11)));
     const scale = (width - left) / shown;
@@ -64,11 +66,14 @@ export class Lanes {
     this.motion?.cancel();
     this.moving.textContent = "";
     this.fixed.textContent = "";
+    // Shade the pause after a failure: until the next recorded check-in if the demo measures that (the gap), and
+    // otherwise until the election.
     const gap = failover?.gap;
     const lost = summary.leader ? Infinity : (failover?.lost ?? now);
     const paused = gap?.recorded ? gap.at + gap.ms : summary.leader ? failover?.election?.at : Infinity;
     if (failover && paused) path("pause", top, `M${x(gap?.at ?? failover.at)} 0H${x(paused)}v${bottom}H${x(gap?.at ?? failover.at)}z`);
 
+    // Draw each lane: an empty track if nothing has happened, the times as leader, the outages, and the check-ins.
     summary.members.forEach(({ id, seq }, lane) => {
       const y = middleOf(lane);
       if (!this.bars.some(({ at }) => at > now - shown) && !faults.some((f) => f.node === id && f.until > now - shown)) path("track", y, `M0 0H${x(Infinity)}`);
@@ -76,9 +81,11 @@ export class Lanes {
       for (const f of faults) if (f.node === id && f.kind !== "replaced") path("away", y, `M${x(f.at)} 0H${x(f.until)}`);
       path("bars", y, barsOf(this.bars, seq, x));
     });
+    // Below the lanes, draw the check-ins that had to wait.
     if (gap) path(gap.over ? "held over" : "held", bottom + 8, gap.held.map((after) => `M${x(gap.at + after)} 0v12`).join(""));
     if (failover && failover.at > now - shown) this.flag(failover, x(failover.at), bottom, width);
 
+    // Draw the labels, which do not move.
     add(this.fixed, "rect", { width: left, height: "100%" });
     const label = (name: string, at: number, y: number, words: string): void => void add(this.fixed, "text", { class: name, x: at, y }, words);
     summary.members.forEach(({ id }, lane) => label("", 0, middleOf(lane) + 5, id));
@@ -88,12 +95,14 @@ export class Lanes {
     label("small last", width, bottom + 41, text("stage.now"));
     if (!gap && !summary.leader && waitingOf(scene) > 0) label("small last", width, bottom + 19, this.words.number(waitingOf(scene)));
 
+    // If the timeline is quiet, state since when the leader has led.
     const lead = summary.elections.filter(({ leader }) => leader === summary.leader).pop();
     const lane = summary.members.findIndex(({ id }) => id === summary.leader);
     if (lead && lead.at < now - shown && !this.bars.some(({ at }) => at > now - shown)) {
       const since = this.clock.day(lead.at) === this.clock.day(now) ? this.clock.exact(lead.at) : this.clock.day(lead.at);
       label("tag", left + 12, middleOf(lane) + 5, text("stage.since", lead.leader, since));
     }
+    // Animate only while there is something to see.
     if (this.bars.some(({ at }) => at > now - shown) || (failover && failover.at > now - shown) || gap?.over === false) this.move(scale);
   }
 

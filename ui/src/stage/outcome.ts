@@ -1,4 +1,8 @@
 // The top of the Servers page: one large duration, a headline, and a line of detail.
+//
+// A failover is the latest failure of one or more nodes, with the election that followed. Its gap is the time without a
+// recorded check-in, which only a demo measures. The verdict is the cluster's health status; "stopped" means that it
+// has no quorum.
 import type { Gap } from "./demo";
 import { quorumOf } from "./quorum";
 import { awayOf, type Failover, isFrozen, type Scene } from "./scene";
@@ -55,6 +59,7 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   const frozen = away.filter((id) => isFrozen(scene, id));
   const keeping = stop || text("stage.keeping", words.list(running));
 
+  // The most serious states come first: no contact, no quorum, a stuck node, and blocked connections.
   if (verdict === "unreachable") return [text("stage.unreachable"), text("stage.retrying")];
   if (verdict === "stopped" && cutOff.length > 0) return [text("stage.split"), keeping];
   if (verdict === "stopped") {
@@ -69,6 +74,7 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   }
   if (stop && leader && away.length === 0) return [stop, ""];
 
+  // Otherwise name the nodes that have failed, and who leads.
   const down = away.filter((id) => !frozen.includes(id));
   const sentence = (key: string, ids: string[]): string[] => (ids.length > 0 ? [text(key, words.list(ids))] : []);
   const failed = [...sentence("stage.down", down), ...sentence("stage.froze", frozen), ...sentence("stage.cut_off", cutOff)].join(" ");
@@ -76,12 +82,14 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   if (failed) return [`${failed} ${successor(f, leader, words)}`, stop || held(f?.gap, words) || spare(scene.summary, words)];
   if (!f) return calm(scene, words);
 
+  // All nodes run again after a recent failover.
   const back = running.filter((id) => f.faults.some(({ node, kind }) => node === id && kind !== "replaced"));
   const { voters } = scene.summary;
   const detail = voters > usualVoters ? quorumOf(voters, words) : spare(scene.summary, words);
   return [back.length > 0 ? words.count("stage.back", back.length, words.list(back)) : successor(f, leader, words), detail];
 }
 
+/** successor returns the sentence about the leader: it has stayed, was elected again, or has taken over. */
 function successor(f: Failover | undefined, leader: string, { text }: Words): string {
   if (!f?.election) return text("stage.stayed", leader);
   return f.leader === leader ? text("stage.again", leader) : text("stage.took", leader);
@@ -94,11 +102,13 @@ function held(gap: Gap | undefined, words: Words): string {
   return gap.over ? words.count("stage.recorded", gap.held.length) : words.count("stage.waiting", gap.held.length);
 }
 
+/** spare returns the sentence about how many more servers may fail. */
 function spare({ canLose, voters }: Summary, words: Words): string {
   if (voters === 1) return words.text("stage.works");
   return canLose > 0 ? words.count("stage.spare", canLose) : words.text("view.few");
 }
 
+/** calm returns the sentences for a cluster without a recent failure. */
 function calm({ summary, isDemo, morning }: Scene, words: Words): Outcome {
   const servers = capital(words.count("stage.servers", summary.members.length, words.spelled(summary.members.length)));
   const { canLose } = summary;

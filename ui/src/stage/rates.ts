@@ -2,6 +2,7 @@ const span = 3000;
 
 /** Rates measures how fast counters grow, over the last three seconds. */
 export class Rates {
+  // For each counter: its last value, when that was seen, and its recent increases.
   private readonly steps = new Map<string, { last: number; seen: number; rises: Array<[at: number, by: number]> }>();
 
   /** of adds the present value of a counter, and returns its growth in a second. A counter may start again at 0. */

@@ -1,4 +1,6 @@
-// What the page knows at one moment, and the last failover in it.
+// A scene is all that the Servers page knows at one moment. This module also finds the last failover in it. A fault is
+// a failure of one node, from the time at to the time until. The morning is the demo's report on its simulated
+// check-ins, and a gap is the time in which none of them was recorded.
 import type { Gap, Morning } from "./demo";
 import { endsWith, type Fault, slack } from "./faults";
 import type { Election, Summary } from "./summary";
@@ -24,24 +26,30 @@ export interface Failover {
 
 export const together = 1000; // Faults that lie closer count as one.
 
+/** failoverOf returns the newest fault, with the faults, the election and the gap that belong to it. */
 export function failoverOf(scene: Scene): Failover | undefined {
   const { summary, faults, morning } = scene;
   const last = faults[faults.length - 1];
   if (!last) return undefined;
   const cause = causeOf(scene, last);
+  // The failover begins with the fault that has removed the leader, or else with the newest fault.
   const burst = faults.filter((f) => f.at > (cause ?? last).at - together);
   const at = burst[0]?.at ?? last.at;
   const next = summary.elections.find((e) => e.at > last.at);
   // A leader that was frozen for a moment leads on, and the next election has another cause.
   const election = next && (cause ? burst.some((f) => f.until > next.lost - slack) : endsWith(last, next)) ? next : undefined;
 
+  // The demo's gap belongs to this failover if it began by the newest fault, and still lasts or ended after the first.
   const gap = morning?.gap;
   const isOpen = gap?.recorded === false && morning?.state !== "checked";
   const hasGap = gap && gap.at <= last.at && (isOpen || (gap.recorded && gap.at + gap.ms >= at));
   return { at, faults: burst, lost: cause?.at, leader: leaderAt(summary.elections, at), election, gap: hasGap ? gap : undefined };
 }
 
-/** causeOf returns the first fault that has removed the leader or its majority, and still lasted when last began. */
+/**
+ * causeOf returns the first fault that has removed the leader or its majority, and that still lasted when the fault
+ * last began. It returns undefined if the leader was not affected.
+ */
 function causeOf({ faults, summary }: Scene, last: Fault): Fault | undefined {
   const since = summary.elections.filter((e) => e.at <= last.at).pop()?.at ?? -Infinity;
   const leader = leaderAt(summary.elections, last.at);

@@ -1,4 +1,6 @@
-// The list that tells the story of the last failover, step by step. Times count from its first fault.
+// The list on the Servers page that tells the story of the last failover, such as "n1 was killed, n2 called an
+// election, n2 won". Times count from its first fault, which is the failure of a node. A fault's field until is
+// Infinity while it lasts.
 import { type Kind, lastingOf } from "./faults";
 import { awayOf, type Failover, isFrozen, lastFault, type Scene, waitingOf } from "./scene";
 import type { Words } from "./words";
@@ -21,6 +23,7 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
     past.push([fault.at, fault.kind === "frozen" ? "info" : "bad", text(`stage.step.${fault.kind}`, name)]);
   }
 
+  // Add the election. A candidate was alone if another node had to return before it could win.
   const { election, gap } = f;
   if (election && !Number.isNaN(election.called)) {
     const isAlone = faults.some(({ until }) => election.called < until && until < election.at);
@@ -35,8 +38,10 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
   if (candidate && !election) {
     past.push([candidate.candidate, "warn", summary.canLose < 0 ? text("stage.step.outvoted", candidate.id) : text("stage.step.called", candidate.id)]);
   }
+  // Add the first check-in that was recorded after the failure. Only a demo measures that gap.
   if (gap?.recorded) past.push([gap.at + gap.ms, "good", f.lost !== undefined ? text("stage.step.recorded") : text("stage.step.next")]);
 
+  // Add the nodes that have returned since, and when they caught up.
   for (const { node, kind, until, behind, caughtUp = Infinity } of faults) {
     if (kind === "replaced" || until <= f.at || until === Infinity) continue;
     const returns: Partial<Record<Kind, string>> = {
@@ -51,6 +56,7 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
   return [...steps, ...aheadOf(scene, f, words)];
 }
 
+/** aheadOf returns the last lines: how many check-ins wait now, and what the user could do next. */
 function aheadOf(scene: Scene, f: Failover, words: Words): Step[] {
   const { text } = words;
   const { leader, verdict, voters } = scene.summary;
@@ -65,6 +71,7 @@ function aheadOf(scene: Scene, f: Failover, words: Words): Step[] {
   }
   const [cut] = lastingOf(scene.faults, "cut");
   if (cut) return undo(text("stage.reconnect", cut));
+  // Only a healthy demo with at least three voters suggests a further experiment, and only after a single fault.
   if (!scene.isDemo || verdict !== "healthy" || voters < 3 || f.faults.length > 1) return now;
   return next(scene.faults.some(({ kind }) => kind === "frozen") ? killTwo(voters, words) : text("stage.try.freeze"));
 }

@@ -65,6 +65,10 @@ export interface Election {
 const maxElections = 50;
 const maxDelay = 2000; // the longest time that a visible page needs to learn of an election
 
+/**
+ * Verdict is the cluster's health status. "fragile" means that one more failure would cost the quorum, and "stopped"
+ * that the quorum is lost. "stalled" means that a node runs but is stuck, and "unreachable" that no node responds.
+ */
 export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped" | "unreachable";
 
 /** Link is the connection that one node opens to another. */
@@ -75,6 +79,7 @@ export interface Summary {
   verdict: Verdict;
   leader: string; // "" for none
   voters: number;
+  // canLose is how many more voters may fail. It is negative without a quorum.
   canLose: number;
   members: Member[]; // by name
   stalled: Member | undefined;
@@ -94,6 +99,7 @@ export function viewsFromOne(view: View): Array<[id: string, view: View | undefi
  * that it has cut off. The elections of the last summary stay, because a node forgets them when it ends.
  */
 export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Summary, hasOneClock = false, cut = new Set<string>()): Summary {
+  // Start with the nodes that respond to this page. The newest view lists the members.
   const alive = new Map([...polls].flatMap(([id, { view, answers }]): Array<[string, View]> => (view && answers && !away.has(id) ? [[id, view]] : [])));
   const newestFirst = [...polls.values()].sort((a, b) => b.at - a.at).flatMap(({ view }) => view ?? []);
   const nodes = newestFirst.find((view) => view.nodes.length > 0)?.nodes ?? [];
@@ -112,11 +118,13 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
     if (view && !alive.has(id) && !away.has(id) && !isReplaced && !isStillDown) alive.set(id, view);
   }
 
+  // Find the leader, and describe each member.
   const term = Math.max(0, ...[...alive.values()].map((view) => view.term));
   const canLead = (id: string): boolean => alive.has(id) && !cut.has(id);
   const leader = [...alive.values()].find((view) => view.term === term && canLead(view.leader_id ?? ""))?.leader_id ?? "";
   const members = nodes.map((node) => memberOf(node, polls, alive, leader)).sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
   for (const member of members) {
+    // Both times carry over from the last summary. NaN is falsy, so || and &&= treat it as unset.
     if (!member.up) member.downAt = before(member.id)?.downAt || at;
     member.missed &&= before(member.id)?.missed || member.missed;
     member.isCutOff = (member.up && cut.has(member.id)) || at - member.missed > maxDelay;
@@ -141,6 +149,7 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   };
 }
 
+/** blockedLinks returns the connections from or to a view's node that fail although both nodes run. */
 function blockedLinks({ node_id: self, refusals = [], isDerived }: View): Link[] {
   if (isDerived) return [];
   return refusals.flatMap(({ node_id: peer, cause }): Link[] => {
@@ -156,6 +165,7 @@ function memberOf(seen: NodeView, polls: Map<string, Poll>, alive: Map<string, V
   const own = poll?.view?.nodes.find((node) => node.id === id) ?? seen;
   const up = alive.has(id);
   const reaches = (from: string, to: string): boolean => alive.get(from)?.nodes.some((node) => node.id === to && node.reachable) ?? false;
+  // A node is missed if the leader cannot reach it. Without a leader, it is missed if no other node can.
   const others = leader ? [leader] : [...alive.keys()].filter((other) => other !== id);
   const isMissed = id !== leader && others.length > 0 && !others.some((other) => reaches(other, id));
   return {
@@ -189,7 +199,9 @@ function lastHeard(id: string, polls: Map<string, Poll>): number {
  */
 function electionsOf(views: View[], last: Summary | undefined, now: number): Election[] {
   const byTerm = new Map(last?.elections.slice(-maxElections).map((e) => [e.term, e]));
+  // An election above lastTerm has happened just now. That is known only if the last summary is recent.
   const lastTerm = last && now - last.at < maxDelay ? (last.elections[last.elections.length - 1]?.term ?? Infinity) : Infinity;
+  // A report with the winner's own times ranks highest, and then one that names the former leader.
   const rank = (e: Election): number => (Number.isNaN(e.called) ? 0 : 2) + (e.former ? 1 : 0);
   for (const { term, leader, former = "", called_at = "", at: time, leaderless_ms } of views.flatMap((view) => view.elections)) {
     const known = byTerm.get(term);

@@ -1,5 +1,6 @@
-// Polls every node for its view of the cluster, through the load balancer (the front) that serves the page. A node that
-// does not respond has failed. Without a load balancer, all views are derived from the view of one node.
+// The Servers page polls every node for its view: its own report on all nodes of the cluster. The requests go through
+// the load balancer (the front) that serves the page. A node that does not respond has failed. Without a load balancer,
+// all views are derived from the view of one node.
 //
 // Responses and frames of the stream may arrive late and in any order. Each view is therefore dated by the time at which
 // its node made it, and is dropped if something newer is known of that node.
@@ -15,7 +16,8 @@ export class Watch {
   private readonly hasResult = new Set<string>();
   private readonly asked = new Map<string, number>(); // when a node was last polled; Infinity during a request
   private readonly newest = new Map<string, number>(); // the time of a node's last view or failure
-  private readonly offsets = new Map<string, number>(); // performance.now() minus a node's clock, at least
+  // offsets contains, for each node, a lower bound of performance.now() minus that node's clock.
+  private readonly offsets = new Map<string, number>();
 
   /** now returns the server's time. It takes a view, which may show that the page has slept. */
   constructor(ids: string[], private readonly now: (view?: View) => number, private readonly onChange: () => void) {
@@ -59,6 +61,7 @@ export class Watch {
       this.asked.set(id, performance.now());
       if (view?.now) this.offsets.set(view.node_id, began - Date.parse(view.now));
       const at = view?.now ? this.timeOf(view) : this.now(view) - (performance.now() - began);
+      // Drop the result if the page has learned meanwhile that there is no load balancer.
       if (!this.isOutdated(id, at) && this.hasFront === (id !== "")) this.store(id, view, at);
     });
   }
@@ -98,6 +101,7 @@ export class Watch {
     return undefined;
   }
 
+  /** store records a view, or a failed request if view is undefined. If from is "", the result stands for all nodes. */
   private store(from: string, view: View | undefined, at: number): void {
     this.newest.set(from, view ? at : this.now());
     const ids = [...this.polls.keys()];

@@ -1,4 +1,6 @@
-// Chooses the wires that flow.ts draws, and computes the rate of each from the nodes' counters.
+// Chooses the wires: the lines on the Servers page that show how check-ins travel. They lead from the load balancer to
+// the nodes, between the leader and its followers, and to the external copies in SQL and Redis. The rate of each wire
+// comes from the nodes' counters. flow.ts draws them.
 import type { Copy } from "./copies";
 import { standingOf } from "./demo";
 import type { Wire } from "./flow";
@@ -30,6 +32,8 @@ export function wiresOf({ summary, morning, now }: Scene, copies: Copy[], servin
     wires.push({ from: leader, to: id, kind: "copy", rate: copied, label: words.text("stage.copies") });
   }
 
+  // Redis is fed by the nodes that have queued check-ins. A working SQL export, which has the tone "", is fed by one
+  // node.
   for (const { id, name, tone, count } of copies) {
     const rate = rates.of(id, count, now);
     const keepers = members.filter((member) => member.up && member.outbox > 0).map((member) => member.id);
