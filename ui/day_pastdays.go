@@ -49,7 +49,7 @@ type PastDays struct {
 	Leaves, Joins []string
 }
 
-// ChangedMonth is a closed month whose reports would change.
+// ChangedMonth is a month whose reports are already final (closed), and would change.
 type ChangedMonth struct {
 	Field  string // name of its checkbox
 	Month  time.Time

@@ -6,13 +6,16 @@ import (
 	"time"
 )
 
-// PersonDay is one day of a person, with its notes and corrections.
+// PersonDay shows one person's attendance on one day, with its notes (entries of leave or sickness) and the corrections
+// that staff have made. A day has one or two sessions, such as the morning and the afternoon. Each session gets an
+// attendance code, such as present or late.
 type PersonDay struct {
 	Inputs
 	Subject
 	Name, Class string
 	Day         time.Time
-	// Marks has the person's attendance in each session. The Name of each is the session's number.
+	// Marks contains the person's attendance in each session. The field Name of each item contains the session's
+	// number.
 	Marks        []Member
 	IsHomeUntold bool       // the message that the pupil was sent home ill has failed
 	Sightings    []Sighting // in the order of the day
@@ -33,7 +36,7 @@ type PersonDay struct {
 	Sheet *LeaveSheet
 
 	// MayExcuse reports whether the user may enter leave. IsLate reports whether the person was late, so that the page
-	// offers a late slip.
+	// offers to print the slip that admits a late pupil to class.
 	MayExcuse, IsLate bool
 	IsToday           bool
 	IsRunning         bool // the day is in progress, and the user may check the person in
@@ -46,7 +49,7 @@ func (d PersonDay) IsFixOpen() bool {
 	return slices.ContainsFunc(d.Fixes, func(f FixForm) bool { return f.Open })
 }
 
-// LeaveButtons returns the links that open the sheet.
+// LeaveButtons returns the links that open the dialog for leave.
 func (d PersonDay) LeaveButtons() LeaveButtons { return LeaveButtons{Path: d.Back, Return: d.Return} }
 
 // Semester summarizes a person's attendance in a semester.

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Subject identifies the person and the session that the buttons of a row act on.
+// Subject identifies the person and the session that the buttons of a row act on. A session is a part of a school day,
+// such as the morning.
 type Subject struct {
 	User uint64
 	// Date is the day, such as 2026-11-23.
@@ -27,7 +28,8 @@ type Pupil struct {
 	AbsentDays int
 	// Queued is the time of a check-in that waits for its decision, or zero.
 	Queued time.Time
-	Told   Told
+	// Told reports whether the pupil's parents were notified.
+	Told Told
 
 	// Leave lists the approved leave for some hours of the session.
 	Leave []Note
@@ -63,21 +65,26 @@ func (p Pupil) ShowsOnlyTold() bool {
 	return p.Told.Status != "" && isPlain && (p.AbsentDays == 0 || p.Told.IsOpen)
 }
 
-// Note is a request for leave, a leave, or the reason for a late arrival.
+// Note is an entry that explains a person's attendance: a request for leave, an approved leave, or the reason for a
+// late arrival.
 type Note struct {
 	Dates
 	// Seq is the sequence number of the event that last changed the note.
 	ID, Seq uint64
 	Code    Code
 	// State is the note's state as the API names it, such as "requested" or "approved".
-	State   string
-	Text    string
-	Session uint8 // 0 for all
+	State string
+	Text  string
+	// Session is the number of the session that the note covers. It is 0 for all sessions of the day.
+	Session uint8
 	// Changed is the time of the last change, if that was today. Otherwise it is zero.
 	Changed time.Time
-	Acts    []NoteAct
-	Back    string // see Subject
-	StandIn string // URL at which the user names a stand-in, and approves the note if it is a request; "" for none
+	// Acts lists the buttons that change the note's state.
+	Acts []NoteAct
+	Back string // see Subject
+	// StandIn is the URL at which the user names a substitute for the absent teacher, or "". If the note is a request,
+	// that form also approves it.
+	StandIn string
 
 	// From and Until are the times at which the leave begins and ends. Nil means the start or the end of the day.
 	From, Until *time.Time
@@ -92,7 +99,7 @@ type Note struct {
 
 	// Letter describes the photo of a letter, such as a doctor's, that supports the note.
 	Letter Letter
-	// Counting has NotYet set if the note begins before the person's attendance counts.
+	// Counting.NotYet is set if the note begins before the first day on which the person's attendance is counted.
 	Counting Counting
 
 	// End is the form that shortens or extends the leave. It is nil unless the user may do so.
@@ -103,7 +110,8 @@ type Note struct {
 // HasHours reports whether the note is for some hours.
 func (n Note) HasHours() bool { return n.From != nil || n.Until != nil }
 
-// SpansDays reports whether the note is one span with a time, over several days.
+// SpansDays reports whether the leave runs without a break over several days, and begins or ends at a time of day. An
+// example is Monday 10:00 to Wednesday 12:00.
 func (n Note) SpansDays() bool { return n.IsOneSpan && n.HasHours() && n.Last.After(n.First) }
 
 // NoteAct is a button that sets the state of a note. Its key selects the text.

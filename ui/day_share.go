@@ -1,8 +1,8 @@
 package ui
 
 // Share is the attendance rate: how many pupils have come, out of those who have school. It includes late pupils. It
-// excludes pupils whose attendance is not taken, and pupils whose session has not opened. For example, pupils who start
-// at 13:00 count from 11:30 on.
+// excludes pupils whose attendance is not taken, and pupils for whom check-in has not opened yet. For example, pupils
+// who start at 13:00 count from 11:30 on.
 type Share struct {
 	// Came is the number of pupils who have come, and Due the number who are expected.
 	Came, Due int

@@ -14,7 +14,8 @@ func (h TodaysHours) Date() (time.Time, error) {
 	return time.Parse(time.DateOnly, h.Values.Get("date"))
 }
 
-// HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day.
+// HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day. A special
+// day is a calendar entry, such as a holiday or an exam day with shorter hours.
 type HoursOfDay struct {
 	Special []SpecialDay
 	// Shifts lists the groups and people whose hours differ from the school's.
@@ -22,7 +23,7 @@ type HoursOfDay struct {
 	OwnHours []string // names of the groups and people whose own hours would still apply
 	StayOpen []string // groups whose special hours also apply on a day off
 
-	// HasTwoSessions reports whether the school's day has two sessions.
+	// HasTwoSessions reports whether the school's day has two parts, such as a morning and an afternoon.
 	HasTwoSessions bool
 }
 

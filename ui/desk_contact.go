@@ -36,7 +36,8 @@ type UntoldRow struct {
 	// DayPath is the path of the pupil's day. It is "" if the user may not open that page.
 	DayPath string
 
-	// Type is the kind of message: "absent", "late" or "retraction". Fault is why sending it failed, or "".
+	// Type is the kind of message: "absent", "late", or "retraction", which takes back an earlier message. Fault is why
+	// sending it failed, or "".
 	Type, Fault string
 	// Unsure reports whether the message may have arrived nevertheless.
 	Unsure bool
@@ -46,7 +47,9 @@ type UntoldRow struct {
 	Contact *ContactButton // nil unless the user may see the guardians
 
 	MaySend bool
-	Numbers string // path of the pupil's guardians; "" unless a number is missing or may be wrong
+	// Numbers is the path of the page with the guardians' phone numbers. It is "" unless a number is missing or may be
+	// wrong.
+	Numbers string
 	// MayFix reports whether the user may change the phone numbers on that page.
 	MayFix bool
 }

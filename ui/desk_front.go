@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// FrontDesk is the page of the teacher on front desk duty.
+// FrontDesk is the page of the teacher on front desk duty, who follows up on today's late and missing pupils of the
+// whole school. A session is a part of the school day, such as the morning.
 type FrontDesk struct {
 	// Inputs contains the forms that change today's hours.
 	Inputs
@@ -30,7 +31,8 @@ type DeskBoard struct {
 	// Gaps lists the classes for which no lesson is entered in the running period.
 	Gaps     []LessonGap
 	MoreGaps ByClass
-	NoGate   bool
+	// NoGate reports whether the school takes attendance only by roll call, without check-ins at a gate.
+	NoGate bool
 	// IsOff reports whether the school has no session today.
 	IsOff bool
 	// Day describes today's hours. A live refresh omits it.
@@ -44,6 +46,7 @@ type DeskBoard struct {
 	// AllActions is the number of people who need attention. Actions may omit some.
 	AllActions int
 
+	// These lists group the people by today's attendance.
 	LateList, AbsentList, NotYetList, LeaveList, EarlyList, TeacherList DeskList
 
 	NotesList  DeskList // leave for some hours, and refused requests
@@ -73,7 +76,7 @@ type DeskList struct {
 	Key string
 }
 
-// Keyed returns the list with a key.
+// Keyed returns a copy of the list with Key set.
 func (l DeskList) Keyed(key string) DeskList {
 	l.Key = key
 	return l
@@ -91,7 +94,7 @@ func (l DeskList) Shown() int {
 // unfoldedRows is how many rows of the late list and of Actions are visible before the user unfolds the rest.
 const unfoldedRows = 3
 
-// Head returns the list with only the rows that stay in view.
+// Head returns the list with only its first rows, which are visible while the rest is folded.
 func (l DeskList) Head() DeskList {
 	l.Rows = l.Rows[:min(len(l.Rows), unfoldedRows)]
 	return l

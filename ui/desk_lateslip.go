@@ -18,7 +18,9 @@ type LateSlip struct {
 	May    bool // the user may enter a reason
 	Prints bool // the page opens the print dialog
 
-	Arrives bool // the pupil is missing, and the form records an arrival at about Member.In
+	// Arrives reports whether the pupil is still recorded as missing. The form then records an arrival at about
+	// Member.In.
+	Arrives bool
 	// Missing is the pupil's row on the front desk page, if Arrives is set.
 	Missing *Pupil
 

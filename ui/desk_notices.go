@@ -2,8 +2,11 @@ package ui
 
 import "time"
 
-// NoticeCounts counts today's messages to guardians, by state.
+// NoticeCounts counts today's messages to guardians, by state. The school sends such a message when a pupil is absent
+// or late. A gateway, which is an external service, delivers it.
 type NoticeCounts struct {
+	// Held counts the messages that wait for a member of staff, because the absence may be wrong. Waiting counts the
+	// messages that are yet to be sent, and Expired those for which it is too late.
 	Held, Waiting, Sent, Expired int
 
 	Fault string // why the gateway accepts no messages; selects the text gatewayfault.FAULT

@@ -17,6 +17,7 @@ type Cards struct {
 	Format string
 	Groups []CardGroup
 
+	// Counting reports whether the school has started to count attendance.
 	Counting Counting
 }
 

@@ -1,4 +1,5 @@
 package ui
 
-// Kiosk is the page at the gate. It is the same for all kiosks; its JavaScript fetches the data of the device.
+// Kiosk is the page on the tablet at the school's gate, at which people scan their cards to check in. It is the same
+// for all tablets; its JavaScript fetches the data of the device.
 type Kiosk struct{}

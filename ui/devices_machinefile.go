@@ -1,6 +1,7 @@
 package ui
 
-// MachineFile is the preview or the result of importing an attendance machine's log, which a USB stick has carried.
+// MachineFile is the preview or the result of importing the log file of an attendance machine, such as a fingerprint
+// reader without a network. The file has one line for each check-in, and arrives on a USB stick.
 type MachineFile struct {
 	Inputs
 	// Href is the URL of this page, and Machine is the URL of the machine's page.
@@ -13,9 +14,9 @@ type MachineFile struct {
 	// before, that wait for a decision, and that cannot be read. Older counts the lines that an earlier start date
 	// would accept.
 	Accepted, Known, Waiting, Older, Unreadable int
-	// Unshifted and Ambiguous count lines that are not stored. An import with a time correction stores only the lines
-	// that it accepts, and Unshifted counts the others. Ambiguous counts the lines whose PIN matches several people,
-	// because their PINs differ only by zeros.
+	// Unshifted and Ambiguous count lines that are not stored. If the machine's clock was wrong, an import can correct
+	// the times. It then stores only the lines that it accepts, and Unshifted counts the others. Ambiguous counts the
+	// lines whose PIN matches several people, because their PINs differ only by zeros.
 	Unshifted, Ambiguous int
 	// First and Last are the times of the first and the last accepted line.
 	First, Last string

@@ -5,7 +5,8 @@ import "time"
 // Machines lists the attendance machines, such as fingerprint readers, on the Devices page. A machine identifies a
 // person by a number, the PIN, and uploads one line for each check-in.
 type Machines struct {
-	// A hosted school has either Host, the host name that its machines connect to, or Operator, whom to ask for one.
+	// Host and Operator are for a school whose servers a hosting provider runs. Only one of them is set: Host is the
+	// host name that the machines connect to, and Operator is whom to ask for such a name.
 	Host, Operator string
 
 	Known []Machine

@@ -31,7 +31,7 @@ type Lacking struct {
 	Action string
 }
 
-// CutSheet is a sheet of A4 with cards or slips of one group.
+// CutSheet is a sheet of A4 with the cards or the guardian links of one group. It is cut apart after printing.
 type CutSheet[T any] struct {
 	Group uint64
 	Name  string
@@ -79,7 +79,7 @@ type CardFace struct {
 	Letterhead Letterhead
 }
 
-// From returns the card as the school of a page issues it.
+// From returns the card with the name and the letterhead of the page's school.
 func (c PrintedCard) From(f Frame) CardFace { return CardFace{c, f.School, f.Letterhead} }
 
 // Barcodes is the page that sets whether a card is accepted whose barcode is a pupil's school number (NIS) or national

@@ -5,8 +5,10 @@ type Reissue struct {
 	Inputs
 	Pupil Person
 	// Day is today's date, for the link back to the pupil's day.
-	Day     string
+	Day string
+	// HasGate reports whether pupils check in at the school's gate.
 	HasGate bool
-	Card    PrintedCard // zero for none
-	HasChip bool        // the pupil also has a card for a reader
+	// Card is the card to print. It is zero if the page shows no card.
+	Card    PrintedCard
+	HasChip bool // the pupil also has a card for a reader
 }

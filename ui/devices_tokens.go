@@ -5,19 +5,21 @@ import (
 	"time"
 )
 
-// Tokens is the Devices page, which lists the devices and the attendance machines.
+// Tokens is the Devices page. It lists the devices that have an access token, such as the tablet at the gate (a kiosk)
+// or a wall display, and the attendance machines, such as fingerprint readers.
 type Tokens struct {
 	Inputs
 	List
 	// Partial reports whether a node does not respond, so that Token.Heard and Token.Connected may be outdated.
 	Partial bool
-	// Name, Scope and Groups are the values in the form for a new device. The scope is the kind of device, such as
-	// "kiosk".
-	Name   string
-	Scope  string   // scope in that form
-	Groups []Choice // groups in that form
-	Secret string   // token that was just created; "" for none
-	PairAt string   // address at which Secret is typed in, if it is a pairing code
+	// Name is the name in the form for a new device.
+	Name string
+	// Scope is the kind of the new device, such as "kiosk".
+	Scope string
+	// Groups offers the groups for whose members the new device may act.
+	Groups []Choice
+	Secret string // token that was just created; "" for none
+	PairAt string // address at which Secret is typed in, if it is a pairing code
 	// Made is the name of the device for which Secret was created.
 	Made string
 	Lost bool // an earlier request created the token, so its secret cannot be shown
@@ -40,12 +42,13 @@ func (t Tokens) ShowsMachines() bool {
 	return t.UsesGate || t.AddsMachine() || len(t.Machines.Known)+len(t.Machines.Unknown) > 0
 }
 
-// AnyLacksCertificate reports whether a listed device lacks the certificate.
+// AnyLacksCertificate reports whether the browser of a listed device distrusts the server's certificate.
 func (t Tokens) AnyLacksCertificate() bool {
 	return slices.ContainsFunc(t.Rows, func(row Token) bool { return row.LacksCertificate })
 }
 
-// Scopes returns the kinds of devices that the form offers. A browser preselects the first.
+// Scopes returns the kinds of devices that the form offers. A browser preselects the first. A school without a gate is
+// not offered the two kinds that take check-ins, unless the form already has that kind selected.
 func (t Tokens) Scopes() []string {
 	all := []string{"kiosk", "display", "gate", "checkin", "api"}
 	return slices.DeleteFunc(all, func(scope string) bool {
@@ -59,7 +62,7 @@ type Revocation struct {
 	Key string
 }
 
-// Revoke returns the form for a token.
+// Revoke returns the form that revokes a token.
 func (t Tokens) Revoke(id uint64) Revocation { return Revocation{id, t.Form.Key} }
 
 // Token is a device with its access token.

@@ -11,7 +11,8 @@ type Wall struct {
 	Banner  Banner
 }
 
-// Headline returns the two numbers of the heading. While no pupil is due, they count all people.
+// Headline returns the two numbers of the heading, as in "410 of 480 have arrived". They count the pupils who are
+// expected by now. While no pupil is expected, they count all people.
 func (w Wall) Headline() Share {
 	if w.Share.Due > 0 {
 		return w.Share
@@ -21,7 +22,10 @@ func (w Wall) Headline() Share {
 
 // Banner is the wall display's line about the school's hours.
 type Banner struct {
-	Kind   string // starts, started, share, ends or off; "" for none
-	At     time.Time
-	Number int // minutes until the start, or percent
+	// Kind selects the text banner.KIND: "starts", "started", "share", "ends" or "off". It is "" for no banner.
+	Kind string
+	// At is the time that the text names, such as the start of school.
+	At time.Time
+	// Number is the minutes until the start for "starts", and the percentage of pupils present for "share".
+	Number int
 }

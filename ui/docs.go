@@ -18,7 +18,7 @@ type Docs struct {
 // ShapesArea is the value of Docs.Shown for the shapes.
 const ShapesArea = "shapes"
 
-// DocArea is a group of operations.
+// DocArea is a group of related API operations.
 type DocArea struct {
 	ID          string // id of the section in the page
 	Name        string

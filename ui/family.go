@@ -17,7 +17,8 @@ type FamilyEntry struct {
 	// Locked reports whether the link is locked after too many wrong tries. NoPhone reports whether the school has no
 	// phone number to compare the digits with.
 	Locked, NoPhone bool
-	OffersKey       bool // see FamilyAsk
+	// OffersKey reports whether the guardian can ask the school to send a one-time link to their phone number.
+	OffersKey bool
 }
 
 // FamilyProblem is the page of an error for a guardian.
@@ -25,7 +26,7 @@ type FamilyProblem struct {
 	Status     int
 	Code       string // see ErrorPage
 	IsUnopened bool   // the device requests the page of a child, and has never opened its link
-	OffersKey  bool   // see FamilyAsk
+	OffersKey  bool   // as in FamilyEntry
 	IsUnsaved  bool   // a form was sent without a valid link
 }
 
@@ -35,7 +36,8 @@ type FamilyLive struct {
 	Incomplete bool // check-ins may be missing
 }
 
-// FamilyToday shows a child's attendance on the day of the running session.
+// FamilyToday shows a child's attendance on the current school day. A day has one or two sessions, such as the morning
+// and the afternoon. Each session gets an attendance code, such as present or late.
 type FamilyToday struct {
 	Calendar CalendarToday
 
@@ -45,9 +47,11 @@ type FamilyToday struct {
 	// Acting names the teachers who act as the homeroom teacher in her absence.
 	Acting []string
 
-	Day    time.Time
-	Marks  []Member // one for each session of that day
-	Unsure bool     // check-ins may be missing, so a mark is NotYet instead of Absent
+	Day time.Time
+	// Marks contains the child's attendance in each session of Day.
+	Marks []Member
+	// Unsure reports whether check-ins may be missing. The page then shows "not yet" instead of "absent".
+	Unsure bool
 	// Reported is the attendance code of a request for leave that covers the whole day and awaits a decision, or "".
 	Reported Code
 	SentHome time.Time // when the child was sent home ill; zero for never
@@ -120,7 +124,8 @@ func (c FamilyChild) HasReachedLimit() bool {
 	return slices.ContainsFunc(c.SemesterTotals, func(t SemesterTotal) bool { return t.Reached })
 }
 
-// SemesterTotal is a total of the semester beside the school's limit. Without a code, it is the share of missed days.
+// SemesterTotal is the child's number of days with one attendance code in the semester, beside the limit at which the
+// school follows up. If Total has no code, the row shows the percentage of missed days instead.
 type SemesterTotal struct {
 	Total
 	Percent int

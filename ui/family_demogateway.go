@@ -1,6 +1,7 @@
 package ui
 
-// DemoGateway is the page of a demo's simulated messaging gateway.
+// DemoGateway is the page of a demo's simulated messaging gateway. It shows the messages that a real gateway would
+// deliver to the guardians' phones.
 type DemoGateway struct {
 	Mode     string // selects the text gatewaymode.MODE
 	Modes    []string

@@ -13,6 +13,7 @@ type Gateway struct {
 	// DemoURL is the URL of the page that shows the sent messages, if the gateway is a demo's simulated one.
 	DemoURL string
 
+	// HasGate reports whether pupils check in at the school's gate.
 	HasGate    bool
 	IsCloudAPI bool
 	// SendsPlainText reports whether the gateway sends plain text to the Cloud API, which usually drops it.
@@ -26,11 +27,11 @@ type Gateway struct {
 	// SendsTemplate reports whether the gateway sends WhatsApp templates, so that the school's own texts are unused.
 	SendsTemplate bool
 
-	// Chosen counts one morning's arrival messages to the guardians who have chosen them. All counts them as if all
-	// guardians had chosen them.
+	// Guardians can choose to get a message when their child arrives. Chosen counts these messages for one morning. All
+	// counts them as if every guardian had chosen them.
 	Chosen, All Messages
 
-	// These describe a test message that has failed.
+	// Phone, Fault and Detail describe a test message that has failed.
 	Phone  string
 	Fault  string // selects the text gatewayfault.FAULT
 	Detail string

@@ -6,8 +6,9 @@ type FamilyHome struct {
 	FamilyLive
 	Cards []FamilyCard
 	// Sheet is the dialog that reports an absence. It is nil while the dialog is closed.
-	Sheet     *LeaveSheet
-	OffersKey bool // see FamilyAsk
+	Sheet *LeaveSheet
+	// OffersKey reports whether the guardian can ask the school to send a one-time link to their phone number.
+	OffersKey bool
 }
 
 // FamilyCard is a child on FamilyHome.
@@ -28,5 +29,6 @@ type FamilyCard struct {
 // Next returns the chosen day.
 func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
 
-// Near returns the two days that have their own buttons for reporting an absence. The chosen day is one of them.
+// Near returns the two days that have their own buttons for reporting an absence. The chosen day is one of them. They
+// are the chosen day and the day before it, or the first two days of Coming if the first is chosen.
 func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }

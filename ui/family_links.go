@@ -13,11 +13,12 @@ type GuardianLinks struct {
 	Locked []LinkSlip
 
 	// Origin is the scheme and host with which the links begin.
-	Origin  string
-	IsLocal bool // the school has no checked address that works from home
+	Origin string
+	// IsLocal reports whether the links may work only at school, because it has no verified address on the internet.
+	IsLocal bool
 }
 
-// LinkSlip is the link of one pupil on a sheet.
+// LinkSlip is the piece of paper with one pupil's link, as a URL and as a QR code. Several are printed on one sheet.
 type LinkSlip struct {
 	Group   uint64
 	User    uint64

@@ -6,11 +6,11 @@ import (
 	"github.com/hadir-school/hadir/ui/guide"
 )
 
-// Guide is a page of the guide.
+// Guide is a page of the user guide, which the binary serves from docs/school.
 type Guide struct{ guide.Page }
 
-// sections has the section of the guide that explains a page, by the name of the page's template: a file of
-// docs/school, and the anchor of its English heading. "" is the first page.
+// sections maps the name of a page's template to the section of the guide that the page's help link opens. For example,
+// "people#passwords" is the heading Passwords in docs/school/people.md. "" is the guide's first page.
 var sections = map[string]string{
 	"SignIn":      "people#passwords",
 	"AccountPage": "people#passwords",
@@ -176,9 +176,10 @@ func helpFor(template string) string {
 	return path.Join(guide.Path, section)
 }
 
-// hostedHelp explains the hostedPages to a hosted school, in the place of their sections.
+// hostedHelp is the page of the guide for a hosted school: one whose servers a hosting provider runs.
 const hostedHelp = guide.Path + "/hosted"
 
+// hostedPages lists the templates whose help link opens hostedHelp at a hosted school, instead of their usual section.
 var hostedPages = []string{
 	"Setup", "SetupLocked", "SetupNew", "SetupRestore", "SetupDone", "Restored", "Backups", "RecoverySheet", "Queue",
 }

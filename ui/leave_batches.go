@@ -8,14 +8,15 @@ type BatchRow struct {
 	People int
 }
 
-// NewBatch is the form for one note for many people.
+// NewBatch is the form that enters the same leave for many people.
 type NewBatch struct {
 	Inputs
 	Path string
 	// Class is the group that the form is about. It is zero on the page for all groups.
 	Class  Choice
 	Groups []BatchGroup
-	// OnlyToday reports whether the leave can only be for today, because the user acts as the front desk.
+	// OnlyToday reports whether the leave can only be for today, because the user enters it as the teacher on front
+	// desk duty.
 	OnlyToday bool
 	// MayYield reports whether people who already have leave can be picked, too. That requires all servers to be
 	// upgraded.
@@ -51,7 +52,7 @@ type BatchBox struct {
 	Code Code
 }
 
-// Batch is one note for many people.
+// Batch is the page of one batch. Each of its people has their own entry of leave, which is called a note.
 type Batch struct {
 	Inputs
 	// Note describes the leave. Its Seq belongs to the batch, and not to one person's note.

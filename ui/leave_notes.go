@@ -24,8 +24,9 @@ type LeaveField struct {
 // Leave returns the only form about leave on a page.
 func (in Inputs) Leave() LeaveForm { return LeaveForm{Inputs: in, ID: "leave"} }
 
-// NoteEnd is the form that shortens or extends a leave. It sets the last day (the field last), the end time (until), or
-// both. With both, it also has the field continuous.
+// NoteEnd is the form that shortens or extends a leave. It sets the last day (the field "last"), the end time (the
+// field "until"), or both. With both, it also has the field "continuous", for a leave that runs through all its days
+// without a break.
 type NoteEnd struct {
 	LeaveForm
 	Action string
@@ -38,5 +39,6 @@ type PermitSlip struct {
 	Name, Class string
 	Day         time.Time
 	Back        string // path of the person's day
-	Valid       bool   // the note is approved, and about a departure
+	// Valid reports whether the entry of leave (Note) is approved, and is about a departure.
+	Valid bool
 }

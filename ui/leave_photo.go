@@ -35,5 +35,5 @@ func (p NotePhoto) Refusal() string {
 	return p.Obstacle
 }
 
-// FamilyPhoto is a guardian's NotePhoto.
+// FamilyPhoto is the NotePhoto page as a guardian sees it.
 type FamilyPhoto struct{ NotePhoto }

@@ -1,6 +1,6 @@
 package ui
 
-// LeaveRequest is a note in a list of requests.
+// LeaveRequest is a row in a list of requests for leave. The embedded Note contains the leave's days and its state.
 type LeaveRequest struct {
 	Note
 	// Kind is the kind of leave as a timesheet shows it: the attendance code or the reason.
@@ -20,7 +20,7 @@ type LeaveRequest struct {
 	IsMain bool
 }
 
-// OwnLeave lists the notes about a teacher or an administrator, newest first.
+// OwnLeave lists the leave of a teacher or an administrator, newest first.
 type OwnLeave struct{ Requests []LeaveRequest }
 
 // Answer returns the code of the confirmation after the user has sent a request, which names who will decide it. It

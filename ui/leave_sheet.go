@@ -21,7 +21,7 @@ type LeaveSheet struct {
 
 	// IsRequest reports whether the form sends a request, instead of entering approved leave.
 	IsRequest bool
-	// Kinds lists the kinds of leave to choose from, as a timesheet names them. The first is the default.
+	// Kinds lists the kinds of leave to choose from, as the staff's timesheets name them. The first is the default.
 	Kinds []string
 
 	// Absent and Coming are the tiles: earlier days on which the person was absent, and the next school days.
@@ -31,9 +31,10 @@ type LeaveSheet struct {
 	HasOtherDates    bool   // the user may enter other days than those of the tiles
 	Earliest, Latest string // limits of the first day; "" for none
 	// MaxDays is the most days that a guardian's request may cover. It is 0 for other users.
-	MaxDays     int
-	TakesPhoto  bool // the user may add the photo of a letter
-	HasSessions bool // the user may choose one of two sessions
+	MaxDays    int
+	TakesPhoto bool // the user may add the photo of a letter
+	// HasSessions reports whether the user may limit the leave to one of the day's two sessions, such as the morning.
+	HasSessions bool
 
 	// Overruled lists, for each kind of leave, the sessions whose attendance the leave would replace.
 	Overruled map[string][]OverruledSession
@@ -47,7 +48,8 @@ const OtherDates = "span"
 // IsOtherDates reports whether the fields for the first and the last day are chosen instead of the tiles.
 func (s LeaveSheet) IsOtherDates() bool { return s.Values.Get("when") == OtherDates }
 
-// HasDutyBox reports whether one checkbox chooses the kind, which is the case for a pupil's leave.
+// HasDutyBox reports whether there are only two kinds, as for a pupil's leave. The checkbox for school duty then
+// replaces the select.
 func (s LeaveSheet) HasDutyBox() bool { return len(s.Kinds) == 2 }
 
 // KindOptions returns the data of the select for the kind.
@@ -75,7 +77,8 @@ type OverruledSession struct {
 	Code   Code   `json:"code"`
 }
 
-// Departure is the form for a person who is sent home ill, or leaves with a permit. Its ID is the reason of the note.
+// Departure is the form for a person who is sent home ill, or leaves with a permit. Its field ID contains the reason
+// for the leave.
 type Departure struct {
 	LeaveForm
 	Action string

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Lesson is the form of a lesson. It uses the same rows as a roll call.
+// Lesson is the form in which a teacher records a lesson: its periods, subject and topic, and which pupils were there.
+// It uses the same rows as a roll call.
 type Lesson struct {
 	Inputs
 	ID        uint64 // 0 for a new lesson
@@ -29,12 +30,15 @@ type Lesson struct {
 
 	// Existing is the id of a lesson that the teacher already has with the group at that time, or 0.
 	Existing uint64
-	HasMet   bool // saving found a stored lesson that the form had not shown; the next save changes it
+	// HasMet reports whether saving found a stored lesson that the form had not shown. The next save changes that
+	// lesson.
+	HasMet bool
 	// StoredTopic is the topic of the stored lesson that HasMet reports.
 	StoredTopic string
 }
 
-// IsUnusual reports whether one of the fields has a value that a usual lesson lacks.
+// IsUnusual reports whether the page must unfold its rarely used fields: the lesson has another state than "held", is
+// taught for another teacher, or has its own times.
 func (l Lesson) IsUnusual() bool {
 	v := l.Values
 	return v.Get("state") != "held" || v.Get("for_id")+v.Get("lesson_from")+v.Get("lesson_until") != ""
@@ -47,7 +51,7 @@ type Period struct {
 	From, Until time.Time
 }
 
-// Outside is a lesson that lies outside the sessions of its group.
+// Outside describes a lesson that lies outside the school hours (Sessions) of its group.
 type Outside struct {
 	Lesson   Extent
 	Sessions []Hours // empty on a day off

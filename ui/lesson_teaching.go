@@ -4,8 +4,9 @@ import "time"
 
 // Teaching lists a teacher's lessons on one day, and suggests the lessons that she has probably yet to enter.
 type Teaching struct {
-	Day  time.Time
-	Rows []TeachingRow // by start
+	Day time.Time
+	// Rows is sorted by start time.
+	Rows []TeachingRow
 }
 
 // TeachingRow is a lesson or a suggestion.

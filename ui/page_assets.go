@@ -76,6 +76,7 @@ func (p *Pages) loadFolder(from fs.FS, dir string) error {
 	return nil
 }
 
+// add registers an asset under its plain name, such as app.css. Its URL contains a hash of its content.
 func (p *Pages) add(name string, a Asset) {
 	ext := path.Ext(name)
 	a.hash = fmt.Sprintf("%x", sha256.Sum256(a.Content))[:10]

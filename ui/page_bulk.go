@@ -38,5 +38,5 @@ func (p PrintParts) Next() string {
 	if p.Number >= len(p.All) {
 		return ""
 	}
-	return p.All[p.Number].Href
+	return p.All[p.Number].Href // Number counts from 1, so this is the part after the one shown.
 }

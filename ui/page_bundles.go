@@ -46,7 +46,8 @@ func BuildScripts(ctx context.Context, out io.Writer) error {
 	return nil
 }
 
-// availableBundles returns the bundles, or nil. The pages work without them, and a node logs [CheckScripts].
+// availableBundles returns the built JavaScript and CSS, or nil. It drops the error, because the pages work without the
+// bundles, and a node logs the result of [CheckScripts].
 func availableBundles() fs.FS {
 	built, err := openBundles()
 	if err != nil {

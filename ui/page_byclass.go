@@ -1,10 +1,12 @@
 package ui
 
-// ByClass is the rest of a list that is too long for a row for each entry. It shows only the names, on one line for
-// each class, so the page grows by one element per class. The zero value shows nothing.
+// ByClass shortens a long list of people. The first people get a row each, and ByClass contains the rest. It shows only
+// their names, on one line for each class, such as "7A: Ayu, Budi". The page therefore grows by only one element per
+// class. The zero value shows nothing.
 type ByClass struct {
-	Lines      []ClassLine
-	IsExpanded bool // the rows of the list are those of a line that the user has opened
+	Lines []ClassLine
+	// IsExpanded reports whether the user has opened one of the lines, so that the list's rows show that line's people.
+	IsExpanded bool
 }
 
 // ClassLine contains the entries of one class, or a part of them.

@@ -12,9 +12,11 @@ type Form struct {
 	Problem string   // error code of the last attempt; "" for none
 	Wrong   []string // names of the invalid fields
 
-	// PhotoPath is the path of the page that adds the photo of a letter to the leave that was just saved, or "".
+	// PhotoPath is the path of the page that adds the photo of a letter, such as a doctor's, to the leave that was just
+	// saved. It may be "".
 	PhotoPath string
-	HasPhoto  bool // that note was saved with its photo
+	// HasPhoto reports whether that leave was saved with its photo.
+	HasPhoto bool
 
 	// NextStep is the next step of the setup checklist, which is suggested after an action has succeeded. It may be
 	// nil.

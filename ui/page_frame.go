@@ -21,7 +21,7 @@ type Frame struct {
 	Here   string
 	Pulse  Pulse
 	School string    // "" if it has no name yet
-	Now    time.Time // in the site's time zone; zero if that is unknown
+	Now    time.Time // in the school's time zone; zero if that is unknown
 
 	Letterhead Letterhead
 	// Operator is the contact of the organisation that runs the servers of a hosted school.
@@ -40,7 +40,8 @@ type Frame struct {
 	Warnings      []Warning // for an administrator
 	Snapshot      bool      // the page shows attendance without refreshing it, and is safe to reload
 
-	// HasShiftedDays reports whether a pending time correction affects a day on the page, and Pulse has no warning.
+	// HasShiftedDays reports whether a day on the page has data that a wrong server clock may have dated, and whose
+	// correction is still pending. It is false while Pulse shows a warning.
 	HasShiftedDays bool
 	// HereParams contains the query parameters that the language links keep.
 	HereParams map[string]string
@@ -62,7 +63,7 @@ func (f Frame) ServersKey() string {
 	return "hub.cluster"
 }
 
-// ComparesClock reports whether the page warns if the clock of the browser differs.
+// ComparesClock reports whether the page warns if the browser's clock differs from the server's.
 func (f Frame) ComparesClock() bool { return f.Staff() && f.Here != "/admin/clock" }
 
 // Staff reports whether the page is for a teacher or an administrator.
@@ -86,12 +87,13 @@ type Pulse struct {
 	Node   string // node that serves the page
 	Epoch  string // changes with each restore, after which phones resend their forms
 	Leader string // "" if there is none
-	// Worst is the most serious finding of the health status, for an administrator. It is nil if there are at most
-	// reminders.
+	// Worst is the most serious problem that the health check has found, for an administrator. It is nil if the check
+	// has found nothing, or only reminders.
 	Worst *Warning
 	// HasReminders reports whether a finding waits for a setup step. No page may then say that all is well.
 	HasReminders bool
-	// School survives restores. Browsers send what they have stored only to the same school.
+	// School identifies the school, and stays the same after a restore from a backup. Browsers send what they have
+	// stored only to the same school.
 	School     string
 	IsRestored bool // whether the school has had an earlier epoch
 	// Time is the server's time. JavaScript compares it with the browser's time, unless TimeIsChecked is set.
@@ -102,13 +104,13 @@ type Pulse struct {
 	// Incomplete is why check-ins may be missing, such as "disk_full". It selects the text incomplete.KEY, and is "" if
 	// all check-ins are there.
 	Incomplete string
-	// OnlyTime leaves out all but the time, for the page that shows the state of the servers itself.
+	// OnlyTime reduces the line to the time. It is set on a page that shows the state of the servers in its content.
 	OnlyTime bool
 }
 
 // Live describes the data of a page that a stream updates.
 type Live struct {
-	Now  time.Time // in the site's time zone
+	Now  time.Time // in the school's time zone
 	Next time.Time // when the data may change without an event
 	// Epoch identifies the history of events in which Seq counts. A restore from a backup begins a new epoch.
 	Epoch string
@@ -117,7 +119,8 @@ type Live struct {
 	Stale bool
 	AsOf  time.Time // the data includes everything up to then; zero if that is unknown
 
-	// Nights lists the running sessions in the data that belong to another day, such as a night shift.
+	// Nights lists the periods of school or work that are in progress, but belong to another day. An example is
+	// yesterday's night shift at 02:00.
 	Nights []Night
 
 	Counting Counting

@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Warning is one finding of the health status. Its key selects two texts: warning.KEY states the problem, and
-// remedy.KEY labels the link to the page that fixes it.
+// Warning is one problem that the health check has found, such as an overdue backup. Its key selects two texts:
+// warning.KEY states the problem, and remedy.KEY labels the link to the page that fixes it.
 type Warning struct {
 	Key string
 	// Href is the URL of the page that fixes the problem. It is "" on that page itself.
@@ -18,13 +18,15 @@ type Warning struct {
 	Grave  bool   // red instead of amber
 	Step   string // key of the setup step that fixes it; "" for none
 
-	NamesCards bool // adds a sentence about cards, after a restore in a school with a gate
+	// NamesCards adds a sentence about the pupils' cards. It is set after a restore from a backup, in a school whose
+	// pupils check in at a gate.
+	NamesCards bool
 }
 
 // Text returns the description of the problem.
 func (w Warning) Text(lang Lang) string { return w.textOf(lang, w.textKey()) }
 
-// HostedText is like Text, but prefers the wording for the administrator of a hosted school.
+// HostedText is like Text, but prefers the wording for a school whose servers a hosting provider runs.
 func (w Warning) HostedText(lang Lang) string {
 	if key := hostedPrefix + w.textKey(); lang.Text(key) != "" {
 		return w.textOf(lang, key)
@@ -47,7 +49,7 @@ func (w Warning) pattern(lang Lang, key string) string {
 	return lang.Text(key)
 }
 
-// written returns the values, with times as dates.
+// written returns the values for the placeholders, with each time formatted as a date.
 func (w Warning) written(lang Lang) []any {
 	values := slices.Clone(w.Values)
 	for i, value := range values {

@@ -1,6 +1,6 @@
 package ui
 
-// looks lists the states of a check-in's receipt. Each has an icon with the same name.
+// looks lists the states that a phone can show after its user has checked in. Each has an icon with the same name.
 var looks = []string{
 	"sending", "accepted", "late", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded",
 	"unknown",
@@ -11,6 +11,7 @@ var stageIcons = []string{
 	"crown", "server", "question", "review", "duplicate", "warning", "play", "snow", "cross", "bolt", "database",
 }
 
+// These SVG paths are shared by several icons.
 const (
 	dial   = "M12 7v5l3 2M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z"
 	house  = "M4 11l8-7 8 7v9h-5v-6H9v6H4z"

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// Inputs is a form with the values of its fields.
+// Inputs is embedded in each page that has a form. It contains the values to show in the fields, so that a refused form
+// comes back with what the user has typed.
 type Inputs struct {
 	Form   Form
 	Values url.Values

@@ -16,7 +16,8 @@ type Lang string
 // The languages that the binary itself chooses.
 const (
 	Indonesian Lang = texts.Default
-	English    Lang = "en" // for the operator of a hosted school
+	// English is for the provider who runs the servers of a hosted school.
+	English Lang = "en"
 )
 
 // formerTags maps an obsolete language tag to the present one. Java, and therefore some phones, still send "in" for
@@ -50,7 +51,7 @@ func PreferredLang(header string) Lang {
 
 func (l Lang) language() texts.Language { return texts.Of(string(l)) }
 
-// others returns the languages that the switch offers.
+// others returns all other languages, which the page's language links offer.
 func (l Lang) others() []texts.Language {
 	return slices.DeleteFunc(slices.Clone(texts.All), func(o texts.Language) bool { return o.Tag == string(l) })
 }

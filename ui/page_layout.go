@@ -69,10 +69,12 @@ func stripLayout(source string) string {
 		if start := strings.LastIndex(line, "<"); start >= 0 {
 			lastTag = line[start:]
 		}
+		// Decide whether the line break after this line is only layout, or separates words.
 		endsWithBlock := strings.HasSuffix(line, ">") && blockTag.MatchString(lastTag)
 		isLast := i == len(lines)-1
 		isLayout := isLast || endsWithBlock || blockTag.MatchString(lines[i+1]) || controlLine.MatchString(line)
 
+		// Move the pending line breaks into this line's first action, just before its content.
 		if at := actionStart.FindStringIndex(line); at != nil {
 			line = line[:at[1]-1] + strings.Repeat("\n", breaks) + line[at[1]-1:]
 			breaks = 0

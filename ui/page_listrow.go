@@ -27,7 +27,8 @@ type Avatar struct {
 // Tile is the icon of a row that is not a person.
 type Tile struct{ Icon, Tone string }
 
-// Chip is a short fact. Its tone is good, warn, info, bad, plain or a [Code].
+// Chip is a small coloured label in a row. Its tone selects the colour: good, warn, info, bad, plain or an attendance
+// [Code].
 type Chip struct{ Text, Tone string }
 
 // search is a field that sends the parameter q.
@@ -81,8 +82,9 @@ var partFuncs = map[string]any{
 	"unfolded": rowsAboveFold,
 }
 
-// rowsAboveFold returns how many rows of a list stand above its folded rest. The fold takes a row itself, so it hides
-// at least two.
+// rowsAboveFold returns how many rows of a list are visible before the user unfolds the rest. The link that unfolds
+// them takes a row itself, so it never hides a single row: a list of six is shown in full, and a list of seven shows
+// five.
 func rowsAboveFold(rows int) int {
 	const shown = 5
 	if rows <= shown+1 {

@@ -87,7 +87,9 @@ func (m *memo) put(key string, html template.HTML) {
 
 var timeType = reflect.TypeFor[time.Time]()
 
-// appendValue appends an encoding of a value that differs for all values that a template can distinguish.
+// appendValue appends an encoding of a value that differs for all values that a template can distinguish. A leading 0
+// or 1 separates nil from other values, and strings and slices begin with their length, so that neighbouring values
+// cannot run together.
 func appendValue(b []byte, v reflect.Value) (_ []byte, err error) {
 	switch kind := v.Kind(); {
 	case kind == reflect.String:

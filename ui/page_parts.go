@@ -2,13 +2,13 @@ package ui
 
 import "time"
 
-// List is the part that most lists have in common.
+// List contains the paging links of a list that shows its newest entries first.
 type List struct {
 	Newest string // URL of the first page; "" on it
 	Older  string // URL of the next page; "" if there is none
 }
 
-// Link is a hyperlink to another page. The secret address of a guardian is in GuardianLinks.
+// Link is a hyperlink to another page.
 type Link struct{ Name, Href string }
 
 // Tabs link the views of one page.
@@ -29,6 +29,7 @@ type Span struct {
 	Unit string
 }
 
+// spanOf returns a duration in a unit that keeps its number short, such as 90 s, 5 min or 3 d.
 func spanOf(d time.Duration) Span {
 	switch {
 	case d < time.Second:

@@ -20,7 +20,7 @@ type Selects struct {
 	expanded string // name of the select that is complete in any case
 }
 
-// Selects returns count selects with some options.
+// Selects returns the description of count selects that each offer the given options.
 func (in Inputs) Selects(count int, options []Choice) Selects {
 	return Selects{Options: options, count: count, expanded: in.Values.Get(ExpandField)}
 }
@@ -38,7 +38,8 @@ type Select struct {
 	IsExpanded bool
 }
 
-// Select returns the select with a name. chosen is the submitted or initial value.
+// Select returns the select with a name. chosen is the submitted or initial value, and except is the id of an option to
+// leave out. A short select gets only its chosen option.
 func (s Selects) Select(name, chosen string, except uint64) Select {
 	x := Select{Name: name, Except: except, IsExpanded: name == s.expanded}
 	x.IsShort = s.AreShort() && !x.IsExpanded

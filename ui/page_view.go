@@ -1,6 +1,7 @@
 package ui
 
-// view is the data of a template: the frame and the content.
+// view is the data of a template: the Frame, which all pages share, and the content in Page. A page's template sets the
+// other fields through viewFuncs, to choose its title, its back link and its style sheets.
 type view struct {
 	Frame
 	Page   any
@@ -18,7 +19,7 @@ type view struct {
 	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
-	// Synced keeps the indicator of the connection visible even while all is well.
+	// Synced keeps the indicator of the live connection to the server visible, even while all is well.
 	Synced  bool
 	NoInput bool // the page's forms consist only of buttons and filters
 }

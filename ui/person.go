@@ -13,12 +13,13 @@ type PersonPage struct {
 	Guardians     []Guardian
 	SeesGuardians bool
 
-	// CardURL and LinkURL lead to the pages that print the person's card, and the slip with the parents' link. An empty
-	// URL hides its row.
+	// CardURL leads to the page that prints the person's card. LinkURL leads to the page that prints the secret URL at
+	// which the parents see their child's attendance. An empty URL hides its row.
 	CardURL, LinkURL string
-	NeedsDepartment  bool   // a card can be printed only after this member of staff has joined a department
-	GeneratedLogin   string // the user name from a password slip; "" for none
-	HasCard          bool
+	NeedsDepartment  bool // a card can be printed only after this member of staff has joined a department
+	// GeneratedLogin is the user name that was generated for the person, and printed with their password. It may be "".
+	GeneratedLogin string
+	HasCard        bool
 
 	MayResetPassword, HasPassword bool
 

@@ -3,7 +3,8 @@ package ui
 import "time"
 
 // EarlierTotals is the form with which a teacher copies the totals of a class from the paper register. A school that
-// starts to use hadir in mid-semester needs them for its report cards.
+// starts to use hadir in mid-semester needs them for its report cards. A total is a pupil's number of days with one
+// attendance code, such as sick or absent.
 type EarlierTotals struct {
 	Inputs
 	Class string
@@ -20,7 +21,7 @@ type EarlierTotals struct {
 // IsFirst reports whether the class has no totals yet. Then the form confirms every row, even an empty one.
 func (e EarlierTotals) IsFirst() bool { return e.Delete == "" }
 
-// EarlierRow is a pupil in that form.
+// EarlierRow is one pupil's row in EarlierTotals.
 type EarlierRow struct {
 	ID   uint64
 	Name string
@@ -32,7 +33,8 @@ type EarlierRow struct {
 
 	// StoredLast is the last day that the stored totals cover. It is zero if no totals are stored.
 	StoredLast time.Time
-	IsOpen     bool // the stored totals, if any, end before Last
+	// IsOpen reports whether the row still needs totals: none are stored, or the stored totals end before Last.
+	IsOpen bool
 	// IsConfirmed reports whether the user had confirmed the row in a form that the server has refused.
 	IsConfirmed bool
 }

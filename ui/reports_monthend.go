@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// MonthCard links from a home page to the month-end page.
+// MonthCard links from a home page to the month-end page, on which a month is closed. Closing stores a revision: a
+// fixed copy of each group's attendance sheet. If the attendance changes afterwards, the sheet is a draft again.
 type MonthCard struct {
 	Month time.Time
 	Href  string
@@ -37,7 +38,7 @@ func (m DraftMonth) FirstGroups() string {
 	return strings.Join(m.Groups, ", ")
 }
 
-// MonthHint links a homeroom teacher to her class's recap, while the last month can still be corrected.
+// MonthHint links a homeroom teacher to her class's attendance report, while the last month can still be corrected.
 type MonthHint struct {
 	Link
 	Month time.Time
@@ -47,8 +48,7 @@ type MonthHint struct {
 	Absent Miss
 }
 
-// MonthEnd is the page that lists what is unresolved in a month, and closes the month for all groups. Closing stores a
-// revision: a fixed copy of each group's attendance sheet.
+// MonthEnd is the page that lists what is unresolved in a month, and closes the month for all groups.
 type MonthEnd struct {
 	Inputs
 	Month time.Time
@@ -63,7 +63,8 @@ type MonthEnd struct {
 	LastMonth Link
 
 	// Count is the number of unresolved items in the following fields.
-	Count     int
+	Count int
+	// Questions asks whether there was school on the days on which no class has taken attendance.
 	Questions []SchoolQuestion
 	// Rolls lists the groups with roll calls that are not taken. Gaps lists the members of staff with unexplained days.
 	Rolls, Gaps  []OpenThing
@@ -82,12 +83,15 @@ type MonthEnd struct {
 
 	Unfinished bool // the month's last school day has not ended
 	// NeedsReason reports whether the form asks for a reason, because it also stores new revisions for Changed.
-	NeedsReason  bool
-	StoresAbsent bool   // the cluster is being upgraded, and would store each Unknown as Absent
-	HasMoreOpen  bool   // more is unresolved than the form has shown, so nothing was closed
-	Seq          uint64 // the last event that the page includes
-	Asks         bool   // the form was sent without the confirmation that it needs, and nothing was closed
-	TooLarge     bool   // the month is too large to download as one file
+	NeedsReason bool
+	// StoresAbsent reports whether closing would store attendance that was never taken as "absent". That happens while
+	// the cluster is being upgraded.
+	StoresAbsent bool
+	// HasMoreOpen reports whether closing was refused, because more items are unresolved than the form had shown.
+	HasMoreOpen bool
+	Seq         uint64 // the last event that the page includes
+	Asks        bool   // the form was sent without the confirmation that it needs, and nothing was closed
+	TooLarge    bool   // the month is too large to download as one file
 }
 
 // Groups returns the number of groups that are closed, or can be.
@@ -117,5 +121,5 @@ type MonthPapers struct {
 	Prints    bool // the page opens the browser's dialog
 }
 
-// HasDigest returns false, so that a phone shows the sheets themselves; see [Recap.HasDigest].
+// HasDigest returns false, so that a phone shows the sheets themselves instead of a summary; see [Recap.HasDigest].
 func (MonthPapers) HasDigest() bool { return false }

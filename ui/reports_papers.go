@@ -14,7 +14,7 @@ type SingleSheet struct {
 	// Warning warns that the attendance codes may not include all check-ins. It is "" for no warning.
 	Warning string
 
-	// URLs; "" for none.
+	// Previous and Next are the URLs of the adjacent periods, and Excel is the URL of the download. Each may be "".
 	Previous, Next, Excel string
 
 	// Date and Today fill the form that chooses another day. They are "" unless the sheet is about one day.
@@ -23,5 +23,5 @@ type SingleSheet struct {
 	Parts       PrintParts
 }
 
-// HasDigest returns false, so that a phone shows the sheet itself; see [Recap.HasDigest].
+// HasDigest returns false, so that a phone shows the sheet itself instead of a summary; see [Recap.HasDigest].
 func (SingleSheet) HasDigest() bool { return false }

@@ -9,6 +9,8 @@ import (
 
 // Recap is the attendance report for a period. It has one sheet for each group: a table with a row for each member. The
 // page shows either the sheets, or a list that links to them. Some fields are set only if it shows a single sheet.
+//
+// When a month is over, the school closes it. That stores a revision: a fixed copy of the group's sheet.
 type Recap struct {
 	Inputs
 	Downloads
@@ -85,7 +87,7 @@ type SheetSummary struct {
 	IsClass  bool   // false for a group of staff
 	NotTaken string // the days that the totals leave out; "" for none
 	Lacking  string // a sentence that warns of earlier days that a report card omits; "" for none
-	// Figures is set if the row lacks its totals. It is the URL of a list that has them.
+	// Figures is set if this row's totals were left out. It is the URL of a list that includes them.
 	Figures string
 	// Revisions is the number of stored copies of the closed month.
 	Revisions int
@@ -133,11 +135,13 @@ type Close struct {
 	MaxPeople     int    // the largest group that can be closed; 0 unless this group exceeds it
 	AwaitsUpgrade bool   // MaxPeople applies only until all nodes are upgraded
 
-	NotTaken     []OpenRoll
-	StoresAbsent bool // the cluster is being upgraded, and would store each Unknown as Absent
+	NotTaken []OpenRoll
+	// StoresAbsent reports whether closing would store attendance that was never taken as "absent". That happens while
+	// the cluster is being upgraded.
+	StoresAbsent bool
 }
 
-// OpenRoll is a session whose roll call is not taken.
+// OpenRoll is a session (a part of a school day, such as the morning) whose roll call is not taken.
 type OpenRoll struct {
 	Day time.Time
 	// Session is the number of the session. It is 0 unless the page must name the session.

@@ -43,7 +43,7 @@ type AtRisk struct {
 	OftenSick     []SickPupil
 	MoreOftenSick ByClass
 
-	// URLs; "" for none.
+	// Start and Next are the URLs of the list's first and next page. Each may be "".
 	Start, Next string
 }
 
@@ -102,8 +102,9 @@ func (w Week) IsEmpty() bool { return w.Attended == "" && !w.HasUnknown }
 
 // WeekChart shows the attendance of each week, on an axis from 0 to 100 %.
 type WeekChart struct {
-	Weeks     []Week
-	IsCompact bool // it has no labels but those of the axis
+	Weeks []Week
+	// IsCompact omits the labels of the bars. Only the axis keeps its labels.
+	IsCompact bool
 }
 
 // Latest returns the last week with a known share; zero for none.
@@ -135,7 +136,9 @@ const labelledBars, maxDates = 6, 4
 // Bars lays out the weeks. A few weeks leave some places empty, so that their bars stay narrow.
 func (c WeekChart) Bars() []Bar {
 	percent := func(x float64) string { return strconv.FormatFloat(x, 'f', 1, 64) + "%" }
+	// Each week gets an equal place, of which its bar fills the middle 60 %.
 	place := 100 / float64(max(len(c.Weeks), labelledBars))
+	// Every step-th bar gets a date, counted back from the last bar, so that at most maxDates are shown.
 	step := (max(len(c.Weeks), labelledBars) + maxDates - 1) / maxDates
 	latest := c.Latest().Monday
 

@@ -19,7 +19,8 @@ type TeachingJournal struct {
 	// Kept contains the parameters that the form for other dates sends unchanged.
 	Kept []HiddenField
 
-	// URLs; "" for none. Up leads from the sheet of a subject to its journal.
+	// Previous, Next and Semester are the URLs of other periods. Up leads from the sheet of a subject to its journal.
+	// Each may be "".
 	Previous, Next, Semester, Up string
 
 	// Table is the journal or the sheet. It has no columns on the index page.
@@ -64,7 +65,7 @@ type LessonLine struct {
 	Day, From     time.Time
 }
 
-// PupilLesson is a lesson with the mark of one pupil.
+// PupilLesson is a lesson with one pupil's attendance code in it, such as present or sick.
 type PupilLesson struct {
 	LessonLine
 	Code Code
@@ -79,7 +80,7 @@ type Truant struct {
 	Last    LessonLine
 }
 
-// LessonGap is a class whose pupils lack an entry for the running period.
+// LessonGap is a class for which no teacher has entered a lesson in the current period, for all or some of its pupils.
 type LessonGap struct {
 	// LessonLine names the class in With. Its subject is the one that is usually taught then, or "".
 	LessonLine

@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Timesheets shows the summary of the staff or of a department, or the sheets of people.
+// Timesheets is the report on the staff's attendance and working hours. It shows either a summary with a row for each
+// member of the staff or of a department, or each person's own sheet with a row for each day.
 type Timesheets struct {
 	Inputs
 	Downloads
@@ -19,16 +20,18 @@ type Timesheets struct {
 	IsPaused bool // the school has kept no attendance of its staff on some of the days
 	Tabs     []TimesheetTab
 	Today    StaffToday // zero unless the page is a summary that includes today
-	Untaken  []Untaken  // the roll calls that the user can take to resolve an Unknown code
+	// Untaken lists the missing roll calls that the user can take, so that unknown attendance becomes known.
+	Untaken  []Untaken
 	Sheets   []Timesheet
 	Parts    PrintParts
 	TooLarge bool // the sheets are too large to download as one file
 
-	// The form for other dates keeps these.
+	// UserID, GroupID and View are the current selection. The form for other dates sends them unchanged.
 	UserID, GroupID uint64
 	View            string
 
-	// URLs; "" for none. All shows the sheet of each person, and Letters the recap of the department.
+	// Previous and Next are the URLs of the adjacent periods. All leads to the sheet of each person, and Letters to the
+	// department's report of attendance codes. Each may be "".
 	Previous, Next, All, Letters string
 }
 
@@ -46,7 +49,7 @@ type Timesheet struct {
 	NoGroup bool   // the person has no attendance codes on these days
 	Part    string // says on paper that the table is only a part of a summary; "" for a whole table
 
-	// A phone shows these in place of the table.
+	// A phone shows Totals, Doubts and List in place of the table.
 	Totals []Chip
 	// Doubts contains the table's footnotes about days whose attendance is not taken, and about minutes.
 	Doubts []string

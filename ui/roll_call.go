@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// RollCall is the form on which a teacher marks who is in the room, or who was there on an earlier day.
+// RollCall is the form on which a teacher marks who is in the room, or who was there on an earlier day. It covers one
+// session: a part of the school day, such as the morning.
 type RollCall struct {
 	Inputs
 	ID          uint64
@@ -16,8 +17,9 @@ type RollCall struct {
 	Date, Today string
 	Session     uint8
 	Sessions    []SessionLink // none on a day with one session
-	Nights      []Night       // contains the session if it is a night session in progress
-	IsTaken     bool
+	// Nights contains the session if it is in progress but belongs to another day, as a night shift does at 02:00.
+	Nights  []Night
+	IsTaken bool
 
 	// Obstacle is why the form cannot be saved, such as "too_old", or "".
 	Obstacle string
@@ -90,8 +92,8 @@ type SessionLink struct {
 	Href   string
 }
 
-// Seat is one member's row in a roll call. Package register defines the answers. An answer is what the teacher says
-// about a member, such as "present" or "sick".
+// Seat is one member's row in a roll call. It has a checkbox for "present", and the reasons for an absence. What the
+// teacher chooses, such as "present" or "sick", is called an answer; package register defines the answers.
 type Seat struct {
 	Member
 	ID  uint64
@@ -108,10 +110,12 @@ type Seat struct {
 	ByAll bool     // "all are present" has checked the box, or the teacher has unchecked it
 	Whys  []string // the answers for a member who is not marked present
 	// Why is the chosen item of Whys.
-	Why      string
-	AbsentAs Code // in a lesson, the mark that the answer "absent" leads to
+	Why string
+	// AbsentAs is the attendance code that the answer "absent" leads to in a lesson.
+	AbsentAs Code
 
-	HasEvidence bool   // the mark says more than the answer, such as the time of a check-in
+	// HasEvidence reports whether Member contains more than the answer, such as the time of a check-in.
+	HasEvidence bool
 	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
 
 	// Report is a guardian's request for leave, or nil. Saving the row with the request's attendance code approves it.
@@ -128,7 +132,8 @@ func (s Seat) Answer() string {
 	return s.Why
 }
 
-// Seen is a teacher's observation of a person. The zero value shows nothing.
+// Seen records that a teacher has marked a person present or absent, in a roll call or a lesson. The zero value shows
+// nothing.
 type Seen struct {
 	Kind                    string // selects the text seen.KIND: ticked, missed, skipped or at_work
 	At                      time.Time

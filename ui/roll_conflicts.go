@@ -15,10 +15,12 @@ type Conflict struct {
 	Other, Own AnswerSource
 	KeepHref   string // the same page without this conflict
 
-	// These fill a roll call with a single row, which stores the teacher's answer.
-	Overruling    string // the answer to send; "" if there is no such form
-	Action, Key   string
-	Was, Evidence string // as in Seat
+	// The remaining fields fill a form with which the teacher insists on her answer. It is a roll call with a single
+	// row. Overruling is the answer to send. It is "" if there is no such form.
+	Overruling  string
+	Action, Key string
+	// Was and Evidence describe the member's state when the form was read; see Seat.
+	Was, Evidence string
 }
 
 // AnswerSource is an answer with its author and time. It is unknown if Kind is empty.

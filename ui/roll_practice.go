@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// ComingClass is a class before its first day.
+// ComingClass is a class whose attendance is not counted yet, because its first day is still to come.
 type ComingClass struct {
 	ID   uint64
 	Name string
@@ -13,7 +13,8 @@ type ComingClass struct {
 	MayPractise bool
 }
 
-// Practice is the form of a roll call that stores nothing.
+// Practice is the form of a roll call that stores nothing. A teacher uses it to try the roll call before the class's
+// first day.
 type Practice struct {
 	Inputs
 	RollForm

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// StandIn is the page that chooses who takes the roll call of a class in place of its teacher.
+// StandIn is the page that chooses a stand-in: a colleague who takes the roll call of a class while its teacher is
+// away.
 type StandIn struct {
 	Inputs
 	// Dates are the days on which the teacher is away.
@@ -18,8 +19,8 @@ type StandIn struct {
 	// Away names the teacher with leave, and Kind is the kind of leave as a timesheet names it. Both are "" without
 	// leave.
 	Away, Kind string
-	// Note and Seq identify the entry of leave with which a new stand-in's duty ends. They are 0 if there is no such
-	// leave.
+	// Note is the id of the teacher's entry of leave, and Seq is its sequence number. The new stand-in's assignment
+	// ends with that leave. Both are 0 if there is no such leave.
 	Note, Seq uint64
 	Approves  bool // the form also approves that leave
 
@@ -28,7 +29,8 @@ type StandIn struct {
 	Open  Dates // the days that still need a stand-in; zero if all have one
 	// Candidates lists the first few teachers who could stand in, and Others the rest.
 	Candidates, Others []Candidate
-	OffersRunning      bool // see Duties
+	// OffersRunning reports whether the form can also let the stand-in run the class; see Duty.RunsClass.
+	OffersRunning bool
 }
 
 // IsOtherPicked reports whether the chosen teacher is among Others, which the page then unfolds.

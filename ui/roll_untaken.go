@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Untaken is a session of a class whose attendance is not taken.
+// Untaken is a missing roll call: a session (a part of a school day, such as the morning) in which the attendance of a
+// class was not taken.
 type Untaken struct {
 	Class   string
 	Day     time.Time

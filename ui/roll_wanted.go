@@ -7,7 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// Rolls shows the progress of today's roll calls in a school without a gate.
+// Rolls shows the progress of today's roll calls, in a school whose pupils do not check in at a gate. A class is
+// "taken" once its teacher has saved the roll call of the session: a part of the school day, such as the morning.
 type Rolls struct {
 	// Classes lists the classes whose session has opened, in the order in which a school lists its classes.
 	Classes []RollMark
@@ -83,7 +84,8 @@ type UntakenClass struct {
 	IsMain      bool   // its first button is the highlighted one on the page
 }
 
-// OffersStandIn reports whether the class has no teacher to take its roll call, and the user may name a stand-in.
+// OffersStandIn reports whether the page offers to name a substitute. The user must be permitted to, and no substitute
+// may be available. In addition, all of the class's teachers must be on leave, or an assigned substitute must be.
 func (c UntakenClass) OffersStandIn() bool {
 	isUncovered := len(c.Teachers) == 0 || c.StandInLeave.Name != ""
 	return c.StandInHref != "" && len(c.StandIns) == 0 && isUncovered
@@ -110,7 +112,7 @@ type TeacherLeave struct {
 // UntakenClasses contains the dashboard's rows for classes whose roll call is due. Some rows are folded, so that the
 // rest of the page stays within reach on a phone.
 type UntakenClasses struct {
-	Rows   []UntakenClass // those whose teacher is on leave come first
+	Rows   []UntakenClass // classes whose teacher is on leave come first
 	Folded []UntakenClass
 }
 

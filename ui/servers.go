@@ -30,8 +30,9 @@ type Server struct {
 	Blocked bool // it runs, but connections to it fail
 	Full    bool // its disk is full
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
-	ClockAhead  time.Duration
-	HeldByClock bool // it gets no vote until its clock is set
+	ClockAhead time.Duration
+	// HeldByClock reports whether the server must wait to become a voter until its clock is corrected.
+	HeldByClock bool
 
 	SlowWrite     time.Duration // duration of a write to its disk; 0 unless the disk is slow
 	SlowRoundTrip time.Duration // round trip from the answering node; 0 unless the link is slow
@@ -57,7 +58,7 @@ func (s Server) Role() string {
 	case s.Replica:
 		return "replica"
 	}
-	return "copy"
+	return "copy" // The server follows the leader, and has no vote yet.
 }
 
 // ClockOff returns the absolute value of ClockAhead as a number with a unit, such as 5 "minutes". The unit selects a
@@ -122,7 +123,8 @@ type AddServer struct {
 	// Token is the token that was just created. Otherwise it is empty, and so are the fields below.
 	Token   string
 	Expires time.Time
-	Local   bool // the token has only loopback addresses
+	// Local reports whether the token contains only loopback addresses, which other machines cannot reach.
+	Local bool
 }
 
 // RemoveServer is the page that asks before a server is removed.

@@ -16,10 +16,12 @@ type Address struct {
 	IsProxied bool
 
 	// Domain is the domain in the school's settings.
-	Domain    string
-	DomainURL string    // "" until a certificate has come
-	Until     time.Time // end of that certificate, or of the one from a file
-	Expired   bool
+	Domain string
+	// DomainURL is the school's URL under Domain. It is "" until a certificate has been issued.
+	DomainURL string
+	// Until is when the certificate expires, whether it was ordered or read from a file.
+	Until   time.Time
+	Expired bool
 	// Ordering reports whether a certificate is being ordered.
 	Ordering bool
 	Sealed   bool // the settings are encrypted with another cluster key
@@ -52,7 +54,8 @@ type PortFault struct {
 	Port int
 	// Denied reports whether the process lacks the permission. Otherwise another process uses the port.
 	Denied bool
-	Grave  bool
+	// Grave reports whether the school's address cannot work without this port.
+	Grave bool
 }
 
 // QR is a QR code: an SVG path on a square of Size modules.
@@ -69,7 +72,9 @@ func (a Address) InUse() string {
 	return cmp.Or(a.DomainURL, a.URL)
 }
 
-// HasAlert reports whether the domain's page shows an error.
+// HasAlert reports whether the domain's page shows an error. An expired certificate is always an error. If the node
+// gets its certificates itself, so are unreadable settings and a port that it cannot open. A failed order and a domain
+// that points elsewhere by accident count too, except in a restored copy, which leaves the domain alone.
 func (a Address) HasAlert() bool {
 	isAstray := a.Astray != nil && !a.Astray.IsDeliberate
 	return a.Expired || a.Managed && (a.Sealed || len(a.Ports) > 0 || !a.IsCopy && (a.Failure != nil || isAstray))

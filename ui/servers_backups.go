@@ -8,7 +8,8 @@ import (
 // Backups is the page with the backups of all servers.
 type Backups struct {
 	Inputs
-	Refused string // the error of a folder or a file that a form has named
+	// Refused is why the folder or the file that the user has named in a form cannot be used.
+	Refused string
 	// Nightly reports whether nightly backups are on.
 	Nightly bool
 	// Overdue names the servers whose backup is overdue.
@@ -60,7 +61,8 @@ type BackupDisk struct {
 // Bytes is a size in bytes.
 type Bytes uint64
 
-// String returns the size as a whole number of the largest unit that leaves two digits.
+// String returns the size as a whole number in kB, MB, GB or TB. It changes to the next unit at 10,000, as from 9999 kB
+// to 10 MB.
 func (b Bytes) String() string {
 	size, units := (uint64(b)+999)/1000, []string{"kB", "MB", "GB", "TB"}
 	for ; size >= 10_000 && len(units) > 1; units = units[1:] {

@@ -9,7 +9,9 @@ type Certificate struct {
 	HasRootKey bool
 	// URL is the school's HTTPS address. PageURL is the address of this page, over plain HTTP.
 	URL, PageURL string
-	SignInURL    string // URL with the user name of a password slip; "" unless a slip has led here
+	// SignInURL is URL with a user name filled in. It is "" unless the user has come from the slip of paper with their
+	// user name and password.
+	SignInURL string
 	// DomainURL is the school's address under its own domain, which works without installing the CA. It is "" without a
 	// domain.
 	DomainURL string

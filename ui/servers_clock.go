@@ -5,7 +5,8 @@ import "time"
 // MomentLayout is the time layout of an HTML input of the type datetime-local.
 const MomentLayout = "2006-01-02T15:04"
 
-// ClockPage is the page about the cluster time.
+// ClockPage is the page on which an administrator checks and corrects the cluster's time. A server's clock can be wrong
+// after a power cut, and check-ins then get wrong times. The page also proposes corrections for such data.
 type ClockPage struct {
 	Inputs
 	// Doubt is why the time may be wrong, and selects the text clock.KEY. It is "" while the time is known.
@@ -16,9 +17,10 @@ type ClockPage struct {
 	// Servers is shown instead of Machine if the servers' clocks differ so much that a person has to choose.
 	Servers []ServerClock
 	// Given is a time that the user has entered, and must confirm because it is far from Now.
-	Given    time.Time
-	Offers   []ShiftOffer
-	Previews map[string]*ShiftPreview // by the ID of the proposed correction
+	Given  time.Time
+	Offers []ShiftOffer
+	// Previews contains the effect of each of Offers, by its ID.
+	Previews map[string]*ShiftPreview
 	// Running reports whether a time correction is being applied.
 	Running bool
 }

@@ -10,7 +10,8 @@ type DemoOutage struct {
 	// Commands replace the button if the servers are containers that the demo cannot act on.
 	Commands []string
 
-	// Node is the server that the address names, or "". Others are the running servers, which also serve Path.
+	// Node is set if the requested URL names a single server. Path is the requested page, and Others lists the running
+	// servers, which serve that page too.
 	Node, Path string
 	Others     []string
 }

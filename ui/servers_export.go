@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Export shows the state of the SQL exports.
+// Export shows the state of the SQL exports, which copy the cluster's events to a MySQL or SQLite database.
 type Export struct {
 	Inputs
 	// Leader links to the page on the leader, which knows more about the exports than the other nodes. It may be empty.
@@ -30,11 +30,12 @@ type Target struct {
 	report.Status
 	// IsWorking reports whether this node writes to the export, or sees that another node keeps it up to date.
 	IsWorking bool
-	Since     time.Time     // start of the outage, in the site's time zone
+	Since     time.Time     // start of the outage, in the school's time zone
 	Outage    time.Duration // its length so far
 }
 
-// Decides reports whether an admin has to decide how the export continues.
+// Decides reports whether an administrator has to decide how the export continues. That is the case if the database
+// needs events that the cluster has pruned (Gap), or contains another history than the cluster (Ahead).
 func (t Target) Decides() bool {
 	return t.LastError != nil && (t.LastError.Reason == report.Gap || t.LastError.Reason == report.Ahead)
 }

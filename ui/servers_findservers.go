@@ -1,6 +1,7 @@
 package ui
 
-// FindServers is the page that takes the new address of another server.
+// FindServers is the page on which an administrator types the new address of another server. The servers need it if
+// they have lost each other, as when a new router has changed their addresses.
 type FindServers struct {
 	Servers Servers
 	Found   string // name of the server that was just found; empty for none

@@ -11,10 +11,13 @@ type FromHome struct {
 	// CheckIns is where people may check in: "at_school" or "anywhere". With "", the page hides that choice.
 	CheckIns string
 
-	Local       string // the URL at which a tunnel points
+	// Local is the URL on this server to which a tunnel from the internet must forward its requests.
+	Local       string
 	IsPortTaken bool
 
-	Origin string // the public address that is printed on new password slips and guardian links; "" for none
+	// Origin is the school's public address, or "". It is printed on the slips with new passwords, and in the links
+	// with which parents see their child's attendance.
+	Origin string
 	Last   string // the last address that has passed a check; it may already be printed
 
 	// Fault is why the check of Origin has failed. It selects the text homefault.KEY.

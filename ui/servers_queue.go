@@ -7,7 +7,7 @@ import (
 )
 
 // Queue shows the check-ins that wait for a decision, the jobs, and the failures of both. A check-in that the cluster
-// cannot decide at once waits in the outbox of the node that has received it.
+// cannot decide at once waits in the outbox: a queue on the disk of the node that has received it.
 type Queue struct {
 	Inputs
 	Missing []string // nodes that the last action could not reach

@@ -2,7 +2,8 @@ package ui
 
 import "time"
 
-// Setup is the first page of the setup.
+// Setup is the first page that a newly installed server shows. The user founds a new school, joins the servers of an
+// existing school, or restores a backup.
 type Setup struct {
 	Ways []string // new, join or restore
 	Lost bool     // a node has run on this machine, and its data is gone
@@ -18,8 +19,11 @@ type Starting struct{}
 
 // SetupObstacle describes why the setup could not finish although its form was valid.
 type SetupObstacle struct {
-	Kind   string // port, space, other, or operator for all of them at a hosted school
-	Detail any    // the address, the MiB that are needed, the error, or whom to call
+	// Kind is "port", "space" or "other". If a hosting provider runs the servers, it is always "operator".
+	Kind string
+	// Detail depends on Kind. It is the address for "port", the MiB that are needed for "space", the error for "other",
+	// and whom to call for "operator".
+	Detail any
 }
 
 // SetupNew is the form for a new school.
@@ -35,7 +39,7 @@ const OtherZone = "other"
 // SetupZone is a time zone that the form offers.
 type SetupZone struct{ Key, Name string }
 
-// Zones returns the time zones to choose from.
+// Zones returns the time zones to choose from: Western (WIB), Central (WITA) and Eastern (WIT) Indonesian Time.
 func (SetupNew) Zones() []SetupZone {
 	return []SetupZone{
 		{"wib", "Asia/Jakarta"}, {"wita", "Asia/Makassar"}, {"wit", "Asia/Jayapura"}, {"other", OtherZone},
@@ -54,7 +58,9 @@ type SetupDone struct {
 	Restored time.Time
 	// NewKey reports whether the school has a new backup key, because that backup had another key or no key.
 	NewKey bool
-	Sheet  bool // this browser has founded the school, and prints its recovery sheet next
+	// Sheet reports whether this browser has founded the school, and next prints the sheet with the key for its
+	// backups.
+	Sheet bool
 }
 
 // SetupJoin is the setup form that joins an existing school with a token.

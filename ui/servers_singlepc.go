@@ -10,7 +10,7 @@ import (
 // SinglePC is the Servers page of a school with a single server.
 type SinglePC struct {
 	Cluster
-	// Findings lists the findings of the health status, the worst first.
+	// Findings lists the problems that the health check has found, the worst first.
 	Findings []Warning
 	Fault    string // why backups fail, if that is the worst finding; selects the text backupfault.KEY
 
@@ -19,12 +19,15 @@ type SinglePC struct {
 	LastCheckIn, LastBackup time.Time // zero for none
 	// IsBackupApart reports whether the last backup is on another disk than the data.
 	IsBackupApart bool
-	NoGate        bool // roll calls record the attendance, so the last check-in says nothing about it
-	IsNightly     bool
+	// NoGate reports whether the school takes attendance only by roll call. An old LastCheckIn is then no sign of
+	// trouble.
+	NoGate    bool
+	IsNightly bool
 	// Free is the free space on the disk. It is 0 if that is unknown.
-	Free        Bytes
-	Machine     time.Time // what the clock of the PC shows
-	IsTimeKnown bool      // Now is not in doubt
+	Free    Bytes
+	Machine time.Time // what the clock of the PC shows
+	// IsTimeKnown reports whether the server trusts its clock, and therefore Now.
+	IsTimeKnown bool
 }
 
 // Check is the state of a row of SinglePC.

@@ -37,7 +37,8 @@ type Pages struct {
 // New parses the templates and loads the assets. It fails only if the build is broken.
 func New() (*Pages, error) { return newPages(availableBundles(), false) }
 
-// hostedPrefix begins the keys of the texts that replace others at a hosted school.
+// hostedPrefix begins the keys of the texts that replace others at a hosted school: one whose servers a hosting
+// provider runs.
 const hostedPrefix = "hosted."
 
 // NewHosted returns the templates of a hosted school. Its templates show the text hosted.KEY in the place of KEY, if
@@ -79,6 +80,7 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 func (p *Pages) funcs(lang Lang) template.FuncMap {
 	clockSeparator, thousandsSeparator := lang.Text("separator.clock"), lang.Text("separator.thousands")
 	known := func(key string) bool { return lang.Text(key) != "" }
+	// shown returns the key whose text is shown for key: the hosted variant, if that applies.
 	shown := func(key string) string {
 		if p.isHosted && known(hostedPrefix+key) {
 			return hostedPrefix + key
@@ -122,7 +124,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text(key, written...)
 		},
-		// figure returns the label of a number in a Count, or of another filter of members.
+		// figure returns the label of a number in a Count, such as "late", or of another filter of members. Late pupils
+		// are counted separately, so "present" is labelled as on time.
 		"figure": func(name string) (string, error) {
 			if name == string(Present) {
 				return text("board.on_time")
@@ -133,7 +136,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			return text("show." + name)
 		},
 		"texts": scriptTexts(lang),
-		// translated returns "" if the English text is to be shown.
+		// translated returns the description of a mistake in an imported file. It returns "" if the language lacks that
+		// text, and the template then shows the English one.
 		"translated": func(r Reason) string {
 			if !known(texts.MistakePrefix + r.Code) {
 				return ""
@@ -144,6 +148,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"otherlanguages": lang.others,
 		"assetsversion":  p.AssetsVersion,
 
+		// These functions format numbers and times, and look up assets.
 		"lang":     func() string { return string(lang) },
 		"number":   number,
 		"join":     func(names []string) string { return strings.Join(names, ", ") },
@@ -179,6 +184,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"time":       lang.Time,
 		"dayofyear":  lang.language().Day,
 		"clockfield": func() template.HTMLAttr { return clockField },
+		// These functions return fixed lists for templates to range over, and build the data of small parts.
 		"looks":      func() []string { return looks },
 		"roles":      func() []string { return []string{"student", "teacher", "admin"} },
 		"groupkinds": func() []string { return []string{"class", "department"} },

@@ -56,6 +56,7 @@ func render(files fs.FS) (map[key]Page, error) {
 	return pages, nil
 }
 
+// parse reads and parses the Markdown files of all languages.
 func parse(files fs.FS) (*book, error) {
 	// The content policy forbids the style attribute, which would align cells by default.
 	table := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
@@ -82,6 +83,7 @@ func parse(files fs.FS) (*book, error) {
 	return b, nil
 }
 
+// pageName returns the name of a file's page in its URL. README.md is the first page, and has the name "".
 func pageName(file string) string {
 	if path.Base(file) == "README.md" {
 		return ""
@@ -132,7 +134,8 @@ func anchor(heading string) string {
 	}, heading)
 }
 
-// ids returns the anchors of the headings on the page. A translation that is out of step keeps its own.
+// ids returns the anchors that the headings get on the page. They are the anchors of the English original, so that a
+// URL works in every language. A translation with a different number of headings keeps its own anchors.
 func (b *book) ids(d *document) []string {
 	o, ok := b.documents[path.Join(originalFolder, path.Base(d.file))]
 	if !ok || len(o.anchors) != len(d.anchors) {
@@ -199,6 +202,7 @@ func (b *book) relink(d *document, link *ast.Link) error {
 	if i < 0 && from.Fragment != "" {
 		return fmt.Errorf("the link to %s names no heading", from)
 	}
+	// Heading 0 is the title, so a link to it needs no fragment.
 	if i > 0 {
 		to.Fragment = b.ids(target)[i]
 	}

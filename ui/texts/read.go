@@ -18,7 +18,8 @@ const MistakePrefix = "mistake."
 // JavaScript.
 type catalogue map[string]string
 
-// fileName matches the file of a language. Its tag has no region, because that of a browser is ignored.
+// fileName matches the file of a language, such as en.txt. The name has no region, as in en-GB, because the region that
+// a browser asks for is ignored.
 var fileName = regexp.MustCompile(`^[a-z]{2,3}\.txt$`)
 
 // Read returns the languages of a folder in the order of All. It returns an error unless each has the keys and the
@@ -70,7 +71,7 @@ func readLanguage(folder fs.FS, name string) (Language, error) {
 
 func (l Language) file() string { return l.Tag + ".txt" }
 
-// differences describes each key that only one of two languages has, or that has other placeholders.
+// differences describes each key that only one of the two languages has, or whose placeholders differ between them.
 func (l Language) differences(standard Language) (faults []string) {
 	for key, text := range standard.texts {
 		other, translated := l.texts[key]
