@@ -9,9 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies the commands that add or remove the photo of a leave note's letter, such as a doctor's certificate.
-// An upload is a series of PutPhotoPart commands, during which the photo is PhotoArriving, and then one PutPhoto, which
-// verifies the checksum and makes it PhotoStored. The variable p is always the photo's description, without the image.
+// This file applies the commands that add or remove the photo that supports a leave note, such as a photo of a doctor's
+// certificate. A leave note excuses a person's absence, and is stored as an attendance.Fact, the general type for
+// entered data. An upload is a series of PutPhotoPart commands, during which the photo is PhotoArriving, and then one
+// PutPhoto, which verifies the checksum and makes it PhotoStored. The variable p is always the photo's description,
+// without the image.
 
 // photosPerStep is the maximum number of expired photos that one step of the daily Prune deletes.
 const photosPerStep = 50
@@ -76,6 +78,8 @@ func (a *applier) putPhoto(b attendance.PutPhoto) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
+	// The upload is complete if the stored parts have the announced size and checksum. Otherwise a part is missing, or
+	// another upload has replaced this one.
 	isWhole := p.Sum == b.Sum && len(image) == int(p.Size) && sha256.Sum256(image) == b.Sum
 	if !isWhole || !p.IsFrom(a.Principal, a.Sender) {
 		return a.refuse(attendance.FactChanged, b.NoteID)
@@ -99,6 +103,7 @@ func (a *applier) removePhoto(note uint64, p attendance.Photo) (attendance.Outco
 	return a.decidePhoto(attendance.PhotoRemovedAction, note)
 }
 
+// decidePhoto appends the command's decision: an audit event that records the action on the photo of a note.
 func (a *applier) decidePhoto(action string, note uint64) (attendance.Outcome, error) {
 	return a.decide(attendance.AuditNoted, attendance.AuditNote{Action: action, Subject: attendance.PhotoSubject(note)})
 }
@@ -141,7 +146,7 @@ func (a *applier) updatePhoto(typ attendance.EventType, changed attendance.Fact)
 	if err != nil || !p.HasImage() {
 		return err
 	}
-	if n.UserID != p.UserID { // The letter must not become visible to the teachers of another person.
+	if n.UserID != p.UserID { // The photo must not become visible to the teachers of another person.
 		return a.ForgetPhoto(changed.ID, a.today())
 	}
 
@@ -211,7 +216,8 @@ func IsLateForPhoto(tx *store.ReadTx, note attendance.Fact, today attendance.Day
 	return p.Expiry(n) <= today, nil
 }
 
-// checkPhotoRoom checks the limits of the sender and of the school. It ignores an unfinished upload for the same note.
+// checkPhotoRoom returns the reason to refuse a photo of size bytes if the sender has stored too many photos, or the
+// school's photos would take too much space. It ignores an unfinished upload for the same note.
 func checkPhotoRoom(tx *store.ReadTx, note uint64, sender attendance.Principal, size int) (attendance.Reason, error) {
 	all, errPhotos := tx.Photos()
 	u, _, errUser := found(tx.User(sender.ID)) // The principal of a guardian has the id of the pupil.
@@ -243,9 +249,11 @@ func checkPhotoRoom(tx *store.ReadTx, note uint64, sender attendance.Principal, 
 	return attendance.NoReason, nil
 }
 
-// decisionDay returns the day of a note's last change, or 0 if that event was deleted. An edit of only the text or the
-// end of an approved note does not count. After such an edit, Rank is the seq of the earlier change; see
-// [attendance.Note.RankAfter].
+// decisionDay returns the day on which a leave note was last decided or changed. A photo's expiry depends on that day.
+// It returns 0 if the event of that change was deleted.
+//
+// An edit of only the text or the end of an approved note does not count as a change. After such an edit, the note's
+// Rank is the sequence number of the earlier change; see [attendance.Note.RankAfter].
 func decisionDay(tx *store.ReadTx, note attendance.Fact) (attendance.Day, error) {
 	n, _ := note.Content.(attendance.Note)
 	e, exists, err := found(tx.Event(cmp.Or(n.Rank, note.Seq)))

@@ -16,11 +16,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file connects the state machine to hashicorp/raft. Unlike the usual Raft state machine, it keeps its state on
+// disk (state.db) across restarts. So the file also checks at startup that this state matches the log, and replaces a
+// damaged state while Raft is running.
+
 // IndexGap is how far the Raft index jumps when a restore or a recovery replaces a history. Clients may still hold the
 // indexes of lost decisions, and the jump puts those indexes in the past.
 const IndexGap = 1 << 20
 
-// Raft adapts a Machine to hashicorp/raft.
+// Raft adapts a Machine, the replicated state machine, to hashicorp/raft.
 type Raft struct {
 	*Machine
 	// Throttle, if set, is called before each write of a snapshot with the number of bytes. It may
@@ -101,6 +105,7 @@ func (r *Raft) Snapshot() (raft.FSMSnapshot, error) {
 	return &snapshot{ctx: ctx, state: s, throttle: r.Throttle, failpoint: r.opts.Failpoint}, nil
 }
 
+// snapshot is a view of the state at one index, which Raft can write to its snapshot store.
 type snapshot struct {
 	ctx       context.Context
 	state     *store.Snapshot
@@ -184,6 +189,7 @@ func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
 	if err != nil {
 		return err
 	}
+	// Bring the copy up to date while Raft continues. A failure of the copy must not stop the process.
 	copied := &Raft{Machine: New(state, Options{Halt: func(error) {}})} // each call returns the reason as its error
 	if err := copied.catchUp(r, logs); err != nil {
 		return errors.Join(err, state.Close())

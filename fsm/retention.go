@@ -8,16 +8,26 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Bounds of one step of the daily Prune. Check-ins wait behind it for some milliseconds.
+// This file deletes personal data: an erased user's data, and data that the school no longer has to keep. The leader
+// proposes the command Prune repeatedly until the day's work is done. Each command does one bounded step.
+//
+// Old school years are deleted by moving two bounds. Events up to the sequence number Meta.PruneThrough may be deleted,
+// and so may accepted check-ins from before the time Meta.Floor.
+
+// These constants bound one step of the daily Prune, because check-ins wait for that step.
 const (
+	// The maximum number of events from which personal data is erased.
 	erasePerStep = 5_000
-	dropPerStep  = 1_000
+	// The maximum number of events or rows that are deleted.
+	dropPerStep = 1_000
 )
 
 // noticeDays is the time between the announcement of a deletion and its start. It leaves time to correct a wrong clock
 // or a wrong number of years.
 const noticeDays = 7
 
+// eraseUser erases the personal data of a deactivated user, and discards the user's pending check-ins from attendance
+// machines. Later steps of Prune erase that data from the stored events.
 func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) {
 	old, reason, err := a.changeableUser(b.UserID)
 	switch {
@@ -33,14 +43,17 @@ func (a *applier) eraseUser(b attendance.EraseUser) (attendance.Outcome, error) 
 	return a.decide(attendance.UserErased, attendance.UserChange{User: u})
 }
 
-// pruneDaily does one step of the deletions that are due. Erasure comes first.
+// pruneDaily does one step of the deletions that are due. It returns after the first kind of data for which there was
+// work, and the next Prune continues. If nothing is left, it records that today's work is done.
 func (a *applier) pruneDaily() error {
+	// First come the data of erased users, and the expired photos of leave notes.
 	if len(a.Retention().Erasing) > 0 {
 		return a.EraseEvents(erasePerStep)
 	}
 	if a.PhotosDue(a.today()) {
 		return a.ExpirePhotos(a.today(), photosPerStep)
 	}
+	// Next come the events of old school years. Deleting events changes Meta.
 	if err := a.releaseOldYears(); err != nil {
 		return err
 	}
@@ -49,8 +62,10 @@ func (a *applier) pruneDaily() error {
 		return err
 	}
 	if a.Meta() != before {
-		return nil // there may be more
+		return nil // There may be more events to delete.
 	}
+	// Then come old coordinates, entered data such as leave notes (facts), the guardians of former pupils, the
+	// check-ins that attendance machines have uploaded (lines), and the history of memberships.
 	switch due, err := a.LocationsDue(a.today()); {
 	case err != nil:
 		return err
@@ -69,6 +84,8 @@ func (a *applier) pruneDaily() error {
 	if n, err := a.DropHistory(a.today(), dropPerStep); err != nil || n > 0 {
 		return err
 	}
+
+	// Nothing is left. If events were deleted, note this entry: earlier log entries and snapshots may still hold them.
 	r := a.Retention()
 	r.DoneOn = a.today()
 	if dropped := before.FirstSeq - 1; dropped > r.Dropped {
@@ -97,12 +114,12 @@ func (a *applier) releaseOldYears() error {
 	switch {
 	case err != nil:
 		return err
-	case through <= a.Meta().PruneThrough:
+	case through <= a.Meta().PruneThrough: // No further events have expired, so cancel any announcement.
 		r.Before = 0
-	case first != r.Before:
+	case first != r.Before: // The deletion before this day has not been announced yet.
 		r.Before, r.Due = first, today+noticeDays
 		err = a.noteRetention("retention.announced", r)
-	case today >= r.Due:
+	case today >= r.Due: // The notice period is over.
 		a.SetMeta(func(m *store.Meta) { m.Floor, m.PruneThrough = max(m.Floor, floor), through })
 		err = a.noteRetention("retention.started", r)
 		r.Before = 0
@@ -128,6 +145,7 @@ func (a *applier) reviseDeletion() error {
 	return nil
 }
 
+// noteRetention adds the announcement or the start of a deletion to the audit trail.
 func (a *applier) noteRetention(action string, r store.Retention) error {
 	note := attendance.AuditNote{Action: action, Subject: "events before " + r.Before.String(), Note: "due on " + r.Due.String()}
 	_, err := a.appendEvent("", attendance.AuditNoted, note)
@@ -135,9 +153,9 @@ func (a *applier) noteRetention(action string, r store.Retention) error {
 }
 
 // rejectOldReviews rejects the oldest open reviews whose check-in or record is due for deletion, because an open review
-// blocks that deletion.
+// blocks that deletion. A review is a check-in that waits for a person's decision.
 func (a *applier) rejectOldReviews() error {
-	if a.IsHeld() {
+	if a.IsHeld() { // Deletion is suspended until an administrator chooses how long to keep data.
 		return nil
 	}
 	m, reviewer := a.Meta(), a.withoutKey()
@@ -147,11 +165,13 @@ func (a *applier) rejectOldReviews() error {
 			return err
 		}
 		tap, _ := e.Detail.(attendance.Tap)
+		// Skip a review that is not due. If it is about an earlier record (Winner), that record's sequence number and
+		// time (At minus Delta) count.
 		if cmp.Or(tap.Winner, seq) > m.PruneThrough || tap.At-tap.Delta >= m.Floor {
 			continue
 		}
-		// Offline claims and unknown badges are often never reviewed. They are dropped without an event, because the
-		// new event would keep the check-in's time for several more years.
+		// Check-ins that were made offline, or with an unknown card, are often never reviewed. They are dropped without
+		// an event, because the new event would keep the check-in's time for several more years.
 		switch tap.Reason {
 		case attendance.OfflineClaim:
 			err = a.DropClaim(seq, tap)
@@ -167,7 +187,8 @@ func (a *applier) rejectOldReviews() error {
 	return nil
 }
 
-// withoutDeleted returns the detail of a new event without the personal data that was deleted, or is about to be.
+// withoutDeleted returns a check-in (tap) for a new event, without the personal data that was deleted, or is about to
+// be.
 func (a *applier) withoutDeleted(tap attendance.Tap) (attendance.Tap, error) {
 	erased, err := a.IsErased(tap.UserID)
 	if err != nil {

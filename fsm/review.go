@@ -4,6 +4,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A check-in that cannot be accepted automatically waits for a person's decision. That is a review. For example, a
+// kiosk reads a card that belongs to no user. An administrator assigns the card to a pupil and accepts the review, and
+// the check-in then counts.
+//
+// An attendance.Tap describes a check-in in an event, and a record is an accepted check-in. A badge is a card or a PIN.
+
 // resolve applies a reviewer's decision about an open review. If the command is refused, the review stays open.
 func (a *applier) resolve(decision attendance.Resolve) (attendance.Outcome, error) {
 	if decision.Seq < a.Meta().FirstSeq || !a.IsOpen(decision.Seq) {
@@ -21,6 +27,9 @@ func (a *applier) resolve(decision attendance.Resolve) (attendance.Outcome, erro
 		return a.refuse(attendance.ClockSuspect, decision.Seq)
 	}
 
+	// Releases before attendance.SchoolDayLevel counted an offline check-in at once, and reviewed only its time. Such a
+	// review is about an existing record: the reviewed event itself, or the record of which it was a duplicate
+	// (Winner).
 	tap := a.resolutionTap(decision, review, original)
 	switch {
 	case review.Type.MakesRecord():
@@ -54,8 +63,10 @@ func (a *applier) resolutionTap(
 	return tap
 }
 
-// acceptReviewed decides a check-in that a reviewer has confirmed. The duplicate rule still applies.
+// acceptReviewed decides a check-in that a reviewer has confirmed. The duplicate rule still applies: the check-in is a
+// duplicate if the person has a record of the same direction at about the same time.
 func (a *applier) acceptReviewed(tap attendance.Tap) (attendance.Outcome, error) {
+	// Reviewers cannot accept their own check-in if its time or its card is in question.
 	if (tap.OwnTime || tap.ByBadge() || tap.TimeGiven) && a.sentBy(tap.UserID) {
 		return a.refuse(attendance.OwnCase, tap.ReviewOf)
 	}

@@ -7,7 +7,12 @@ import (
 )
 
 // In a roll call, a teacher takes the attendance of a group for one session of the day. The command PutRoll stores it
-// with the facts that follow from the teacher's form: observations (one mark per person), leave notes and corrections.
+// with the facts (entered data) that follow from the teacher's form: observations (one mark per person, such as present
+// or absent), leave notes, and corrections (manual overrides of a person's attendance). A session is a continuous part
+// of the school day, such as the morning.
+//
+// The node that receives the form builds the command from its own state as of the event PutRoll.Seq. If the data has
+// changed since, the command is refused with FactChanged, and the node builds it again.
 
 // putRollCall stores a roll call. It replaces the group's earlier roll call for the same session.
 func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
@@ -29,18 +34,20 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 
 	call.At = a.Meta().Clock
 	before, _ := old.Content.(attendance.RollCall)
-	// A plain list of the missing, as sent through the API, replaces the earlier absent marks. Present marks stay.
+	// The API can send a roll call without observations (IsObserved is false), which only lists the missing members. It
+	// replaces the earlier absent marks. Present marks stay.
 	if before.IsObserved && !call.IsObserved {
-		isMiss := func(o attendance.Observed) bool {
+		isAbsentMark := func(o attendance.Observed) bool {
 			return o.IsOfRoll() && o.GroupID == call.GroupID && o.Session == call.Session && !o.IsTick()
 		}
-		if err := a.deleteObservations(before.Missing, call.Days(), isMiss); err != nil {
+		if err := a.deleteObservations(before.Missing, call.Days(), isAbsentMark); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}
 	if replaces && call.Afterwards && !before.Afterwards {
-		// Keep the time of the roll call that was taken during the session. A pupil who was missing on Monday at 07:20
-		// then keeps the flag NotInClass if the teacher edits Monday's roll call on Tuesday.
+		// The roll call is edited after its session has ended. Keep the time at which it was taken during the session.
+		// A pupil who was missing on Monday at 07:20 then keeps the flag NotInClass if the teacher edits Monday's roll
+		// call on Tuesday.
 		call.At, call.Afterwards = before.At, false
 	}
 	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
@@ -52,7 +59,7 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
-	case reason == attendance.FactChanged: // Leave the key unused: the node builds the command again.
+	case reason == attendance.FactChanged: // Leave the idempotency key unused: the node builds the command again.
 		return a.withoutKey().refuse(reason, 0)
 	case reason != attendance.NoReason:
 		return a.refuse(reason, 0)
@@ -89,6 +96,7 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 		return nil, attendance.FactChanged, err
 	}
 
+	// Withdraw the leave notes that the form cancels. Teachers cannot withdraw a note about themselves.
 	for _, id := range b.Withdrawn {
 		old, ok, err := found(a.Fact(attendance.NoteFact, id))
 		if err != nil {
@@ -104,6 +112,7 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 		note.State = attendance.Withdrawn
 		facts = append(facts, attendance.Fact{ID: id, Content: a.storedNote(old, note)})
 	}
+	// Create the notes and corrections for each member whose attendance code (letter) the form changes.
 	known, err := a.lastEventBefore(b.Call)
 	if err != nil {
 		return nil, attendance.NoReason, err

@@ -2,6 +2,9 @@ package fsm
 
 import "github.com/hadir-school/hadir/attendance"
 
+// A guardian's link to a child's page and the code on a printed card are both secrets. This file replaces them for many
+// people at once, for example after the printouts of a class were lost.
+
 // replaceSecrets stores a new guardian link or printed card for each of b.Users, which invalidates the old one. The
 // only reason for a refusal is an unknown group, so the command is never applied in part.
 func (a *applier) replaceSecrets(b attendance.ReplaceSecrets) (attendance.Outcome, error) {

@@ -5,12 +5,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file checks that the sender of a command is still signed in when the command is applied. For example, an
+// administrator deactivates a teacher while the teacher's command waits in a queue. Every node then refuses that
+// command.
+
 // admit returns the reason why the command's sender may not send it, or NoReason. The receiving node has checked the
 // sender too, but a session or a token may have been revoked since.
 func (a *applier) admit() (attendance.Reason, error) {
 	if a.Principal.Kind == attendance.GuardianPrincipal {
 		return a.admitGuardian()
 	}
+	// Sender is set only for a command from a login session.
 	if a.Sender != (attendance.Sender{}) {
 		return CheckSender(a.ReadTx, a.Principal.ID, a.Sender)
 	}
@@ -33,6 +38,8 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 		return attendance.NoReason, err
 	}
 
+	// An epoch is a counter that rises to end all sessions of one user (Epoch) or of all users (Global). A session also
+	// ends if its user is deactivated, if it is signed out, or if the secret that signed it is replaced.
 	outdated := attendance.SignIn{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SessionEpoch)
 	switch {
 	case !u.Active, outdated, stored.Ended, s.Secret != secret.ID:
@@ -47,7 +54,7 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 // idempotency key stays unused, so that the user can retry from a valid session.
 func (a *applier) refuseSender(reason attendance.Reason) (attendance.Outcome, error) {
 	switch {
-	case a.Body.Op().Quiet():
+	case a.Body.Op().Quiet(): // The operation has no decision event.
 		return a.quiet(reason, nil)
 	case reason.IsRevocation():
 		return a.withoutKey().refuse(reason, 0)

@@ -22,7 +22,7 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 	if !ok {
 		return attendance.UnknownUser, nil
 	}
-	// The sign-out may have been decided first.
+	// A stored session is replaced only by its extension. The row may be from a sign-out that was applied first.
 	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil || isStored && !a.isExtension(attendance.SignIn(b), stored.SignIn) {
 		return attendance.NoReason, err
@@ -31,7 +31,8 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 	return attendance.NoReason, err
 }
 
-// isExtension reports whether s expires later than the other token of the same session.
+// isExtension reports whether s extends of, another token of the same session: s expires later, and all nodes have been
+// upgraded to a release that supports extensions.
 func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
@@ -83,6 +84,8 @@ func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended in
 	}
 	m, listed := a.Meta(), 0
 	for _, s := range all {
+		// A row is needed while its token could be accepted: the token has not expired, and no "sign out everywhere"
+		// has ended it.
 		needed := !s.Outdated(u, m.SessionEpoch) && m.Clock < s.Expires+sessionMargin
 		switch {
 		case needed && s.Ended:

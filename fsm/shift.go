@@ -18,10 +18,15 @@ import (
 // Stored events never change. The old record is withdrawn by a new event, and the check-in is decided again at the
 // correct time. A time correction is first offered to a person, who accepts or declines it. An accepted correction runs
 // in steps, one per PutShift command.
+//
+// An attendance.Tap describes a check-in in an event, and a record is an accepted check-in. The duplicate rule rejects
+// a check-in if the person has a record of the same direction at about the same time. A review is a check-in that waits
+// for a person's decision.
 
 // shiftPerStep is the number of events that one step of a time correction examines. Check-ins wait for the step.
 const shiftPerStep = 250
 
+// shiftedNote is the note with which a time correction closes a review.
 const shiftedNote = "its time was from a wrong clock"
 
 // putShift stores a time correction, and performs the next step of the first running one.
@@ -34,6 +39,7 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 		return attendance.UnknownSeq, nil
 	}
 
+	// Update the list of corrections: b replaces the proposals that it answers.
 	all = slices.DeleteFunc(all, b.Answers)
 	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
 		all = append(all, b.Shift)
@@ -54,6 +60,7 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 		return attendance.NoReason, err
 	}
 
+	// Do one step. A correction is finished when First has passed Last.
 	if i := indexOf(all, attendance.ShiftRunning); i >= 0 {
 		if err := a.withoutKey().stepShift(&all[i]); err != nil {
 			return attendance.NoReason, err
@@ -113,7 +120,7 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 		switch d := e.Detail.(type) {
 		case attendance.Tap:
 			err = a.shiftCheckIn(*s, e, d)
-		case attendance.Fact:
+		case attendance.Fact: // Entered data, such as a roll call or a leave note.
 			err = a.shiftFact(*s, e, d)
 		case attendance.UserChange:
 			err = a.shiftInactiveDays(d.User.ID, a.dayShift(e, s.By))
@@ -134,6 +141,7 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 // endShift deletes what the wrong clock has stored about future days, and adds the end of the time correction to the
 // audit trail.
 func (a *applier) endShift(s attendance.Shift) error {
+	// ahead contains the days after today that the wrong clock showed. Its end is exclusive.
 	ahead := attendance.DayRange{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
 	if !ahead.IsEmpty() {
 		_, err := a.DropListChanges(ahead, math.MaxInt)
@@ -146,8 +154,8 @@ func (a *applier) endShift(s attendance.Shift) error {
 	return err
 }
 
-// shiftCheckIn decides a check-in again, at its correct time. It leaves the check-in unchanged if the duplicate rule
-// cannot be checked at that time.
+// shiftCheckIn decides a check-in again, at its correct time. It leaves the check-in unchanged if records from around
+// that time may have been deleted, because the duplicate rule needs them.
 func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap attendance.Tap) error {
 	moved := a.atRightTime(tap, s.By)
 	if !a.Params().NeighboursKept(moved.At, a.Meta().Floor) {
@@ -174,14 +182,19 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 // the check-in counts at 06:50.
 func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendance.Tap {
 	now := a.Meta().Clock
+	// At is the time at which the check-in counts, and Claim is the time at which the server received it. OwnTime means
+	// that At comes from the client's clock (ClientTime).
 	if tap.OwnTime && tap.Reason == attendance.TooOld {
 		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // It seemed too old only by the wrong clock.
 	}
 	tap.At = min(tap.At+by, now)
+	// LostReceipt stands for an unknown time of receipt, which must stay unknown. Older releases moved it too.
 	if tap.Claim != attendance.LostReceipt || a.level < attendance.DoubtLevel {
 		tap.Claim = min(tap.Claim+by, now)
 	}
 	tap.ProposedAt = min(tap.ProposedAt+by, now)
+	// If the time came from the client and was accepted, the client's time moves too. If it was rejected as suspect, a
+	// trusted client such as a kiosk may have been right, so its time is evaluated again.
 	isSuspect := tap.Reason == attendance.ClockSuspect
 	switch {
 	case !tap.OwnTime:
@@ -201,6 +214,7 @@ func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 	if err != nil || a.IsWithdrawn(id) {
 		return err
 	}
+	// Append the event that withdraws the record. The trail lists the later events about that record.
 	trail := a.Trail(id, 0, shiftPerStep)
 	tap, _ := e.Detail.(attendance.Tap)
 	tap = withoutPersonalData(tap)
@@ -216,6 +230,7 @@ func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 		return err
 	}
 
+	// Decide the record's duplicates again, except those that a time correction has moved or will move.
 	for _, seq := range trail {
 		later, err := a.Event(seq)
 		if err != nil {
@@ -246,6 +261,7 @@ func withoutPersonalData(tap attendance.Tap) attendance.Tap {
 // decideAgain decides the check-in of the event e once more, at the time in old and on behalf of its original sender.
 // It marks e as replaced by the new decision.
 func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) (err error) {
+	// Clear the results of the old decision. An unknown card keeps its value, so that it can still be assigned.
 	tap := withoutPersonalData(old)
 	if tap.UserID == 0 {
 		tap.Badge = old.Badge
@@ -256,12 +272,13 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 	tap.SentBy = attendance.Principal{}
 	day, minute := a.Params().Zone.Day(tap.At)
 	tap.Day, tap.Minute = day, uint16(minute)
-	if tap.BySchedule {
+	if tap.BySchedule { // The schedule determines whether this is an arrival or a departure.
 		if tap.Kind, err = a.Direction(tap.UserID, tap.At); err != nil {
 			return err
 		}
 	}
 
+	// Decide as the user or device that sent the check-in, and as the node that received it.
 	sender := *a
 	sender.Principal, sender.Node = e.Evidence().By, e.ReceivedBy()
 	sender.via = e.Via

@@ -8,13 +8,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies a time correction (see shift.go) to changes of memberships and accounts that took effect "today".
-// For example, on 10 June the clock shows 20 July, and a pupil is added to a class. The correction moves the start of
-// that membership from 20 July to 10 June.
+// This file applies a time correction, which moves the events that a wrong clock has dated, to changes of memberships
+// and accounts that took effect "today". For example, on 10 June the clock shows 20 July, and a pupil is added to a
+// class. The correction moves the start of that membership from 20 July to 10 June.
 
 // dayShift contains the day on which a wrong clock dated a change, and the correct day.
 type dayShift struct{ wrong, right attendance.Day }
 
+// dayShift returns the day of e, and the day after correcting its time by the amount by. The corrected day is never
+// after today.
 func (a *applier) dayShift(e attendance.Event, by attendance.Millis) (s dayShift) {
 	s.wrong, _ = a.Params().Zone.Day(e.At)
 	s.right, _ = a.Params().Zone.Day(min(e.At+by, a.Meta().Clock))
@@ -40,6 +42,7 @@ func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 		return err
 	}
 	days = moveDays(days, s.move)
+	// A user who was deactivated on the wrong day is inactive from the correct day on.
 	updated, _ := a.Params().Zone.Day(u.UpdatedAt)
 	if !u.Active && updated == s.wrong {
 		days = days.With(s.right.Onwards())
@@ -68,6 +71,7 @@ func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 		err = errors.Join(err, a.PutMembership(m))
 		groups = attendance.Union(groups, []uint64{m.Group})
 	}
+	// If e moved a class up a grade (a promotion), the stored day of that promotion moves too.
 	promoted, _ := e.Detail.(attendance.Promotion)
 	same := func(p attendance.Promotion) bool { return p.From == promoted.From }
 	err = errors.Join(err, a.movePromotions(s.move, same))
@@ -88,6 +92,7 @@ func (a *applier) changedBy(e attendance.Event, day attendance.Day) (changed []s
 	if err != nil {
 		return nil, err
 	}
+	// A pupil who joins a class leaves all other classes, so those memberships have changed too.
 	join, isJoin := e.Detail.(attendance.MembershipChange)
 	leavesClasses := isJoin && !join.AsTeachers && g.Kind == attendance.Class
 

@@ -8,11 +8,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies a time correction (see shift.go) to the facts that people entered for "today" while the clock was
-// wrong: roll calls, lessons, leave notes and corrections. For example, on Tuesday the clock shows Monday, and a
-// teacher enters a sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
+// This file applies a time correction (attendance.Shift), which moves the events that a wrong clock has dated, to the
+// facts that people entered for "today" while the clock was wrong: roll calls, lessons, leave notes and corrections
+// (manual overrides of a person's attendance). For example, on Tuesday the clock shows Monday, and a teacher enters a
+// sick note for today. The time correction moves the note to Tuesday, and Monday is as it was before.
 //
-// In names, "right" means by the correct clock. The types save and history are in shiftsaves.go.
+// In names, "right" means by the correct clock. A save is one version of a fact as a person stored it, and a history is
+// a fact with all its saves. A session is a continuous part of the school day, such as the morning.
 
 // misdated is a change to a fact that was dated by a wrong clock.
 type misdated struct {
@@ -47,6 +49,7 @@ func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance
 	if err != nil {
 		return err
 	}
+	// The table of closed reviews also stores which event has replaced a corrected event.
 	return a.CloseReview(e.Seq, a.Meta().Seq)
 }
 
@@ -73,6 +76,7 @@ func (a *applier) isClosed(f attendance.Fact, days ...attendance.Day) (bool, err
 func (a *applier) rightLook(
 	x misdated, user uint64, day attendance.Day, number uint8,
 ) (_ attendance.Look, ok bool, _ error) {
+	// shown is the session that the pages showed as running, by the wrong clock.
 	shown, err := a.Running(user, x.event.At)
 	if err != nil {
 		return attendance.Look{}, false, err
@@ -99,6 +103,7 @@ func numberedSession(f *attendance.JudgeInput, day attendance.Day, number uint8)
 	return s
 }
 
+// scheduleOn returns the data that determines a user's sessions on a day.
 func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
 	register, err := a.Register(day.Only())
 	if err != nil {
@@ -121,6 +126,8 @@ func (a *applier) shiftNote(x misdated) error {
 	s := h.saves[i]
 	s.right = store.Dating{At: x.at, Day: x.right}
 
+	// Rank orders overlapping notes, and defaults to the note's last event. Store that default, so that the event of
+	// this correction does not change which note wins.
 	n, _ := h.stored.Content.(attendance.Note)
 	n.Rank = cmp.Or(n.Rank, h.stored.Seq)
 	if x.event.Type == attendance.FactCreated && n.Days() == x.wrong.Only() {
@@ -136,7 +143,8 @@ func (a *applier) shiftNote(x misdated) error {
 func (a *applier) deriveNote(h history, n attendance.Note) error {
 	last := h.saves[len(h.saves)-1]
 	was, _ := last.Content.(attendance.Note)
-	// A withdrawal by a roll call or a lesson is a side effect, so its event has no key.
+	// A withdrawal by a roll call or a lesson is a side effect, so its event has no idempotency key. Nor has the event
+	// of a note that was entered for many people at once (Batch), which is excluded here.
 	isByForm := was.State == attendance.Withdrawn && last.event.Key == "" && was.Batch == 0
 	if isByForm && len(h.saves) > 1 {
 		if !n.Days().Has(last.right.Day) {
@@ -156,6 +164,7 @@ func (a *applier) rightDeparture(x misdated, n attendance.Note) attendance.Bound
 	moved := attendance.Bound{Set: true, At: attendance.Minute(right)}
 	age := attendance.Minute(wrong) - n.From.At
 	isByClock := n.Reason.IsDeparture() && n.From.Set && 0 <= age && age <= 1
+	// Also keep the time if the note would otherwise end before it begins.
 	if !isByClock || n.Until.Set && n.Until.At <= moved.At {
 		return n.From
 	}
@@ -172,6 +181,7 @@ func (a *applier) shiftCorrection(x misdated) error {
 		return err
 	}
 	c, ok := f.Content.(attendance.Correction)
+	// Leave the correction if it is gone, is for another day, or discards particular check-ins.
 	if !ok || c.Day != x.wrong || x.wrong == x.right || len(c.Discards) > 0 {
 		return nil
 	}
@@ -187,10 +197,12 @@ func (a *applier) shiftCorrection(x misdated) error {
 	if ok {
 		c.Day, c.Session = look.Session.Day, look.Session.Number
 	}
+	// Only a correction that is a side effect of a roll call has an event without an idempotency key.
 	if isOfRoll := x.event.Key == ""; isOfRoll && c.Code == attendance.Absent {
 		c.Code, c.Clears = 0, attendance.CodePart
 	}
 
+	// A correction that sets neither a code nor a time is useful only if there is an earlier correction to clear.
 	var none attendance.Override
 	if c.Code == 0 && c.In == none && c.Out == none {
 		if mayClear, err := a.hasEarlierCorrection(c, x.wrong); err != nil || !mayClear {

@@ -7,10 +7,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies a time correction to lessons. Each time that a teacher stores a lesson is a save; see
-// shiftsaves.go. For example, on Tuesday the clock shows Monday, so a teacher's entry for 07:00 overwrites Monday's
-// lesson. The correction moves that save to a lesson on Tuesday, and derives Monday's lesson again from its remaining
-// saves.
+// This file applies a time correction, which moves the events that a wrong clock has dated, to lessons. Each version of
+// a lesson that a teacher stores is a save, and a lesson with all its saves is a history. For example, on Tuesday the
+// clock shows Monday, so a teacher's entry for 07:00 overwrites Monday's lesson. The correction moves that save to a
+// lesson on Tuesday, and derives Monday's lesson again from its remaining saves.
+//
+// In names, "right" means by the correct clock. A lesson's slot is its teacher, group and time. An observation is the
+// teacher's mark for one pupil, such as present or absent.
 
 // shiftLesson moves a save of a lesson to its correct time and day. The lesson's start and end times stay unchanged.
 func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
@@ -29,6 +32,7 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	from.saves[i].right = store.Dating{At: x.rightTimeOf(from.saves[i]), Day: x.right}
 	moved := append([]save{from.saves[i]}, a.dependentSaves(from, from.saves[i])...)
 
+	// Find the lesson on the correct day, move the saves there, and rebuild both lessons.
 	l.Day = x.right
 	id, hasRoom, err := a.targetLesson(from, l.Slot)
 	if err != nil || !hasRoom {
@@ -103,8 +107,9 @@ func (a *applier) targetLesson(from history, slot attendance.Slot) (id uint64, h
 	return id, reason != attendance.TooMany, err
 }
 
-// deriveLesson rebuilds a lesson from its history. The content is that of the last save that counts, and the
-// observations follow from all saves. If no save counts, the lesson is deleted.
+// deriveLesson rebuilds a lesson from its history. A save counts if it belongs to the lesson's day, and no later save
+// overrides it. The content comes from the last save that counts, and the observations follow from all saves. If no
+// save counts, the lesson is deleted.
 func (a *applier) deriveLesson(h history) (err error) {
 	f := attendance.Fact{ID: h.stored.ID}
 	var first attendance.Millis
@@ -114,7 +119,7 @@ func (a *applier) deriveLesson(h history) (err error) {
 			continue
 		}
 		l, _ := s.Content.(attendance.Lesson)
-		if h.isRearranged(i) {
+		if h.isRearranged(i) { // This save, or an earlier save, has left or joined the lesson.
 			l = rebaseLesson(l, previous)
 		}
 		previous = l
@@ -122,6 +127,8 @@ func (a *applier) deriveLesson(h history) (err error) {
 			continue
 		}
 
+		// The lesson's time is when its first save that counts was made. An uncorrected save that waited on a phone
+		// keeps the phone's time.
 		if s.replacedBy == 0 {
 			first = cmp.Or(first, s.takenAt())
 		}
@@ -184,6 +191,7 @@ func (x lessons) observe(
 	if x.level >= attendance.SavedAtLevel {
 		o.Origin = l.Observation(user, look).Origin
 	}
+	// A mark needs a lesson within the pupil's session. An activity, which has no bell periods, yields no absent mark.
 	return o, isDuring && (o.IsTick() || l.HasPeriods), nil
 }
 

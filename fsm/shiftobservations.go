@@ -7,14 +7,19 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file rebuilds observations after a time correction has moved saves of a roll call or a lesson; see
-// shiftsaves.go. An observation is a teacher's mark for one person in one session: present, late or absent. The marks
-// are rebuilt by replaying the saves of the correct session in order.
+// This file rebuilds observations after a time correction, which moves the events that a wrong clock has dated. A save
+// is one version of a roll call or a lesson as a teacher stored it, and the correction may move it to another session
+// (a part of a school day, such as Tuesday morning). An observation is a teacher's mark for one person in one session:
+// present, late or absent. The marks are rebuilt by replaying the saves of the correct session in order.
 //
 // Moving the stored observations is not enough, because a save stores a mark only if it adds to what is known. For
 // example, on Tuesday the clock shows Monday. A teacher marks Ani present, but no observation is stored, because Ani
 // scanned her card on Monday. Tuesday needs that mark, so it is taken from the save's lists of present and missing
 // people.
+//
+// A save's field "dated" contains its time and session by the wrong clock, and "right" contains those by the correct
+// clock. A "tick" is a mark of presence. The checks of r.level keep the rules of older releases, so that old log
+// entries still produce the same state.
 
 // observer contains the rules by which a roll call or a lesson produces observations.
 type observer interface {
@@ -46,8 +51,8 @@ type replay struct {
 	observer
 	history
 	forms  []form
-	people []uint64
-	first  uint64 // the first event of the first save
+	people []uint64 // ids of all people whom a save lists or changes, ascending
+	first  uint64   // sequence number of the first event of the first save
 }
 
 // deriveObservations replaces the stored observations of a roll call or a lesson with those that result from replaying
@@ -71,7 +76,7 @@ func (a *applier) deriveObservations(h history, f attendance.Fact, by observer) 
 }
 
 // addForm adds s to r.forms. A command stores its observations and corrections directly before the event of the save,
-// at the same time and without a key, so addForm finds them by reading backwards.
+// at the same time and without an idempotency key, so addForm finds them by reading backwards.
 func (r *replay) addForm(s save) error {
 	x := form{s, r.listed(s), make(map[uint64][]attendance.Event)}
 	for seq := s.Seq - 1; seq >= r.Meta().FirstSeq; seq-- {
@@ -80,6 +85,7 @@ func (r *replay) addForm(s save) error {
 			return err
 		}
 		f, isFact := e.Detail.(attendance.Fact)
+		// An event that is not such a side effect about one person belongs to an earlier command.
 		if !isFact || f.Subject() == 0 || e.Key != "" || e.At != s.event.At {
 			break
 		}
@@ -110,6 +116,7 @@ func (r *replay) updateUser(f attendance.Fact, user uint64) error {
 		return err
 	}
 
+	// Add the wanted observations that are missing, and delete the stored observations that remain unmatched.
 	var changes attendance.ObservationChanges
 	lesson := uint64(0)
 	if f.Kind() == attendance.LessonFact {
@@ -153,6 +160,7 @@ func (r *replay) initial(f attendance.Fact, user uint64, stored attendance.Obser
 func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance.Observations, err error) {
 	days, followsOther := r.session.Day.Only(), false
 	for _, x := range r.forms {
+		// days grows to cover each day for which a save was made or to which it has moved.
 		days.Since = min(days.Since, x.dated.Day, x.right.Day)
 		days.Until = max(days.Until, x.dated.Day+1, x.right.Day+1)
 		followsOther = followsOther || !r.holds(x.save)
@@ -204,6 +212,7 @@ func (r *replay) applyChanges(x form, user uint64, before attendance.Observation
 	rows := slices.Clone(before)
 	for _, e := range x.changes[user] {
 		f, _ := e.Detail.(attendance.Fact)
+		// A teacher's override to Absent removes the marks of presence.
 		if c, ok := f.Content.(attendance.Correction); ok && c.Code == attendance.Absent {
 			rows = slices.DeleteFunc(rows, attendance.Observed.IsTick)
 		}
@@ -309,6 +318,7 @@ func (r *replay) leavesMark(x form, user uint64, rows attendance.Observations) b
 	return len(rows) > 0
 }
 
+// hasLeave reports whether a user has an approved leave note on any of the days.
 func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) {
 	entered, err := a.FactsAbout(user, days)
 	if err != nil {
@@ -320,8 +330,8 @@ func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) 
 	}), nil
 }
 
-// shiftAtWork moves an observation about the teacher who saved a roll call or a lesson, which shows that the teacher
-// was at work. Observations about other people move with their roll call or lesson.
+// shiftAtWork moves the observation that shows that a teacher was at work, because the teacher saved a roll call or a
+// lesson. Observations about other people move with their roll call or lesson.
 func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if !o.IsOwn() {
 		return nil

@@ -7,8 +7,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file applies a time correction to roll calls. Each time that a teacher stores a roll call is a save;
-// shiftsaves.go explains how saves move between sessions.
+// This file applies a time correction, which moves the events that a wrong clock has dated, to roll calls. A roll call
+// is for one session, such as Tuesday morning. Each version that a teacher stores is a save, and a roll call with all
+// its saves is a history. For example, on Tuesday the clock shows Monday, so a save overwrites Monday's roll call. The
+// correction moves that save to Tuesday, and rebuilds both roll calls from their saves.
+//
+// In names, "right" means by the correct clock. An observation is the teacher's mark for one member. Unmentioned
+// members are in a save's lists only because of an earlier save or other evidence.
 
 // shiftRoll moves a save of a roll call to its correct time and session. It does nothing if no member of the group has
 // such a session.
@@ -42,7 +47,8 @@ func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 	return a.redate(from, to, []save{s}, a.deriveRoll)
 }
 
-// rightLookOfRoll returns the result of rightLook for the first member of the roll call's group who has such a session.
+// rightLookOfRoll returns the correct session and time of the save s. Members can have different hours, so it uses the
+// first member of the group who has such a session. ok is false if no member has.
 func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok bool, _ error) {
 	call, _ := s.Content.(attendance.RollCall)
 	members, err := a.MembersDuring(call.GroupID, call.Days())
@@ -64,7 +70,7 @@ func (a *applier) deriveRoll(h history) error {
 	f := attendance.Fact{ID: h.stored.ID}
 	for i, s := range h.saves {
 		call, _ := s.Content.(attendance.RollCall)
-		if s.replacedBy != 0 {
+		if s.replacedBy != 0 { // A time correction has given this save another time or session.
 			call.Day, call.Session = s.right.Day, s.right.Session
 			call.At, call.Afterwards = s.right.At, s.right.Afterwards
 			if call.SavedAt != 0 {
@@ -73,6 +79,8 @@ func (a *applier) deriveRoll(h history) error {
 		}
 
 		previous, _ := f.Content.(attendance.RollCall)
+		// From MentionLevel on, the saves of the session build on each other. The second branch is the rule of older
+		// releases, which their log entries still need: it skips a save that a later save overrides.
 		if a.level >= attendance.MentionLevel && h.holds(s) {
 			if call.IsObserved && h.isRearranged(i) {
 				call = rebaseRoll(call, previous)

@@ -8,9 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A save is one version of a roll call, a lesson or a note, as a person stored it. A time correction (see shift.go)
-// assigns a save its correct time, day and session. The fact that the save leaves and the fact that it joins are then
-// derived again from all their saves, so the order of several time corrections does not matter.
+// A save is one version of a roll call, a lesson or a note, as a person stored it. Those three are kinds of facts. A
+// time correction moves the events that a wrong clock has dated. It assigns a save its correct time, day and session (a
+// part of the school day, such as the morning), and so may move it to another fact. Both facts are then derived again
+// from all their saves, so the order of several time corrections does not matter.
 //
 // For example, on Tuesday the clock shows Monday, so Tuesday's roll call replaces Monday's. The roll call then has two
 // saves. After the time correction, Monday is derived from the first save and Tuesday from the second, even if another
@@ -32,7 +33,8 @@ func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
 // isCreation reports whether the save created its fact, and so was made without knowledge of any other save.
 func (s save) isCreation() bool { return s.event.Type == attendance.FactCreated }
 
-// omits reports whether a save lists a user without saying anything about them.
+// omits reports whether a user is in the save's lists only because of an earlier save or other evidence, so that the
+// save itself makes no statement about the user.
 func (s save) omits(user uint64) (isOmitted bool) {
 	switch c := s.Content.(type) {
 	case attendance.RollCall:
@@ -69,6 +71,7 @@ func (x misdated) rightTimeOf(s save) attendance.Millis {
 	if takenAt >= x.shift.From {
 		return min(takenAt+x.shift.By, x.at)
 	}
+	// The form is from before the clock went wrong. Its time stands, unless the save moves to another day.
 	if x.wrong == x.right {
 		return min(takenAt, x.at)
 	}
@@ -221,6 +224,7 @@ func (a *applier) redate(from, to history, saves []save, derive func(history) er
 		if err := a.PutDating(s.Seq, s.right); err != nil {
 			return err
 		}
+		// The events of the derived facts do not exist yet, so use the next sequence number until they do.
 		s.replacedBy = a.Meta().Seq + 1
 		from.add(s)
 		to.add(s)
@@ -235,6 +239,7 @@ func (a *applier) redate(from, to history, saves []save, derive func(history) er
 		return err
 	}
 	for _, s := range saves {
+		// The table of closed reviews also stores which event has replaced a corrected save.
 		if err := a.CloseReview(s.Seq, a.Meta().Seq); err != nil {
 			return err
 		}

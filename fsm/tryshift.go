@@ -7,9 +7,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// TryShift applies all steps of a time correction, as if it were accepted now. It bypasses the log, so tx must belong
-// to a scratch copy of the state; see [store.ReadTx.WithScratch].
+// TryShift applies all steps of a time correction, as if it were accepted now, so that the caller can preview the
+// result. A time correction (attendance.Shift) moves the events that a wrong clock has dated, for example a check-in
+// from 13:42 to 06:42.
+//
+// It bypasses the log, so tx must belong to a scratch copy of the state; see [store.ReadTx.WithScratch].
 func TryShift(ctx context.Context, tx *store.Tx, s attendance.Shift, now attendance.Millis) error {
+	// Prepare the state as the next log entry would: advance its clock, and begin a new day if one is due.
 	m := tx.Meta()
 	lost, err := lostTime(tx, m.Level)
 	if err != nil {

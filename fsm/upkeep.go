@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file applies the commands that maintain the cluster itself: they rotate secrets, change the settings, set the
+// clock back, finish an upgrade, permit the deletion of old events, and verify that all nodes have the same history.
+
+// rotateSecret replaces a named secret. The previous value is kept, unless b.DropPrevious is set. Dropping the previous
+// secret of the login sessions also revokes all API tokens.
 func (a *applier) rotateSecret(b attendance.RotateSecret) (attendance.Outcome, error) {
 	old, ok, err := found(a.Secret(b.Name))
 	if err != nil {
@@ -37,8 +42,8 @@ func (a *applier) setParams(b attendance.SetParams) (attendance.Outcome, error) 
 	return a.decide(attendance.ParamsSet, attendance.ParamsChange(b))
 }
 
-// setClock sets back a clock that a leader with a wrong clock has moved ahead. The differences are
-// added up, so that the age of keys is measured on a scale that never falls.
+// setClock sets back the state's clock, after a leader with a wrong clock has moved it ahead. Meta.SetBack adds up all
+// such steps, so that the age of idempotency keys is measured on a scale that never falls.
 func (a *applier) setClock(b attendance.SetClock) (attendance.Outcome, error) {
 	from := a.Meta().Clock
 	if b.Clock >= from {
@@ -63,8 +68,8 @@ func (a *applier) quiet(reason attendance.Reason, err error) (attendance.Outcome
 	return out, err
 }
 
-// setLevel raises the command level. A binary that does not support the level stops here, instead of later at an
-// operation that it cannot read.
+// setLevel raises the command level, the version of the rules that all nodes apply. A binary that does not support the
+// level stops here, instead of later at an operation that it cannot read.
 func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level > attendance.Level {
 		return attendance.NoReason, fmt.Errorf("%w %d: this binary supports levels up to %d",
@@ -73,6 +78,8 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level < a.Meta().Level {
 		return attendance.LevelFalls, nil
 	}
+	// A school that comes from a release that kept everything must not lose data through the upgrade. Hold suspends
+	// deletion until an administrator chooses how long to keep data.
 	old, err := a.PredatesRetention()
 	if err != nil {
 		return attendance.NoReason, err
@@ -89,19 +96,20 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	return attendance.NoReason, nil
 }
 
-// noteNewRules sets [attendance.NewRulesItem] if level raises the state to ObservationLevel or beyond, and the school
-// already has attendance codes. The rules for computing those codes change at that level.
+// noteNewRules stores a notice for the administrators ([attendance.NewRulesItem]) if level raises the state to
+// ObservationLevel or beyond, and the school already has attendance codes, such as present or late. The rules for
+// computing those codes change at that level.
 func (a *applier) noteNewRules(level uint32) error {
 	m := a.Meta()
-	hasLetters := m.Groups > 0 && a.Params().CountsFrom <= a.DayAt(m.Clock)
-	if !hasLetters || m.Level >= attendance.ObservationLevel || level < attendance.ObservationLevel {
+	hasCodes := m.Groups > 0 && a.Params().CountsFrom <= a.DayAt(m.Clock)
+	if !hasCodes || m.Level >= attendance.ObservationLevel || level < attendance.ObservationLevel {
 		return nil
 	}
 	return a.PutItem(attendance.Item{Name: attendance.NewRulesItem, Value: []byte("true"), Version: m.Seq})
 }
 
-// exportMark stores the watermark of an export target, which is the seq of the last event that the target has received.
-// Events are not deleted before every target has them.
+// exportMark stores the watermark of an export target, such as an SQL database. The watermark is the sequence number of
+// the last event that the target has received. Events are not deleted before every target has them.
 func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error) {
 	marks := a.Watermarks()
 	_, known := marks[b.Target]
@@ -118,8 +126,8 @@ func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error)
 }
 
 // prune permits the deletion of events up to b.ThroughSeq, which later entries carry out in steps. It also raises
-// Meta.Floor, the time below which records may be deleted. It refuses to delete what the duplicate rule, an idempotency
-// key or an export target may need.
+// Meta.Floor, the time below which records may be deleted. A record is an accepted check-in. prune refuses to delete
+// what is still needed to detect a duplicate check-in, to answer a retry, or to serve an export target.
 func (a *applier) prune(b attendance.Prune) attendance.Reason {
 	m, params := a.Meta(), a.Params()
 	if reason := params.CheckPrune(b.Floor, m.Clock, m.Floor, b.ThroughSeq); reason != attendance.NoReason {
@@ -142,11 +150,12 @@ func (a *applier) prune(b attendance.Prune) attendance.Reason {
 	return attendance.NoReason
 }
 
+// withNewDirectory is the advice for the operator of a node whose history differs from the leader's.
 const withNewDirectory = "keep the data directory for analysis and start this node as a new one with another directory"
 
-// verify compares this node's chain hash after the event b.Seq with the leader's, and returns ErrDiverged if they
-// differ. The leader chose b.Seq as the last event of an entry that it had applied. So this node has also diverged if
-// it has not reached b.Seq, or if none of its entries ends there.
+// verify compares this node's chain hash, the running hash over all events, after the event b.Seq with the leader's,
+// and returns ErrDiverged if they differ. The leader chose b.Seq as the last event of an entry that it had applied. So
+// this node has also diverged if it has not reached b.Seq, or if none of its entries ends there.
 func (a *applier) verify(b attendance.Verify) (attendance.Reason, error) {
 	own, kept := a.ChainAt(b.Seq)
 	if !kept {
