@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page on which users manage their own account: they change their password or nickname, and see
+// and end their login sessions.
+
 // accountRoutes returns the routes of the user's own account. Its forms contain no idempotency key: they are safe to
 // repeat, and a second attempt may send a different password.
 func (s *Site) accountRoutes() []auth.Route {
@@ -39,7 +42,7 @@ func (s *Site) withOwnPassword(next handler) handler {
 		if r.Caller == nil || !r.MustChangePassword() || s.Node.Status().Leader == "" {
 			return next(r)
 		}
-		if err := r.Need(r.Context(), r.User.ID); err != nil { // every response must consult the scope
+		if err := r.Need(r.Context(), r.User.ID); err != nil { // Every response needs a permission check.
 			return err
 		}
 		keepLang(r)
@@ -62,6 +65,7 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
 		d.Guessable = access.MarksOf(r.Claims().ID).IsGuessable
 		zone := siteZone(tx.Params().Zone)
+		// List the recent sign-ins and downloads from the internet, so that the user can notice a misuse.
 		uses, err := s.uses.Own(tx)
 		if err != nil {
 			return err
@@ -100,6 +104,8 @@ func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, er
 	return done(accountPath, "password_changed"), err
 }
 
+// readOwnPassword reads a password change from the form. A user who has just signed in with a temporary password need
+// not type it again.
 func readOwnPassword(r *request, in *form) (people.PasswordChange, error) {
 	if in.text("current_password") == "" && people.HasJustTypedTemporaryPassword(r.Caller, r.Began) {
 		return people.ReadFirstPassword(in.Body, r.Caller)

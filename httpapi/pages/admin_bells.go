@@ -78,6 +78,7 @@ func readBellsPage(r *request, d *ui.Bells) error {
 	})
 }
 
+// readWhoTeaches reads a checkbox for each staff member, in two lists: those who teach, and those who do not.
 func readWhoTeaches(tx *access.Scope, d *ui.Bells) error {
 	teachers, others, err := people.Teaching(tx)
 	if err != nil {
@@ -118,6 +119,7 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 // has periods, it proposes a typical day for Monday to Friday.
 func usualPlan(bells lessons.Bells) url.Values {
 	v := make(url.Values)
+	// The typical day has 8 periods of 40 minutes from 07:00, and a break of 20 minutes after the fourth.
 	periods := lessons.Plan{Start: 7 * 60, Length: 40, Count: 8, Breaks: map[uint8]attendance.Minute{4: 20}}.Periods()
 	if i := slices.IndexFunc(bells.Week[:], func(day lessons.Periods) bool { return len(day) > 0 }); i >= 0 {
 		periods = bells.Week[i]
@@ -130,6 +132,7 @@ func usualPlan(bells lessons.Bells) url.Values {
 	v.Set("bell_start", periods[0].From.String())
 	v.Set("bell_minutes", fmt.Sprint(int(periods[0].Until-periods[0].From)))
 	v.Set("bell_count", fmt.Sprint(len(periods)))
+	// Each gap between two periods is a break. later is the period after periods[i], whose number is i+1.
 	breaks := 0
 	for i, later := range periods[1:] {
 		if gap := later.From - periods[i].Until; gap > 0 {
@@ -172,6 +175,7 @@ func planBells(r *request, in *form, _ *ui.Bells) (next, error) {
 // sentPlan returns the periods that follow from a start, a length, a count and the breaks.
 func sentPlan(in *form) (lessons.Periods, error) {
 	var wrong []invalid.Field
+	// number reads a field with a number from 1 to highest. An error is shown at the field shownAt.
 	number := func(field, shownAt string, highest int) int {
 		n, err := strconv.Atoi(in.text(field))
 		if err != nil || n < 1 || n > highest {

@@ -9,8 +9,8 @@ import (
 )
 
 // All forms for weekly hours use the same fields for a break. break_start and break_end set the usual break, which
-// applies on every day whose sessions contain it. A suffix sets a different break for one weekday: break_start.4 and
-// break_end.4 are for Friday.
+// applies on every day whose sessions contain it. A session is a continuous part of the school day, such as 07:00 to
+// 13:00. A suffix sets a different break for one weekday: break_start.4 and break_end.4 are for Friday.
 const (
 	breakStart = "break_start"
 	breakEnd   = "break_end"
@@ -28,6 +28,7 @@ func readBreaks(v url.Values, week attendance.Week) (all attendance.Breaks, err 
 		return all, invalid.New(breakEnd, invalid.OutOfRange)
 	}
 
+	// A weekday's own fields replace the usual break.
 	for i, sessions := range week {
 		start, end := onWeekday(breakStart, i), onWeekday(breakEnd, i)
 		if v.Get(start)+v.Get(end) == "" || len(sessions) == 0 {
@@ -59,7 +60,8 @@ func readBreak(v url.Values, startField, endField string, sessions []attendance.
 	return attendance.BreakAmong(sessions, start, end).Within(sessions), nil
 }
 
-// setBreaks is the inverse of readBreaks.
+// setBreaks fills the form's fields with the breaks of one version of the weekly hours. It is the inverse of
+// readBreaks.
 func setBreaks(v url.Values, version attendance.Version) {
 	set := func(start, end string, b attendance.Break) {
 		if b != (attendance.Break{}) {

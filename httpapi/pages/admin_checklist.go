@@ -30,7 +30,7 @@ type step struct {
 	required bool
 	// isGradual marks a step that takes weeks. Once it is begun, the other steps come first.
 	isGradual bool
-	// forGate hides the step from a school without a gate.
+	// forGate hides the step from a school without a gate, where teachers take a roll call and pupils do not check in.
 	forGate bool
 	// progress computes how far the step is. It must be cheap, and must not contact another node.
 	progress func(checklist.School) (checklist.Progress, error)
@@ -210,6 +210,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 
 		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
 		row.Done, row.Figures = p.Done, p.Figures
+		// Figures are the numbers that show a step's progress. A step has them once it is begun.
 		row.CanWait = st.isGradual && len(p.Figures) > 0
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
 		if p.From != 0 {
@@ -264,6 +265,7 @@ func (s *Site) addNextStep(r *request) error {
 		}
 		st := list.Next()
 		isWorkedOn := func(x ui.Step) bool { return (x.Done || len(x.Figures) > 0) && endsOn(x, here) }
+		// Link to the next step if it is due now, it is on another page, and this page belongs to a begun step.
 		if st != nil && !st.CanWait && st.Href != here && slices.ContainsFunc(list.Steps, isWorkedOn) {
 			r.inputs.Form.NextStep = st
 		}

@@ -18,6 +18,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the table of classes, in which an administrator sees what each class still lacks, and assigns the
+// homeroom teachers. A people.Coming is a group with its current and planned members.
+
 // readClassTable reads the table that shows whether each class has a homeroom teacher (its "head"), cards, and links
 // for guardians. The totals cover the whole school. Only the classes that isShown selects get a row.
 func readClassTable(
@@ -41,6 +44,7 @@ func readClassTable(
 		lacksCards = lacksCards || len(people.WithoutCard(class)) > 0
 		t.Classes++
 		t.Pupils += len(class.Pupils())
+		// t.First is the latest future day on which a class gets its first member.
 		if class.First > tx.Today() && class.First.Time().After(t.First) {
 			t.First = class.First.Time()
 		}
@@ -116,6 +120,7 @@ func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
 	}
 
 	var all []people.Handover
+	// former lists the classes that lose a teacher. The next page suggests replacing their links and cards.
 	var former []uint64
 	var changed details
 	for _, field := range slices.Sorted(maps.Keys(in.values)) {

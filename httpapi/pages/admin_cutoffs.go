@@ -29,6 +29,8 @@ func readEarlyCutOffs(tx *access.Scope) (d ui.EarlyCutOffs, _ error) {
 		return d, err
 	}
 
+	// add adds a row if the week has an early cut-off, and reports whether it has. addFirst adds at most one row for a
+	// series of weekly hours.
 	add := func(link ui.Link, since attendance.Day, week attendance.Week) bool {
 		h, ok := facts.EarlyCutOff(week)
 		if ok {
@@ -45,6 +47,7 @@ func readEarlyCutOffs(tx *access.Scope) (d ui.EarlyCutOffs, _ error) {
 		}
 	}
 
+	// Check the calendar's special hours, the school's weekly hours, and the own hours of groups and people.
 	for _, f := range site.Entered {
 		if special, ok := f.Content.(attendance.SpecialDay); ok && special.Last >= today {
 			add(ui.Link{Name: special.Name, Href: calendarEntryOf(f.ID)}, special.First, special.Week())

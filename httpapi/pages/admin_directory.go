@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the administrator's list of all people, with its search and filters. A "lack" is something that a
+// person is missing: a class, a guardian's phone number or a card.
+
 // peopleParams are the filters of the list of people. Its forms pass them on, so that the user returns to the same
 // filtered list.
 var peopleParams = []string{"q", "role", "active", "class", "lacks"}
@@ -58,6 +61,7 @@ func readPeople(r *request, d *ui.People) error {
 		d.Classes, d.Total = classes, list.Total
 		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 
+		// Offer a filter button for each lack that occurs. The button of the active filter switches it off.
 		for _, lack := range people.AllLacks() {
 			chip := ui.LackFilter{Lack: string(lack), Count: list.Lacks.Count(lack), IsOn: lack == filter.Lack}
 			chip.Href = address(peoplePath, peopleFilter(r, chip.Lack)...)
@@ -93,6 +97,8 @@ func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
 	return all, nil
 }
 
+// readPersonRow returns a person's row. Its number is the first that exists of the school's pupil number (NIS), the
+// national pupil number (NISN), the staff number (NIP) and the login.
 func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.PersonRow, error) {
 	u = u.WithoutPlaceholders()
 	row := ui.PersonRow{
@@ -107,6 +113,7 @@ func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.
 	}
 	row.Guardians = slices.DeleteFunc(guardians, func(g ui.Guardian) bool { return g.Digits == "" })
 
+	// Show the current and future classes. For a staff member without a class, show the other groups (departments).
 	var departments []ui.Membership
 	for _, g := range slices.Backward(groups) {
 		switch {

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page that sets the first day on which attendance counts. A new school can thus enter its
+// pupils and try the system, without everyone being absent on the days before.
+
 func (s *Site) firstDayRoutes() []auth.Route {
 	p := newPage(s, "admin", readFirstDay)
 	return []auth.Route{

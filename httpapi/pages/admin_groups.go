@@ -20,6 +20,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the administrator's pages for groups: the list of all groups, and the page on which one group is
+// edited and people join or leave it. A group is a class or a department, which is any other group, such as the staff
+// or a club. Its people are either members or its teachers.
+
 func (s *Site) groupRoutes() []auth.Route {
 	list := newPage(s, "admin", readGroupList, "q", "kind", "cursor")
 	p := newPage(s, "admin", readGroupPage, "cursor", "date")
@@ -43,6 +47,8 @@ func readGroupList(r *request, d *ui.GroupList) error {
 		d.Edit.Kind = attendance.Class.String()
 	}
 	same := []string{"q", d.Query, "kind", d.Only}
+	// The previous form has removed a teacher from these classes. d.Offers suggests replacing their guardians' links
+	// and printed cards, which that teacher may know.
 	former := r.readRanges(formerParam)
 	return r.readList(&d.List, groupsPath, same, func(tx *access.Scope, after uint64) (uint64, error) {
 		groups, next, err := people.GroupsByName(tx, filter, after, input.DefaultLimit)
@@ -114,6 +120,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 	same := []string{"date", d.Date}
 	former := r.readRanges(formerParam)
 	return r.readList(&d.List, groupPath(id), same, func(tx *access.Scope, after uint64) (next uint64, err error) {
+		// Read the group as it is now, or as it was on the requested date.
 		g, err := tx.Group(id)
 		if err != nil {
 			return 0, err
@@ -131,7 +138,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
 		}
-		d.Archives = tx.Meta().Level >= attendance.ListsLevel
+		d.Archives = tx.Meta().Level >= attendance.ListsLevel // Deleting a group keeps its history.
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
 		}
@@ -144,6 +151,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Offers, err = offersAmong(tx, former); err != nil {
 			return 0, err
 		}
+		// A stray is a pupil who joined or left the class after its move to the next grade (promotion) was saved.
 		isPlanned := func(s people.Stray) bool { return s.From.ID == id && s.Promotion.On > tx.Today() }
 		if d.Strays, err = straysWhere(tx, isPlanned); err != nil {
 			return 0, err
@@ -241,6 +249,7 @@ func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	return then, people.Remove(r.Context(), r.Caller, in.keyFor("remove"), removal)
 }
 
+// errNoPart means that the form does not state whether people join as members or as teachers.
 var errNoPart = invalid.New("as", invalid.Choice, "member, teacher")
 
 // changePeople adds or removes members or teachers of the group in the path, from now on.
@@ -300,6 +309,7 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Ask again until the user has decided whether pupils leave their other classes, and has confirmed any staff.
 	answer := in.text(d.Others.Field)
 	d.Others.Answer = answer
 	isUnanswered := len(d.Others.Pupils) > 0 && answer != "leave" && answer != "stay"
@@ -395,6 +405,7 @@ func (f *form) findPeople(r *request) (found matches, err error) {
 	return found, err
 }
 
+// matchPeople looks up the picked ids and the typed lines. A line counts only if it matches exactly one person.
 func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, err error) {
 	var unknown []string
 	add := func(u attendance.User) {

@@ -68,6 +68,7 @@ func columnInput(i int) string { return fmt.Sprint("column-", i) }
 
 func sheetInput(i int) string { return fmt.Sprint("sheet-", i) }
 
+// uiReading returns the section of the preview in which the user can correct how sheets and columns were read.
 func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	out := &ui.ImportReading{IgnoreHeadings: r.Mapping.IgnoreHeadings}
 	if r.Mapping.Role != 0 {
@@ -76,6 +77,8 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	if r.Fault != nil {
 		out.Fault = uiReason(r.Fault.Code, r.Fault.Args, r.Fault.Field+" "+r.Fault.Reason)
 	}
+	// Unfold the section if the file was probably misread: it is unusable, every row has an error, or there is a
+	// warning about the staff's role or an unread column.
 	out.IsOpen = r.Fault != nil || r.Errors > 0 && r.Errors == r.Rows ||
 		slices.ContainsFunc(r.Warnings, func(d roster.Diagnostic) bool {
 			return d.Code == invalid.StaffRole || d.Code == invalid.UnreadColumn
@@ -85,6 +88,7 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	}
 
 	for i, c := range r.Columns {
+		// A school without a gate uses no cards or PINs, so offer those fields only if the column already has one.
 		fields := slices.DeleteFunc(roster.Fields(), func(field string) bool {
 			kind, _ := attendance.ParseIdentifierKind(field)
 			return !hasGate && kind.IsBadge() && field != c.Field
@@ -101,6 +105,7 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	return out
 }
 
+// uiImportSheet describes how one sheet was read. input is the prefix of the sheet's form fields.
 func uiImportSheet(r roster.Result, s roster.Sheet, input string) ui.ImportSheet {
 	out := ui.ImportSheet{
 		Input: input, Name: s.Name, IsRead: s.Read, IsHidden: s.Hidden, Rows: s.Rows, FirstPerson: s.FirstPerson,
@@ -115,6 +120,8 @@ func uiImportSheet(r roster.Result, s roster.Sheet, input string) ui.ImportSheet
 		}
 	}
 
+	// The user can name one class for a whole sheet, unless the sheet is hidden, names its classes itself, or lists
+	// teachers and has no class yet.
 	hasOwnClasses := s.Class == "" && len(s.Classes) > 0
 	out.TakesClass = !s.Hidden && !hasOwnClasses && (s.Class != "" || !out.HasTeachers)
 	return out

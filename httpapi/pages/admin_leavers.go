@@ -12,6 +12,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the forms on a person's page that record that the person leaves the school, or returns to it.
+
 // readLeaving fills in the form that deactivates a user, or activates the user again.
 func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
 	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), tx.Today().String())
@@ -24,6 +26,7 @@ func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error
 		return nil
 	}
 
+	// Offer to rejoin the former groups. A new form selects all of them, and a submitted form keeps its selection.
 	groups, err := people.FormerGroups(tx, u.ID)
 	if err != nil {
 		return err
@@ -54,7 +57,7 @@ func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return nil, problem.InvalidField("active", invalid.NotBoolean)
 }
 
-// deactivate ends a user's memberships after the last day. Without that day, it only locks the account.
+// deactivate ends a user's memberships after the last day. If the form has no last day, it only locks the account.
 func deactivate(r *request, in *form, id uint64) (next, error) {
 	key := in.keyFor("deactivate")
 	if in.text("last_day") == "" {

@@ -20,7 +20,8 @@ import (
 )
 
 // This file contains the page for the "own hours" of a group or a person: weekly hours that replace the school's hours.
-// For example, one class has its lessons in the afternoon. The group or person is called the owner of the hours.
+// For example, one class has its lessons in the afternoon. The group or person is called the owner of the hours. An
+// entry gives an owner such hours for a range of days, and contains one version for each change within that range.
 
 func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
@@ -62,6 +63,7 @@ func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours
 		return err
 	}
 
+	// add lists an owner who has own hours today (terms[0]), or whose hours change later.
 	add := func(o facts.Owner, name, kind string) (ui.Link, []facts.WeeklyHours) {
 		link, terms := ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).WeeklyHoursFrom(tx.Today())
 		if terms[0].IsSet || len(terms) > 1 {
@@ -133,6 +135,7 @@ func uiEntries(entries facts.Entries, today attendance.Day) (rows []ui.HoursEntr
 		if e.Until != attendance.Forever {
 			row.Last = (e.Until - 1).Time()
 		}
+		// In the entry that applies today, mark the newest version that has begun as the current one.
 		unmarked := e.ID == current.ID
 		for _, v := range slices.Backward(e.Versions()) {
 			isCurrent := unmarked && v.Since <= today
@@ -187,6 +190,7 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	}
 
 	values := ownWeekValues(week)
+	// The form cannot express every week. If reading it back yields another week, saving would drop details.
 	same, wrong := readOwnWeek(values)
 	d.Simplifies = hasOwn && (wrong != nil || !reflect.DeepEqual(same, week))
 	setBreaks(values, attendance.Version{Week: week, Breaks: breaks})
@@ -195,6 +199,7 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	if own.ClassWeek == attendance.ReplaceClass {
 		values.Set("replaces_class", "on")
 	}
+	// Keep the values of the form that was submitted. Only the form that returns to the usual hours has usual_from.
 	switch sent := d.Values; {
 	case sent.Has("usual_from"):
 		values.Set("usual_from", sent.Get("usual_from"))

@@ -98,6 +98,8 @@ func uiSetting(
 	if !isTyped {
 		value = present.Of(s)
 	}
+	// After an upgrade from a release that kept everything, deletion is suspended ("held"), and the retention fields
+	// may stay empty. A field is locked until all nodes run a release that supports it (its level).
 	isHeld := present.IsHeld && s.Section == settings.Retention
 	row := ui.Setting{
 		Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Min: s.Min, Max: s.Max,
@@ -123,6 +125,8 @@ func typedSettings(form url.Values) map[string]settings.Value {
 	for _, s := range settings.All {
 		value := settings.Value{Text: strings.TrimSpace(form.Get(s.Name)), Unit: form.Get(s.Name + "_unit")}
 		isTyped := form.Has(s.Name)
+		// A browser omits an unchecked box. For a switch, the hidden field "was." contains the value that the form
+		// showed.
 		if s.Kind == settings.Box {
 			value = settings.YesOrNo(isTyped)
 			isTyped = !s.IsSwitch() || (form.Has("was."+s.Name) && form.Get("was."+s.Name) != value.Unit)
@@ -177,6 +181,7 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 		return nil, err
 	}
 
+	// Build the preview: the changed settings, the data that they would delete, and their effect on past days.
 	for _, c := range before.Changes(after) {
 		d.Changes = append(d.Changes, uiSettingChange(c, langOf(r.Request)))
 	}
@@ -193,10 +198,10 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	switch {
 	case len(d.Changes) == 0:
 		d.Same = true
-	case d.Seen != fingerprint(before.Params):
+	case d.Seen != fingerprint(before.Params): // Another administrator has changed the settings meanwhile.
 		r.Problem, status = problem.CodeNotNow, http.StatusConflict
 		d.Seen, d.Form.Problem = fingerprint(before.Params), "changed_meanwhile"
-	case in.text("step") == "apply":
+	case in.text("step") == "apply": // The user has confirmed the preview.
 		r.Confirmation = new(in.confirmation())
 		err := changeSettings(r, in.key, before, after)
 		if _, asks := errors.AsType[classlist.UnconfirmedError](err); !asks { // The preview contains the question.
@@ -246,7 +251,8 @@ func changeSettings(r *request, key string, before, after settings.Values) error
 	return nil
 }
 
-// checkSwitch returns an error if the caller may not yet set a switch to on.
+// checkSwitch returns an error if the caller may not yet set a switch to on. Only the switch that refuses guessable
+// passwords has such a condition.
 func checkSwitch(r *request, s settings.Switch, on bool) error {
 	if s != settings.GuardPasswords || !on {
 		return nil

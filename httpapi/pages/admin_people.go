@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the administrator's forms about one person: add the person, edit or erase the data, set a
+// password, and move a pupil to another class. An identifier is a value that belongs to only one person, such as an
+// email address, a pupil number or a card.
+
 // These are names of fields in the form for a person.
 const (
 	nonTeachingBox = "non_teaching"
@@ -77,6 +81,8 @@ func departmentChoices(tx *access.Scope, sent url.Values) (all []ui.Choice, _ er
 	return all, nil
 }
 
+// createUser adds a person, with a group and a guardian if the form names them. If the class already has a pupil with
+// that name, it first asks whether this is another person.
 func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	d.Edit = in.person("")
 	b := in.readUser(0)
@@ -179,6 +185,7 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 	removesNickname := false
 	for field, before := range f.person("was.") {
 		f.Drop("was." + field)
+		// Drop marks a field as handled, so that people.ReadUser ignores it. That function reads the remaining fields.
 		switch kind, identifies := attendance.ParseIdentifierKind(field); {
 		case f.text(field) == before:
 			f.Drop(field)
@@ -199,6 +206,7 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 	if removesNickname {
 		b.Nickname = new("")
 	}
+	// An emptied identifier is removed from an existing person, and omitted for a new person.
 	for _, kind := range changed {
 		switch text := f.text(kind.String()); {
 		case !attendance.Identifier{Kind: kind, Value: text}.IsBlank():
@@ -228,6 +236,8 @@ func readPersonAccount(tx *access.Scope, u attendance.User, d *ui.PersonAccount)
 		return err
 	}
 	d.Classes = uiGroups(classes)
+	// Offers suggest replacing the guardians' links and printed cards of a deactivated teacher's classes. A stray is a
+	// pupil who joined or left a class after its move to the next grade was saved.
 	if d.Offers, err = offersAfter(tx, u); err != nil {
 		return err
 	}

@@ -9,8 +9,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// These pages show what applies, and lead to the forms that change it.
-
 // profileRoutes returns two overview pages: the school's profile, and how the school is reached over the network. They
 // show the current settings, and link to the forms that change them.
 func (s *Site) profileRoutes() []auth.Route {
@@ -28,6 +26,7 @@ func (s *Site) readProfile(r *request, d *ui.Profile) error {
 	d.Places = places.Places
 
 	return r.readState(func(tx *access.Scope) error {
+		// These are the limits of absence and lateness beyond which a pupil is listed as at risk.
 		limits, err := risk.ReadLimits(tx.ReadTx)
 		if err != nil {
 			return err
@@ -40,6 +39,7 @@ func (s *Site) readProfile(r *request, d *ui.Profile) error {
 	})
 }
 
+// readAccess reads the school's domain and certificate, and how people reach the school from home.
 func (s *Site) readAccess(r *request, d *ui.Access) error {
 	return errors.Join(s.readAddress(r, &d.Address), s.readFromHome(r, &d.Home))
 }

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The school chooses how long it keeps attendance records and the coordinates of check-ins. This file shows on the
+// settings page what is kept, and what a change of those periods would delete.
+
 // describeRetention adds to the settings page the first day whose records are kept, the date of an announced deletion,
 // and the day of the oldest stored event.
 func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) error {
@@ -19,8 +22,8 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) err
 	}
 
 	m := tx.Meta()
-	d.Upgrading = m.Level < attendance.ChoiceLevel
-	if m.FirstSeq > m.Seq {
+	d.Upgrading = m.Level < attendance.ChoiceLevel // Some nodes run a release without this choice.
+	if m.FirstSeq > m.Seq {                        // No event is stored.
 		return nil
 	}
 	oldest, err := tx.Event(m.FirstSeq)
@@ -36,6 +39,7 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) err
 // day is set only if the change shortens that retention period, or is the school's first choice of retention.
 func lossOf(before, after settings.Values, now attendance.Millis) ui.Loss {
 	today, _ := after.Zone.Day(now)
+	// IsHeld means that deletion is suspended until the school makes its first choice.
 	chosen := before.IsHeld && !after.IsHeld
 	bound := func(shorter bool, first attendance.Day) time.Time {
 		if chosen || shorter {

@@ -16,7 +16,8 @@ import (
 )
 
 // This file contains the form for the school's weekly hours. Each change adds a version that applies from a given day,
-// so earlier days keep their hours.
+// so earlier days keep their hours. A session is a continuous part of a school day, such as 07:00 to 13:00. Its cut-off
+// is the time from which a missing person counts as absent.
 
 func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)
@@ -43,6 +44,7 @@ func readSchedule(r *request, d *ui.Schedule) error {
 			d.Versions = append(d.Versions, row)
 		}
 		values := weekValues(week)
+		// The form cannot express every week. If reading it back yields another week, saving would drop details.
 		same, wrong := readWeek(values)
 		d.Simplifies = wrong != nil || !reflect.DeepEqual(same, week)
 		if d.Values == nil {
@@ -60,6 +62,7 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	if err := cmp.Or(wrong, notDay); err != nil {
 		return nil, err
 	}
+	// Refuse a cut-off at which an arrival would still be on time.
 	if h, ok := facts.EarlyCutOff(week); ok {
 		return nil, facts.CheckFormHours(h)
 	}

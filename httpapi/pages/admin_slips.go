@@ -27,6 +27,7 @@ func (s *Site) readSlips(r *request, d *ui.Slips) error {
 	if err != nil {
 		return err
 	}
+	// Group the slips by class, each in the order of the names.
 	names.Sort(result.Items, func(row roster.Row) string { return row.Name })
 	byClass := make(map[string][]ui.Slip)
 	for _, row := range result.Items {
@@ -42,6 +43,7 @@ func (s *Site) readSlips(r *request, d *ui.Slips) error {
 	classes := slices.Collect(maps.Values(byClass))
 	grade.Sort(classes, func(class []ui.Slip) string { return class[0].Class })
 
+	// A large printout is split into parts. Keep only the part that the request asks for.
 	var pieces [][]ui.Slip
 	for _, class := range classes {
 		pieces = slices.AppendSeq(pieces, slices.Chunk(class, maxPerPart))
@@ -70,18 +72,19 @@ func (s *Site) fillSlips(r *request, d *ui.Slips, classes ...[]ui.Slip) error {
 	return nil
 }
 
-// addressSlips sets the addresses of password slips. With a tunnel they keep the school's own address, because a
-// check-in through the tunnel counts as one from outside.
+// addressSlips sets the web addresses that the slips show. If a tunnel makes the school reachable from the internet,
+// the slips still show the address in the school's network, because a check-in through the tunnel counts as remote.
 func (s *Site) addressSlips(r *auth.Request, tx *access.Scope, d *ui.Slips) error {
 	way, err := home.Read(tx.ReadTx, tx.Hosting())
 	if err != nil {
 		return err
 	}
 	d.Address, d.Home = s.printedURL(r), way.MembersOrigin()
-	if way.IsDirect {
+	if way.IsDirect { // The server itself is public, so one address works everywhere.
 		d.Address = cmp.Or(d.Home, d.Address)
 	}
 
+	// If that address uses the school's own certificate authority, phones must first install its certificate.
 	served := s.Address.Served()
 	if host := ownHost(r, served); served.OffersAuthority() && d.Address == "https://"+host {
 		d.Certificate = "http://" + host + certificatePath

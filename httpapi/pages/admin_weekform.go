@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
+// This file converts between a week of hours and the form for a group's or a person's own hours. A day has up to two
+// sessions, such as 07:00 to 12:00 and 13:00 to 16:00. In each session, an arrival is on time until the start plus the
+// tolerance, and a missing person counts as absent from the cut-off ("absent from").
+
 // sessionFields are the fields of one session in the form for a group's or a person's hours. Their names begin with the
 // session's number. The usual times of session 1 are in 1.start, 1.end, 1.tolerance and 1.absent_from. For Monday
 // (weekday 0), the checkbox 1.day.0 selects the day, and 1.start.0 and 1.end.0 can override the usual times.
@@ -23,6 +27,7 @@ func (f sessionFields) name(field string) string { return fmt.Sprint(f.number, "
 func (f sessionFields) get(field string) string  { return f.values.Get(f.name(field)) }
 func (f sessionFields) set(field, value string)  { f.values.Set(f.name(field), value) }
 
+// wrong returns the error for an invalid value in one of the session's fields.
 func (f sessionFields) wrong(field string) error {
 	return invalid.New(f.name(field), invalid.OutOfRange)
 }
@@ -90,7 +95,7 @@ func (f sessionFields) addTo(week *attendance.Week) error {
 			return err
 		}
 		h.Tolerance, h.AbsentFrom = usual.Tolerance, min(h.Start+usual.AbsentFrom-usual.Start, h.End)
-		if len(week[i]) > 0 && h.Start < week[i][0].End {
+		if len(week[i]) > 0 && h.Start < week[i][0].End { // The second session overlaps the first.
 			return f.wrong(f.source("start", i))
 		}
 		week[i] = append(week[i], h)
@@ -123,6 +128,7 @@ func readOwnWeek(v url.Values) (week attendance.Week, err error) {
 		}
 		last = second
 	}
+	// A session that runs past midnight must end before the next day's first session starts.
 	for i, sessions := range week {
 		next := week[(i+1)%len(week)]
 		if len(sessions) > 0 && len(next) > 0 && sessions[len(sessions)-1].End > next[0].Start+attendance.DayMinutes {
@@ -140,6 +146,7 @@ func checkOwnCutOffs(v url.Values, week attendance.Week) error {
 			if !h.HasEarlyCutOff() {
 				continue
 			}
+			// A day's first session comes from the fields of session 2 if session 1 is not selected for that day.
 			if first := (sessionFields{v, 1}); j == 0 && first.get(onWeekday("day", i)) != "" {
 				return first.wrong("absent_from")
 			}
@@ -186,6 +193,7 @@ func (f sessionFields) fill(week attendance.Week) {
 	f.set("start", usual.Start.String())
 	f.set("end", usual.End.OnClock().String())
 	f.set("tolerance", strconv.Itoa(int(usual.Tolerance)))
+	// The field for the cut-off stays empty if it has the default time.
 	if usual.AbsentFrom != attendance.NewHours(usual.Start, usual.End).AbsentFrom {
 		f.set("absent_from", usual.AbsentFrom.OnClock().String())
 		f.set(shownField, shownValue(usual))

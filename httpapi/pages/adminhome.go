@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the administrator's home page. It shows today's attendance of the whole school, and everything
+// that waits for the administrator, such as check-ins to review, the setup checklist, and a month to close.
+
 func (s *Site) adminHomeRoutes() []auth.Route {
 	p := newPage(s, adminTab.Key, s.readAdminHome)
 	return []auth.Route{
@@ -39,6 +42,8 @@ func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 
 // readAdminHome reads what waits for the administrator, the checklist that is due, and today's attendance.
 func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
+	// t collects whether the parents of missing pupils were told. It may have to ask the leader, so it is completed
+	// after the transaction.
 	t := s.newContactStatuses(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
 		d.Menu, d.HasNewRules = adminHomeMenu(tx), recap.HasNewRules(tx.ReadTx)
@@ -71,6 +76,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	return err
 }
 
+// confirmNewRules dismisses the notice that an upgrade has changed how attendance is computed.
 func confirmNewRules(r *request, _ *form, _ *ui.AdminHome) (next, error) {
 	return done(adminPath, "rules_noted"), recap.ConfirmNewRules(r.Context(), r.Caller)
 }
@@ -103,6 +109,7 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 		return err
 	}
 
+	// The school has yet to choose the first day on which attendance counts.
 	if tx.Params().CountsFrom == attendance.Undecided {
 		d.EarliestDay = tx.Today().Time()
 	}
@@ -120,7 +127,8 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 	return err
 }
 
-// earliestLapses returns, for each kind of post, the first duty that ends without a successor.
+// earliestLapses returns, for each kind of post, such as principal or counsellor, the first duty that ends without a
+// successor.
 func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 	byDay := func(a, b checklist.Vacancy) int { return cmp.Compare(a.From, b.From) }
 	for _, v := range slices.SortedStableFunc(slices.Values(all), byDay) {
@@ -137,6 +145,7 @@ func (s *Site) readLiveFigures(r *request, d *ui.AdminHome) error {
 	return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error { return s.readSchoolToday(tx, d) })
 }
 
+// readSchoolToday reads today's attendance totals of all classes, and whether the school is closed today.
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
 	classes, _, err := s.readClasses(tx)
 	if err != nil {

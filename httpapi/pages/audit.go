@@ -86,9 +86,10 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 
 	return r.readState(func(tx *access.Scope) error {
 		m, zone := tx.Meta(), siteZone(tx.Params().Zone)
+		// The page shows the newest event's number and the running hash over all events.
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if d.Period != 0 {
-			query.Since = tx.Params().Zone.At(tx.Today()-attendance.Day(d.Period)+1, 0)
+			query.Since = tx.Params().Zone.At(tx.Today()-attendance.Day(d.Period)+1, 0) // The period includes today.
 		}
 		page, err := acts.Read(tx, query, langOf(r.Request))
 		if err != nil {
@@ -120,6 +121,7 @@ var actorIcons = map[attendance.PrincipalKind]string{
 	attendance.GuardianPrincipal: "letter",
 }
 
+// uiAct returns the row of one entry in the audit page, including its event as JSON.
 func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 	e := row.Event
 	act := ui.Act{
@@ -136,6 +138,7 @@ func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 	if row.User != 0 && row.Day != 0 {
 		act.Day = dayOf(row.User, row.Day)
 	}
+	// Before and After are the attendance codes of a person's day, if the act has changed that code.
 	if row.Before != 0 {
 		act.Before = ui.Code(row.Before.String())
 	}
@@ -154,6 +157,7 @@ func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 	return act, nil
 }
 
+// uiDeed returns the sentence that describes the event seq, with its details.
 func uiDeed(l acts.Line, seq uint64) ui.Deed {
 	d := ui.Deed{Seq: seq, Details: l.Details}
 	for _, piece := range l.Sentence {

@@ -23,7 +23,7 @@ func (s *Site) doubtRoutes() []auth.Route {
 	}
 }
 
-// uiEvidence returns the evidence of a user's check-in. names is from namesOf.
+// uiEvidence returns the labels for the evidence of a user's check-in. names returns a user's name; see namesOf.
 func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Evidence) (out ui.Evidence, err error) {
 	if e.GateCode {
 		out.Labels = append(out.Labels, "code")
@@ -37,6 +37,7 @@ func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Ev
 	if e.Phone.IsDoubtful() {
 		out.Labels = append(out.Labels, ui.Label(e.Phone.String()))
 	}
+	// If another user made the check-in, name that user. Otherwise a check-in without any label gets a default label.
 	switch other := e.OtherUser(user); {
 	case other != 0:
 		out.By, err = names(other)
@@ -121,7 +122,7 @@ func (s *Site) readDoubts(r *request, d *ui.Doubts) error {
 // maxDoubtRows bounds the check-ins of one person. The earliest are shown.
 const maxDoubtRows = 4
 
-// readFlagged returns a list of people for each reason to doubt a check-in: a shared phone, a new phone, a very early
+// readFlagged returns one list of people for each reason to doubt a check-in: a shared phone, a new phone, a very early
 // arrival, a location outside the school, or a request from the internet.
 func (s *Site) readFlagged(tx *access.Scope, day attendance.Day) (lists []ui.DoubtList, err error) {
 	tx = tx.ToView(day.Only())
@@ -174,6 +175,7 @@ func flaggedPeople(tx *access.Scope, found []attendance.Record, label ui.Label) 
 			position[row.User] = len(people)
 			people = append(people, ui.Doubt{User: row.User, Name: row.Name, Class: class, Date: session.Day.String()})
 		}
+		// found has the newest check-in first, so inserting at the front keeps the person's earliest check-ins.
 		doubt := &people[position[row.User]]
 		doubt.Rows = slices.Insert(doubt.Rows[:min(len(doubt.Rows), maxDoubtRows-1)], 0, row)
 		if other := found[i].Evidence.SharedWith; label == "shared" && tx.Sees(other) {

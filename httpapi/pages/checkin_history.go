@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page on which users see their own attendance: a month's calendar, their leave notes, and their
+// check-ins. An attendance code is the result for one session of a day, such as present, late or sick. A Verdict
+// contains one day's results (Marks), one for each session.
+
 func (s *Site) historyRoutes() []auth.Route {
 	p, self := newPage(s, "history", readHistory, "cursor", "date", leaveParam), access.SignedIn.About(access.Self)
 	sick, staff := newPage(s, "history", readSickReport), access.Staff.About(access.Self)
@@ -49,12 +53,15 @@ func drawMonth(
 ) *ui.Month {
 	days := current.Month()
 	month := &ui.Month{First: days.Since.Time()}
+	// Link to the nearest visible day before and after this month.
 	if earlier := visible.Without(days.Since.Onwards()); len(earlier) > 0 {
 		month.Previous = link(earlier[len(earlier)-1].Until - 1)
 	}
 	if later, ok := visible.Find(days.Until.Onwards()); ok {
 		month.Next = link(max(later.Since, days.Until))
 	}
+	// Fill one row for each week from Monday (weekday 0). A future day shows only what is already known, such as leave,
+	// and does not count in the totals.
 	var totals attendance.Totals
 	for day := days.Since; day < days.Until; day++ {
 		if day == days.Since || day.Weekday() == 0 {
@@ -81,6 +88,7 @@ func drawMonth(
 			}
 		}
 	}
+	// Totals are counted in half days.
 	for code := attendance.Present; code <= attendance.Absent; code++ {
 		month.Totals = append(month.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(totals[code])})
 	}
@@ -146,6 +154,8 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	}
 
 	days := day.Month()
+	// For the current month, list the notes from its start or from the recent days, whichever is earlier, and all later
+	// notes.
 	if days.Has(today) {
 		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
@@ -162,6 +172,7 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error 
 	if err != nil {
 		return err
 	}
+	// Add the check-ins from this page's time range that still wait for a review.
 	page, err = withClaims(tx, page, next.Time(), cmp.Or(before.Time(), attendance.MaxMillis))
 	if err != nil {
 		return err

@@ -20,6 +20,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the check-in page, on which users check in or out and see their own attendance today. A record is
+// an accepted check-in. A session is a continuous part of the school day, and the running session is the one that
+// applies now. A "mark" is a person's result for a session, with an attendance code such as present or late.
+
 func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
 	return []auth.Route{
@@ -39,6 +43,7 @@ func (s *Site) home(r *auth.Request) error {
 	return newPage(s, "home", s.readHome).show(r)
 }
 
+// readHome reads the check-in page: today's attendance, and the buttons (Taps), each with its own idempotency key.
 func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 	if d.Today, err = ownToday(r, cluster.Read{}); err != nil {
 		return err
@@ -56,6 +61,7 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		d.HasArea = len(tx.Places()) > 0
+		// A check-in may need proof of being at school: a location, or the code from the screen at the gate.
 		if d.NeedsProof, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil {
 			return err
 		}
@@ -121,6 +127,8 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	req := checkin.Request{Body: attendance.CheckIn{Kind: kind}, Key: in.key, Received: s.Clock.Now()}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
 	if err != nil {
+		// If the cluster is unavailable, show a result page that states whether the check-in may have been stored. Look
+		// selects the page's icon and text.
 		p := problem.Of(err)
 		if p.Status() != http.StatusServiceUnavailable {
 			return nil, err
@@ -137,7 +145,7 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	if answer.Queued != nil {
+	if answer.Queued != nil { // The node has stored the check-in, and the cluster will decide it later.
 		d.Look, d.At = "recorded", zone.local(answer.Queued.Receipt.Wall)
 		d.Node = answer.Queued.Command.Node
 		return stay(http.StatusAccepted), nil
@@ -177,7 +185,7 @@ func addArrivalCode(r *request, index uint64, d *ui.Result) error {
 	return err
 }
 
-// readZone returns the time zone of the site.
+// readZone returns the school's time zone.
 func readZone(r *auth.Request) (z siteZone, err error) {
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		z = siteZone(tx.Params().Zone)
@@ -225,10 +233,12 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 	return d, err
 }
 
-// readCurrentRecords returns a person's records and open claims of today and of the running session, newest first.
+// readCurrentRecords returns a person's records, and the check-ins that wait for review, of today and of the running
+// session, newest first.
 func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
 	zone, s := tx.Params().Zone, me.Session
 	from, until := zone.Bounds(today.Only())
+	// A night session may have opened yesterday. Opens is the offset from the start at which check-ins begin to count.
 	if s.Number != 0 {
 		from = min(from, zone.At(s.Day, s.Start+s.Opens), cmp.Or(me.Mark().ArrivedAt, from))
 	}
@@ -243,6 +253,7 @@ func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance
 // readOwnMark reads the caller's attendance code and hours of the running session.
 func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, d *ui.Today) {
 	f, s := me.Facts, me.Session
+	// There is no attendance code for a person who is in no group, before attendance counts, or without any hours.
 	if !f.IsMember(s.Day) || !f.Counts(s.Day) || (f.Version(s.Day) == nil && s.Number == 0) {
 		return
 	}
@@ -253,6 +264,8 @@ func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, 
 	}
 	d.Hours = uiHours([]attendance.Hours{s.Hours})
 	leave := f.Leave(s)
+	// Show from when the caller is late, if the caller is still expected: not arrived, not excused, and the session is
+	// not over.
 	if mark.ArrivedAt == 0 && now < f.Zone.At(s.Day, s.End) && leave.Excuse.Code == 0 {
 		d.LateFrom = f.Zone.At(s.Day, leave.LateFrom()).Time()
 	}
@@ -305,6 +318,8 @@ func classOf(tx *store.ReadTx, user uint64) (string, error) {
 	return strings.Join(names, ", "), nil
 }
 
+// pulsePart serves the line about the cluster's state that every page polls. An administrator's line also shows the
+// health status.
 func (s *Site) pulsePart(r *auth.Request) error {
 	f := s.frame(r)
 	f.Pulse.OnlyTime = r.HTTP.URL.Query().Get("only") == "time"

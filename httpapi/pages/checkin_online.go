@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page that lists who has hadir open at the moment, which means a WebSocket connection (stream)
+// to any node.
+
 func (s *Site) onlineRoutes() []auth.Route {
 	p, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)
 	return []auth.Route{

@@ -29,6 +29,7 @@ func readOwnDay(r *request, d *ui.OwnDay) error {
 			return err
 		}
 		offerCheckIn(today, d)
+		// The check-in needs evidence, such as a location, if the school requires it or expects it.
 		if d.NeedsEvidence, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil || d.NeedsEvidence {
 			return err
 		}
@@ -54,7 +55,7 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	if me.Mark().ArrivedAt != 0 { // The timesheet starts at a roll call that precedes the check-in.
 		o = me.Facts.ArrivalByRoll(day, session, me.Mark()).Observation
 	}
-	if !o.IsTick() {
+	if !o.IsTick() { // Nothing shows that the caller was present.
 		d.WasElsewhere = o.Saw == attendance.Unknown
 		return nil
 	}
@@ -64,7 +65,7 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 		return err
 	}
 	d.Roll = new(uiSeen(tx, seen))
-	if o.Afterwards {
+	if o.Afterwards { // It was entered after the session, so its time is no time of arrival.
 		d.Roll.At = time.Time{}
 	}
 	return nil
@@ -76,6 +77,8 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 // present in the staff roll call sets no arrival time. It offers the check-out after the caller has saved a roll call,
 // or has arrived and the check-in page would suggest a check-out.
 func offerCheckIn(today ui.Today, d *ui.OwnDay) {
+	// m is the caller's result for the current session, or nil if attendance does not apply. isDue means that the
+	// caller should still check in.
 	m := today.Mark
 	isDue := m == nil
 	if m != nil && len(today.Hours) > 0 {

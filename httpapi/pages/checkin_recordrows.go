@@ -13,7 +13,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// checkInRows builds the rows of the check-in table. It is valid only while its scope is open.
+// This file builds the table of check-ins that staff see. Each row shows who checked in, when, where and by what means.
+// A row is a record (an accepted check-in), or a duplicate that was rejected because an earlier record already counted.
+
+// checkInRows builds the rows of the check-in table. It is valid only during the transaction of tx.
 type checkInRows struct {
 	tx         *access.Scope // decides whose coordinates the caller may read
 	zone       siteZone
@@ -141,7 +144,8 @@ func (b checkInRows) addWinner(row *ui.CheckInRow, winner uint64) error {
 	return nil
 }
 
-// addDevice describes a check-in at a kiosk or a machine. Only administrators see the names of devices.
+// addDevice describes a check-in at a kiosk (a browser that reads cards) or an attendance machine, such as a
+// fingerprint reader. Only administrators see the names of devices.
 func (b checkInRows) addDevice(row *ui.CheckInRow, r attendance.Record) error {
 	e, err := b.tx.Event(r.ID)
 	if err != nil {
@@ -176,6 +180,7 @@ func (b checkInRows) addDevice(row *ui.CheckInRow, r attendance.Record) error {
 // permission to read those.
 func (b checkInRows) addLocation(row *ui.CheckInRow, r attendance.Record) {
 	row.Place = placeOf(r)
+	// The check-in came from a phone if it has a location, or if the person sent it from their own account.
 	if r.Location.Known || r.Evidence.By == (attendance.Principal{Kind: attendance.UserPrincipal, ID: r.UserID}) {
 		row.Means = "phone"
 	}

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page on which staff list and filter check-ins. A record is an accepted check-in. While the
+// list includes today, the browser refreshes its rows.
+
 // recordFilters are the parameters that select records.
 var recordFilters = []string{"date", "from", "to", "user_id", "type", "node_id", "q"}
 
@@ -80,6 +83,8 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		if d.Days, err = s.newCheckInRows(r, tx).byDay(page, known); err != nil {
 			return err
 		}
+		// Only the first page of a list that includes today refreshes itself and shows totals. A refresh needs just the
+		// rows.
 		if r.Route.Part || !l.Before.IsZero() || today < l.From || l.To < today {
 			return nil
 		}
@@ -101,7 +106,8 @@ func recordDownloads(l register.List, filter []string) ui.Downloads {
 	return downloads("/attendances", filter...)
 }
 
-// mayReadCoordinates reports whether the caller may read the coordinates of all people in a view.
+// mayReadCoordinates reports whether the caller may read the coordinates of all people in view. tx has the caller's
+// basic permissions, which cover coordinates. view may add the permission to see all pupils, which does not.
 func mayReadCoordinates(tx, view *access.Scope) bool { return view.AllPupils() == tx.AllPupils() }
 
 // checkInsOf returns a page of a list. Only administrators see duplicates.

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file builds the panel beside the table of check-ins: today's totals, and a plot of where the check-ins were made
+// relative to the school's area.
+
 // maxPositions bounds the positions in the plot.
 const maxPositions = 500
 
@@ -22,7 +25,8 @@ func (s *Site) readRecordTotals(r *request, d *ui.Records) error {
 	})
 }
 
-// recordTotals returns today's totals of the people in a view. The filters of the table do not apply to them.
+// recordTotals returns today's totals of the people whom the caller may see in view. tx has the caller's basic
+// permissions, which determine whose coordinates are plotted. The filters of the table do not apply to them.
 func (s *Site) recordTotals(r *request, tx, view *access.Scope) (out ui.RecordTotals, err error) {
 	totals, err := s.Feed.Totals(view)
 	if err != nil {

@@ -64,6 +64,8 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 	names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
+		// If the check-in's time is in doubt, the reviewer may enter another time, once all nodes support that. The
+		// reviewer must do so if the check-in has no usable time.
 		row.TakesTime = review.Tap.TakesTime() && tx.Meta().Level >= attendance.DoubtLevel
 		row.NeedsTime = row.TakesTime && review.Tap.LacksTime()
 		if row.Name, err = names(review.Tap.UserID); err != nil {
@@ -72,7 +74,7 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 		if row.Evidence, err = uiEvidence(names, review.Tap.UserID, review.Event.Evidence()); err != nil {
 			return nil, err
 		}
-		if row.Phone {
+		if row.Phone { // A phone made the check-in offline.
 			if row.Others, err = checkin.Others(tx.ReadTx, review); err != nil {
 				return nil, err
 			}
@@ -82,6 +84,8 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 	return rows, nil
 }
 
+// review returns the row of a check-in that waits for a decision, with local times. In the check-in (v.Tap), Claim is
+// when the server received it, ClientTime is the time that the client states, and At is when it would count.
 func (z siteZone) review(v checkin.Review) ui.Review {
 	row := ui.Review{
 		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
@@ -212,4 +216,5 @@ func readSeqs(in *form) (seqs []uint64) {
 	return slices.Compact(seqs)
 }
 
+// maxSeqDigits is the room for one event number in the field seqs, including its separator.
 const maxSeqDigits = 20

@@ -10,9 +10,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// When a device reads a card that belongs to no user, the front desk (the teacher on duty) sees it in a list, and can
+// find out whose card it is. This file builds that list.
+
 // readUnknownCards lists the badges (cards or PINs) that were used at a device but belong to no user, each with its
 // first check-in. It covers today, and a night session that is still running.
 func (b rows) readUnknownCards(d *ui.DeskBoard) error {
+	// Collect the event number of each badge's first check-in, unless the badge has been assigned to a user since.
 	var firsts []uint64
 	seen := make(map[attendance.Identifier]bool)
 	for day, _ := b.tx.Params().Zone.Day(b.since); day <= b.day; day++ {
@@ -31,6 +35,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 			}
 		}
 	}
+	// Show the newest badges first, as many as the list has room for.
 	d.AllCards = len(firsts)
 	slices.Sort(firsts)
 	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {

@@ -22,7 +22,9 @@ import (
 )
 
 // A menu shows a status line (ui.Condition) below some of its items, such as the number of pupils below People, or the
-// time of the last backup below Backups. This file computes those lines.
+// time of the last backup below Backups. This file computes those lines. A line is ui.Fine if all is well, ui.Idle if
+// the feature is off or unknown, and ui.Trouble if it needs the administrator. The keys of its texts begin with
+// "stand.".
 
 // conditionFunc returns the status line that a menu shows for a page. It uses that page's readers.
 type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
@@ -93,8 +95,10 @@ func (s *Site) troubleByPage(r *request) map[string]ui.Warning {
 	}
 
 	trouble := make(map[string]ui.Warning)
+	// The findings are sorted worst first, so going backwards lets the worst finding overwrite the others.
 	for _, w := range slices.Backward(all) {
-		if w.Key == "gateway" { // Its remedy is at the front desk.
+		// This finding links to the front desk's page, but belongs to the settings of the message gateway.
+		if w.Key == "gateway" {
 			w.Href = gatewayPath
 		}
 		_, page := locate(w.Href)
@@ -141,6 +145,8 @@ func groupsCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	)), nil
 }
 
+// dutiesCondition warns if a teacher's duty, such as that of the principal, ends without a successor. Otherwise it
+// names the teachers who are on duty at the front desk today.
 func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	vacancies, err := checklist.Vacancies(tx)
 	if err != nil {
@@ -164,8 +170,8 @@ func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	return ui.Fine(lang.Text("stand.desk", strings.Join(names, ", "))), nil
 }
 
-// promotionCondition shows the progress of the promotion while the school year changes, and otherwise the month of the
-// next promotion.
+// promotionCondition shows the progress of the promotion (moving classes up a grade) while the school year changes, and
+// otherwise the month of the next promotion.
 func promotionCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	year, err := checklist.ReadYear(tx)
 	if err != nil {
@@ -202,6 +208,7 @@ func profileCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	return ui.Condition{}, nil
 }
 
+// gatewayCondition describes the gateway that sends messages to guardians.
 func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	isCopy, err := backups.IsCopy(tx.ReadTx)
 	if err != nil {
@@ -209,7 +216,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 	}
 	stored, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 	switch {
-	case errors.Is(err, items.ErrSealed):
+	case errors.Is(err, items.ErrSealed): // This node cannot decrypt the settings.
 		return ui.Trouble(lang.Text("stand.sealed")), nil
 	case err != nil:
 		return ui.Condition{}, err
@@ -217,7 +224,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 		return ui.Idle(lang.Text("stand.no_gateway")), nil
 	case !stored.Enabled || isCopy:
 		return ui.Idle(lang.Text("stand.gateway_off")), nil
-	case stored.NeedsTrial(tx.ReadTx):
+	case stored.NeedsTrial(tx.ReadTx): // The administrator has yet to send a trial message.
 		return ui.Trouble(lang.Text("adminhome.trial")), nil
 	}
 
@@ -228,6 +235,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 	return ui.Fine(lang.Text("stand.gateway_on"), lang.Count("stand.sent", countNotices(current).Sent)), nil
 }
 
+// devicesCondition describes the school's devices and attendance machines, by when each last contacted a node.
 func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ error) {
 	heard := s.readMachineContacts(r)
 	err := r.readState(func(tx *access.Scope) error {
@@ -258,6 +266,7 @@ func (s *Site) accessCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	return d.Condition(lang), nil
 }
 
+// serversCondition shows how many servers are running, and how many may fail.
 func (s *Site) serversCondition(_ *request, lang ui.Lang) (ui.Condition, error) {
 	status := s.Node.Status()
 	if s.isSinglePC(status) {
@@ -290,6 +299,7 @@ func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) 
 	if len(answering) == 0 {
 		return ui.Idle(lang.Text("pc.backup.unknown")), nil
 	}
+	// Good is the time of a server's last successful backup. A line names its server only if some server has a backup.
 	hasAny := slices.ContainsFunc(answering, func(b ui.BackupServer) bool { return !b.Good.IsZero() })
 	for _, b := range answering {
 		check := checkOfBackup(b, now, isTimeKnown)
@@ -334,7 +344,7 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 		switch {
 		case t.State != report.Running && t.State != report.Standby:
 			return ui.Trouble(lang.Text("stand.copy", lang.Text("copy."+string(t.State)))), nil
-		case t.Parked > 0:
+		case t.Parked > 0: // The database has refused some events.
 			return ui.Trouble(lang.Text("stand.copy_parked")), nil
 		case t.Lag >= maxCopyLag:
 			return ui.Trouble(lang.Count("stand.copy_behind", int(t.LagEvents))), nil

@@ -19,6 +19,10 @@ import (
 // This file contains the agenda: a teacher's first page. It shows what needs attention today, such as roll calls to
 // take, leave requests, and the missing pupils of the teacher's classes. The board is the part that JavaScript
 // refreshes.
+//
+// A register.Roll is a class list with each member's attendance. In a school with a gate, pupils check in; without a
+// gate, only the roll call shows who is there. A stand-in is a teacher who covers another teacher's class. A duty is an
+// additional post, such as counsellor or front desk (the teacher on duty for the whole school).
 
 func (s *Site) agendaRoutes() []auth.Route {
 	self := access.Staff.About(access.Self)
@@ -30,14 +34,16 @@ func (s *Site) agendaRoutes() []auth.Route {
 
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
-	if r.Caller != nil && r.HTTP.URL.Query().Has("unsaved") { // The form belongs to another user.
-		if err := r.Need(r.Context(), r.User.ID); err != nil { // Every response must consult the scope.
+	if r.Caller != nil && r.HTTP.URL.Query().Has("unsaved") { // An unsaved form belongs to another user.
+		if err := r.Need(r.Context(), r.User.ID); err != nil { // Every response needs a permission check.
 			return err
 		}
 		return s.signInPage().show(r)
 	}
 
-	if s.Incomplete() == 0 { // Otherwise the strong read would only delay the page.
+	// Extend the login session only while this node's data is complete. Otherwise the wait for the leader would only
+	// delay the page.
+	if s.Incomplete() == 0 {
 		if err := s.Auth.Extend(r); err != nil {
 			s.Log.Info("cannot extend a session", "request", r.ID, "error", err)
 		}
@@ -90,6 +96,7 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 			return err
 		}
 
+		// Count the people whose check-in today looks like cheating.
 		people := make(map[uint64]bool)
 		for _, record := range slices.Concat(doubtful.Flagged, doubtful.Early, doubtful.Remote) {
 			people[record.UserID] = true
@@ -134,6 +141,7 @@ func (s *Site) readFirstRoll(r *request, d *ui.Agenda) error {
 			if err != nil {
 				return err
 			}
+			// The class still needs its roll call, and either has no stand-in, or the caller is the stand-in.
 			if roll.Group.Kind == attendance.Class && roll.IsWanted() && (g.standIn == nil || g.standIn.IsOwn) {
 				d.StandIn = g.standIn
 				return readWantedRoll(tx, roll, d)
@@ -166,10 +174,10 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 // todaysGroup is a group that a teacher is in charge of, or covers as a stand-in.
 type todaysGroup struct {
 	id      uint64
-	standIn *ui.Covering // nil without one
+	standIn *ui.Covering // nil if no stand-in covers the group
 }
 
-// todaysGroups returns the caller's groups, the own ones first.
+// todaysGroups returns the groups that the caller is in charge of, followed by those that the caller covers today.
 func todaysGroups(tx *access.Scope) (groups []todaysGroup, _ error) {
 	for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
 		groups = append(groups, todaysGroup{id: id})
@@ -228,6 +236,8 @@ func readFirstAtRisk(r *request, d *ui.Agenda) error {
 
 // readAgendaBoard reads a teacher's open tasks, classes and duties.
 func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
+	// t collects whether the parents of missing pupils were told. It may have to ask the leader, so it is completed
+	// after the transaction.
 	t := s.newContactStatuses(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		d.Teaches = tx.HasOwnLessons()
@@ -260,6 +270,7 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 			return err
 		}
 		if len(d.Untaken) > 0 {
+			// Highlight the first roll call that was missed, unless a class needs its roll call now.
 			d.Untaken[0].IsMain = !slices.ContainsFunc(d.Classes, func(c ui.OwnClass) bool { return c.IsWanted })
 		}
 		return errors.Join(addComingClasses(tx, d), s.readDuties(b, d), s.readOwnContactStatuses(tx, t))
@@ -316,24 +327,28 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 		d.Classes = append(d.Classes, withEarlyComers(b.tx, roll, class))
 		return nil
 	}
+	// Without a gate, the class's card shows the roll call's button or result.
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
 		class.TakenAt = siteZone(b.tx.Params().Zone).local(roll.TakenAt())
 		d.Untaken = withoutRunning(d.Untaken, roll) // The card of the class has its button.
 	}
 
+	// Add the rows. An unconfirmed member has only checked in remotely, and a skipping member was at school but missing
+	// in class.
 	members := slices.Clone(roll.Members)
 	slices.SortStableFunc(members, func(a, b register.Member) int {
 		return cmp.Or(oneIf(a.IsUnconfirmed())-oneIf(b.IsUnconfirmed()), absentDays[b.ID]-absentDays[a.ID])
 	})
 	for _, m := range members {
-		isAbove := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
+		hasListedRequest := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
 			return slices.ContainsFunc(d.Requests, func(x ui.LeaveRequest) bool {
 				return x.ID == note.ID && x.State != attendance.Refused.String()
 			})
 		})
 		isMissing := (m.Missing() && !isUnknown(m)) || m.Skipping() || m.IsUnconfirmed()
-		if isAbove || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
+		// A member who is not missing needs a row only if excused, and not merely by a note for many people at once.
+		if hasListedRequest || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
 			continue
 		}
 		if len(class.Rows) == maxMissingRows {
