@@ -51,6 +51,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file assembles a node's HTTP interface. New creates the services of the school packages, and connects them to
+// the JSON API, the web pages and the WebSocket stream.
+
 // Node is a node of the cluster; *cluster.Node implements it.
 type Node interface {
 	access.Node
@@ -77,17 +80,18 @@ type Config struct {
 	TrustedProxies []netip.Prefix
 	// Journal records refused requests. Optional.
 	Journal  *journal.Journal
-	Queue    checkin.Queue
-	Backlog  admin.Backlog
+	Queue    checkin.Queue // decides check-ins, or queues them until the cluster can
+	Backlog  admin.Backlog // reports the queues and failed work of all nodes
 	Jobs     admin.Jobs
 	Webhooks live.Webhooks
 	Exports  admin.Exports
-	Archive  admin.Archive
+	Archive  admin.Archive // creates and restores backups
 	Backups  *backups.Backups
-	Watcher  live.Watcher
+	Watcher  live.Watcher // reports commits, and shares state between nodes
 	// Incomplete returns why check-ins may be missing from this node's data; see incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
-	// Shifted returns the days that a pending time correction may change; see incomplete.ShiftMonitor. Optional.
+	// Shifted returns the days that may change once the times from a wrong clock are corrected; see
+	// incomplete.ShiftMonitor. Optional.
 	Shifted func() incomplete.Shifted
 	// BackupKey encrypts backups.
 	BackupKey []byte
@@ -95,18 +99,18 @@ type Config struct {
 	ItemKeys items.Keys
 	// Address provides the school's domain and its TLS certificates. Optional: without it, the node serves plain HTTP.
 	Address domain.Service
-	// Hosting is set if an operator runs the school. Optional.
+	// Hosting is set if an operator runs the school's server on a machine that several schools share. Optional.
 	Hosting hosting.Hosting
 	// SourceDate is the date of the binary's source code. Optional: without it, the binary's age is unknown.
 	SourceDate time.Time
-	// Outside reports the state of the listener that serves ServeOutside. Optional.
+	// Outside reports the state of the listener for requests from the internet; see ServeOutside. Optional.
 	Outside home.ListenerFunc
 	// SelfCheck requests the school's own public address. Optional: selfcheck.NewClient.
 	SelfCheck *http.Client
 	// StreamLimits are optional.
 	StreamLimits stream.Limits
-	// Exported returns the kinds of the export targets that have an event. It must not
-	// block. Optional: there are no targets.
+	// Exported returns the kinds of the export targets that have received the event seq. It must not block. Optional:
+	// there are no targets.
 	Exported func(seq uint64) []string
 	// Cache shares files of records between nodes. Optional.
 	Cache rest.Cache
@@ -181,14 +185,15 @@ type API struct {
 	importer *roster.Importer
 	machines *machines.Machines
 	notices  *notices.Sender
-	home     *home.Checker
+	home     *home.Checker // checks that the school's public address works
 	rest     *rest.API
 	pages    *pages.Site
 	origin   *http.CrossOriginProtection
-	share    *auth.Share // of the outside
-	turns    *auth.Turns
+	share    *auth.Share // limits the rate of requests from the internet
+	turns    *auth.Turns // limits the CPU cores that those requests use
 	router   router
-	iclock   router // of the listener for machines
+	// machineRouter serves the listener for attendance machines, such as fingerprint readers.
+	machineRouter router
 }
 
 // New starts the API of a node. End it with Close.
@@ -198,6 +203,7 @@ func New(c Config) (*API, error) {
 	}
 	c.Metrics.Watch(c.Node)
 	c.Metrics.WatchExports(c.Exports)
+	// Create the services that the handlers share.
 	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget, Incomplete: c.Incomplete}
 	node.Shifted, node.Hosting = c.Shifted, c.Hosting
 	a := &API{
@@ -229,6 +235,7 @@ func New(c Config) (*API, error) {
 	})
 	a.home = &home.Checker{Cluster: node, Keys: c.ItemKeys, Probe: selfcheck.Probe(c.SelfCheck), Log: c.Log}
 	day := &register.Day{Cluster: node}
+	// Create the stream, then the JSON API and the pages, and finally their routers.
 	a.live, err = live.New(live.Config{
 		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
 		Webhooks: c.Webhooks, Day: day, Limits: c.StreamLimits, Exported: c.Exported,
@@ -237,24 +244,25 @@ func New(c Config) (*API, error) {
 		a.auth.Close()
 		return nil, err
 	}
-	acts := &admin.Operator{
+	operator := &admin.Operator{
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Archive: c.Archive,
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
-	rolls, letters := new(register.Rolls), new(past.Index)
+	rolls, pastCodes := new(register.Rolls), new(past.Index)
 	photoUploads := photos.NewUploads()
 	a.rest = rest.New(rest.Config{
-		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: acts, Live: a.live, Journal: c.Journal,
+		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: operator,
+		Live: a.live, Journal: c.Journal,
 		Metrics: c.Metrics, Jobs: c.Jobs, Runner: a, Cache: c.Cache, Accounts: c.Accounts, Importer: importer,
 		BackupKey: c.BackupKey, MetricsAllow: c.MetricsAllow, Language: pages.Language, Machines: uploads,
-		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: letters, Photos: photoUploads,
+		ItemKeys: c.ItemKeys, Notices: a.notices, Rolls: rolls, Past: pastCodes, Photos: photoUploads,
 		LinkAddress: func(r *auth.Request, way home.Settings, link attendance.Link) string {
 			return pages.LinkAddress(r, c.Address.Served(), way, link)
 		},
 	})
 	a.pages, err = pages.New(pages.Config{
 		Address: c.Address, Outside: c.Outside, Home: a.home, ItemKeys: c.ItemKeys, Notices: a.notices,
-		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
+		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: operator,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
 		Backups: c.Backups, Jobs: c.Jobs, Photos: photoUploads,
@@ -265,7 +273,7 @@ func New(c Config) (*API, error) {
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),
-		Untaken: new(untaken.Index), Past: letters, Feed: new(register.Feed),
+		Untaken: new(untaken.Index), Past: pastCodes, Feed: new(register.Feed),
 		IsPage: func(path string) bool { return a.router.isPage(path) },
 	})
 	if err != nil {
@@ -274,7 +282,7 @@ func New(c Config) (*API, error) {
 	}
 	a.router = newRouter(a.Routes())
 	if !c.Hosting.IsOn() || c.Hosting.HasMachines {
-		a.iclock = newRouter(zkteco.Handlers{Machines: uploads, Devices: a.devices}.Routes())
+		a.machineRouter = newRouter(zkteco.Handlers{Machines: uploads, Devices: a.devices}.Routes())
 	}
 	return a, nil
 }
@@ -290,9 +298,9 @@ func (a *API) Routes() []auth.Route {
 // CacheView counts this node's lookups in the cache of downloads.
 func (a *API) CacheView() queue.CacheView { return a.rest.CacheView() }
 
-// Close ends the stream: clients are told to connect to another node (4001). It waits until
-// they are gone or ctx ends. Queued sign-ins and sign-outs are dropped. Other requests are still served.
-// It may be called again.
+// Close ends the stream: clients are told to connect to another node (WebSocket close code 4001). It waits until they
+// are gone or ctx ends. Queued sign-ins and sign-outs are dropped. Other requests are still served. It may be called
+// again.
 func (a *API) Close(ctx context.Context) {
 	a.live.Close(ctx)
 	a.auth.Close()

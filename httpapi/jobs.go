@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
+// A job is long work that runs in the background, such as a report or an import. Its owner is the user who started it.
+// This file checks the owner's permissions again when the job runs, and passes the job to the package that implements
+// it.
+
 var errRightsEnded = fmt.Errorf(
 	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
@@ -35,7 +39,7 @@ func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	running := a.live.StartJob(id, t.Owner)
 	defer running.End()
 	who := access.Admins
-	if t.Kind == bulk.JobKind {
+	if t.Kind == bulk.JobKind { // The school's principal may also run changes for many people at once.
 		who = access.Principal
 	}
 	owner, err := a.auth.OwnerAmong(ctx, who, t.Owner, t.APIToken, t.Sender)

@@ -32,6 +32,8 @@ func (a *API) handleOutside(r *auth.Request) error {
 	r.IsOutside = true
 	r.Header().Set("X-Robots-Tag", "noindex")
 
+	// Within the rate limits, read the settings for access from home, enforce HTTPS, and serve the request. A CPU-bound
+	// request also waits for its turn, so that the internet cannot occupy all cores.
 	err := a.share.Do(r.Request, func() error {
 		_, err := a.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
 			r.Home, err = home.Stored(tx)
@@ -70,8 +72,8 @@ func redirectToPublic(r *auth.Request) error {
 	return nil
 }
 
-// isCPUBound reports whether a request is CPU-bound. A write waits for its decision, and a stream waits for events;
-// both have their own limits.
+// isCPUBound reports whether a request mostly computes instead of waiting, which is true of every read except the
+// stream. A write waits for its decision, and a stream waits for events; both have their own limits.
 func isCPUBound(r *http.Request) bool {
 	return (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.URL.Path != web.Prefix+"/stream"
 }

@@ -21,6 +21,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file takes each HTTP request through the same steps: find its route, authenticate the caller, run the handler,
+// turn an error into a response, and record the result. A "problem" is an error with an HTTP status and a code. The
+// journal is this node's log of refused requests.
+
 // Limits of a connection. Each request sets its own deadlines for bodies, because the stream
 // has none.
 const (
@@ -49,12 +53,14 @@ func (a *API) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	a.serve(w, r, func(r *auth.Request) error { return a.handle(a.router, r) })
 }
 
-// ServeMachine is the http.HandlerFunc of the listener for attendance machines. It shares no route with ServeHTTP.
+// ServeMachine is the http.HandlerFunc of the listener for attendance machines, such as fingerprint readers. It shares
+// no route with ServeHTTP.
 func (a *API) ServeMachine(w http.ResponseWriter, r *http.Request) {
 	r.Header.Del("Accept") // errors are never pages
-	a.serve(w, r, func(r *auth.Request) error { return a.handle(a.iclock, r) })
+	a.serve(w, r, func(r *auth.Request) error { return a.handle(a.machineRouter, r) })
 }
 
+// serve runs handle for one request, and sends the error that it returns.
 func (a *API) serve(w http.ResponseWriter, r *http.Request, handle func(*auth.Request) error) {
 	req := a.auth.NewRequest()
 	applied := a.Node.Applied() // all reads of this request see at least this much
@@ -75,12 +81,14 @@ func beforeResponse(r *auth.Request, status int, applied uint64) error {
 	}
 	if r.Caller != nil {
 		if status < http.StatusBadRequest && r.Problem == "" { // a problem may redirect to the sign-in page
-			if err := r.Cleared(); err != nil {
+			if err := r.Cleared(); err != nil { // Fails if the handler has not checked the permissions.
 				return err
 			}
 		}
 		t := r.Trace()
 		applied = max(applied, t.Index)
+		// Return the idempotency key of the command that was decided. Omit it if the command only recorded an action
+		// that is performed each time, or if the request failed with a problem.
 		if t.Key != "" && !t.Audit && (status < http.StatusBadRequest || r.Problem == "") {
 			r.Header().Set("Idempotency-Key", t.Key)
 			if t.Replayed {
@@ -106,6 +114,7 @@ func (a *API) handle(routes router, r *auth.Request) error {
 		r.Header().Set("Allow", strings.Join(slices.Sorted(maps.Keys(m)), ", "))
 		return problem.New(problem.CodeMethod, "")
 	}
+	// Check that the listener offers the route, that the request is not forged, and that the caller may use it.
 	r.Route = route
 	maxBody := route.MaxBody
 	if maxBody == 0 {
@@ -122,13 +131,14 @@ func (a *API) handle(routes router, r *auth.Request) error {
 	if r.Caller, err = a.auth.Admit(r.Request, route); err != nil {
 		return err
 	}
+	// Note when the login session or the device was last active.
 	if r.HasSession() {
 		a.activity.Note(r.Session(), attendance.MillisOf(r.Began))
 	}
 	if r.Caller != nil && r.Device != nil {
 		a.devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
 	}
-	if !route.CheckIn {
+	if !route.CheckIn { // Other work must not delay check-ins; see Config.BeginWork.
 		end := a.BeginWork()
 		defer end()
 	}

@@ -68,6 +68,8 @@ type bucket struct {
 	attempt
 }
 
+// buckets returns the buckets of an attempt: its own, the bucket that it shares with all attempts from its source, and
+// the reserve that applies once the shared bucket is used up.
 func (at attempt) buckets() (own, shared, reserved bucket) {
 	own = bucket{perAttempt, at}
 	if at.isStranger() {
@@ -99,6 +101,7 @@ func (f *failures) wait(now time.Time, at attempt) time.Duration {
 	own, shared, reserved := at.buckets()
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	// The attempt needs room in its own bucket, and in either the shared bucket or the reserve.
 	wait := max(f.waitFor(now, own), min(f.waitFor(now, shared), f.waitFor(now, reserved)))
 	if at.isStranger() {
 		wait = max(wait, f.waitFor(now, at.accountBucket()))
@@ -115,6 +118,7 @@ func (f *failures) add(now time.Time, at attempt) []bucket {
 	own, shared, reserved := at.buckets()
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	// One failure adds up to three buckets.
 	if len(f.until) >= maxBuckets-2 {
 		f.sweep(now)
 	}
@@ -159,7 +163,8 @@ func (f *failures) sweep(now time.Time) {
 	}
 }
 
-// waitingPerHasher bounds the requests that wait at a limiter.
+// waitingPerHasher bounds the requests that wait at a limiter, for each hasher. A hasher is the permission to compute
+// one password hash at a time.
 const waitingPerHasher = 128
 
 // waitingOutside bounds the requests from the outside listener that wait for a hasher.

@@ -21,6 +21,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file signs users in with a password. It reads the account from this node's state, limits wrong guesses, and
+// compares the password with the stored hash. "Outside" refers to the listener that receives requests from the internet
+// through a tunnel.
+
 // Config contains the dependencies and settings of an [Authenticator].
 type Config struct {
 	access.Cluster
@@ -40,19 +44,20 @@ type Authenticator struct {
 	Config
 	hashers  hashers
 	failures *failures
-	outside  *failures // of the outside listener; separate, so that a flood there evicts no other count
-	rates    *rateLimiter[attendance.Principal]
-	pairings *rateLimiter[string] // by network; "" for all together
-	rescues  *rateLimiter[attendance.SessionID]
-	guesses  *rateLimiter[visitor] // wrong codes of guardians' links and keys
-	tries    *rateLimiter[linkUse]
-	tickets  *tickets
+	// outside counts the failures at the outside listener separately, so that a flood there evicts no other count.
+	outside  *failures
+	rates    *rateLimiter[attendance.Principal] // writes, by caller
+	pairings *rateLimiter[string]               // attempts to pair a device, by network; "" for all together
+	rescues  *rateLimiter[attendance.SessionID] // extra requests to sign out or change a password; see Route.Rescue
+	guesses  *rateLimiter[visitor]              // wrong codes in guardians' sign-in links
+	tries    *rateLimiter[linkUse]              // attempts to open a guardian's link with phone digits
+	tickets  *tickets                           // single-use credentials for WebSocket connections
 	callers  access.Callers
 	noUser   string // dummy hash, so that an unknown login takes as long as a wrong password
 
-	keyRequests  *rateLimiter[visitor]
-	sessionQueue *access.SessionQueue
-	queueUses    *rateLimiter[queueUse]
+	keyRequests  *rateLimiter[visitor]  // guardians' requests for a sign-in code by message
+	sessionQueue *access.SessionQueue   // replicates sign-ins and sign-outs in the background
+	queueUses    *rateLimiter[queueUse] // commands that each user adds to sessionQueue
 }
 
 // New starts an Authenticator. End it with Close.
@@ -86,14 +91,14 @@ var ErrWrongPassword = problem.New(problem.CodeUnauthenticated, "The login or th
 
 // account contains the state that is needed to check one sign-in request with one password.
 type account struct {
-	user      attendance.User // zero for an unknown login
-	hash      string          // the stored password hash; "" if no password may match
-	temporary bool            // the stored password is temporary, and has to be changed
-	guessable bool            // the submitted password is easy to guess
-	refused   bool            // the submitted password counts as wrong, because it is guessable
-	exposed   bool            // the request may come from the internet
-	secret    attendance.Secret
-	global    uint64 // epoch of all sessions
+	user      attendance.User   // zero for an unknown login
+	hash      string            // the stored password hash; "" if no password may match
+	temporary bool              // the stored password is temporary, and has to be changed
+	guessable bool              // the submitted password is easy to guess
+	refused   bool              // the submitted password counts as wrong, because it is guessable
+	exposed   bool              // the request may come from the internet
+	secret    attendance.Secret // signs session tokens
+	global    uint64            // epoch of all sessions; it rises when all users are signed out
 }
 
 // readAccount returns the account of the user that find returns. text is the submitted password. If find returns
@@ -175,6 +180,8 @@ func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password 
 		}
 
 		isOther := user != 0 && acc.user.ID != user
+		// A user who may not sign in here fails exactly like a wrong password, because no password matches an empty
+		// hash.
 		if isOther || !admitsUser(r, acc.user, acc.temporary) {
 			acc.hash = ""
 		}
@@ -284,8 +291,8 @@ func (a *Authenticator) checkFailures(at attempt) error {
 // maxJournalName bounds what the journal keeps of a login.
 const maxJournalName = 64
 
-// journalName returns the login of a sign-in attempt for the journal. People type their password
-// into the wrong field, so a text is kept only if it has an @ or belongs to a user.
+// journalName returns the login of a sign-in attempt for the journal, the node's log of refused requests. People type
+// their password into the wrong field, so a text is kept only if it has an @ or belongs to a user.
 func journalName(login string, known bool) string {
 	if !known && !strings.Contains(login, "@") {
 		return "(not shown)"

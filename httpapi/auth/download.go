@@ -8,8 +8,8 @@ import (
 // Attach marks the response as a file download. name must be plain ASCII without quotation marks. If Attach returns an
 // error, the handler must not send the file.
 //
-// A download through the outside listener is first recorded in the audit trail. That needs a quorum, and counts towards
-// the caller's rate limit.
+// A download through the outside listener, which serves the internet, is first recorded in the audit trail. That needs
+// a quorum, and counts towards the caller's rate limit.
 func (r *Request) Attach(name string) error {
 	if r.IsOutside && r.HTTP.Method != http.MethodHead {
 		if wait := r.auth.rates.take(r.Began, r.Principal(), rates[r.Kind()]); wait > 0 {

@@ -19,7 +19,8 @@ const (
 // Extend stores a new token in a browser whose session nears its end, so that a daily user stays signed in. The old
 // token stays valid until it expires, because the response with the new token may be lost.
 //
-// Sessions of administrators are not extended, nor are those whose password has to be changed or was never checked.
+// Sessions of administrators are not extended, nor are sessions whose password is temporary, is easy to guess, or was
+// never checked for that. A bearer token cannot be extended, because the new token is sent in a cookie.
 func (a *Authenticator) Extend(r *Request) error {
 	_, isBearer, _ := credentials(r.HTTP)
 	if isBearer || !r.HasSession() || r.User.Role == attendance.Admin || r.HasTemporaryPassword || r.MayBeGuessed() {

@@ -121,6 +121,7 @@ func (a *Authenticator) Guardians(r *Request) (known []*access.Caller, err error
 	if r.Caller != nil {
 		known = append(known, r.Caller)
 	}
+	// If there are too many cookies, examine those with the highest ids, which belong to the newest pupils.
 	for _, pupil := range pupils[max(0, len(pupils)-maxFamilyCookies):] {
 		c, err := a.guardian(r.Request, r.Route, pupil)
 		if errors.Is(err, access.ErrNoLink) {
@@ -160,8 +161,8 @@ func (a *Authenticator) CheckKey(r *Request, code string) error {
 	return a.checkGuess(r, func() error { return link.CheckKey(r.Context(), &a.Cluster, code) })
 }
 
-// UseKey spends a key, and stores the tokens of its children in the browser. press is the idempotency key of the
-// submitted form, so that a second tap on the button succeeds too.
+// UseKey spends a key, and stores a cookie for each of the guardian's children in the browser. press is the idempotency
+// key of the submitted form, so that a second tap on the button succeeds too.
 func (a *Authenticator) UseKey(r *Request, code, press string) error {
 	if err := a.CheckKey(r, code); err != nil && !errors.Is(err, link.ErrKeyUsed) { // An earlier tap may have used it.
 		return err
@@ -229,7 +230,7 @@ func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOp
 // OpenLink checks the digits of a phone number for the link that FindLink has returned, and counts the try. If the
 // digits are right, it stores the child's cookie in the browser. index is the Raft index at which the try was counted.
 func (a *Authenticator) OpenLink(r *Request, e link.Entrance, code, digits string) (index uint64, err error) {
-	if e.Closed == nil {
+	if e.Closed == nil { // The link accepts tries: it is not locked, and the guardian has a phone number.
 		if wait := a.tries.take(r.Began, linkUse{e.Pupil, r.VisitOf(code).Outside}, triesPerLink); wait > 0 {
 			return 0, tooManyAttempts(wait)
 		}

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file limits the rate of requests with token buckets, so that a stuck or hostile client cannot fill the Raft log.
+// For example, a pupil's account may send 120 writes at once, and then two per second.
+
 // limit allows burst requests at once, and one more after each interval.
 type limit struct {
 	burst int
@@ -64,14 +67,14 @@ func (l *rateLimiter[K]) take(now time.Time, who K, by limit) (wait time.Duratio
 	}
 	if len(l.full) >= l.sweepAt {
 		maps.DeleteFunc(l.full, func(_ K, full time.Time) bool { return !full.After(now) })
-		l.sweepAt = max(maxBuckets, 2*len(l.full)) // the rest were used a moment ago
+		l.sweepAt = max(maxBuckets, 2*len(l.full)) // The remaining buckets are in use, so sweep later.
 	}
 	l.full[who] = full.Add(by.every)
 	return 0
 }
 
 // rescueRate is the extra rate that each session has on the routes marked Route.Rescue, after its user has reached the
-// rate limit.
+// rate limit. The user can thus still sign out a thief who floods the server from a stolen session.
 var rescueRate = limit{burst: 1, every: time.Second}
 
 // checkRate refuses a request that comes too soon. Reading has no limit.

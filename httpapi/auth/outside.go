@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The outside listener is a separate port, to which a tunnel forwards requests from the internet. Its clients are
+// called visitors. This file defines which routes and accounts are available there, and limits the visitors' requests,
+// so that a flood from the internet cannot delay the check-ins at school.
+
 // Opening specifies who may use a route on the outside listener.
 type Opening uint8
 
@@ -60,8 +64,8 @@ func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bo
 	return !r.IsOutside || r.Home.IsOpenToMembers() && isMember && !hasTemporaryPassword
 }
 
-// MayBeStranger reports whether the request may come from anyone on the internet. Without a readable state, every
-// client may be one.
+// MayBeStranger reports whether the request may come from anyone on the internet. It returns true if the state cannot
+// be read.
 func (r *Request) MayBeStranger() (mayBe bool) {
 	_, err := r.auth.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		mayBe, err = home.MayBeStranger(tx, r.auth.Hosting, r.IsOutside)

@@ -15,7 +15,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Hash returns the hash of a new password, or "" for "". It waits until a hasher is free.
+// This file changes and confirms the password of a user who is signed in. A change ends all of the user's sessions, so
+// users who change their own password get a new session.
+
+// Hash returns the hash of a new password, or "" for "". Only a few passwords are hashed at a time, so it may wait.
 func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err error) {
 	if text == "" {
 		return "", nil
@@ -33,8 +36,8 @@ func (a *Authenticator) Hash(ctx context.Context, text string) (hash string, err
 // still valid.
 var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was changed.")
 
-// SetPassword changes a password and ends all sessions of the user. For the caller's own
-// password it returns a new session, or a zero one if this node cannot create it yet.
+// SetPassword changes a password and ends all sessions of the user. key is the idempotency key. For the caller's own
+// password it returns a new session, or the zero SignIn if this node cannot create that session yet.
 func (a *Authenticator) SetPassword(r *Request, key string, change people.PasswordChange) (SignIn, error) {
 	if change.Current != nil {
 		if err := a.confirm(r, change.User, *change.Current); err != nil {
@@ -79,6 +82,7 @@ func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange)
 		return nil
 	}
 
+	// Without the current password in the request, only the stored hash shows whether the new password is the same.
 	ctx, cancel := context.WithTimeout(r.Context(), 2*a.Budget)
 	defer cancel()
 	var isSame bool

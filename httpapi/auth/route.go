@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Route is a row of the route table.
+// Route is a row of the route table: a method and a path, who may use them, and the handler. The server applies the
+// checks that a route declares before it calls the handler.
 type Route struct {
 	Method string
 	Path   string // in the syntax of gorilla/mux
@@ -18,7 +19,7 @@ type Route struct {
 	Do     func(*Request) error
 	// OpenTo are networks whose direct requests need no credentials.
 	OpenTo []netip.Prefix
-	// Outside specifies who may use the route on the outside listener.
+	// Outside specifies who may use the route on the outside listener, which serves the internet through a tunnel.
 	Outside Opening
 	// OfMachine marks a route about the servers, their addresses, clocks or disks. A school that an operator hosts does
 	// not have such routes.
@@ -27,7 +28,7 @@ type Route struct {
 	Page bool
 	// Part marks a route that returns an HTML fragment, which replaces a part of an open page.
 	Part bool
-	// Ticket allows a ticket in the query instead of a session.
+	// Ticket allows a ticket, a single-use credential for a WebSocket, in the query instead of a session token.
 	Ticket bool
 	// Rescue marks a route with which a user can end sessions, such as signing out or changing the password. It stays
 	// available when a thief with a stolen session has used up the user's rate limit.
@@ -89,7 +90,7 @@ type Request struct {
 	Route          *Route // nil if no route matches
 
 	auth       *Authenticator
-	isAttached bool
+	isAttached bool // the handler has called Attach
 }
 
 // NewRequest returns a request without a caller. Its web.Request has yet to be set.

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file identifies the caller of each request from a cookie or a bearer token, and starts the login session after a
+// sign-in. A session is a signed token, so any node can check it without asking another node.
+
 const cookieName = "hadir_session"
 
 // credentials returns the bearer token of a request or else the token in its cookie. ok is false if it has neither.
@@ -36,7 +39,7 @@ func credentials(r *http.Request) (token string, bearer, ok bool) {
 // Admit returns the caller of a request, who is nil for a guest, and an error if they may not
 // use the route.
 func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, error) {
-	if route.IsFamily() {
+	if route.IsFamily() { // Guardians have no account, and use their own cookies.
 		return a.admitFamily(r, route)
 	}
 	if (route.Access.Public() && !route.Page) || r.DirectlyFrom(route.OpenTo) {
@@ -50,6 +53,7 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 	if err := route.Access.Check(c); err != nil {
 		return c, err
 	}
+	// Some routes admit a teacher only if that teacher is the school's principal.
 	if err := c.CheckPrincipal(r.Context()); err != nil {
 		return c, err
 	}
@@ -84,9 +88,11 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	if err != nil {
 		return nil, err
 	}
+	// The listener for the internet accepts no API token, and only the users whom the school admits from home.
 	if r.IsOutside && (c.APIToken != 0 || !admitsUser(r, c.User, c.HasTemporaryPassword)) {
 		return nil, access.ErrNoSession
 	}
+	// A cookie may contain only a session, or the secret of a browser that was paired as a device, such as a kiosk.
 	if inCookie && (c.APIToken != 0 || c.Device != nil && !c.Device.Scope.NeedsPairing()) {
 		return nil, access.ErrNoSession
 	}
@@ -106,7 +112,7 @@ func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
 	return err
 }
 
-// SignIn is a new session.
+// SignIn is a new login session, with the signed token that identifies it.
 type SignIn struct {
 	Token   string
 	User    attendance.User
@@ -130,6 +136,7 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
+	// Add the session to the user's list of devices in the background. The token is valid without that entry.
 	if a.admitToQueue(c.User, attendance.OpListSession) {
 		listed := c.Session()
 		listed.Device = deviceName(r.HTTP.UserAgent())

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// This file lists and ends login sessions. Package access ends the session in the replicated state, and the methods
+// here also delete the browser's cookie. A parameter named key is the request's idempotency key.
+
 // Sessions returns the valid sign-ins of a user. The current one is named after the browser of the request.
 func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
 	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))

@@ -20,8 +20,9 @@ import (
 const (
 	ticketLife       = 30 * time.Second
 	ticketBytes      = 24
-	ticketsPerPerson = 20 // unused ones
+	ticketsPerPerson = 20 // maximum number of unused tickets of one user
 
+	// questionTicket names the request with which a node redeems a ticket at another node.
 	questionTicket = "auth.ticket"
 	ticketTimeout  = 2 * time.Second // for the response of the node that created a ticket
 )
@@ -47,11 +48,11 @@ type tickets struct {
 
 type ticket struct {
 	user  uint64
-	token string // of the session
+	token string // the session token for which the ticket stands
 	until time.Time
 }
 
-// NewTicket returns a ticket for the caller's session and its end.
+// NewTicket returns a ticket for the caller's session, and the time at which the ticket expires.
 func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err error) {
 	b, err := access.RandomBytes(a.Rand, ticketBytes)
 	if err != nil {
@@ -96,7 +97,8 @@ func (a *Authenticator) answerTicket(_ context.Context, name []byte) ([]byte, er
 	return []byte(a.tickets.redeem(a.Clock.Now(), string(name))), nil
 }
 
-// add reports whether the user may have one more ticket.
+// add deletes the expired tickets, and stores k unless its user has too many unused tickets. It reports whether it
+// stored k.
 func (t *tickets) add(now time.Time, name string, k ticket) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()

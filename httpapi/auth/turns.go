@@ -16,9 +16,9 @@ const (
 	maxTurnWait = 2 * time.Second
 )
 
-// Turns limits the CPU cores that page requests from outside may use. A [Share] only counts requests, but a guardian's
-// page with a year of attendance codes costs a hundred times as much as a refusal. Its methods may be called
-// concurrently.
+// Turns limits the CPU cores that page requests from the internet may use, so that check-ins at school stay fast. A
+// turn is the permission to run one request. A [Share] only counts requests, but a guardian's page with a year of
+// attendance codes costs a hundred times as much as a refusal. Its methods may be called concurrently.
 type Turns struct {
 	clock clock.Clock
 	taken chan struct{}
@@ -39,6 +39,8 @@ func (t *Turns) Do(ctx context.Context, serve func() error) error {
 		return ErrOverShare
 	}
 
+	// The turn ends when serve returns, or after turnLength. The last defer starts the timer now, and stops it on
+	// return.
 	end := sync.OnceFunc(func() { <-t.taken })
 	defer end()
 	defer t.clock.AfterFunc(turnLength, end)()

@@ -50,13 +50,13 @@ type Journal struct {
 	log   *slog.Logger
 
 	mu        sync.Mutex
-	second    int64 // the Unix second that total and sources refer to
-	total     int
-	sources   map[netip.Prefix]int
-	rows      []store.JournalRow
+	second    int64                // the Unix second that total and sources refer to
+	total     int                  // requests that got their own row in that second
+	sources   map[netip.Prefix]int // the same count for each client network
+	rows      []store.JournalRow   // wait to be written
 	summaries summaries
-	outside   *outsideWindow // nil between periods
-	scheduled bool
+	outside   *outsideWindow // counts of requests from the internet; nil between periods
+	scheduled bool           // a timer for the next write is running
 	closed    bool
 
 	writing sync.Mutex // keeps rows in order
@@ -108,6 +108,7 @@ func (j *Journal) Note(from netip.Addr, row store.JournalRow) {
 		j.second, j.total = s, 0
 		clear(j.sources)
 	}
+	// Within the limits, the request gets its own row. Beyond them it is only counted, so a flood cannot fill the disk.
 	if j.sources[source] < maxPerSource && j.total < maxPerNode && len(j.rows) < maxWaiting {
 		j.sources[source]++
 		j.total++
@@ -217,8 +218,8 @@ func (j *Journal) Close() error {
 	return j.append(rows)
 }
 
-// Page returns up to limit rows below a number, newest first, and the number below which
-// the next page starts, or 0.
+// Page returns up to limit rows whose row number is less than below, newest first. If below is 0, it starts at the
+// newest row. next is the value of below for the following page, or 0 after the last page.
 func (j *Journal) Page(below uint64, limit int) (rows []store.JournalRow, next uint64, err error) {
 	if j == nil {
 		return nil, 0, nil

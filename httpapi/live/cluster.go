@@ -9,6 +9,12 @@ import (
 	"github.com/hadir-school/hadir/school/incomplete"
 )
 
+// This file describes the cluster for the Servers page and the API: the leader, the state of each node, and the recent
+// elections. The types named "view" are the JSON forms of the types in cluster.Status, whose comments describe the
+// fields.
+
+// nodeView is one node. Outbox counts the check-ins that wait on the node for a decision of the cluster, and Received
+// counts the check-ins since the node started. Level is the newest version of the commands that its binary supports.
 type nodeView struct {
 	ID            string   `json:"id"`
 	ServerID      string   `json:"server_id"`
@@ -49,12 +55,14 @@ type electionView struct {
 	LeaderlessMS int64    `json:"leaderless_ms"`
 }
 
+// refusalView is a running node with which this node cannot communicate.
 type refusalView struct {
 	NodeID string        `json:"node_id"`
 	Cause  cluster.Cause `json:"cause"`
 	Detail string        `json:"detail"`
 }
 
+// healthView is the assessment of the leader's autopilot, which monitors the servers.
 type healthView struct {
 	Healthy          bool `json:"healthy"`
 	FailureTolerance int  `json:"failure_tolerance"`
@@ -163,7 +171,7 @@ func (l *Live) sendCluster(now time.Time) {
 	l.hub.Publish(stream.Cluster, nil, full)
 }
 
-// statusFrame reports whether the node that serves the stream is up to date.
+// statusFrame is the WebSocket message that reports whether the node that serves the stream is up to date.
 type statusFrame struct {
 	HasLeader bool `json:"has_leader"`
 	Stale     bool `json:"stale"`

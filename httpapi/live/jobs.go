@@ -10,15 +10,19 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// This file reports the progress of background jobs, such as "120 of 800 rows imported", to the user who started the
+// job (its owner). The job may run on another node than the one to which the owner is connected, so the nodes share
+// their progress.
+
 // endedFor is how long a job is still reported after it has ended. That leaves time for the report to reach the node to
 // which the job's owner is connected.
 const endedFor = 5 * time.Second
 
 // jobStep is the progress of a job. Nodes publish it to each other.
 type jobStep struct {
-	Owner uint64
-	Done  int
-	Of    int // 0 if it is not known
+	Owner uint64 // id of the user
+	Done  int    // units of work that are finished
+	Of    int    // total units of work; 0 if unknown
 	Ended bool
 
 	endedAt time.Time // on the node that ran it
@@ -47,8 +51,8 @@ func (l *Live) StartJob(id string, owner uint64) *RunningJob {
 	return &RunningJob{s, id}
 }
 
-// At reports the progress; of is 0 if it is not known. It may be called concurrently; the
-// progress never decreases.
+// At records that done units of work are finished, out of a total that is 0 if unknown. It may be called concurrently;
+// the progress never decreases.
 func (r *RunningJob) At(done, of int) {
 	r.update(func(step *jobStep) { step.Done, step.Of = max(step.Done, done), of })
 }
@@ -95,7 +99,8 @@ func (l *Live) JobProgress(id string) (done, of int) {
 	return step.Done, step.Of
 }
 
-// jobFrame reports the progress of a job. Its seq is 0: it belongs to no check-in.
+// jobFrame reports the progress of a job. It shares the topic "progress" with the frames about check-ins, whose Seq is
+// an event's sequence number. A job's Seq is always 0.
 type jobFrame struct {
 	Seq   uint64 `json:"seq"`
 	Job   string `json:"job"`

@@ -53,26 +53,28 @@ type Config struct {
 	Log      *slog.Logger
 	Metrics  *metrics.Metrics
 	Watcher  Watcher
-	Queue    checkin.Queue
-	Backlog  admin.Backlog
+	Queue    checkin.Queue // this node's check-ins that wait for a decision
+	Backlog  admin.Backlog // the queues and jobs of all nodes
 	Exports  admin.Exports
 	Webhooks Webhooks
-	Day      *register.Day
+	Day      *register.Day // computes today's attendance totals
 	Limits   stream.Limits
-	// Exported returns the kinds of the export targets that have an event. It must not
-	// block. nil without targets.
+	// Exported returns the kinds of the export targets that have received the event seq. It must not block. It is nil
+	// if there are no targets.
 	Exported func(seq uint64) []string
 }
 
-// Live publishes updates to a node's stream. Its methods may be called concurrently.
+// Live publishes updates to a node's stream, the WebSocket on which pages receive changes. A client subscribes to
+// topics, such as today's totals, and each message is a frame. Live recomputes the topics several times a second, and
+// sends those that have changed. Its methods may be called concurrently.
 type Live struct {
 	Config
-	hub      *stream.Hub
-	progress progress
-	steps    *steps // of jobs that this node runs
-	// queueChanged holds one signal.
+	hub      *stream.Hub // the WebSocket connections
+	progress progress    // replication and export of the newest check-ins
+	steps    *steps      // progress of the jobs that this node runs
+	// queueChanged wakes the goroutine of feedQueue. It buffers one signal.
 	queueChanged chan struct{}
-	outside      atomic.Int64 // number of streams from outside
+	outside      atomic.Int64 // number of connections from the internet
 
 	ctx  context.Context
 	stop context.CancelFunc
@@ -91,9 +93,9 @@ type Live struct {
 }
 
 const (
-	feedInterval     = 250 * time.Millisecond // for changes without a signal
-	minFeedInterval  = 50 * time.Millisecond
-	viewInterval     = time.Second // for a view in which only ages have changed
+	feedInterval     = 250 * time.Millisecond // polls for changes that send no signal
+	minFeedInterval  = 50 * time.Millisecond  // pause after a signal, so that one update serves a burst
+	viewInterval     = time.Second            // for a cluster view in which only times have changed
 	presenceInterval = 500 * time.Millisecond
 	totalsInterval   = time.Second
 	totalsSteps      = 20 // most calls of Day.Step in one update
@@ -160,7 +162,7 @@ func (l *Live) repeat(interval, gap time.Duration, wake <-chan struct{}, f func(
 	}
 }
 
-// feed updates all topics but queue.
+// feed updates all topics except "queue", until Close.
 func (l *Live) feed() {
 	l.repeat(feedInterval, minFeedInterval, l.progress.wake, func() <-chan struct{} {
 		changed := l.Watcher.Changed() // before reading, to miss nothing
@@ -169,6 +171,7 @@ func (l *Live) feed() {
 	})
 }
 
+// update shares this node's counts with the other nodes, and sends each topic that has changed.
 func (l *Live) update() {
 	now := l.Clock.Now()
 	l.publishCount(connectionsTopic, l.hub.Connections())
@@ -281,8 +284,8 @@ var pendingStatus = map[store.OutboxState]string{
 	store.OutboxWaiting: checkin.Queued, store.OutboxFailed: checkin.SetAside, store.OutboxDecided: "decided",
 }
 
-// QueueChanged reports that a check-in was queued, decided or set aside. It notifies the person who checked in, and the
-// subscribers of the topic queue. It does not block.
+// QueueChanged reports that a check-in was queued, decided, or set aside for an administrator because it cannot be
+// decided. It notifies the person who checked in, and the subscribers of the topic queue. It does not block.
 func (l *Live) QueueChanged(e store.OutboxEntry) {
 	l.WakeQueue()
 	checkIn := e.CheckIn()

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file tracks which users have a WebSocket connection open, on any node. It does not concern attendance at school.
+// Each node shares its own list with the other nodes, and a subscriber sees only the people whom it has permission to
+// see.
+
 // presence lists the users who are connected to each node. It is immutable.
 type presence []nodePresence
 
@@ -49,6 +53,7 @@ func DecodePeople(b []byte) (map[uint64]int, error) {
 	last := uint64(0)
 	for len(b) > 0 {
 		step, n := binary.Uvarint(b)
+		// Ids must rise strictly, without overflow, and each count must be a positive 32-bit number.
 		if n <= 0 || step == 0 || last+step < last {
 			return nil, errPeople
 		}
@@ -117,7 +122,7 @@ type nodePresenceFrame struct {
 	UserIDs []uint64 `json:"user_ids"`
 }
 
-// frame returns the JSON of the topic for an audience.
+// frame returns the JSON of the topic "presence", limited to the people whom a subscriber (the audience) may see.
 func (p presence) frame(a *stream.Audience) []byte {
 	out := presenceFrame{Nodes: []nodePresenceFrame{}}
 	people := make(map[uint64]struct{})
@@ -168,7 +173,7 @@ func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit in
 	}
 	fresh, err = r.Read(how, func(s *access.Scope) error {
 		page, next = nil, 0
-		s.MarkChecked() // An empty list also counts as checked.
+		s.MarkChecked() // Every read must check permissions. Sees does so below, but found may be empty.
 		for _, id := range slices.Sorted(maps.Keys(found)) {
 			if !s.Sees(id) {
 				continue
@@ -180,7 +185,7 @@ func (l *Live) Present(r *auth.Request, how cluster.Read, after uint64, limit in
 			user, err := s.User(id)
 			switch {
 			case errors.Is(err, store.ErrNotFound):
-				continue // too new for this node
+				continue // This node has not applied the user's creation yet.
 			case err != nil:
 				return err
 			}

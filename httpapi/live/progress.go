@@ -9,27 +9,28 @@ import (
 	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
-// progress tracks the replication and export of the newest check-ins, for users who subscribe to that progress.
+// progress tracks the replication and export of the newest check-ins, for users who subscribe to that progress. After a
+// check-in, the user's page can thus show that 2 of 3 nodes have it, and then all 3.
 type progress struct {
-	wake chan struct{} // holds one signal
+	wake chan struct{} // wakes the goroutine of feed; buffers one signal
 
 	mu    sync.Mutex
-	fresh []followed // not taken yet
+	fresh []followed // new check-ins, which take has yet to move to tracked
 
-	steps []followed // oldest first; for the goroutine of feed only
+	tracked []followed // oldest first; only the goroutine of feed uses it
 }
 
 // followed is a tracked check-in, with the progress that was last sent to its user.
 type followed struct {
 	seq, user uint64
-	since     time.Time
-	on, of    int // nodes that have applied it, and all nodes
-	exported  []string
+	since     time.Time // when the tracking began
+	on, of    int       // nodes that have applied it, and all nodes
+	exported  []string  // kinds of the export targets that have received it
 }
 
 const (
-	followTime  = time.Minute
-	maxFollowed = 4096 // then the oldest are dropped
+	followTime  = time.Minute // longest time for which a check-in is tracked
+	maxFollowed = 4096        // beyond this number, the oldest check-ins are dropped
 )
 
 // follow starts to follow a check-in.
@@ -52,10 +53,10 @@ func (p *progress) take(now time.Time) []followed {
 	p.mu.Unlock()
 	for _, f := range fresh {
 		f.since = now
-		p.steps = append(p.steps, f)
+		p.tracked = append(p.tracked, f)
 	}
-	p.steps = p.steps[max(0, len(p.steps)-maxFollowed):]
-	return p.steps
+	p.tracked = p.tracked[max(0, len(p.tracked)-maxFollowed):]
+	return p.tracked
 }
 
 type progressFrame struct {
@@ -65,17 +66,17 @@ type progressFrame struct {
 	Exported  []string `json:"exported"`
 }
 
-// sendProgress sends progress to the people who checked in. A check-in is followed until all
-// nodes have it or, with an export, for followTime.
+// sendProgress sends progress to the people who checked in. A check-in is tracked for followTime. Without an export
+// target, the tracking ends as soon as all nodes have applied it.
 func (l *Live) sendProgress(now time.Time) {
-	steps := l.progress.take(now)
-	if len(steps) == 0 {
+	tracked := l.progress.take(now)
+	if len(tracked) == 0 {
 		return
 	}
 	nodes := l.Node.Status().Nodes
-	l.progress.steps = slices.DeleteFunc(steps, func(f followed) bool { return now.Sub(f.since) > followTime })
-	for i := range l.progress.steps {
-		f := &l.progress.steps[i]
+	l.progress.tracked = slices.DeleteFunc(tracked, func(f followed) bool { return now.Sub(f.since) > followTime })
+	for i := range l.progress.tracked {
+		f := &l.progress.tracked[i]
 		on, exported := appliedOn(nodes, f.seq), []string{}
 		if l.Exported != nil {
 			exported = append(exported, l.Exported(f.seq)...)
@@ -89,7 +90,8 @@ func (l *Live) sendProgress(now time.Time) {
 		}
 	}
 	if l.Exported == nil {
-		l.progress.steps = slices.DeleteFunc(l.progress.steps, func(f followed) bool { return f.of > 0 && f.on == f.of })
+		isOnAllNodes := func(f followed) bool { return f.of > 0 && f.on == f.of }
+		l.progress.tracked = slices.DeleteFunc(l.progress.tracked, isOnAllNodes)
 	}
 }
 

@@ -12,12 +12,18 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file reports the work that waits in the cluster, for the stream's topic "queue" and the API. That work is the
+// check-ins that each node has queued until the cluster can decide them, the background jobs, and the events that
+// webhooks and export targets (SQL databases) have yet to receive.
+
 const (
-	queueInterval    = time.Second // for changes of other nodes
+	queueInterval    = time.Second // polls for changes on other nodes
 	minQueueInterval = 250 * time.Millisecond
 )
 
-// QueueNode describes the check-in queue of one node.
+// QueueNode describes the check-in queue of one node. Failed counts the check-ins that were set aside for an
+// administrator. EmptyInS estimates the seconds until the queue is empty, and is nil if that is unknown. Unusable is
+// the reason why the queue refuses new check-ins, or "".
 type QueueNode struct {
 	ID        string      `json:"id"`
 	Error     string      `json:"error,omitempty"`
@@ -33,12 +39,14 @@ type QueueNode struct {
 	Redis     *queueRoute `json:"mirror"`
 }
 
+// queueWaits describes how long a sample of check-ins has waited in the queue.
 type queueWaits struct {
 	Count    int   `json:"count"`
 	MedianMS int64 `json:"median_ms"`
 	P99MS    int64 `json:"p99_ms"`
 }
 
+// queueRoute is the state of the optional Redis server that keeps copies of a node's queued check-ins.
 type queueRoute struct {
 	Up    bool   `json:"up"`
 	Fsync bool   `json:"fsync"`
@@ -63,6 +71,7 @@ func QueueNodes(view backlog.View) []QueueNode {
 			Decided: n.Decided, PerSecond: n.PerSecond, Unusable: n.Unusable, Redis: (*queueRoute)(n.Mirror),
 		}
 		if n.Error == "" && n.EmptyIn >= 0 {
+			// Round up to whole seconds.
 			node.EmptyInS = new(int64((n.EmptyIn + time.Second - 1) / time.Second))
 		}
 		if n.Waited > 0 {
@@ -88,7 +97,8 @@ func CountJobs(all []jobs.Job) map[string]map[jobs.State]int {
 	return counts
 }
 
-// ExportNumbers describes the state and lag of one export target.
+// ExportNumbers describes the state and lag of one export target. All events up to the sequence number Watermark are
+// exported, and Parked counts the events that the target has refused.
 type ExportNumbers struct {
 	Target    string  `json:"target"`
 	State     string  `json:"state"`
@@ -106,8 +116,8 @@ func ExportNumbersOf(s report.Status) ExportNumbers {
 	}
 }
 
-// exportFrame adds the reason why a target fails. A node on standby also knows that reason, although its state does not
-// show the failure.
+// exportFrame adds the reason why a target fails. A node on standby, which leaves the export to another node, also
+// knows that reason, although its state does not show the failure.
 type exportFrame struct {
 	ExportNumbers
 	Failure report.Reason `json:"failure,omitempty"`
@@ -139,7 +149,8 @@ func (l *Live) feedQueue() {
 	})
 }
 
-// sendQueue sends the numbers of all queues if they have changed, and returns them.
+// sendQueue sends the numbers of all queues if they differ from sent, the previous frame. It returns the frame to
+// compare with next time.
 func (l *Live) sendQueue(sent []byte) []byte {
 	if l.hub.DropUnused(stream.Queue) {
 		return nil

@@ -26,6 +26,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file opens the stream, the WebSocket on which a client receives events and status updates by topic. It checks
+// the request, and hands the connection to the hub (package stream). It also supplies the hub with this node's events,
+// and with each subscriber's audience: the people whose events that subscriber may see.
+
 // topicAccess is who may subscribe to a topic. All users may subscribe to the others.
 var topicAccess = map[stream.Topic]access.Access{
 	stream.Cluster: access.Staff, stream.Presence: access.Staff, stream.Facts: access.Staff, stream.Queue: access.Admins,
@@ -48,6 +52,8 @@ func ReadSubscription(q *input.Query) (topics stream.Topics, from *stream.Positi
 			topics = topics.With(topic)
 		}
 	}
+	// To resume, a client sends the sequence number of its last event ("after") and the epoch of that event's history.
+	// The epoch changes when a backup is restored.
 	hasEpoch, hasAfter := q.Has("epoch"), q.Has("after")
 	switch {
 	case hasEpoch != hasAfter:
@@ -72,6 +78,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	if err := checkOrigin(r.Request); err != nil {
 		return err
 	}
+	// Refuse the topics that the caller's role may not see, and drop the topics that are not available here.
 	kind := r.Kind()
 	for topic, rights := range topicAccess {
 		if topics.Has(topic) && rights.Reach[kind] == access.None {
@@ -105,8 +112,8 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	return l.upgrade(r, sub)
 }
 
-// maxOutside bounds the streams through the outside listener. They are also limited to a tenth of the connections that
-// the node allows.
+// maxOutside bounds the streams through the outside listener, which serves the internet. They are also limited to a
+// tenth of the connections that the node allows.
 const maxOutside = 500
 
 // upgradeOutside opens a stream for a client from outside, if the outside's share of the connections allows it.
@@ -133,7 +140,7 @@ func (l *Live) upgrade(r *auth.Request, sub stream.Subscriber) error {
 	}
 	var refused error
 	upgrader := stream.Upgrader()
-	upgrader.CheckOrigin = func(*http.Request) bool { return true } // was checked
+	upgrader.CheckOrigin = func(*http.Request) bool { return true } // Subscribe has checked it.
 	upgrader.Error = func(_ http.ResponseWriter, _ *http.Request, status int, reason error) {
 		if status >= http.StatusInternalServerError {
 			refused = reason
@@ -221,11 +228,12 @@ func checkWayIn(c *access.Caller, s *access.Scope) error {
 	return err
 }
 
-// audience copies the permissions of a scope into a value that stays valid after the scope's transaction has ended.
+// audience copies the permissions of a scope, the caller's view of the state, into a value that stays valid after the
+// scope's transaction has ended.
 func audience(s *access.Scope) (a stream.Audience, err error) {
 	m := s.Meta()
 	a = stream.Audience{All: s.Everyone(), Self: s.Viewer.ID, Epoch: m.History(), AsOf: m.Seq}
-	if s.Reach() != access.Group {
+	if s.Reach() != access.Group { // Only a caller who sees their own groups needs a list of people.
 		return a, nil
 	}
 	a.People = make(map[uint64]struct{})
@@ -265,6 +273,7 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 			text[len(eventPrefix)] = ','
 			out := stream.Event{Seq: seq, Text: text, Rights: rights(e)}
 			out.User, out.Days = owner(e)
+			// Erases means that earlier events have lost personal data, so copies of them are out of date.
 			out.Erases = e.Type == attendance.UserErased || e.Type == attendance.LocationsErased
 			if out.Fact, broken = factChange(tx, e); broken != nil {
 				return false

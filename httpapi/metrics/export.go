@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Exports reports the state of the export targets.
+// Exports reports the state of the export targets, the SQL databases to which the events are copied.
 type Exports interface {
 	Status(ctx context.Context) ([]report.Status, error)
 }

@@ -113,7 +113,8 @@ func (m *Metrics) MemberChanged(act string) { m.changes.WithLabelValues(act).Inc
 // Snapshotted implements cluster.Observer.
 func (m *Metrics) Snapshotted(took time.Duration) { m.snapshots.Observe(took.Seconds()) }
 
-// CheckedIn counts a check-in by outcome. replayed marks an earlier decision.
+// CheckedIn counts a check-in by outcome. If replayed is set, the check-in was a retry that got its earlier decision,
+// and it is counted separately.
 func (m *Metrics) CheckedIn(outcome string, replayed bool) {
 	if replayed {
 		m.replays.Inc()
@@ -125,7 +126,7 @@ func (m *Metrics) CheckedIn(outcome string, replayed bool) {
 // SignedIn counts an attempt to sign in by result.
 func (m *Metrics) SignedIn(result string) { m.signIns.WithLabelValues(result).Inc() }
 
-// methodLabels bounds the values of the label.
+// methodLabels contains the values of the label "method". A fixed list keeps clients from creating new time series.
 var methodLabels = map[string]string{
 	http.MethodGet: "GET", http.MethodHead: "HEAD", http.MethodPost: "POST", http.MethodDelete: "DELETE",
 	http.MethodPut: "PUT", http.MethodPatch: "PATCH", http.MethodOptions: "OPTIONS",
@@ -166,6 +167,7 @@ func (s statusCollector) Collect(to chan<- prometheus.Metric) {
 		to <- prometheus.MustNewConstMetric(prometheus.NewDesc("hadir_"+name, help, nil, nil), prometheus.GaugeValue, v)
 	}
 	view := s.node.Status()
+	// Report this node's view of the cluster. A value of -1 means unknown.
 	put("is_leader", "1 if this node is the leader.", one(view.Leader != "" && view.Leader == view.Node))
 	put("leader_known", "1 if this node knows a leader.", one(view.Leader != ""))
 	put("raft_term", "Raft term.", float64(view.Term))
@@ -184,6 +186,7 @@ func (s statusCollector) Collect(to chan<- prometheus.Metric) {
 	put("healthy", "1 if the leader's autopilot reports all servers healthy, 0 if not, -1 if unknown.", healthy)
 	put("failure_tolerance", "Healthy voters that may fail, by the leader's autopilot; -1 if unknown.", tolerance)
 	put("members", "Servers, including those without a vote.", float64(len(view.Nodes)))
+	// Report whether each node is reachable, and the details of this node.
 	voters := 0
 	seen := make(map[string]bool)
 	reachable := prometheus.NewDesc("hadir_node_reachable", "1 if a node recently answered a probe.", []string{"node"}, nil)
@@ -208,6 +211,7 @@ func (s statusCollector) Collect(to chan<- prometheus.Metric) {
 	put("voters", "Servers with a vote.", float64(voters))
 }
 
+// one returns 1 for true and 0 for false, which is how Prometheus represents a boolean.
 func one(b bool) float64 {
 	if b {
 		return 1

@@ -46,6 +46,7 @@ func JSON() ([]byte, error) {
 	return appendJSON(nil, file.Content[0])
 }
 
+// appendJSON appends a YAML node to b as JSON. The Content of a mapping alternates between keys and values.
 func appendJSON(b []byte, n *yaml.Node) ([]byte, error) {
 	var err error
 	switch n.Kind {
@@ -149,7 +150,7 @@ type Operation struct {
 	Tags        []string
 	Summary     string
 	Description string
-	Access      Map[string] `yaml:"x-access"` // reach by role
+	Access      Map[string] `yaml:"x-access"` // for each role, whose data it may access
 	Problems    []string    `yaml:"x-problems"`
 	Parameters  []Parameter
 	RequestBody struct{ Content Map[Media] } `yaml:"requestBody"`
@@ -229,8 +230,8 @@ func (d *Document) Parameter(p Parameter) Parameter {
 	return d.Components.Parameters.Find(p.Ref[strings.LastIndexByte(p.Ref, '/')+1:])
 }
 
-// Example returns the example of a body as JSON: its own, or one made from the examples
-// of its fields with all that are required.
+// Example returns an example of a body as JSON. If the description has no example for m, Example builds one from the
+// required fields of m's schema.
 func (d *Document) Example(m Media) ([]byte, error) {
 	if !m.Example.IsZero() {
 		return appendJSON(nil, &m.Example)
@@ -238,6 +239,8 @@ func (d *Document) Example(m Media) ([]byte, error) {
 	return d.example(nil, m.Schema)
 }
 
+// example appends a sample value of a schema to b. It prefers a value that the schema names, and otherwise makes one up
+// for the schema's type.
 func (d *Document) example(b []byte, s *Schema) ([]byte, error) {
 	target := d.Resolve(s)
 	if target == nil {
