@@ -21,17 +21,22 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Each node backs up its own copy of the school's data every night, into a folder that may be on a USB disk. This file
+// decides when a backup is due, runs it, and remembers the result. For example, a PC that is switched off at 02:00
+// makes that night's backup shortly after it starts in the morning.
+
 const (
-	// Hour is the hour of the school's day at which a backup becomes due.
+	// Hour is the hour, in the school's time zone, at which a backup becomes due.
 	Hour = 2
 	// MaxAge is how long a node may be without a backup before administrators are warned.
 	MaxAge = 48 * time.Hour
 
+	// startDelay is the pause between the start of the node and the first check for a due backup.
 	startDelay = 10 * time.Second
 	// pollEvery is short, because timers stand still while a PC sleeps.
 	pollEvery    = time.Minute
-	retryAfter   = 15 * time.Minute
-	catchUpLimit = 3 * time.Second
+	retryAfter   = 15 * time.Minute // the pause after an attempt before the next nightly attempt
+	catchUpLimit = 3 * time.Second  // how long an attempt waits for this node to catch up with the leader
 
 	// recordName is the file in the data directory with the folder and the last results.
 	recordName = "backups.json"
@@ -77,11 +82,11 @@ type Result struct {
 	Since time.Time `json:"since,omitzero"` // when nightly backups were switched on; zero while they are off
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
-	History  string    `json:"history,omitempty"`  // cluster and epoch of that backup
-	Seq      uint64    `json:"seq,omitzero"`       // its last event; 0.4.0 does not store it
-	Size     int64     `json:"size,omitzero"`      // bytes of its file
-	SameDisk bool      `json:"same_disk,omitzero"` // it is on the disk of the data directory
-	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack decisions
+	History  string    `json:"history,omitempty"`  // that backup's cluster id and epoch; a restore changes it
+	Seq      uint64    `json:"seq,omitzero"`       // number of the backup's last event; 0 from hadir 0.4.0
+	Size     int64     `json:"size,omitzero"`      // size of the backup's file in bytes
+	SameDisk bool      `json:"same_disk,omitzero"` // the backup is on the disk of the data directory
+	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack recent changes
 
 	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt began
 	Fault  Fault     `json:"fault,omitempty"`  // why that attempt failed; "" if it succeeded
@@ -113,9 +118,9 @@ func (r Result) Age(now time.Time) time.Duration {
 
 // record is the content of the file recordName.
 type record struct {
-	Place   place  `json:"place"`
+	Place   place  `json:"place"` // the backup folder that an administrator has chosen
 	Result  Result `json:"result"`
-	Version string `json:"version,omitempty"` // of the binary that ran last
+	Version string `json:"version,omitempty"` // the version of hadir that ran last
 }
 
 // readRecord reads the record in a data directory. If the file is missing, it returns the zero record and no error.
@@ -143,7 +148,7 @@ type Keeper struct {
 
 	mu      sync.Mutex
 	record  record
-	running bool
+	running bool          // an attempt is in progress
 	wanted  chan struct{} // closed after the next attempt; nil unless a person waits for one
 }
 
@@ -225,8 +230,10 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 	}
 
 	now, last := k.cfg.Clock.Now(), k.current().Result
+	// Since must be set exactly while nightly backups are on. Correct it if they were just switched on or off, or if
+	// the clock was ahead when it was set.
 	if on == last.Since.IsZero() || last.Since.After(now) {
-		k.note(func(r *Result) {
+		k.updateResult(func(r *Result) {
 			r.Since = time.Time{}
 			if on {
 				r.Since = now
@@ -234,29 +241,33 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 		})
 	}
 	if last.Good.After(now) { // the clock was ahead, so the age of that backup is unknown
-		k.note(func(r *Result) { r.Good = time.Time{} })
+		k.updateResult(func(r *Result) { r.Good = time.Time{} })
 		last.Good = time.Time{}
 	}
+	// night returns the day whose backup covers t. With no Offset, Tuesday 01:30 still belongs to Monday's backup.
 	night := func(t time.Time) attendance.Day {
 		day, _ := zone.Day(attendance.MillisOf(t.Add(-Hour*time.Hour - k.cfg.Offset)))
 		return day
 	}
+	// A backup from before a restore has another History, and does not count.
 	status := k.cfg.Cluster.Status()
 	done := last.History == status.History() && night(last.Good) == night(now) && last.Fault == ""
 	return on && (!done || last.Alone && status.Leader != ""), nil
 }
 
-// attempt makes a backup and notes the result.
+// attempt makes a backup and records the result.
 func (k *Keeper) attempt(ctx context.Context) {
 	if k.Result().Untried {
-		k.note(func(r *Result) { r.Begun = k.cfg.Clock.Now() })
+		k.updateResult(func(r *Result) { r.Begun = k.cfg.Clock.Now() })
 	}
+	// Catch up with the leader. If that fails, back up the local state anyway, and record that in Result.Alone.
 	catchUp, cancel := context.WithTimeout(ctx, catchUpLimit)
 	_, behind := k.cfg.Cluster.Read(catchUp, cluster.Read{Consistency: cluster.Strong}, func(*store.ReadTx) error {
 		return nil
 	})
 	cancel()
 
+	// Write the file.
 	began := k.cfg.Clock.Now()
 	f, err := k.folder(ctx)
 	var h store.Header
@@ -270,7 +281,10 @@ func (k *Keeper) attempt(ctx context.Context) {
 	if err != nil {
 		if ctx.Err() == nil {
 			k.cfg.Log.Error("cannot make a backup", "cause", FaultOf(err), "error", err)
-			k.note(func(r *Result) { r.Tried, r.Fault, r.Detail = began, FaultOf(err), err.Error() })
+			k.updateResult(func(r *Result) {
+				r.Tried = began
+				r.Fault, r.Detail = FaultOf(err), err.Error()
+			})
 		}
 		return
 	}
@@ -283,7 +297,7 @@ func (k *Keeper) attempt(ctx context.Context) {
 		Good: began, Tried: began, History: h.Cluster.History(h.Epoch), Alone: behind != nil,
 		Seq: h.Seq, Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir),
 	}
-	k.note(func(r *Result) {
+	k.updateResult(func(r *Result) {
 		good.Since = r.Since
 		*r = good
 	})
@@ -343,6 +357,8 @@ func (k *Keeper) choose(parent string) (err error) {
 			err = k.checkRoom(chosen.Dir)
 		}
 	}
+	// One of the two folders ends up unused, and loses its marker file: the new folder after an error, and otherwise
+	// the previous folder.
 	unused := chosen
 	defer func() { unused.abandon() }()
 	if err != nil {
@@ -367,7 +383,7 @@ func (k *Keeper) choose(parent string) (err error) {
 // checkRoom returns ErrFull unless a directory has room for a file like the last one, so that a full disk does not
 // replace a folder that works.
 func (k *Keeper) checkRoom(dir string) error {
-	const growth = 1 << 20
+	const growth = 1 << 20 // bytes by which the next backup may exceed the last
 	free, err := k.cfg.Free(dir)
 	if err == nil && free < uint64(k.Result().Size)+growth {
 		return ErrFull
@@ -375,9 +391,9 @@ func (k *Keeper) checkRoom(dir string) error {
 	return err
 }
 
-// note changes the result, publishes it to the other nodes, and stores it. If storing fails, the change remains in
-// memory.
-func (k *Keeper) note(change func(*Result)) {
+// updateResult changes the result, publishes it to the other nodes, and stores it. If storing fails, the change remains
+// in memory.
+func (k *Keeper) updateResult(change func(*Result)) {
 	k.saving.Lock()
 	defer k.saving.Unlock()
 	r := k.current()

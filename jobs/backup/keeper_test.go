@@ -206,7 +206,7 @@ func (hangingNode) Backup(ctx context.Context, _ uint64) (*store.Snapshot, error
 func TestBackupFromTheFutureHidesNoFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNode(t, "n1")
-		n.note(func(r *Result) { r.Good = time.Now().AddDate(1, 0, 0) })
+		n.updateResult(func(r *Result) { r.Good = time.Now().AddDate(1, 0, 0) })
 		n.free.Store(0)
 		time.Sleep(MaxAge + time.Hour)
 		if age := n.Result().Age(time.Now()); age < MaxAge {
@@ -483,7 +483,7 @@ func TestCurrentBackupHasEveryEventAndIsMadeOnlyAfterOne(t *testing.T) {
 			t.Errorf("without a change: %s after %s", again.Name, first.Name)
 		}
 
-		n.note(func(r *Result) { r.Seq++ }) // as if the state had another event than the backup
+		n.updateResult(func(r *Result) { r.Seq++ }) // as if the state had another event than the backup
 		second := current()
 		if second.Name <= first.Name {
 			t.Errorf("after a change in the same second: %s after %s", second.Name, first.Name)
@@ -494,7 +494,7 @@ func TestCurrentBackupHasEveryEventAndIsMadeOnlyAfterOne(t *testing.T) {
 			t.Errorf("after damage: %s after %s", third.Name, second.Name)
 		}
 
-		n.note(func(r *Result) { r.Seq++ })
+		n.updateResult(func(r *Result) { r.Seq++ })
 		n.free.Store(0)
 		if file, err := n.Current(t.Context()); err == nil {
 			t.Errorf("on a full disk: %s", file.Name)

@@ -22,6 +22,7 @@ const (
 	topic    = "backups"
 	question = "backups"
 
+	// A download fetches a file from another node in parts of partSize bytes, each within partTimeout.
 	partSize    = 256 << 10
 	partTimeout = 20 * time.Second
 )
@@ -30,13 +31,13 @@ const (
 type Report struct {
 	Node string
 	Result
-	Running  bool
+	Running  bool              // a backup is in progress, or has been requested
 	Key      store.Fingerprint // identifies the key that will encrypt the next backup
 	Dir      string            // the node's backup folder
 	Default  bool              // Dir is the default folder
-	Files    []File            // the newest first, and those from the future last
-	Unlisted Fault             // why Files is empty; after ErrNoAnswer only Node is known
-	Disks    []Disk
+	Files    []File            // newest first, but files dated in the future last
+	Unlisted Fault             // why the folder could not be listed; with ErrNoAnswer, only Node is set
+	Disks    []Disk            // the disks that an administrator may choose
 }
 
 // Disk is a mounted disk that may take backups.
@@ -45,13 +46,14 @@ type Disk struct {
 	Free uint64 // bytes; 0 if unknown
 }
 
+// action is the operation that a request asks for.
 type action string
 
 const (
-	report action = "report"
-	backUp action = "back_up"
-	choose action = "choose"
-	read   action = "read"
+	report action = "report"  // return the node's Report
+	backUp action = "back_up" // make a backup now
+	choose action = "choose"  // change the backup folder
+	read   action = "read"    // return one part of a backup file
 )
 
 // request is what a node asks of itself or of another.
@@ -61,6 +63,7 @@ type request struct {
 	Offset int64
 }
 
+// response is the reply to a request. If Fault, the cause of a failure, is set, the other fields are empty.
 type response struct {
 	Fault  Fault
 	Report Report `json:",omitzero"`
@@ -71,6 +74,7 @@ type response struct {
 // Result returns the result of this node.
 func (k *Keeper) Result() Result { return k.current().result() }
 
+// result returns the stored Result, with Untried filled in.
 func (r record) result() Result {
 	r.Result.Untried = r.Result.Begun.IsZero()
 	return r.Result
@@ -90,6 +94,7 @@ func (k *Keeper) Results() map[string]Result {
 	return all
 }
 
+// publish sends this node's Result to the other nodes.
 func (k *Keeper) publish() {
 	body, err := json.Marshal(k.Result())
 	if err == nil {
@@ -160,6 +165,8 @@ func (r *partReader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
+// askAll sends an action to all reachable members in parallel. It returns one Report for each member, with ErrNoAnswer
+// if that member's request failed.
 func (k *Keeper) askAll(ctx context.Context, a action) []Report {
 	nodes := k.cfg.Cluster.Status().Nodes
 	reports := make([]Report, len(nodes))
@@ -227,6 +234,7 @@ func (k *Keeper) answer(ctx context.Context, body []byte) ([]byte, error) {
 	}
 }
 
+// perform executes a request on this node.
 func (k *Keeper) perform(ctx context.Context, q request) (response, error) {
 	switch q.Action {
 	case report:
@@ -275,7 +283,7 @@ func (k *Keeper) disksWithRoom(dirs []string) (disks []Disk) {
 		if errors.Is(k.checkRoom(dir), ErrFull) {
 			continue
 		}
-		free, _ := k.cfg.Free(dir) // a disk that cannot be entered is offered too: choosing it shows why
+		free, _ := k.cfg.Free(dir) // An unreadable disk is listed too: choosing it shows the error.
 		disks = append(disks, Disk{Dir: dir, Free: free})
 	}
 	return disks

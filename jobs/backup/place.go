@@ -86,6 +86,7 @@ func checkParent(path, dataDir string) (string, error) {
 		return "", ErrFolder
 	}
 	path, err := filepath.EvalSymlinks(path)
+	// An error without a more specific cause is reported as an unsuitable folder.
 	if f := FaultOf(err); f == ErrOther {
 		return "", fmt.Errorf("%w: %w", ErrFolder, err)
 	} else if err != nil {

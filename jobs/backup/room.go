@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A small disk can fill up with old backups, and then no new backup would succeed. This file deletes the oldest backups
+// to make room, but only if that frees enough space, and never the Latest newest backups of a folder.
+
 // makeRoom deletes old backups if that lets a backup of s fit into f, with reserved bytes left free on the disk of the
 // data directory. It returns an error only if s cannot be encoded. If the space is still too small, the write that
 // follows reports it.
@@ -39,6 +42,7 @@ func (c Config) makeRoom(ctx context.Context, f folder, now time.Time, s *store.
 // planRoom returns the oldest backups whose deletion makes room for a file of a size, and reports whether that is
 // enough on both disks. If it is not, it returns no backups: deleting them would not help.
 func (c Config) planRoom(f folder, now time.Time, size, reserved uint64) (old []Found, fits bool) {
+	// needs contains the free bytes that each disk must have, by a directory on that disk.
 	needs := map[string]uint64{c.DataDir: reserved + size}
 	if !c.onOneVolume(f.dir, c.DataDir) {
 		needs = map[string]uint64{c.DataDir: reserved, f.dir: size}

@@ -29,6 +29,8 @@ func surplus(files []File, now time.Time) []File {
 		keep[f.Name] = true
 	}
 
+	// keepFirsts keeps the earliest backup of each of the last count periods. The list is sorted newest first, so a
+	// file is the earliest of its period if the next file belongs to another period.
 	keepFirsts := func(count int, period func(time.Time) (year, number int)) {
 		of := func(f File) [2]int {
 			year, number := period(f.At)

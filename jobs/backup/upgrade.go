@@ -19,6 +19,7 @@ import (
 // neither c.Cluster nor c.Nightly.
 func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	r, _ := readRecord(c.DataDir) // New reports a record that cannot be read
+	// Since is zero while nightly backups are off.
 	if r.Version == c.Version || r.Result.Since.IsZero() {
 		return nil
 	}
@@ -29,6 +30,7 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 
 	state := filepath.Join(c.DataDir, datadir.State)
 	err = store.InspectSnapshot(state, func(tx *store.ReadTx, snapshot *store.Snapshot) error {
+		// The stored times are the state's latest time, the last backup, and when nightly backups were switched on.
 		now := plausible(c.Clock.Now(), tx.Meta().Clock.Time(), r.Result.Good, r.Result.Since)
 		f := folderOf(tx, node, now)
 		f.dir = dir
@@ -47,9 +49,9 @@ func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	return datadir.WriteMarker(c.DataDir, recordName, r)
 }
 
-// plausible returns the time for a backup's name while the machine's clock is unchecked. That is the clock's reading,
-// unless it precedes a stored time or is more than siteclock.MaxGap after the last one. In those cases, it is one
-// second after the last stored time. Either way, the backup is listed as the newest.
+// plausible returns the time for a backup's name at startup, when the machine's clock may be wrong. That is the clock's
+// reading, unless it precedes a stored time or is more than siteclock.MaxGap after the last one. In those cases, it is
+// one second after the last stored time. Either way, the backup is listed as the newest.
 func plausible(reading time.Time, stored ...time.Time) time.Time {
 	next := slices.MaxFunc(stored, time.Time.Compare).Add(time.Second)
 	if reading.Before(next) || reading.Sub(next) > siteclock.MaxGap.Duration() {

@@ -14,7 +14,8 @@ import (
 // headroom is the space that a backup leaves for the growth of the Raft log, in addition to Config.MinFree.
 const headroom = 256 << 20
 
-// folderOf returns a folder with the owner and the time zone for a node's backups. The caller sets its directory.
+// folderOf returns a folder that knows how to name a node's backup files: by their owner, which is the node's name and
+// the start of the cluster id, and by the time in the school's zone. The caller sets its directory.
 func folderOf(tx *store.ReadTx, node string, now time.Time) folder {
 	offset := tx.Params().Zone.Offset(attendance.MillisOf(now)).Duration()
 	return folder{owner: node + "-" + tx.Meta().Cluster.String()[:8], zone: time.FixedZone("", int(offset/time.Second))}
@@ -41,6 +42,8 @@ func (c Config) write(ctx context.Context, f folder, at time.Time, s *store.Snap
 		}
 		return s.WriteEncrypted(ctx, guardedWriter{w, room}, c.Key)
 	}
+	// The file was just written with this key and this version of hadir. If the check rejects either, the file is
+	// damaged.
 	check := func(r io.Reader) error {
 		got, err := Check(ctx, r, [][]byte{c.Key}, c.DataDir)
 		switch {
