@@ -31,7 +31,7 @@ import (
 // Client communicates with the configured certificate authority (CA) and DNS provider.
 type Client struct {
 	Settings domain.Settings
-	Items    *items.System
+	Items    *items.System // named values in the replicated state, which store the account and the challenges
 	Guard    Guard
 	// HTTP is an address at which this node serves [Client.Answer].
 	HTTP *net.TCPAddr
@@ -75,6 +75,7 @@ func (c *Client) order(ctx context.Context) ([]byte, error) {
 		template.DNS01Solver = &solver{Client: c, provider: c.provider()}
 	}
 
+	// An issuer needs a Config, and a Config needs a Cache, although this order caches nothing.
 	var config *certmagic.Config
 	cache := certmagic.NewCache(certmagic.CacheOptions{
 		GetConfigForCert: func(certmagic.Certificate) (*certmagic.Config, error) { return config, nil },
@@ -83,6 +84,7 @@ func (c *Client) order(ctx context.Context) ([]byte, error) {
 	defer cache.Stop()
 	config = certmagic.New(cache, certmagic.Config{Storage: storage{c.Items}, Logger: zap.NewNop()})
 
+	// Order the certificate, and check that it matches the key and the domain.
 	csr, key, err := newRequest(c.Settings.Domain)
 	if err != nil {
 		return nil, err
@@ -129,6 +131,7 @@ func (c *Client) explain(err error) *Error {
 	return &Error{Fault: c.faultOf(err), Detail: strings.ToValidUTF8(detail[:min(len(detail), maxDetail)], "")}
 }
 
+// faultOf returns the cause of a failed order, in the categories that are shown to the administrator.
 func (c *Client) faultOf(err error) domain.Fault {
 	if errors.Is(err, errRefused) {
 		return domain.WrongSecret
@@ -162,7 +165,7 @@ func faultOfProblem(kind string, method domain.Method) domain.Fault {
 		return domain.RateLimited
 	case !ok:
 		return domain.OtherFault
-	case method != domain.HTTP:
+	case method != domain.HTTP: // With DNS-01, each of these problems means that the CA did not see the TXT record.
 		return domain.RecordUnseen
 	}
 	return fault

@@ -81,7 +81,7 @@ func (c *Client) Do(r *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Cloudflare answers a malformed token with 400.
+	// These statuses mean a wrong secret. Cloudflare answers a malformed token with 400.
 	switch status := resp.StatusCode; {
 	case status == http.StatusUnauthorized, status == http.StatusForbidden,
 		status == http.StatusBadRequest && r.Method == http.MethodGet:
@@ -128,6 +128,7 @@ func (c *Client) PointDuckDNS(ctx context.Context, ip string) error {
 
 // updateDuckDNS follows https://www.duckdns.org/spec.jsp, which takes the token only in the URL.
 func (c *Client) updateDuckDNS(ctx context.Context, query url.Values) error {
+	// DuckDNS wants only the registered label: "smp1" for absen.smp1.duckdns.org.
 	labels := strings.Split(strings.TrimSuffix(c.Settings.Domain, "."+domain.DuckDNSZone), ".")
 	query.Set("domains", labels[len(labels)-1])
 	query.Set("token", c.Settings.Secret)
@@ -172,6 +173,7 @@ func (c *Client) setByUpdate(ctx context.Context, name, text string, add bool) e
 		return fmt.Errorf("%s has no zone for %s", c.Settings.Server, name)
 	}
 
+	// Build and sign the update.
 	header := dns.RR_Header{Name: name, Rrtype: dns.TypeTXT, Class: dns.ClassINET, Ttl: uint32(recordTTL.Seconds())}
 	change := update.Remove
 	if add {

@@ -25,6 +25,8 @@ func (c *Client) Answer(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "cannot read the challenge: the cluster has no leader", http.StatusServiceUnavailable)
 		return
 	}
+	// certmagic stores each pending challenge as a file. SolveHTTPChallenge responds only if the request is for that
+	// challenge.
 	for name, content := range files {
 		var challenge rfc8555.Challenge
 		if strings.Contains(name, "/challenge_tokens/") && json.Unmarshal(content, &challenge) == nil &&
@@ -39,11 +41,13 @@ func (c *Client) Answer(w http.ResponseWriter, r *http.Request) {
 // is a named value in the replicated state. Every node therefore sees the same ACME account and challenges.
 type storage struct{ *items.System }
 
+// files contains the content of certmagic's files, by name.
 type files = map[string][]byte
 
 func (s storage) item() items.Of[files] { return items.Secret[files]("https/account", s.Keys) }
 
-// read returns the files. Files encrypted with another cluster key count as missing, so a new ACME account is created.
+// read returns the files and the item's version. Files encrypted with another cluster key (items.ErrSealed) count as
+// missing, so a new ACME account is created.
 func (s storage) read(ctx context.Context) (files, uint64, error) {
 	all, version, err := s.item().Read(ctx, s)
 	if errors.Is(err, items.ErrSealed) || err == nil && all == nil {
@@ -52,6 +56,7 @@ func (s storage) read(ctx context.Context) (files, uint64, error) {
 	return all, version, err
 }
 
+// change edits the files and stores them. It fails if another write has changed the item meanwhile.
 func (s storage) change(ctx context.Context, change func(files)) error {
 	all, version, err := s.read(ctx)
 	if err != nil {

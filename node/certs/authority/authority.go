@@ -16,10 +16,14 @@ import (
 	"github.com/hadir-school/hadir/internal/private"
 )
 
+// This file implements hadir dev-cert. It writes a server certificate, and a private certificate authority (CA) that
+// signs it, to a directory. After the CA is installed on a phone, the phone trusts a local address such as
+// https://absen.lan.
+
 // File names.
 const (
 	AuthorityCert = "ca.crt"
-	AuthorityKey  = "ca.key" // followed by the certificate of the intermediate
+	AuthorityKey  = "ca.key" // the key of the intermediate CA, followed by its certificate
 	ServerCert    = "server.crt"
 	ServerKey     = "server.key"
 )
@@ -38,13 +42,13 @@ var ErrNotAllowed = errors.New("the certificate authority (CA) may not sign this
 type Request struct {
 	Dir   string
 	Hosts Hosts
-	Valid time.Duration // of the server's certificate
+	Valid time.Duration // lifetime of the server's certificate
 	Now   time.Time
 }
 
 // Result describes the files that [Write] has created or reused.
 type Result struct {
-	NewAuthority bool
+	NewAuthority bool      // the CA was created by this call, so phones must install it
 	HasRootKey   bool      // the CA is from hadir 0.3.0 or earlier, so Android ignores its name constraints
 	Until        time.Time // end of the server's certificate
 	Fingerprint  string    // SHA-256 of the CA certificate, formatted as phones show it

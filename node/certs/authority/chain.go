@@ -19,7 +19,8 @@ var serverOnly = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 
 // newChain creates a root certificate with the subject, validity period and name constraints of template. The root
 // signs one intermediate with the same limits. The result contains both certificates and the intermediate's key. The
-// root's key is discarded; see the package comment.
+// root's key is discarded: Android ignores the name constraints of an installed root, so a stolen root key could
+// impersonate any website.
 func newChain(template x509.Certificate) (*tls.Certificate, error) {
 	template.IsCA = true
 	template.BasicConstraintsValid = true

@@ -9,13 +9,14 @@ import (
 	"strings"
 )
 
-// Hosts are the names and addresses of a site.
+// Hosts are the names and addresses at which browsers open the server.
 type Hosts struct {
 	Names []string // lower case
 	Addrs []netip.Addr
 }
 
 const (
+	// DNS limits the length of a name, and of each label between its dots.
 	maxName  = 253
 	maxLabel = 63
 )
@@ -56,6 +57,7 @@ func unique[T comparable](list []T) (out []T) {
 
 var errName = errors.New("write only the host, such as absen.lan, without https:// and without a port")
 
+// checkName returns an error unless name is a DNS name: labels of a-z, 0-9, "-" and "_", with no "-" at either end.
 func checkName(name string) error {
 	if len(name) > maxName {
 		return fmt.Errorf("it is longer than %d characters", maxName)
@@ -105,6 +107,7 @@ func (h Hosts) networks() []*net.IPNet {
 	add := func(p netip.Prefix) {
 		out = append(out, &net.IPNet{IP: p.Addr().AsSlice(), Mask: net.CIDRMask(p.Bits(), p.Addr().BitLen())})
 	}
+	// These are the private, link-local and loopback networks of IPv4 and IPv6.
 	for _, s := range []string{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "169.254.0.0/16", "127.0.0.0/8", "fc00::/7", "fe80::/10", "::1/128"} {
 		add(netip.MustParsePrefix(s))
 	}

@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// localZones are the zones that a School may sign. None of them exists on the internet. A bare host name is omitted on
-// purpose: the CA of a PC called "id" could sign every name below .id.
+// localZones are the DNS zones for which a School, the school's private certificate authority, may sign. None of them
+// exists on the internet. A bare host name is omitted on purpose: the CA of a PC called "id" could sign every name
+// below .id.
 var localZones = []string{"localhost", "local", "lan", "internal", "home.arpa"}
 
 // The validity period of a School is fixed, because the clock is often wrong on a PC that was just set up.

@@ -3,13 +3,14 @@
 //
 // # The school's certificate authority
 //
-// The first node creates the certificate authority (CA), and stores it as an encrypted item in the replicated state.
-// All nodes therefore share the CA, and a restore recovers it. Each node issues a certificate for its own names and
-// addresses, and renews it when they change or when a third of its lifetime remains. The node saves the certificate
-// in its data directory, because a browser's security exception applies to one specific certificate.
+// The first node creates the certificate authority (CA), and stores it as an encrypted item, which is a named value in
+// the replicated state. All nodes therefore share the CA, and a restore recovers it. Each node issues a certificate for
+// its own names and addresses, and renews it when they change or when a third of its lifetime remains. The node saves
+// the certificate in its data directory, because a browser's security exception applies to one specific certificate.
 //
 // An administrator can replace the CA. Each node picks up the new CA when it next reads the items. Creating or
-// replacing a CA requires [attendance.AuthorityLevel], at which no node can roll back to 0.3.0.
+// replacing a CA waits until the cluster's command level (the version of the commands that all nodes understand) is
+// [attendance.AuthorityLevel]. From that level on, no node can roll back to 0.3.0.
 //
 // # A public domain
 //
@@ -18,7 +19,8 @@
 //
 // Before ordering a certificate, a node acquires a lease by a compare-and-set on [domain.OrderItem]. The lease
 // expires in case the node dies. Failed orders are retried with a backoff that respects the rate limits of public
-// CAs. An unconfirmed restored copy neither orders certificates nor changes DNS records.
+// CAs. A cluster that was restored from a backup neither orders certificates nor changes DNS records until an
+// administrator confirms the restore, because the original may still run.
 //
 // # Trade-offs
 //

@@ -33,7 +33,7 @@ const (
 type ordered struct {
 	domain.Validity
 	Domain    string
-	Directory string
+	Directory string // URL of the CA's ACME directory; "" for Let's Encrypt
 	PEM       []byte // chain and key
 }
 
@@ -50,8 +50,8 @@ func (m *Manager) certificateItem() items.Of[ordered] {
 	return items.Secret[ordered]("https/certificate", m.Items.Keys)
 }
 
-// readDomain reads the domain's state through view. An item that is encrypted with another cluster key counts as
-// missing.
+// readDomain reads the domain's state through view. An item (a named value in the replicated state) that is encrypted
+// with another cluster key counts as missing.
 func (m *Manager) readDomain(
 	ctx context.Context, view func(context.Context, func(*store.ReadTx) error) error,
 ) (d domainState, err error) {
@@ -75,6 +75,7 @@ func (d domainState) isDue(node string, now time.Time) bool {
 	switch {
 	case d.settings.Domain == "", d.isCopy:
 		return false
+	// The stored certificate is for this domain, from this CA, and still fresh.
 	case c.Domain == d.settings.Domain && c.Directory == d.settings.Directory && !c.NeedsRenewal(now):
 		return false
 	case last.Running: // a node that finds its own lock was restarted
@@ -88,7 +89,8 @@ func (m *Manager) client(s domain.Settings) *acme.Client {
 }
 
 func (m *Manager) orderByACME(ctx context.Context, s domain.Settings) ([]byte, error) {
-	// The CA may contact any node, and a node opens port 80 only when it next reads the settings.
+	// The CA may contact any node, and a node opens port 80 only when it next reads the settings. Each node does that
+	// once per interval, so three intervals are enough.
 	if s.Method == domain.HTTP {
 		if err := clock.Sleep(ctx, m.Items.Clock, 3*interval, nil); err != nil {
 			return nil, err
@@ -112,6 +114,7 @@ func (m *Manager) orderIfDue(ctx context.Context) error {
 	if d, err = m.readDomain(ctx, m.Items.View); err != nil || !d.isDue(node, now()) {
 		return err
 	}
+	// Take the lock. New settings start with no recorded failures.
 	order := d.order
 	if order.Settings != d.settingsVersion {
 		order = domain.Order{Settings: d.settingsVersion}
@@ -125,6 +128,7 @@ func (m *Manager) orderIfDue(ctx context.Context) error {
 		return err
 	}
 
+	// Order the certificate. Recording the result releases the lock.
 	valid, err := m.obtain(ctx, d.settings)
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -141,20 +145,22 @@ func (m *Manager) orderIfDue(ctx context.Context) error {
 // finished returns o updated with its result, and with the earliest time of the next order.
 func finished(o domain.Order, valid domain.Validity, err error, now time.Time) domain.Order {
 	if err == nil {
-		// A success also starts a pause. With a wrong clock, the new certificate may seem due for renewal at once.
+		// A success also starts a pause. With a wrong clock, the new certificate may seem due for renewal at once. The
+		// pause is a tenth of the certificate's lifetime, up to maxPause.
 		return domain.Order{Settings: o.Settings, Node: o.Node, At: now, Next: now.Add(min(valid.Life()/10, maxPause))}
 	}
 	o.Fault, o.Detail = domain.OtherFault, err.Error()
 	if known, ok := errors.AsType[*acme.Error](err); ok {
 		o.Fault = known.Fault
 	}
-	const maxDoublings = 10
+	const maxDoublings = 10 // keeps the shift below from overflowing
 	o.At, o.Next = now, now.Add(min(minPause<<min(o.Failures, maxDoublings), maxPause))
 	o.Running = false
 	o.Failures++
 	return o
 }
 
+// putOrder replaces the stored order if it still has the given version, and returns the new version.
 func (m *Manager) putOrder(ctx context.Context, o domain.Order, version uint64) (uint64, error) {
 	put, err := domain.OrderItem.Put(o)
 	if err != nil {

@@ -20,6 +20,7 @@ func (m *Manager) refreshPorts(settings domain.Settings, s *state) {
 	faults := m.setPorts(isNeeded, m.schoolAddresses(s))
 
 	s.port = m.Addr.Port
+	// Advertise port 443 only if it is open without a fault.
 	if m.extra[m.Ports.HTTPS] != nil {
 		s.port = m.Ports.HTTPS
 	}
@@ -53,13 +54,13 @@ func (m *Manager) schoolAddresses(s *state) (all []string) {
 // harmOf returns the consequence for the school of a port that cannot be opened.
 func (m *Manager) harmOf(f domain.PortFault, s domain.Settings) domain.Harm {
 	switch {
-	case m.Proxy != "":
+	case m.Proxy != "": // Browsers connect to a reverse proxy, not to this port.
 		return domain.Harmless
 	case f.Port == m.Ports.HTTPS && f.Denied:
 		return domain.NoPermission
 	case f.Port == m.Ports.HTTPS:
 		return domain.NoAddress
-	case s.Method == domain.HTTP:
+	case s.Method == domain.HTTP: // The CA validates the domain on port 80.
 		return domain.NoRenewal
 	}
 	return domain.Harmless

@@ -32,7 +32,7 @@ type listener struct {
 	backlog *backlog
 }
 
-// backlog passes connections from several goroutines to Accept.
+// backlog is an accept queue: it passes connections from several goroutines to Accept.
 type backlog struct {
 	accepted chan accepted
 	closed   chan struct{}

@@ -19,6 +19,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
+// A node serves up to two certificates. Its own certificate comes from the school's private certificate authority (CA),
+// and covers local addresses such as 192.168.1.10. If the school has a public domain, a second certificate is ordered
+// from a public CA. The Manager keeps both current, and selects one for each TLS handshake.
+
 // Ports contains the ports on which a node serves the school's domain.
 type Ports struct{ HTTP, HTTPS int }
 
@@ -27,19 +31,19 @@ var Standard = Ports{HTTP: 80, HTTPS: 443}
 
 // Config configures a Manager. All fields except Proxy are required.
 type Config struct {
-	Items *items.System
+	Items *items.System // named values in the replicated state, which store the CA and the domain's certificate
 	Log   *slog.Logger
 	Dir   string       // the data directory
 	Addr  *net.TCPAddr // the node's main HTTP address
 	Ports Ports
-	Proxy string // see [domain.Served]
+	Proxy string // the URL of a reverse proxy in front of the node; see [domain.Served]
 	// Hosts returns the current names and addresses of this machine. The first is the one shown to users.
 	Hosts func() ([]string, error)
 	// Members returns the hosts of the running nodes, and reports whether this node is the leader.
 	Members func() (hosts []string, leads bool)
 	// Guard restricts which CAs and DNS providers may be contacted.
 	Guard acme.Guard
-	// Lookup is [acme.Guard.Lookup].
+	// Lookup resolves a DNS name, like [acme.Guard.Lookup].
 	Lookup func(ctx context.Context, name string) ([]string, error)
 	// Serve serves the node's HTTP handler on an additional listener, until the listener is closed.
 	Serve func(net.Listener)
@@ -58,8 +62,8 @@ const refreshFailure = "cannot update the certificate of this node"
 type Manager struct {
 	Config
 	current   atomic.Pointer[state]
-	lastCheck atomic.Pointer[nameCheck]
-	ready     chan struct{} // closed when the node has a certificate from the school's CA
+	lastCheck atomic.Pointer[nameCheck] // the last DNS lookup of the domain; nil before the first
+	ready     chan struct{}             // closed when the node has a certificate from the school's CA
 	markReady func()
 	wake      [2]chan struct{} // one for each loop of Run
 
@@ -123,7 +127,8 @@ func (m *Manager) GetCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, 
 	return s.own, nil
 }
 
-// Served implements domain.Service.Report.
+// Served returns what this node serves, and whether the domain resolves to a wrong address (Astray). It implements
+// domain.Service.Report.
 func (m *Manager) Served() domain.Served {
 	served := m.current.Load().Served
 	if f := m.lastCheck.Load(); f != nil {
@@ -132,7 +137,7 @@ func (m *Manager) Served() domain.Served {
 	return served
 }
 
-// Changed implements domain.Service.Changed.
+// Changed makes Run read the replicated state at once. It implements domain.Service.Changed.
 func (m *Manager) Changed() {
 	for _, wake := range m.wake {
 		select {

@@ -30,7 +30,7 @@ const (
 // nameCheck is the result of checkName.
 type nameCheck struct {
 	settings uint64 // version of the settings that were checked
-	isCopy   bool
+	isCopy   bool   // the state was a restored backup that no administrator had confirmed
 	at       time.Time
 	found    []string       // the addresses of the domain
 	astray   *domain.Astray // nil unless the domain resolves to no running node
@@ -69,8 +69,10 @@ func (m *Manager) readNameHistory(ctx context.Context) (h nameHistory, err error
 // isDeliberate reports whether a person has pointed the domain at the found addresses on purpose. The caller has
 // checked that none of them belongs to a running node.
 func (h nameHistory) isDeliberate(s domain.Settings, found []string) bool {
+	// isKnown means that the domain has resolved to a running node before.
 	isKnown := h.last.Domain == s.Domain
 	switch {
+	// The domain has no address, or still has a former address of the server.
 	case len(found) == 0, isKnown && len(common(found, h.last.Addresses)) > 0:
 		return false
 	case !slices.ContainsFunc(found, isPublic):
@@ -104,6 +106,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// Check once per nameInterval, and at once after a change of the settings or a confirmed restore.
 	last, now := m.lastCheck.Load(), m.Items.Clock.Now()
 	isSame := last != nil && last.settings == d.settingsVersion && last.isCopy == d.isCopy
 	if isSame && now.Sub(last.at) < nameInterval {
@@ -111,6 +114,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 	}
 	f := &nameCheck{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
 	defer m.lastCheck.Store(f)
+	// A reserved name, such as sekolah.test, does not exist in the public DNS.
 	if s := d.settings; s.Domain == "" || s.IsReserved() {
 		return nil
 	}
@@ -126,6 +130,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 		return nil
 	}
 
+	// Compare the domain's addresses with the addresses of the running nodes.
 	members, leads := m.Members()
 	running := common(found, slices.Concat(own, members))
 	if len(running) == 0 {
@@ -136,6 +141,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 		return nil
 	case len(running) > 0:
 		return m.recordPointing(ctx, history, d.settings.Domain, running)
+	// hadir corrects only an accidental mismatch, only at DuckDNS, and only to an IP address.
 	case f.astray.IsDeliberate, d.settings.Method != domain.DuckDNS, net.ParseIP(own[0]) == nil:
 		return nil
 	}

@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Each node issues its own TLS certificate from the school's private certificate authority (CA). The CA is stored as an
+// item, a named value in the replicated state, and is encrypted with the cluster key. This file creates and replaces
+// the CA, and renews the node's certificate, for example when the router gives the machine a new address.
+
 // authorityPrefix is the name prefix of the items that store CAs. A number follows it.
 const authorityPrefix = "https/authority/"
 
@@ -43,7 +47,8 @@ func (m *Manager) findAuthority(tx *store.ReadTx) (found storedAuthority, err er
 	}
 }
 
-// createAuthority creates the school's CA if the cluster has none.
+// createAuthority creates the school's CA if the cluster has none. It does nothing until the cluster's command level
+// shows that all nodes run a version of hadir that supports the new CA.
 func (m *Manager) createAuthority(ctx context.Context) error {
 	var found storedAuthority
 	var level uint32
@@ -61,6 +66,8 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 		return err
 	}
 	defer m.Changed()
+	// Version 0 means that the item must not exist yet. It is no failure if another node was faster, or if this node
+	// has not joined the cluster yet.
 	_, err = m.Items.Write(ctx, put.IfVersion(0))
 	if err == nil {
 		m.Log.Info("created the school's certificate authority")
@@ -78,8 +85,9 @@ func putNewAuthority(item items.Of[[]byte]) (attendance.PutItem, error) {
 	return item.Put(bundle)
 }
 
-// ReplaceAuthority implements domain.Service.Replace. It stores the new CA in the first item and deletes the other
-// items, so adding a cluster key cannot bring an older CA back. This node uses the new CA immediately.
+// ReplaceAuthority implements domain.Service.Replace. It returns items.ErrChanged unless the current CA has the given
+// version. It stores the new CA in the first item and deletes the other items, so adding a cluster key cannot bring an
+// older CA back. This node uses the new CA immediately.
 func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version uint64) error {
 	put, err := putNewAuthority(m.authorityItem(1))
 	if err != nil {
@@ -99,7 +107,7 @@ func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version 
 		put = put.IfVersion(tx.ItemVersion(put.Name))
 		for _, name := range tx.ItemNames(attendance.SecretPrefix + authorityPrefix) {
 			if name != put.Name {
-				deletions = append(deletions, attendance.PutItem{Name: name})
+				deletions = append(deletions, attendance.PutItem{Name: name}) // no value deletes the item
 			}
 		}
 		return nil
@@ -159,6 +167,7 @@ func (m *Manager) refreshOwn(ctx context.Context, s *state) error {
 
 	hosts, now := authority.LocalHosts(all), m.Items.Clock.Now()
 	valid := validityOf(s.own)
+	// A certificate that is not valid yet was issued while the clock was ahead.
 	if !school.Covers(s.own.Leaf, hosts) || valid.NeedsRenewal(now) || now.Before(valid.From) {
 		own, err := school.Issue(hosts, now)
 		if err != nil {

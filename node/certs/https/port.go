@@ -84,7 +84,7 @@ type sharedPort struct {
 
 	mu      sync.Mutex
 	bound   map[netip.Addr]net.Listener // nil after Close
-	refused map[netip.Addr]error
+	refused map[netip.Addr]error        // why the last call of bind could not listen on an address
 }
 
 // follow binds addresses as they appear or become free, until the port is closed.

@@ -19,7 +19,7 @@ type Redirect struct {
 	Next    http.Handler
 	Port    int         // the node's main port, which accepts both HTTP and HTTPS
 	Proxies web.Proxies // proxies whose X-Forwarded-Proto header is trusted
-	Proxy   string      // see [domain.Served]
+	Proxy   string      // the URL of a reverse proxy in front of the node; see [domain.Served]
 	Manager *Manager    // nil with --tls-cert
 }
 
@@ -30,6 +30,7 @@ var plainPaths = []string{
 	selfcheck.Path,
 }
 
+// isPlain reports whether a request may be served without TLS: it is a GET or HEAD for one of the plainPaths.
 func isPlain(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
 	return reads && slices.ContainsFunc(plainPaths, func(p string) bool {

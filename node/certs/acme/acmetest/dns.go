@@ -26,7 +26,7 @@ type DNS struct {
 	Addr string
 
 	mu    sync.Mutex
-	texts map[string][]string // by name
+	texts map[string][]string // TXT records, by name
 }
 
 // NewDNS starts a server, which ends with the test.
@@ -75,6 +75,7 @@ func (d *DNS) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	m, q := new(dns.Msg).SetReply(r), r.Question[0]
 	header := dns.RR_Header{Name: q.Name, Rrtype: q.Qtype, Class: dns.ClassINET}
 	switch {
+	// Refuse an update that is unsigned, wrongly signed, or for another zone.
 	case r.Opcode == dns.OpcodeUpdate && (r.IsTsig() == nil || w.TsigStatus() != nil || q.Name != Zone+"."):
 		m.Rcode = dns.RcodeNotAuth
 	case r.Opcode == dns.OpcodeUpdate:
@@ -93,6 +94,7 @@ func (d *DNS) ServeDNS(w dns.ResponseWriter, r *dns.Msg) {
 	w.WriteMsg(m) //nolint:errcheck // the client reports a missing answer
 }
 
+// update applies a dynamic update. A TXT record of class INET is added, and any other record is a deletion (RFC 2136).
 func (d *DNS) update(records []dns.RR) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -27,8 +27,8 @@ type Pebble struct {
 	Issuers   *x509.CertPool // roots that verify the certificates that Pebble issues
 }
 
-// NewPebble starts a CA that resolves names with d, and validates HTTP-01 on httpPort. It marks the test as a long
-// test.
+// NewPebble starts a CA that resolves names with d, and validates HTTP-01 on httpPort. Its certificates last for
+// validity. NewPebble skips the test unless long tests are enabled.
 func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebble {
 	t.Helper()
 	longtest.Only(t)
@@ -38,6 +38,7 @@ func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebbl
 			t.Fatal(err)
 		}
 	}
+	// Write the certificate of Pebble's own HTTPS server, and its configuration.
 	dir := t.TempDir()
 	hosts := authority.LocalHosts(nil)
 	_, err := authority.Write(authority.Request{Dir: dir, Hosts: hosts, Valid: time.Hour, Now: time.Now()})
@@ -59,10 +60,12 @@ func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebbl
 	check(err)
 	cmd := exec.CommandContext(t.Context(), program, "-config", "pebble.json", "-dnsserver", d.Addr)
 	cmd.Dir, cmd.Stderr = dir, t.Output()
+	// Turn off Pebble's random delays, random nonce rejections and reuse of earlier validations.
 	cmd.Env = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
 	check(cmd.Start())
 	t.Cleanup(func() { cmd.Wait() }) //nolint:errcheck // the end of the context has killed it
 
+	// Wait until Pebble responds, and fetch the root that it has generated for issuing.
 	p := Pebble{Directory: "https://" + ports.Loopback(port) + "/dir", Root: string(root), Issuers: x509.NewCertPool()}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
