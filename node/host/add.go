@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
+// This file implements hadir host add. A host is one machine that runs many schools, each as a systemd service. For
+// example, "hadir host add smp1" starts the school smp1.DOMAIN, and prints the link at which its administrator sets it
+// up. The remote is the off-site storage to which the host uploads the schools' backups.
+
 // Add starts new schools, and prints each school's name and setup link. For an existing school, it prints the link
 // again, or the school's address if the setup is complete. It runs all checks before it starts a school, and
 // unregisters a new school that fails to start.
@@ -22,6 +26,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	if err != nil {
 		return err
 	}
+	// A host whose schools were restored on another machine takes no new schools.
 	if err := h.checkNotReplaced(); err != nil {
 		return err
 	}
@@ -29,6 +34,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	if err != nil {
 		return err
 	}
+	// Check the new schools. A school that has lost its data must not start again as an empty school.
 	added := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(known, name) })
 	for _, name := range names {
 		if isLost, err := h.isLost(name); err != nil {
@@ -40,6 +46,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	if err := h.admit(ctx, s, added); err != nil {
 		return err
 	}
+	// Start each school with a copy of the running binary.
 	program, err := h.keepProgram()
 	if err != nil {
 		return err
@@ -65,7 +72,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	return reloadUnits(ctx)
 }
 
-// admit adds new schools to the remote's inventory, or returns an error if this machine may not take them.
+// admit adds new schools to the list of schools on the remote, or returns an error if this machine may not take them.
 func (h *Host) admit(ctx context.Context, s Settings, names []string) error {
 	if len(names) == 0 {
 		return nil
@@ -89,7 +96,7 @@ func (h *Host) admit(ctx context.Context, s Settings, names []string) error {
 	})
 }
 
-// enable starts a school now and at each boot. It links the given binary if the school has no binary yet.
+// enable starts a school now and at each boot. If no binary is selected for the school yet, it selects program.
 func (h *Host) enable(ctx context.Context, school, program string) (state, error) {
 	linked, err := h.linked(school)
 	if err != nil {
@@ -108,7 +115,8 @@ func (h *Host) enable(ctx context.Context, school, program string) (state, error
 	return h.start(ctx, "start", school)
 }
 
-// undoAdd stops and unregisters a new school. It sets the data directory aside, unless a node has stored data there.
+// undoAdd stops and unregisters a new school. It moves the data directory to the folder of removed schools, unless a
+// node has stored data there.
 func (h *Host) undoAdd(ctx context.Context, school string) error {
 	if err := h.disable(ctx, school); err != nil {
 		return err

@@ -7,6 +7,10 @@ import (
 	"os"
 )
 
+// This file implements a restore drill for a host, a machine that runs many schools. It downloads and verifies each
+// school's newest copy, which is a backup in the off-site storage, and then deletes the download. The operator thus
+// learns of a damaged backup or a wrong key before the machine is lost.
+
 // Check verifies the backups that Restore would use, and changes nothing. It also runs on a machine that is not a host.
 // It returns an error if a school has completed its setup and its newest copy is missing or damaged.
 func (h *Host) Check(ctx context.Context, source Source) error {
@@ -24,9 +28,11 @@ func (h *Host) Check(ctx context.Context, source Source) error {
 	err = h.eachSchool(ctx, a, func(school string) (string, error) {
 		return h.check(func(dir string) (download, error) { return h.download(ctx, a, school, dir) })
 	})
+	// a.damage is set if the off-site list of schools is unreadable.
 	return errors.Join(err, a.damage)
 }
 
+// checkSchool verifies one backup of source.School: the backup that source.Backup names, or else the newest copy.
 func (h *Host) checkSchool(ctx context.Context, source Source) error {
 	names, err := checkNames([]string{source.School})
 	if err != nil {

@@ -16,14 +16,14 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// Only one host may write to a remote, or an old machine that comes back could overwrite the backups of its
-// replacement. Each host therefore stores a claim there, named TERM-ID. For example, the first host stores 1-ABC. It
-// fails, and a restore on a new machine stores 2-XYZ. If the first host boots again, it finds the higher claim and
-// stops its schools.
+// A host is a machine that runs many schools, and its remote is the off-site folder for their backups. Only one host
+// may write to a remote, or an old machine that comes back could overwrite the backups of its replacement. Each host
+// therefore stores a claim there, named TERM-ID. For example, the first host stores 1-ABC. It fails, and a restore on a
+// new machine stores 2-XYZ. If the first host boots again, it finds the higher claim and stops its schools.
 
 const (
-	claimFile    = "/etc/hadir/claim"
-	claimsFolder = "claims"
+	claimFile    = "/etc/hadir/claim" // contains the name of this host's claim
+	claimsFolder = "claims"           // the folder on the remote with one file for each claim
 	// firstTerm is the term of a host that started with Init, or with version 0.5.0. A restore has a higher term.
 	firstTerm = 1
 )
@@ -40,6 +40,7 @@ var (
 // claim is a host's claim to a remote. The host with the highest claim owns the remote. Each claim is a separate file,
 // so concurrent hosts cannot overwrite each other's claims, and agree on the owner. The zero claim is the lowest.
 type claim struct {
+	// term increases with each takeover. It is unrelated to Raft's terms.
 	term int
 	id   string // random; new for each claim, because a clone of a disk shares the earlier claims
 }
@@ -63,6 +64,7 @@ func (c claim) name() string { return strconv.Itoa(c.term) + "-" + c.id }
 
 func (c claim) path() string { return claimsFolder + "/" + c.name() }
 
+// isAbove reports whether c outranks other. The higher term wins, and the id breaks a tie.
 func (c claim) isAbove(other claim) bool {
 	return cmp.Or(cmp.Compare(c.term, other.term), cmp.Compare(c.id, other.id)) > 0
 }
@@ -99,6 +101,7 @@ func (h *Host) raiseClaim(r *remote, term int) error {
 
 // publishClaim writes this host's claim unless the remote has it. It returns an error if another claim is higher.
 func (h *Host) publishClaim(ctx context.Context, r *remote) error {
+	// A host without a claim creates its first claim, unless another host owns the remote.
 	if r.claim == (claim{}) {
 		if err := r.checkOwner(ctx); err != nil {
 			return err
@@ -108,6 +111,7 @@ func (h *Host) publishClaim(ctx context.Context, r *remote) error {
 		}
 	}
 
+	// Write the claim's file only if it is missing or cannot be decrypted. A readable file ends the work here.
 	if err := r.readSealed(ctx, r.claim.path(), new(claimant)); !isUnusable(err) {
 		return err
 	}

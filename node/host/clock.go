@@ -12,8 +12,9 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
-// This file implements hadir host clock. If the machine's clock was wrong for a while, each school proposes a time
-// correction, called an offer, for the check-ins of that period. The operator can decide them for all schools at once.
+// This file implements hadir host clock, for a machine that runs many schools. If the machine's clock was wrong for a
+// while, each school proposes a time correction, called an offer, for the check-ins of that period. The operator can
+// decide them for all schools at once.
 
 // ClockAnswer is the operator's decision about the time and about proposed time corrections. The zero value changes
 // nothing.
@@ -21,8 +22,8 @@ type ClockAnswer struct {
 	Confirm bool // the machine's clock is right now
 	Accept  bool // accept each correction that has a suggested time
 	Decline bool // reject the corrections, and keep the stored times
-	// Offer limits the decision to one proposed correction. Really replaces its suggested time, and uses
-	// local.MinuteLayout.
+	// Offer limits the decision to one proposed correction. Really is the true time of that correction's first entry,
+	// in local.MinuteLayout, and replaces the suggested time.
 	Offer, Really string
 }
 
@@ -53,6 +54,7 @@ func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAns
 	return nil
 }
 
+// answerClock applies the decision to one school, and prints that school's time.
 func (h *Host) answerClock(ctx context.Context, school string, answer ClockAnswer) error {
 	dir := h.dataDir(school)
 	if answer.Confirm {

@@ -20,9 +20,10 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
-// This file uploads the schools' backups to the remote, which a timer does every hour. An uploaded backup is called a
-// copy. It consists of the backup and a sealed (encrypted) file with the school's key. The sealed file is written last,
-// so a backup without it is an incomplete upload.
+// This file uploads the schools' backups to the remote, an off-site folder, so that they survive the loss of this
+// machine. A timer does that every hour. An uploaded backup is called a copy. It consists of the backup and a sealed
+// (encrypted) file with the school's key. The sealed file is written last, so a backup without it is an incomplete
+// upload.
 
 const (
 	// copiedFile, in a school's folder, contains the time up to which the remote has all of the school's events. The
@@ -34,21 +35,23 @@ const (
 	// maxKeyFile bounds the key file of a school, in bytes.
 	maxKeyFile = 64 << 10
 
+	// seeList ends an error whose details hadir host list shows. storeFailure removes it, because List prints that
+	// text.
 	seeList = ": see hadir host list"
 )
 
 // secrets is the content of the sealed file beside a backup.
 type secrets struct {
-	Key    string    `json:"key"` // the school's key file
-	Env    string    `json:"env,omitempty"`
+	Key    string    `json:"key"`               // the school's key file
+	Env    string    `json:"env,omitempty"`     // the school's NAME.env, with its extra flags
 	IsCopy bool      `json:"is_copy,omitempty"` // the backup is of a restored school that awaits confirmation
-	Copied time.Time `json:"copied,omitzero"`   // the uploading host's copiedFile; zero for version 0.5.0
+	Copied time.Time `json:"copied,omitzero"`   // the time for the host's copiedFile; zero from hadir 0.5.0
 }
 
 // Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
 // one backup needs room at a time. The failure of one school does not stop the others.
 //
-// Copy stores its errors for List, and sends the heartbeat after a success.
+// Copy stores its errors for List, and pings the operator's monitor after a success.
 func (h *Host) Copy(ctx context.Context) error {
 	s, err := h.settings()
 	if err != nil {
@@ -57,6 +60,7 @@ func (h *Host) Copy(ctx context.Context) error {
 	var hasReachedRemote bool
 	err = h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
 		hasReachedRemote = true
+		// The inventory is the remote's list of schools. Stop if another host has taken the remote over.
 		errInventory := h.updateInventory(ctx, r)
 		if isOutranked(errInventory) {
 			return errInventory
@@ -108,7 +112,8 @@ func readFailure(dir string) string {
 	return string(text)
 }
 
-// copyAll copies every founded school. copies contains the names of each school's files on the remote.
+// copyAll copies every school that has completed its setup. copies contains the names of each school's files on the
+// remote.
 func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]string) error {
 	schools, err := h.schools()
 	if err != nil {
@@ -202,6 +207,7 @@ func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Bac
 	if err != nil {
 		return err
 	}
+	// A school that has not changed returns the same backup again, which the remote may already have.
 	if slices.Contains(complete(names), name) {
 		if isIntact, err := r.isIntact(ctx, school, name, file); err != nil || isIntact {
 			return err

@@ -1,5 +1,5 @@
-// Package host runs many schools on one machine. Each school is an instance of the systemd template hadir@.service,
-// behind a shared nginx.
+// Package host runs many schools on one machine, the host. Each school is an instance of the systemd template
+// hadir@.service, behind a shared nginx.
 //
 // There is no management daemon. The functions in this package write files, run systemctl, nginx and rclone, and
 // communicate with the schools through package local.

@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A restore needs a backup that really works. This file downloads a school's copy, which is a backup in the off-site
+// storage, and verifies it by unpacking it. If the newest copy is damaged, it tries the next older copy. Beside each
+// copy is a sealed (encrypted) file with the school's key, without which the copy is incomplete.
+
 // download describes a backup that has been fetched and verified.
 type download struct {
 	secrets
@@ -43,6 +47,7 @@ func (h *Host) download(ctx context.Context, a *archive, school, dir string) (do
 		return download{}, errors.New("it has no copy")
 	}
 
+	// newestFile names the newest copy. It is more reliable than the times in the names, which come from a clock.
 	var newest string
 	err := a.readSealed(ctx, schoolFile(school, newestFile), &newest)
 	if isUnusable(err) {
@@ -65,7 +70,8 @@ func (h *Host) download(ctx context.Context, a *archive, school, dir string) (do
 	return download{}, errors.New("it has no good copy")
 }
 
-// isDamaged reports whether an error means that a backup is unusable, so that a retry cannot help.
+// isDamaged reports whether an error means that a backup is unusable, so that a retry cannot help. A full disk also
+// causes store.ErrBackup, but is not the backup's fault.
 func isDamaged(err error) bool {
 	return isUnusable(err) || errors.Is(err, store.ErrBackupKey) ||
 		errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull
@@ -81,8 +87,9 @@ func newestFirst(names []string, newest string, now time.Time) []backup.File {
 	return files
 }
 
-// download stores the named copy at choices.BackupPath(dir), and verifies it. The result has the school's NAME.env from
-// the inventory if possible, because the version in the copy's sealed file may be older.
+// download stores the named copy at choices.BackupPath(dir), and verifies it. The result has the school's extra flags
+// (NAME.env) from the inventory, the off-site list of schools, if possible, because the version in the copy's sealed
+// file may be older.
 func (a *archive) download(ctx context.Context, school, name, dir string) (download, error) {
 	path := schoolFile(school, name)
 	var s secrets
@@ -125,8 +132,9 @@ func receive(ctx context.Context, dir string, s secrets, fill func(io.Writer) er
 	return d, nil
 }
 
-// inspect verifies a backup by unpacking it in dir, as a restore does, and sets d.header and d.IsCopy. It returns
-// store.ErrBackupKey for an unencrypted backup, because such a backup could belong to any school.
+// inspect verifies a backup by unpacking it in dir, as a restore does, and sets d.header and d.IsCopy (the school was
+// itself restored, and awaits confirmation). It returns store.ErrBackupKey for an unencrypted backup, because such a
+// backup could belong to any school.
 func (d *download) inspect(ctx context.Context, file io.ReaderAt, keys [][]byte, dir string) (err error) {
 	d.header, err = store.ReadHeader(io.NewSectionReader(file, 0, math.MaxInt64))
 	if err != nil {

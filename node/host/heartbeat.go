@@ -9,10 +9,14 @@ import (
 	"time"
 )
 
-const heartbeatTime = 20 * time.Second
+// A machine that has failed cannot report its own failure. So after each hourly upload of the schools' backups, a
+// healthy machine requests a URL of the operator's monitoring service. That request is the heartbeat.
 
-// sendHeartbeat requests the heartbeat URL if there is one, and if List would succeed. The operator's monitor raises
-// an alarm when the requests stop, which also covers a dead machine.
+const heartbeatTime = 20 * time.Second // timeout of one request
+
+// sendHeartbeat requests the heartbeat URL if there is one, and if no school and no part of the machine has a problem
+// that is worse than a warning. The operator's monitor raises an alarm when the requests stop, which also covers a dead
+// machine.
 func (h *Host) sendHeartbeat(ctx context.Context, s Settings) error {
 	if s.Heartbeat == "" {
 		return nil
@@ -51,6 +55,7 @@ func ping(ctx context.Context, address string) error {
 	return nil
 }
 
+// checkHeartbeat returns an error unless address is empty, or is an HTTP or HTTPS URL with a host.
 func checkHeartbeat(address string) error {
 	if address == "" {
 		return nil

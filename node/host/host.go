@@ -15,15 +15,15 @@ import (
 )
 
 const (
-	settingsFile = "/etc/hadir/host.json"
-	envFile      = "/etc/hadir/host.env"
-	keyFile      = "/etc/hadir/operator.key"
-	envDir       = "/etc/hadir/schools"
+	settingsFile = "/etc/hadir/host.json"    // the Settings
+	envFile      = "/etc/hadir/host.env"     // the settings that the schools' systemd units need
+	keyFile      = "/etc/hadir/operator.key" // encrypts the schools' keys in the off-site storage
+	envDir       = "/etc/hadir/schools"      // contains NAME.env, the extra flags of one school
 	stateDir     = "/var/lib/hadir-host"
-	schoolsDir   = stateDir + "/schools"
-	programsDir  = stateDir + "/programs"
-	dataParent   = "/var/lib/private/hadir-schools"
-	socketParent = "/run/hadir-schools"
+	schoolsDir   = stateDir + "/schools"            // a folder in it registers a school
+	programsDir  = stateDir + "/programs"           // the binaries that the schools run
+	dataParent   = "/var/lib/private/hadir-schools" // contains each school's data directory
+	socketParent = "/run/hadir-schools"             // contains the sockets through which nginx reaches a school
 
 	// asideDir contains the data of removed schools, and data that a restore has replaced. It is beside the data
 	// directories, so that a rename can move them there.
@@ -37,7 +37,8 @@ const (
 // ErrNoHost means that hadir host init has not run on this machine.
 var ErrNoHost = errors.New("this machine is not a host yet: run hadir host init, or hadir host restore after a loss")
 
-// Host is a machine that runs hosted schools. Its methods must run as root.
+// Host is a machine on which an operator runs many schools, each as a systemd service behind a shared nginx. Its
+// methods must run as root.
 type Host struct {
 	Root    string // the top of the file system: "/" except in tests
 	Program string // path of the running binary

@@ -17,18 +17,24 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// This file implements hadir host init, which prepares a machine to run many schools: a host. It configures nginx,
+// creates the operator's key, and starts the hourly upload of backups ("copies") to the remote, an off-site folder. The
+// host stores a claim in that folder, so that no second host writes to it.
+
 const copyTimer = "hadir-copy.timer"
 
 // Init makes this machine a host, or changes its settings. Running schools restart if the domain or the operator has
 // changed. It checks the settings, the certificate and the remote before it changes anything on this machine.
 //
-// Init refuses the remote of another host. A replaced host that gets a new remote starts its schools again.
+// Init refuses the remote of another host. A host is replaced once another machine has restored its schools. If it then
+// gets a new remote, it starts its schools again.
 func (h *Host) Init(ctx context.Context, s Settings) error {
 	s = s.withDefaults()
 	if err := h.checkMachine(s); err != nil {
 		return err
 	}
 
+	// Check that the remote is free and writable, with the existing operator's key or a new one.
 	key, err := textfile.ReadValues(h.path(keyFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		key, err = transport.GenerateKey(rand.Reader)
@@ -47,6 +53,7 @@ func (h *Host) Init(ctx context.Context, s Settings) error {
 		return err
 	}
 
+	// Configure this machine.
 	if err := h.configureNginx(ctx, s); err != nil {
 		return err
 	}
@@ -80,6 +87,7 @@ func (h *Host) checkAvailable(ctx context.Context, r *remote) error {
 	if err != nil {
 		return err
 	}
+	// The remote is new to this host, so any claim on it other than this host's own belongs to another host.
 	if highest.isAbove(r.claim) || highest.id != "" && highest.id != r.claim.id {
 		return r.refuseAsForeign()
 	}

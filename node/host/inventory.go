@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/node/choices"
 )
 
+// Backups alone are not enough to rebuild a lost machine that ran many schools. The operator also needs each school's
+// flags (NAME.env) and systemd overrides, and must learn of a school whose backups are missing. This file keeps that
+// information on the remote, the off-site folder that also has the backups ("copies").
+
 const inventoryFile = "schools" + sealedSuffix
 
 // dropInParents are the directories in which systemctl edit and systemctl set-property store the changes to a unit.
@@ -28,7 +32,8 @@ type profile struct {
 }
 
 // updateInventory stores this host's schools, and the schools that are being added, in the remote's inventory. A
-// founded school stays in the inventory until dropFromInventory, even if this machine loses all of its files.
+// founded school (its setup is complete) stays in the inventory until dropFromInventory, even if this machine loses all
+// of its files.
 func (h *Host) updateInventory(ctx context.Context, r *remote, added ...string) error {
 	own, err := h.inventory(added...)
 	if err != nil {

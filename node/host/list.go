@@ -21,6 +21,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
+// This file implements hadir host list, the operator's overview of a machine that runs many schools. It collects
+// findings, which are health problems such as a school that does not answer, or a full disk. A copy is a school's
+// backup that was uploaded to off-site storage.
+
 const (
 	// A school is copied every hour. A last copy that is older than lateCopy is a warning, and one that is older than
 	// lostCopy is a grave problem.
@@ -35,6 +39,8 @@ const (
 // ErrHarm means that a school or the machine has a problem that is worse than a warning.
 var ErrHarm = errors.New("a school or the machine needs attention now")
 
+// levelNames contains the words for the health levels, which ascend from Good to Stopping, at which check-ins are
+// refused or queued.
 var levelNames = map[health.Level]string{
 	health.Good: "good", health.Warning: "warning", health.Grave: "grave", health.Stopping: "stopped",
 }
@@ -46,7 +52,7 @@ type row struct {
 	isNew    bool // it waits for its setup
 	size     int64
 	founded  time.Time // when its key file was written
-	copied   time.Time
+	copied   time.Time // when its last copy began; zero if it has none
 	findings findings
 }
 
@@ -91,10 +97,12 @@ type survey struct {
 	rows    []row // the worst first
 }
 
+// needsAttention reports whether the machine or any school has a finding that is worse than a warning.
 func (s survey) needsAttention() bool {
 	return s.machine.level() > health.Warning || len(s.rows) > 0 && s.rows[0].findings.level() > health.Warning
 }
 
+// survey collects the findings of the machine and of all schools.
 func (h *Host) survey(ctx context.Context, s Settings) (survey, error) {
 	schools, err := h.schools()
 	if err != nil {
@@ -118,10 +126,13 @@ func (h *Host) survey(ctx context.Context, s Settings) (survey, error) {
 	return survey{machine: h.machineFindings(ctx, s, len(schools)), rows: rows}, nil
 }
 
+// readRow collects what the list shows about one school.
 func (h *Host) readRow(ctx context.Context, school string) row {
 	found, failure := h.probe(ctx, school)
 	r := row{name: school, version: found.Version, isNew: found.link != ""}
 	r.addReported(found.Findings)
+	// If the school is down, report the most specific cause. "Replaced" means that another machine has restored the
+	// schools.
 	if errors.Is(h.checkNotReplaced(), errReplaced) && failure != nil {
 		r.findings.add(health.Stopping, "It is stopped, because this host was replaced.")
 	} else if isLost, _ := h.isLost(school); isLost { // The probe reports any error of isLost, too.
@@ -161,6 +172,7 @@ func (r *row) addReported(reported []local.Finding) {
 // checkCopyAge adds a finding if the school's last copy is old or missing.
 func (r *row) checkCopyAge(now time.Time) {
 	const advice = "Run hadir host copy, and read its errors."
+	// A school without a copy counts from its setup. Before the setup, there is nothing to copy.
 	since := cmp.Or(r.copied, r.founded)
 	if since.IsZero() {
 		return
@@ -193,6 +205,7 @@ func sizeOf(dir string) (int64, error) {
 	return size, err
 }
 
+// machineFindings checks what all schools share: the uploads, the certificate, the disk, nginx and the timer.
 func (h *Host) machineFindings(ctx context.Context, s Settings, schools int) (f findings) {
 	if err := h.checkNotReplaced(); err != nil {
 		f.add(health.Stopping, "Nothing is copied, because %s; %s.", err, replacedAdvice)
@@ -235,6 +248,7 @@ func (h *Host) machineFindings(ctx context.Context, s Settings, schools int) (f 
 	return f
 }
 
+// printList prints a table of the schools, and then the text of each finding.
 func (h *Host) printList(machine findings, rows []row) error {
 	table := tabwriter.NewWriter(h.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "SCHOOL\tVERDICT\tVERSION\tDISK\tCOPIED")
@@ -258,6 +272,7 @@ func (h *Host) printList(machine findings, rows []row) error {
 	for _, f := range machine {
 		h.print("  %s", f.Text)
 	}
+	// Print each finding once, with the names of all schools that have it.
 	var texts []string
 	affected := make(map[string][]string)
 	for _, r := range rows {

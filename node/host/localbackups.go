@@ -13,8 +13,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A school also keeps backups in its data directory. They may be newer than the copies on the remote, for example if
-// uploads have failed for a day. A restore then prefers a local backup, so that it loses as little as possible.
+// A school also keeps backups in its data directory. They may be newer than the copies, which are the backups in the
+// off-site storage, for example if uploads have failed for a day. A restore then prefers a local backup, so that it
+// loses as little as possible.
 
 // localBackup is a backup on this machine. Only its header has been read.
 type localBackup struct {
@@ -51,10 +52,12 @@ func (h *Host) checkFile(ctx context.Context, source Source) error {
 }
 
 // newerBackups returns a school's local backups that are newer than the downloaded copy, the newest first. If the
-// school has no data, it also searches the data directory that an interrupted restore may have set aside.
+// school has no data, it also searches the data directory that an interrupted restore may have set aside (moved to
+// asideDir).
 func (h *Host) newerBackups(school string, copied store.Header) []localBackup {
 	found := h.backupsIn(h.dataDir(school))
 	if former := h.formerDirs(school); len(former) > 0 && !h.hasData(school) {
+		// A backup from another history was replaced by an earlier restore, and must not come back.
 		isStale := func(b localBackup) bool { return !isSameHistory(b.header, copied) }
 		found = append(found, slices.DeleteFunc(h.backupsIn(former[0]), isStale)...)
 	}

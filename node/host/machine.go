@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// This file protects two things that all schools on one machine share: the disk, and the files that the hadir host
+// commands change.
+
 // With a disk that is more than maxDiskUse percent full, the host refuses new schools. Above graveDiskUse percent, List
 // reports a grave problem.
 const (
@@ -20,6 +23,7 @@ const (
 
 // diskUse returns how full the disk of the schools is, in percent, as df counts it.
 func (h *Host) diskUse() (int, error) {
+	// On a new machine, the schools' directory does not exist yet, so use its nearest parent that does.
 	for dir := h.path(dataParent); ; dir = filepath.Dir(dir) {
 		used, free, err := diskSpace(dir)
 		if errors.Is(err, fs.ErrNotExist) && dir != filepath.Dir(dir) {
@@ -43,8 +47,8 @@ func (h *Host) checkDisk() error {
 	return nil
 }
 
-// lock acquires the lock that lets one command at a time change the schools or the remote. It waits for the current
-// holder. The lock is also released when the process ends.
+// lock acquires the lock that lets one command at a time change the schools or their off-site backups. It waits for the
+// current holder. The lock is also released when the process ends.
 func (h *Host) lock(ctx context.Context) (unlock func(), err error) {
 	if err := makeDir(h.path(stateDir), 0o755); err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ func diskSpace(dir string) (used, free uint64, err error) {
 	return (s.Blocks - s.Bfree) * uint64(s.Bsize), s.Bavail * uint64(s.Bsize), nil
 }
 
-// tryLock reports whether it has got the exclusive lock on a file.
+// tryLock takes the exclusive lock on a file without waiting, and reports whether it succeeded.
 func tryLock(f *os.File) (bool, error) {
 	err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
 	if errors.Is(err, syscall.EWOULDBLOCK) {

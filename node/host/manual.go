@@ -1,6 +1,6 @@
 package host
 
-// The pages of the manual that errors cite, where the package installs them.
+// Error messages cite these pages of the manual. The Debian package installs them at these paths.
 const (
 	recoveryPage   = "/usr/share/hadir/docs/operate/host-recovery.md"
 	threeHostsPage = "/usr/share/hadir/docs/operate/three-hosts.md"

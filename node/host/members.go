@@ -12,20 +12,21 @@ import (
 	"time"
 )
 
-// A school may run as a cluster on three hosts, each of which has one member. A restore creates a new cluster. If the
-// other members still ran, two clusters would accept check-ins for one school. The checks in this file prevent that.
+// A school may run as a cluster on three hosts (machines that run many schools), each of which has one member. A
+// restore creates a new cluster. If the other members still ran, two clusters would accept check-ins for one school.
+// The checks in this file prevent that.
 
 const (
 	// clusterSize is the number of hosts of a school that runs on more than one.
 	clusterSize = 3
-	memberTime  = 5 * time.Second
+	memberTime  = 5 * time.Second // timeout for connecting to a member
 )
 
 // errSilentMembers means that no member answers. That proves nothing: a firewall may drop or reject the connections.
 var errSilentMembers = errors.New("cannot tell whether the school still runs on its other hosts")
 
-// checkNoOwnMembers calls checkNoMembers with this machine's NAME.env. If this machine lacks that file, it uses
-// copiedEnv, the version from the remote.
+// checkNoOwnMembers calls checkNoMembers with this machine's NAME.env, the file with the school's flags. If this
+// machine lacks that file, it uses copiedEnv, the version from the off-site backups.
 func (h *Host) checkNoOwnMembers(ctx context.Context, source Source, copiedEnv string) error {
 	env, err := os.ReadFile(h.envPath(source.School))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -39,6 +40,7 @@ func (h *Host) checkNoOwnMembers(ctx context.Context, source Source, copiedEnv s
 // checkNoMembers returns an error if a school may still run on other hosts. env is the content of its NAME.env, which
 // lists the members. If no member answers, the operator must still confirm that they are gone.
 func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) error {
+	// A school without a peer address runs on one host only.
 	if envValue(env, "HADIR_PEER_ADDR") == "" {
 		return nil
 	}

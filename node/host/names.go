@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// On a machine that runs many schools, each school has a short name, such as smp1 in smp1.absen.example.org. This file
+// validates those names, and reads a list of them from a spreadsheet's CSV export.
+
 // namePattern matches a school's name. It must be a valid DNS label, and has at most 25 characters so that the user
 // name hadir_NAME is not too long for systemd.
 var namePattern = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,23}[a-z0-9])?$`)
@@ -41,13 +44,14 @@ func ReadNames(path string) ([]string, error) {
 		return nil, err
 	}
 	rows := csv.NewReader(strings.NewReader(text))
+	// Accept rows of any length. The separator is the first comma, semicolon or tab in the file.
 	rows.FieldsPerRecord, rows.LazyQuotes = -1, true
 	if i := strings.IndexAny(text, ",;\t"); i >= 0 {
 		rows.Comma = rune(text[i])
 	}
 
 	var names []string
-	column := -1
+	column := -1 // index of the column of names; -1 until the first row is read
 	for {
 		cells, err := rows.Read()
 		if errors.Is(err, io.EOF) {
@@ -56,10 +60,12 @@ func ReadNames(path string) ([]string, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		line, _ := rows.FieldPos(0)
+		// Skip empty rows, and the line "sep=;" with which a file declares its separator to Excel.
 		if all := strings.TrimSpace(strings.Join(cells, "")); all == "" || all == "sep=" {
 			continue
 		}
 
+		// The first row is either a header, or the first name of a file with one column.
 		if column < 0 {
 			column = slices.IndexFunc(cells, isTitle)
 			if column >= 0 {

@@ -21,6 +21,9 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// One nginx serves all schools on this machine. It terminates TLS for *.DOMAIN, and passes each request to the school
+// that the host name selects. This file writes that configuration, and reads back what nginx really serves.
+
 const (
 	templateDir = "/usr/share/hadir/deploy/host"
 	nginxFile   = "/etc/nginx/conf.d/hadir-host.conf"
@@ -48,6 +51,7 @@ func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 		return missingProgram("nginx")
 	}
 
+	// Write the configuration, and let nginx test it.
 	former, err := os.ReadFile(h.path(nginxFile))
 	if ignoreMissing(err) != nil {
 		return err
@@ -86,6 +90,7 @@ func nginxProgram() string {
 	return "/usr/sbin/nginx"
 }
 
+// render executes a template with the settings, and writes the result to a file that all users may read.
 func render(path string, execute func(io.Writer, any) error, s Settings) error {
 	var text bytes.Buffer
 	if err := execute(&text, s); err != nil {
@@ -129,6 +134,8 @@ func servedCertificate(ctx context.Context, s Settings) (*x509.Certificate, erro
 	return leaf, nil
 }
 
+// workerSetting matches worker_processes and worker_connections outside comments. Its groups are the name's second
+// word, and the value.
 var workerSetting = regexp.MustCompile(`(?m)^[^#\n]*\bworker_(processes|connections)\s+(\w+)\s*;`)
 
 // nginxConnections returns the maximum number of connections that the nginx configuration allows.

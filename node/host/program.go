@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// Each school runs its own link to a copy of the hadir binary. Installing a new package therefore changes no school,
-// and Upgrade can switch or roll back one school at a time.
+// On a machine with many schools, each school starts through its own symbolic link to a copy of the hadir binary.
+// Installing a new package therefore changes no school, and Upgrade can switch or roll back one school at a time.
 
 // programLink is the name of the symbolic link in a school's folder that the systemd unit executes.
 const programLink = "hadir"

@@ -7,6 +7,9 @@ import (
 	"slices"
 )
 
+// A host is a machine that runs many schools. It uploads their backups ("copies") to the remote, an off-site folder.
+// Only one host owns that folder, which it proves with a file called its claim.
+//
 // This file handles a restore on a host whose data is outdated. For example, host B replaced host A, ran for a week,
 // and failed. The operator goes back to A, which must discard its week-old schools and restore them from B's copies.
 
@@ -17,6 +20,7 @@ func (h *Host) checkUpToDate(ctx context.Context, a *archive) error {
 	now := h.Clock.Now()
 	for _, school := range a.schools {
 		copies := newestFirst(a.copies[school], "", now)
+		// A school is suspect only if it has data here, and its newest copy is not among its local backups.
 		if len(copies) == 0 || !h.hasData(school) || isFile(backupIn(h.dataDir(school), copies[0].Name)) {
 			continue
 		}
@@ -29,6 +33,8 @@ func (h *Host) checkUpToDate(ctx context.Context, a *archive) error {
 		if err != nil {
 			return err
 		}
+		// Compare the upload time in the copy with this machine's last upload. That proves nothing if the operator has
+		// just switched to this remote, or if the copy's time lies in the future.
 		hasChangedRemote := copied.IsZero() && isFile(h.path(schoolsDir, school, copiedFile))
 		if !hasChangedRemote && s.Copied.After(copied) && s.Copied.Before(now) {
 			return fmt.Errorf("%w: %s has a later copy of %s than this machine has made", errReplaced, a.place, school)
@@ -51,6 +57,7 @@ func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, source Sourc
 		return err
 	}
 
+	// Discard the local schools, so that the restore fetches them again. The inventory is the remote's list of schools.
 	own, err := h.schools()
 	if err != nil {
 		return err
@@ -71,7 +78,7 @@ func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, source Sourc
 	return os.Remove(h.path(replacedFile))
 }
 
-// discard sets the data of a stopped school aside, deletes its settings, and unregisters it.
+// discard moves the data of a stopped school to asideDir, deletes its settings, and unregisters it.
 func (h *Host) discard(school string) error {
 	p, err := h.readProfile(school)
 	if err != nil {

@@ -19,9 +19,13 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// A host, a machine that runs many schools, keeps their backups off-site, so that they survive its loss. This file
+// reads and writes that storage, the remote, with rclone. An uploaded backup is called a copy. A file called a claim
+// records which host owns the remote, and may write to it.
+
 const (
 	sealedSuffix = ".sealed"
-	hostFile     = "host" + sealedSuffix
+	hostFile     = "host" + sealedSuffix // contains the host's Settings
 	// newestFile contains the name of a school's newest copy. The times in the names cannot be trusted for that,
 	// because the clock may have been wrong.
 	newestFile = "newest" + sealedSuffix
@@ -52,7 +56,7 @@ func isUnusable(err error) bool { return errors.Is(err, errSealed) || errors.Is(
 type remote struct {
 	place string // in rclone's syntax, NAME:FOLDER
 	aead  cipher.AEAD
-	claim claim // of this host
+	claim claim // this host's claim; a higher claim on the remote forbids writing
 	clock clock.Clock
 }
 
@@ -93,8 +97,8 @@ func (h *Host) remote(s Settings) (*remote, error) {
 // remoteFunc is an operation on a host's remote. copies contains the names of each school's files there.
 type remoteFunc func(r *remote, copies map[string][]string) error
 
-// withRemote takes the lock, and calls f if this host owns its remote. If another host has replaced this one, it stops
-// the schools.
+// withRemote takes the lock that serializes the hadir host commands, and calls f if this host owns its remote. If
+// another host has taken the remote over by a restore, withRemote stops the schools.
 func (h *Host) withRemote(ctx context.Context, f remoteFunc) error {
 	if _, err := h.settings(); err != nil {
 		return err

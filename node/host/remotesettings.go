@@ -9,13 +9,17 @@ import (
 	"slices"
 )
 
+// A host, a machine that runs many schools, stores its Settings on the remote, the off-site folder with the schools'
+// backups ("copies"). A restore on a new machine then needs only that folder and the operator's key.
+
 // storedSettings is the content of hostFile.
 //
-// Version 0.5.0 ignores claims, but it writes nothing to a remote whose settings it cannot decode. So a restored host
-// stores its settings inside a JSON array, which locks out a replaced host of that version.
+// A restore takes the remote over with a claim, a file that makes the former host stop writing. hadir 0.5.0 ignores
+// claims, but it writes nothing to a remote whose settings it cannot decode. So a restored host stores its settings
+// inside a JSON array, which locks out a replaced host of that version.
 type storedSettings struct {
 	settings   Settings
-	isRestored bool
+	isRestored bool // the host took the remote over by a restore
 }
 
 // MarshalJSON implements json.Marshaler.
@@ -52,6 +56,7 @@ func (r *remote) storeSettings(ctx context.Context, s Settings) error {
 	if err == nil && stored == next {
 		return nil
 	}
+	// The stored settings are missing or unreadable. Overwrite them only if the copies belong to this operator.
 	if isUnusable(err) {
 		err = r.checkKey(ctx)
 	}
@@ -84,6 +89,7 @@ func (r *remote) checkKey(ctx context.Context) error {
 	return refusal
 }
 
+// refuseAsForeign returns the error for a remote that another host uses.
 func (r *remote) refuseAsForeign() error {
 	return fmt.Errorf("%s has the schools of another host: run hadir host restore, or give another folder", r.place)
 }

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
+// This file implements hadir host remove, for a school that leaves a machine with many schools. Its data is kept. The
+// data directory and the copies (the backups in the off-site folder, the remote) are "set aside": moved to folders that
+// restores do not list as schools.
+
 // dataLinks is the directory in which systemd creates a symbolic link to each school's data directory.
 const dataLinks = "/var/lib/hadir-schools"
 
@@ -39,6 +43,7 @@ func (h *Host) remove(ctx context.Context, r *remote, school string, copies []st
 	if !slices.Contains(known, school) && len(copies) == 0 {
 		return unknownSchool(school)
 	}
+	// With force, or for a school without data, there is no last backup.
 	if force {
 		return h.retire(ctx, r, school, "", len(copies) > 0)
 	}
@@ -50,6 +55,7 @@ func (h *Host) remove(ctx context.Context, r *remote, school string, copies []st
 
 	h.note("%s: copying a last backup", school)
 	last, err := h.copyLast(ctx, r, school, copies)
+	// After a failure, reopen the school, unless another machine has taken the schools over.
 	if errors.Is(err, errReplaced) {
 		return err
 	} else if err != nil {
@@ -65,6 +71,7 @@ func (h *Host) copyLast(ctx context.Context, r *remote, school string, copies []
 	if _, err := h.start(ctx, "start", school); err != nil {
 		return "", err
 	}
+	// The socket "http" serves browsers, and "machines" serves the attendance machines.
 	for _, socket := range []string{"http", "machines"} {
 		if err := ignoreMissing(os.Remove(h.path(socketParent, school, socket))); err != nil {
 			return "", err
@@ -79,6 +86,8 @@ func (h *Host) copyLast(ctx context.Context, r *remote, school string, copies []
 	if err != nil {
 		return "", err
 	}
+	// A backup contains only committed check-ins. Refuse while the school cannot commit any (Stopping), or while its
+	// queue contains waiting or failed check-ins.
 	for _, f := range status.Findings {
 		if f.Level == health.Stopping || f.Key == "queued" || f.Key == "set_aside" {
 			return "", fmt.Errorf("it would lack queued check-ins (%s)", f.Text)

@@ -10,9 +10,10 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// A host is replaced when another machine restores its schools and takes over the remote; see claim. If the old host
-// still runs, or boots again, each school would run twice. The old host therefore stops its schools as soon as it
-// notices, and records that in replacedFile.
+// A host is a machine that runs many schools. It is replaced when another machine restores its schools, and takes over
+// the remote, the off-site folder with their backups, by storing a higher claim there. If the old host still runs, or
+// boots again, each school would run twice. The old host therefore stops its schools as soon as it notices, and records
+// that in replacedFile.
 
 const (
 	// replacedFile contains the reason why this host has stopped its schools. No school starts while it exists.

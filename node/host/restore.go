@@ -10,6 +10,11 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// This file implements hadir host restore, which rebuilds a host, a machine that runs many schools. It reads the
+// remote, the off-site folder with the schools' backups ("copies"). An archive is a remote with a listing of its
+// content. Only the host with the highest claim, a numbered file on the remote, may write there. For example, host A
+// with claim 1 burns down. The restore on machine B stores claim 2, and starts all schools from A's copies.
+
 // Restore restores each school on a remote from its newest copy, unless the school has data on this machine. A new
 // machine becomes a host, with the old host's settings. The failure of one school does not stop the others.
 //
@@ -81,6 +86,7 @@ func (h *Host) becomeOwner(ctx context.Context, a *archive, s Settings, source S
 	if _, err := h.settings(); errors.Is(err, ErrNoHost) {
 		return h.replaceHost(ctx, a, s, source)
 	}
+	// This machine is a host already. Its data is outdated if another host has a higher claim or later copies.
 	err := h.checkInCharge(ctx, a.remote)
 	if err == nil && source.From != "" {
 		err = h.checkUpToDate(ctx, a)
@@ -145,6 +151,7 @@ func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, source Sour
 		if err != nil {
 			return download{}, err
 		}
+		// If this machine's data is outdated, ignore its flags and its local backups.
 		if a.supersedesLocal {
 			return d, h.checkNoMembers(ctx, source, d.Env)
 		}
@@ -216,5 +223,6 @@ func (h *Host) register(school, program string, p profile) error {
 	if err := h.link(school, program); err != nil {
 		return err
 	}
+	// A recorded copy marks the school as set up, so that missing data counts as a loss, and not as a new school.
 	return h.setCopied(school, h.Clock.Now())
 }

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file finds the backup for the restore of one school on a machine that runs many schools. The operator may name a
+// local file, or a copy, which is a backup in the off-site folder (the remote). A local file comes without its key, so
+// the key is looked up separately.
+
 var errForeign = errors.New("is not encrypted with this school's key")
 
 // fetchChosen stores a backup of source.School in dir. source.Backup may name a local file or a copy on the remote, and
@@ -30,6 +34,7 @@ func (h *Host) fetchChosen(ctx context.Context, source Source, dir string) (down
 		return h.download(ctx, a, source.School, dir)
 	}
 
+	// The operator may name the copy by its file name, or by its full rclone path.
 	name := strings.TrimPrefix(source.Backup, a.at(schoolFile(source.School, "")))
 	copies := slices.Sorted(slices.Values(complete(a.copies[source.School])))
 	if !slices.Contains(copies, name) {
@@ -65,7 +70,7 @@ func (h *Host) fetchFile(ctx context.Context, source Source, dir string) (downlo
 }
 
 // findKey returns the key in a school's data directory. If that is unusable, it takes the key of the newest copy, and
-// as a last resort the key that an interrupted restore has set aside.
+// as a last resort the key in the former data directory, which an interrupted restore has moved away.
 func (h *Host) findKey(ctx context.Context, source Source, dir string) (string, error) {
 	key, err := readKey(h.dataDir(source.School))
 	if err == nil {

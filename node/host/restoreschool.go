@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
+// This file implements hadir host restore --school, for example after one school's data is damaged, while the other
+// schools on the machine keep running. The backup comes from a local file, or from the remote, the off-site folder. The
+// former data directory is "set aside": it is moved and kept, so that the restore can be undone.
+
 func restoreCommand(school string) string { return "hadir host restore --school " + school }
 
 // restoreSchool replaces the data of one school. It writes nothing to the remote, so it also works if the remote is
@@ -37,6 +41,7 @@ func (h *Host) restoreSchool(ctx context.Context, source Source) error {
 		return err
 	}
 	source.School = names[0]
+	// Refuse if another machine has taken the schools over.
 	if err := h.Guard(ctx); isOutranked(err) {
 		return err
 	} else if err != nil { // A local file needs no remote.
@@ -79,12 +84,14 @@ func (h *Host) fetchForSchool(ctx context.Context, source Source, dir string) (d
 // replaceData restores a school as the setup does, starts it, and describes the result. The school keeps running until
 // the backup is fetched and checked. If it does not start with the backup, it gets its former data back.
 func (h *Host) replaceData(ctx context.Context, school, program string, fetch fetchFunc) (string, error) {
+	// Build the new data directory beside the current one.
 	next := h.path(dataParent, "."+school+".new")
 	defer os.RemoveAll(next) //nolint:errcheck // it is gone after a success, and the next run removes it
 	d, err := prepareData(next, fetch)
 	if err != nil {
 		return "", err
 	}
+	// Back up a school that has data. A school without data gets its flags (NAME.env) back instead.
 	hadData := h.hasData(school)
 	var last string
 	if hadData {
@@ -96,6 +103,7 @@ func (h *Host) replaceData(ctx context.Context, school, program string, fetch fe
 		return "", ctx.Err()
 	}
 
+	// Swap the directories, and start the school. An interrupt must not stop the swap halfway.
 	aside, err := h.swapData(context.WithoutCancel(ctx), school, next)
 	if err == nil {
 		_, err = h.enable(ctx, school, program)
@@ -124,6 +132,8 @@ func prepareData(dir string, fetch fetchFunc) (download, error) {
 	if err != nil {
 		return download{}, err
 	}
+	// The school may send messages at once, unless the backup is of an earlier restore that still awaited confirmation.
+	// The backup supplies the real time zone.
 	founding := &choices.Founding{Restore: true, Confirm: !d.IsCopy, TimeZone: "UTC"}
 	return d, choices.Create(dir, choices.Choices{Founding: founding}, d.Key)
 }

@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
+// Each school on this machine is a systemd service, such as hadir@smp1.service. This file runs systemctl and other
+// programs, starts a school, and waits until that school answers.
+
 const (
 	// startTime bounds the start of a school, which may include a restore or the backup before an upgrade.
 	startTime = 15 * time.Minute
@@ -72,7 +75,8 @@ func systemctl(ctx context.Context, args ...string) error {
 // otherwise warn of changed units.
 func reloadUnits(ctx context.Context) error { return systemctl(ctx, "daemon-reload") }
 
-// retry calls try until it succeeds, at most maxTries times. It gives up at once if another host owns the remote.
+// retry calls try until it succeeds, at most maxTries times. It gives up at once if another machine has taken over the
+// off-site backups.
 func retry(ctx context.Context, c clock.Clock, try func() error) error {
 	for tries := 1; ; tries++ {
 		err := try()
@@ -123,6 +127,7 @@ func (h *Host) probe(ctx context.Context, school string) (state, error) {
 		return state{Status: status}, err
 	}
 
+	// A school that awaits its setup has no status yet. It is up if its socket accepts a connection.
 	conn, err := new(net.Dialer).DialContext(ctx, "unix", h.path(socketParent, school, "http"))
 	if err != nil {
 		return state{}, err
@@ -140,7 +145,7 @@ func (h *Host) probe(ctx context.Context, school string) (state, error) {
 }
 
 // isStarting reports whether the school is only waiting to elect itself as the leader. It looks only at the worst
-// finding, because waiting does not fix a worse problem, such as a full disk.
+// finding (health problem), which is the first, because waiting does not fix a worse problem, such as a full disk.
 func (s state) isStarting() bool {
 	return len(s.Findings) > 0 && (s.Findings[0].Key == "starting" || s.Findings[0].Key == "no_leader")
 }
@@ -159,6 +164,7 @@ func (h *Host) start(ctx context.Context, verb, school string) (state, error) {
 		} else if err == nil {
 			return nil
 		}
+		// The school does not answer. Keep waiting only while its process runs.
 		if sub, _ := property(ctx, unit(school), "SubState"); sub != "" && sub != "running" {
 			return errStopped
 		}

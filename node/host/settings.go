@@ -20,7 +20,8 @@ var (
 	remotePattern = regexp.MustCompile(`^\w[\w .+@-]*:`)
 )
 
-// Settings contains the operator's configuration for all schools.
+// Settings contains the configuration of a machine that runs many schools. The operator, who runs that machine, sets it
+// with hadir host init.
 type Settings struct {
 	Domain   string `json:"domain"`   // each school is NAME.Domain
 	Operator string `json:"operator"` // name and phone number that schools call for help
@@ -28,7 +29,8 @@ type Settings struct {
 	// Cert and CertKey are the files of the certificate for *.Domain.
 	Cert    string `json:"cert"`
 	CertKey string `json:"cert_key"`
-	// Heartbeat is the URL that a healthy host requests after each copy. It is optional.
+	// Heartbeat is the URL of the operator's monitor, which a healthy machine requests after each upload of the
+	// backups. It is optional.
 	Heartbeat string `json:"heartbeat,omitempty"`
 }
 

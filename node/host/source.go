@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// A restore, and a check of the backups, begin by listing the remote: the off-site folder to which a host (a machine
+// that runs many schools) uploads its schools' backups. An uploaded backup is called a copy. This file opens the
+// remote, and determines which schools should be restorable from it.
+
 // Source specifies the off-site backups that a restore reads.
 type Source struct {
 	From    string // an rclone remote; on a host, it defaults to the configured remote
@@ -33,7 +37,7 @@ type archive struct {
 	*remote
 	key             string              // the operator's key
 	copies          map[string][]string // the names of each school's files
-	inventory       inventory           // empty for version 0.5.0
+	inventory       inventory           // the stored list of schools; empty if hadir 0.5.0 wrote the remote
 	damage          error               // why the inventory is unusable, or nil
 	schools         []string            // schools that have copies or should have some; sorted
 	supersedesLocal bool                // this machine's data and settings are outdated; see reclaim
@@ -68,7 +72,7 @@ func (h *Host) openSource(ctx context.Context, source Source) (*archive, error) 
 		return a, nil
 	}
 
-	// The host itself also knows the schools that were founded after its last copy.
+	// The host itself also knows the schools that were set up after its last copy.
 	own, err := h.schools()
 	if err != nil {
 		return nil, err
@@ -81,6 +85,8 @@ func (h *Host) openSource(ctx context.Context, source Source) (*archive, error) 
 	return a, nil
 }
 
+// readContent lists the copies and reads the inventory. The schools are those that have files, and those that the
+// inventory lists as set up.
 func (a *archive) readContent(ctx context.Context) (err error) {
 	a.copies, err = a.list(ctx)
 	if err != nil {

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
+// This file implements hadir host upgrade, for a machine that runs many schools. Installing a new package changes no
+// school, because each school starts through its own link to a copy of the binary. Upgrade switches those links
+// gradually, so that a bad version reaches as few schools as possible.
+
 // settleTime is how long a restarted school has to clear a new error before its upgrade counts as failed.
 const settleTime = 30 * time.Second
 
@@ -57,6 +61,7 @@ func (h *Host) Upgrade(ctx context.Context, given []string) error {
 		h.note("%d of %d: %s is upgraded", done.Add(1), len(due), u.school)
 		return nil
 	}
+	// The first school is upgraded alone, as a trial.
 	trial := min(1, len(due))
 	for _, batch := range [][]upgrade{due[:trial], due[trial:]} {
 		if err := untilFailure(batch, step); err != nil {
@@ -88,7 +93,7 @@ func untilFailure[T any](items []T, f func(T) error) error {
 // upgrade describes the replacement of one school's binary.
 type upgrade struct {
 	school   string
-	from, to string
+	from, to string // paths of the previous and the new binary
 }
 
 // pendingUpgrades returns an upgrade for each school that is not yet responding with the given binary. It checks the
@@ -128,11 +133,13 @@ func (h *Host) runningProgram(ctx context.Context, school string) (string, error
 	return h.linked(school)
 }
 
+// upgradeSchool backs up a school, and restarts it with the new binary. If the school then fails to answer, or reports
+// a new serious health problem (a finding), it is restarted with the previous binary.
 func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 	// An unresponsive school may need the new binary, which backs up the state when it starts.
-	name := "FILE"
+	name := "FILE" // stands for the backup's name in the advice below, if no backup is made
 	before, err := h.probe(ctx, u.school)
-	if err == nil && before.link == "" {
+	if err == nil && before.link == "" { // The school answers, and its setup is complete.
 		b, err := local.BackUp(ctx, h.dataDir(u.school))
 		if err != nil {
 			return fmt.Errorf("cannot back up %s: %w", u.school, err)

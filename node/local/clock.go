@@ -16,9 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file serves hadir host clock. If a node's clock was wrong for a while, the check-ins of that period have wrong
-// times. The cluster then proposes a time correction, called an offer, which a person accepts or declines. For example,
-// an offer may suggest that the check-ins that begin at 13:45 really began at 06:45.
+// This file serves the command hadir host clock, which reaches a running node through its data directory. If a node's
+// clock was wrong for a while, the check-ins of that period have wrong times. The cluster then proposes a time
+// correction, called an offer, which a person accepts or declines. For example, an offer may suggest that the check-ins
+// that begin at 13:45 really began at 06:45.
 
 // MinuteLayout is the format of the times in a Clock and an Offer. They are in the school's time zone.
 const MinuteLayout = "2006-01-02T15:04"
@@ -77,7 +78,7 @@ func (h handler) readClock(ctx context.Context) (Clock, error) {
 				ID: o.ID(), CheckIns: o.CheckIns, Others: len(o.Rolls) + len(o.Lessons) + o.Changes,
 				Earliest: format(o.Earliest),
 			}
-			if o.By != 0 {
+			if o.By != 0 { // The cluster can estimate by how much the clock was wrong.
 				offer.Really = format(o.Suggested())
 			}
 			c.Offers = append(c.Offers, offer)
@@ -87,6 +88,7 @@ func (h handler) readClock(ctx context.Context) (Clock, error) {
 	return c, err
 }
 
+// confirmTime sets the cluster time to the machine's time, and records that in the activity log.
 func (h handler) confirmTime(ctx context.Context) error {
 	now := h.upkeep.Time.Status().Time.Machine
 	if !admin.IsPossibleTime(now) {
@@ -99,6 +101,7 @@ func (h handler) confirmTime(ctx context.Context) error {
 	return nil
 }
 
+// answerOffer implements AnswerOffer on the node. An attendance.Shift is a time correction.
 func (h handler) answerOffer(ctx context.Context, id, really string) error {
 	var shift attendance.Shift
 	_, err := h.node.Read(ctx, access.Strong, func(tx *store.ReadTx) error {
@@ -111,6 +114,7 @@ func (h handler) answerOffer(ctx context.Context, id, really string) error {
 			return fmt.Errorf("there is no proposed time correction %s", id)
 		}
 
+		// first is the true time of the earliest entry. Zero declines the offer, so a typed year must be after 1970.
 		var first attendance.Millis
 		if really != "" {
 			wall, err := time.Parse(MinuteLayout, really)

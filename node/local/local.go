@@ -104,6 +104,8 @@ func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 				return err
 			}
 			if u.Active && u.Role == attendance.Admin {
+				// A user can sign in with any of these. NIP is a civil servant's number; NIS and NISN are student
+				// numbers.
 				logins = append(logins, cmp.Or(u.Email, u.Login, u.NIP, u.NIS, u.NISN))
 			}
 		}
@@ -123,6 +125,7 @@ func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
 	var names password.Names
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		user, err := tx.Holder(attendance.ParseLogin(r.FormValue("login")))
+		// Names are refused only at a school that an operator hosts on the internet, or that has switched the check on.
 		if err != nil || !h.upkeep.IsHosted && !settings.GuardPasswords.IsOn(tx) {
 			return err
 		}
@@ -136,6 +139,7 @@ func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
 	fmt.Fprintln(w, strings.Join(names, "\n"))
 }
 
+// setHash stores a password hash for the active user who signs in with login.
 func (h handler) setHash(ctx context.Context, login, hash string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -153,7 +157,8 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 	return h.propose(ctx, "", attendance.SetPassword{UserID: user.ID, PasswordHash: hash})
 }
 
-// propose submits a command in the name of the node, and returns an error if it is refused.
+// propose submits a command in the name of the node, and returns an error if it is refused. key is the idempotency key,
+// or "".
 func (h handler) propose(ctx context.Context, key string, body attendance.Body) error {
 	command := attendance.SystemCommand(h.node.Name(), key, body)
 	result, err := h.node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: time.Now()})

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The operator of a machine with many schools has no account in any of them, but must still check their health and back
+// them up. This file contains those maintenance ("upkeep") requests: the functions that hadir host calls, and the
+// handlers in the node.
+
 const (
 	// upkeepPath is the path prefix of the requests from hadir host. That command also calls nodes of older versions,
 	// so the JSON responses must stay compatible.
@@ -26,10 +30,10 @@ const (
 // Upkeep contains the node's maintenance functions that are available to the machine's operator.
 type Upkeep struct {
 	Version  string
-	IsHosted bool // sign-ins with a guessable password then fail, whatever the school's settings
+	IsHosted bool // hadir host runs the school, so sign-ins with a guessable password always fail
 	Time     admin.Timekeeper
 	Findings func(context.Context) []Finding             // returns the health status, the worst finding first
-	Backup   func(context.Context) (backup.Found, error) // is backup.Keeper.Current
+	Backup   func(context.Context) (backup.Found, error) // returns a backup of the current state
 }
 
 // Finding is one problem in the health status, with its English description.
@@ -48,7 +52,7 @@ type Status struct {
 // Backup describes a backup that contains a node's current state.
 type Backup struct {
 	Path   string `json:"path"`
-	IsCopy bool   `json:"is_copy"` // the state is a restored copy that no administrator has confirmed
+	IsCopy bool   `json:"is_copy"` // the state was restored, and no administrator has confirmed that yet
 }
 
 // ReadStatus returns the status of the node that runs on a data directory. It needs no leader.
