@@ -8,18 +8,22 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file gives the demo's sample school a location, so that the demo can show where check-ins were made. The campus
+// is a circle of 150 m in Jakarta. Most people tap a card at the gate. The others use a phone, and get a made-up
+// position.
+
 // GateToken is the device token of the card reader at the gate. It is public, like the passwords.
 const GateToken = "hd1.hadir-demo-gate"
 
-// gate sends the check-ins of the people who use a card. It is the first device of the school.
+// gate is the card reader, as the sender of commands. It is the school's first device, so its id is 1.
 var gate = attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}
 
-// campus is the area of the school.
+// campus is the area of the school. Coordinates are in units of 1e-7 degrees.
 var campus = attendance.Place{
 	Name: "Sekolah", Points: []attendance.Point{{LatE7: -62_000_000, LonE7: 1_068_000_000}}, RadiusM: 150,
 }
 
-// addCampus adds the area and the gate.
+// addCampus adds the commands that store the area, and the gate's token, which may only send check-ins.
 func (b *builder) addCampus() {
 	hash := sha256.Sum256([]byte(GateToken))
 	b.addInitial("area", attendance.PutFact{Content: campus})
@@ -51,6 +55,7 @@ func PhoneLocation(user uint64, day attendance.Day, kind attendance.Kind) attend
 	default:
 		return attendance.Location{Error: attendance.LocationDenied}
 	}
+	// The reported accuracy is 5 to 21 m.
 	return at.location(5 + random.Uint32N(9) + random.Uint32N(9))
 }
 
@@ -64,9 +69,11 @@ func (o offset) move(bearing, distance float64) offset {
 	return offset{o.east + distance*math.Sin(bearing), o.north + distance*math.Cos(bearing)}
 }
 
+// location converts the offset to coordinates, with an accuracy in metres.
 func (o offset) location(accuracyM uint32) attendance.Location {
 	const unitsPerMetre = 1e7 / 111_195 // A degree of latitude is 111 195 m.
 	centre := campus.Points[0]
+	// A degree of longitude gets shorter with the distance from the equator.
 	narrowing := math.Cos(float64(centre.LatE7) / 1e7 * math.Pi / 180)
 	return attendance.Location{
 		Known:      true,

@@ -10,7 +10,11 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// dutyDays is how many days after today a teacher's duty ends.
+// The demo's sample school is created by ordinary commands, as if people had entered them. This file builds that list:
+// the people, classes and school hours, followed by the check-ins of the past days. A "fact" is a stored record such as
+// a schedule, and an "assignment" applies a schedule to a class or to the site, which is the whole school.
+
+// dutyDays is how many days after today a teacher's duty, an extra job such as principal, ends.
 const dutyDays = 364
 
 // Commands returns the commands that create the school in a new cluster, with its history up to now. Each command has a
@@ -33,6 +37,9 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 		b.addCampus()
 	}
 
+	// Without a history, one schedule with today's hours is enough. Otherwise the past days get the usual week. The
+	// early classes start earlier today than the others, and early.Week[0][0] has their hours, which are the same on
+	// all weekdays.
 	site, early := hoursAt(b.zone, now)
 	if s.History == 0 {
 		b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(site))))
@@ -52,9 +59,10 @@ type builder struct {
 	schedules uint64            // number of schedules added so far
 	commands  []cluster.Dated
 
-	arrivals map[uint64]attendance.Millis // by user, on the day that is being added
+	arrivals map[uint64]attendance.Millis // each user's check-in time on the day that is being added
 }
 
+// add appends a command with its time, its sender and its idempotency key.
 func (b *builder) add(at attendance.Millis, by attendance.Principal, key string, body attendance.Body) {
 	b.commands = append(b.commands, cluster.Dated{At: at, Command: attendance.Command{Principal: by, Key: key, Body: body}})
 }
@@ -82,6 +90,7 @@ func (b *builder) addInitial(key string, body attendance.Body) {
 // cardOfUser0 plus the id of a pupil is the number of the pupil's card.
 const cardOfUser0 = 1_000_000_000
 
+// addPeople adds the users, their duties and the classes. NIS is a pupil's number, and NIP a civil servant's.
 func (b *builder) addPeople(today attendance.Day) {
 	for i, u := range b.Users {
 		role, _ := attendance.ParseRole(u.Role) // checked by Read

@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A demo may be opened again days after it was created, and should still look like a school morning. This file moves
+// today's hours so that school starts within 15 minutes, and adds today's sample data. "Site" means the whole school.
+// The early classes start 90 minutes before the others, so that they already have late and absent pupils.
+
 // DayTarget is the {node} in POST /api/v1/demo/{node}/start that requests [School.BeginDay] instead of starting a node.
 const DayTarget = "day"
 
@@ -42,6 +46,7 @@ func (s *School) BeginDay(ctx context.Context, node items.Node, now time.Time) e
 		return fmt.Errorf("cannot read the sample school: %w", err)
 	}
 
+	// A command is dated in the past by passing that time as its time of receipt.
 	propose := func(c cluster.Dated) (cluster.Result, error) {
 		c.Node = cmp.Or(c.Node, node.Name())
 		age := time.Duration(at-c.At) * time.Millisecond
@@ -86,6 +91,9 @@ func (s *School) planDay(tx *store.ReadTx, now attendance.Millis) (plan dayPlan,
 		return plan, err
 	}
 
+	// Update two of the stored schedules. The site's schedule gets new hours whenever they differ. The early classes'
+	// schedule gets them only if it has no version from today. Week[0] stands for any weekday, because all have the
+	// same hours.
 	var earlyHours []attendance.Hours
 	for _, f := range stored.Entered {
 		schedule, ok := f.Content.(attendance.Schedule)
@@ -104,6 +112,7 @@ func (s *School) planDay(tx *store.ReadTx, now attendance.Millis) (plan dayPlan,
 			}
 		}
 	}
+	// A school without hours for the early classes gets no sample attendance.
 	if len(earlyHours) == 0 {
 		return plan, nil
 	}

@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 )
 
+// This file gives the demo's pupils parents with made-up phone numbers, and points the messages to them at a simulated
+// gateway, so that a visitor can see those messages.
+
 // GatewayToken is the token of the demo's gateway.
 const GatewayToken = "hadir-demo-gateway"
 
@@ -51,13 +54,14 @@ var (
 	fathers = []string{"Agus", "Bambang", "Slamet"}
 )
 
+// parentName returns one of the given names, followed by the pupil's family name.
 func (b *builder) parentName(given []string, pupil uint64) string {
 	name := b.Users[pupil-1].Name
 	return given[pupil%uint64(len(given))] + " " + name[strings.LastIndex(name, " ")+1:]
 }
 
-// phoneOf returns a phone number that ends with the pupil's id. No mobile network uses the prefix 0810, so the Contact
-// button cannot reach a real person.
+// phoneOf returns a phone number that ends with the pupil's id. guardian is 0 for the mother, and 1 for the father. No
+// mobile network uses the prefix 0810, so the Contact button cannot reach a real person.
 func phoneOf(guardian int, pupil uint64) attendance.PhoneNumber {
 	return attendance.PhoneNumber(fmt.Sprintf("62810%04d%04d", guardian, pupil))
 }

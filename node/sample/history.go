@@ -10,9 +10,15 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
+// This file makes up the attendance of the demo's pupils, so that reports and dashboards have something to show. Most
+// pupils arrive on time, and a few are late, sick or absent. An absence note records why a pupil is away. The early
+// classes start 90 minutes before the others today, and are the only classes with arrivals today.
+
 // perMille contains how many of 1,000 pupils get each attendance code on an ordinary day. All other pupils are present.
 var perMille = [...]int{attendance.Late: 30, attendance.Sick: 14, attendance.Excused: 6, attendance.OnDuty: 2, attendance.Absent: 8}
 
+// noteTexts contains the Indonesian text of an absence note (fever, family event, city competition) for each code that
+// needs a note. OnDuty means away on school business.
 var noteTexts = map[attendance.Code]string{
 	attendance.Sick: "Demam", attendance.Excused: "Acara keluarga", attendance.OnDuty: "Lomba tingkat kota",
 }
@@ -35,7 +41,7 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 
 	showcase := b.firstEarly()
 	for day := first; day <= today; day++ {
-		if day < today && len(facts.UsualWeek()[day.Weekday()]) == 0 {
+		if day < today && len(facts.UsualWeek()[day.Weekday()]) == 0 { // a past day without school
 			continue
 		}
 		b.arrivals = make(map[uint64]attendance.Millis)
@@ -48,15 +54,18 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 		}
 		for i, class := range b.Groups {
 			for position, user := range class.Members {
+				// A visitor who signs in as this pupil can still check in today.
 				if day == today && b.isDemoAccount(user) {
 					continue
 				}
 				p := b.newPersonDay(user, day)
 				p.hours = hours
+				// Choose the pupil's attendance code. Every fifth class has one pupil with poor attendance.
 				code := p.drawCode()
 				if i%5 == 0 && position == atRiskPosition && day < today {
 					code = p.drawRisk(i/5, today)
 				}
+				// The showcase's missing pupils get no check-in, whatever their code.
 				isMissing := i == showcase && day == today && position < missingToday
 				isTruant := i == showcase && day >= today-truantDays && position == 1
 				if isMissing && position == 0 {
@@ -66,6 +75,7 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 					continue
 				}
 				switch {
+				// Add the commands that lead to that code. An absent pupil needs none, and today has no check-outs yet.
 				case noteTexts[code] != "":
 					p.addNote(class.Teachers[0], code, attendance.Approved)
 				case code == attendance.Absent:
@@ -125,6 +135,8 @@ func (p personDay) drawRisk(n int, today attendance.Day) attendance.Code {
 	return attendance.Present
 }
 
+// addArrival adds a check-in. A late person arrives within 30 minutes of becoming late. Anyone else arrives between 30
+// minutes before and 10 minutes after the start.
 func (p personDay) addArrival(code attendance.Code) {
 	if code == attendance.Late {
 		p.addCheckIn(attendance.In, p.hours.LateFrom(), 30*time.Minute)
@@ -154,12 +166,14 @@ func (p personDay) addCheckIn(kind attendance.Kind, from attendance.Minute, span
 	p.addBy(p.user, at, kind.String(), body)
 }
 
+// addNote adds an absence note for the day, which the user by enters 20 minutes before school starts.
 func (p personDay) addNote(by uint64, code attendance.Code, state attendance.NoteState) {
 	p.addBy(by, p.zone.At(p.day, max(p.hours.Start-20, 0)), "note", attendance.PutFact{Content: attendance.Note{
 		UserID: p.user, Dates: attendance.Dates{First: p.day, Last: p.day}, Code: code, State: state, Text: noteTexts[code],
 	}})
 }
 
+// addBy adds a command that the user by has sent. what distinguishes the person's commands of that day.
 func (p personDay) addBy(by uint64, at attendance.Millis, what string, body attendance.Body) {
 	p.add(at, attendance.Principal{Kind: attendance.UserPrincipal, ID: by}, p.key(what), body)
 }

@@ -6,6 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// A visitor may start the demo at any time of day, and should be able to check in on time. This file therefore derives
+// today's school hours from the clock. The site, which is the whole school, starts within 15 minutes. A few early
+// classes have started already. A session is one span of school hours, and a sample day has only one.
+
 const (
 	// startsIn is the time from now until school starts. It lets a visitor look around, and then simulate the morning's
 	// arrivals before they would be late.
@@ -13,10 +17,10 @@ const (
 	// earlyBy is how much earlier the early classes begin. It is long enough for their missing pupils to count as
 	// absent.
 	earlyBy   attendance.Minute = 90
-	dayLength attendance.Minute = 7 * 60
-	minLength attendance.Minute = 90
+	dayLength attendance.Minute = 7 * 60 // the usual length of the sample day
+	minLength attendance.Minute = 90     // a shorter day continues past midnight instead
 
-	// earlySchedule is the name of the early classes' schedule. Only a school with a history has it.
+	// earlySchedule is the name of the early classes' schedule, "period zero". Only a school with a history has it.
 	earlySchedule = "Jam ke-0"
 )
 
@@ -33,7 +37,7 @@ func hoursAt(zone attendance.Zone, now attendance.Millis) (site, early attendanc
 	today, m := zone.Day(now)
 	minute := attendance.Minute(m)
 	start := min(minute+min(startsIn, minute), attendance.DayMinutes-1)
-	start -= start % 5
+	start -= start % 5 // round down to five minutes
 	return everyDay(today, start), everyDay(today, max(start-earlyBy, 0))
 }
 

@@ -11,8 +11,12 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// subjectTeacher is the Person.Duty of the teacher who teaches lessons but has no class. It is not a real duty: only
-// the sign-in page shows it.
+// This file makes up the demo's lesson journal: for each lesson, who taught what, and which pupils the roll call found.
+// The early classes start 90 minutes before the others today. The first of them is the showcase class, whose data is
+// arranged so that a visitor has something to do.
+
+// subjectTeacher is the Person.Duty of the teacher who teaches lessons but has no class. It is not a real duty (an
+// extra job such as principal): only the sign-in page shows it.
 const subjectTeacher = "subject_teacher"
 
 const (
@@ -81,6 +85,7 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 
 	for i, class := range b.Groups {
 		for n, block := range blocks {
+			// Rotate the teachers by lesson and weekday, so that no teacher has two classes at the same time.
 			turn := (i + 1 + 2*((n+day.Weekday())%len(blocks))) % len(teachers)
 			l := attendance.Lesson{
 				Slot:       attendance.Slot{GroupID: uint64(i + 1), TeacherID: teachers[turn], Day: day},
@@ -89,6 +94,8 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 			}
 			var hasTimes bool
 			l.From, l.Until, hasTimes = periods.Times(l.First, l.Last)
+			// Skip a lesson that would end after midnight. Today, also skip the classes that are not early, and the
+			// lesson that is left for the visitor (n == 1 is the second period).
 			if !hasTimes || (day == today && (!class.Early || (l.TeacherID == subjectTeacherID && n == 1))) {
 				continue
 			}
@@ -99,6 +106,8 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 				noCheckIn := []uint64{class.Members[missingToday-1]}
 				l.Present, l.Missing = attendance.Union(l.Present, noCheckIn), attendance.Minus(l.Missing, noCheckIn)
 			}
+			// The substitute takes over from a teacher who has not arrived, and in the showcase's first lesson. ForID
+			// is the replaced teacher.
 			if (b.arrivals[l.TeacherID] == 0 || (isShowcase && n == 0)) && l.TeacherID != substitute {
 				l.TeacherID, l.ForID = substitute, l.TeacherID
 			}
@@ -113,6 +122,7 @@ func (b *builder) addLessons(day, today attendance.Day, periods lessons.Periods)
 // listPupils fills in a lesson's roll call. Pupils who have arrived by the time it is taken are marked present, except
 // for a few who skip the lesson. With hasTruant, the first pupil who arrived before the lesson is also marked absent.
 func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bool) {
+	// The class and the period take the place of a person as the random seed.
 	random := b.newPersonDay(l.GroupID<<8|uint64(l.First), l.Day).random
 	for _, id := range pupils {
 		switch arrival := b.arrivals[id]; {
@@ -130,6 +140,7 @@ func (b *builder) listPupils(l *attendance.Lesson, pupils []uint64, hasTruant bo
 // pupil. The form stores one for each pupil marked absent, and for each pupil marked present without a check-in. It
 // stores none if the whole roll call agrees with the check-ins.
 func (b *builder) observe(l *attendance.Lesson, at attendance.Millis) {
+	// A Look is the moment of the roll call. A sample day has one session (span of school hours), number 1.
 	look := attendance.Look{Session: attendance.DatedSession{Day: l.Day, Number: 1}, At: at}
 	var all []attendance.Observation
 	mustStore := false
@@ -139,6 +150,7 @@ func (b *builder) observe(l *attendance.Lesson, at attendance.Millis) {
 		if saw == attendance.Absent || !isInside {
 			all = append(all, look.Observation(id, l.GroupID, saw))
 		}
+		// The roll call disagrees if a pupil has checked in but is marked absent, or the reverse.
 		mustStore = mustStore || isInside == (saw == attendance.Absent)
 	}
 	if mustStore {

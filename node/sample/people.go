@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// This file makes up the people of the demo's sample school: a senior high school with 30 classes of 34 pupils, their
+// teachers, and the accounts with which a visitor signs in.
+
 // passwords has one password for each role. They are printed and shown on the sign-in page, because
 // only this machine can reach the demo.
 var passwords = map[string]string{"admin": "hadir-demo-admin", "teacher": "hadir-demo-guru", "student": "hadir-demo-siswa"}
@@ -45,9 +48,9 @@ func nameOf(i int) string {
 	return givenNames[given] + " " + familyNames[(i/len(givenNames)+given)%len(familyNames)]
 }
 
-// New returns the sample school: the administrator, a teacher and students for each class, three teachers with
-// duties, and a subject teacher. history is in days. The password of each role is hashed only once, because a thousand
-// hashes would delay the start.
+// New returns the sample school: the administrator, a teacher and students for each class, three teachers with duties
+// (extra jobs, such as principal), and a subject teacher. history is in days. The password of each role is hashed only
+// once, because a thousand hashes would delay the start.
 func New(history int) (*School, error) {
 	hashes := map[string]string{}
 	for role, secret := range passwords {
@@ -59,6 +62,7 @@ func New(history int) (*School, error) {
 	}
 	s := &School{Name: "SMAN 1 Contoh", History: history, Department: "Guru", HasGuardians: true, HasCampus: true}
 	s.Users = []Person{{Name: Admin().Name, Email: Admin().Email, Role: "admin", PasswordHash: hashes["admin"]}}
+	// add appends a person, and returns the id, which counts from 1. NIP is a civil servant's number.
 	add := func(role string) uint64 {
 		name := nameOf(len(s.Users) - 1)
 		email := strings.ReplaceAll(strings.ToLower(name), " ", ".") + domain
@@ -69,6 +73,7 @@ func New(history int) (*School, error) {
 		}
 		return id
 	}
+	// Add the classes. Those of the final year start early today; see Group.Early. NIS is a pupil's number.
 	for _, year := range years {
 		for i := range classesPerYear {
 			class := Group{Name: fmt.Sprintf("%s-%d", year, i+1), Early: year == years[len(years)-1]}
@@ -87,6 +92,7 @@ func New(history int) (*School, error) {
 	s.Users[counsellor-1].Duty = attendance.CounsellorDuty.String()
 	subject := add("teacher")
 	s.Users[subject-1].Duty = subjectTeacher
+	// Offer one account of each kind on the sign-in page. User 1 is the administrator.
 	teacher, pupil := s.Groups[s.firstEarly()].Teachers[0], s.Groups[0].Members[0]
 	for _, id := range []uint64{1, principal, counsellor, frontDesk, teacher, pupil, subject} {
 		s.Accounts = append(s.Accounts, s.Users[id-1].Account())

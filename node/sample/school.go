@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// School contains the sample people with whom a new cluster is initialized.
+// School describes the demo's made-up school. hadir demo writes it to a file, and a new cluster is initialized from it.
 type School struct {
 	Name   string   `json:"school"`
 	Users  []Person `json:"users"`
@@ -22,7 +22,8 @@ type School struct {
 	// Department is the name of the group of all teachers; "" for none.
 	Department   string `json:"department,omitempty"`
 	HasGuardians bool   `json:"guardians,omitempty"`
-	// HasCampus adds an area and a gate. The check-ins of the history then come from the gate, or from phones.
+	// HasCampus adds the school's area on the map, and a card reader at the gate. The check-ins of the history then
+	// come from the gate, or from phones.
 	HasCampus bool `json:"campus,omitempty"`
 	// Nodes are the names of the nodes that receive the sample check-ins. Without them, one node receives all.
 	Nodes []string `json:"nodes,omitempty"`
@@ -34,10 +35,10 @@ type School struct {
 type Person struct {
 	Name         string `json:"name"`
 	Email        string `json:"email"`
-	NIS          string `json:"nis,omitempty"`
-	NIP          string `json:"nip,omitempty"`
+	NIS          string `json:"nis,omitempty"` // a pupil's number at the school
+	NIP          string `json:"nip,omitempty"` // a civil servant's number
 	Role         string `json:"role"`
-	Duty         string `json:"duty,omitempty"` // for a year from today on
+	Duty         string `json:"duty,omitempty"` // an extra job, such as principal, for a year from today
 	PasswordHash string `json:"password_hash"`
 }
 

@@ -7,6 +7,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file makes up the attendance of the demo's teachers, for the staff reports. The teachers form one department,
+// which is a group of staff. An absence note records why a person is away.
+
 // teachers returns the ids of the members of the department.
 func (s *School) teachers() (ids []uint64) {
 	for i, u := range s.Users {
@@ -27,6 +30,7 @@ func (b *builder) addDepartment(today attendance.Day) {
 	b.addInitial("department", attendance.PutGroup{
 		Name: b.Department, Kind: attendance.Department, AddMembers: teachers,
 	})
+	// Weekday counts from 0 for Monday.
 	monday := today + attendance.Day(7-today.Weekday())
 	b.addInitial("request", attendance.PutFact{Content: attendance.Note{
 		UserID: teachers[0], Dates: attendance.Dates{First: monday, Last: monday + 1}, Code: attendance.OnDuty,
@@ -37,14 +41,14 @@ func (b *builder) addDepartment(today attendance.Day) {
 // addWorkday adds each teacher's attendance on a past day: either check-ins, or an absence note that the administrator
 // has entered.
 func (b *builder) addWorkday(day attendance.Day) {
-	const admin = 1
+	const admin = 1 // the administrator's user id
 	for _, teacher := range b.teachers() {
 		p := b.newPersonDay(teacher, day)
 		note := attendance.Note{
 			UserID: teacher, Dates: attendance.Dates{First: day, Last: day}, State: attendance.Approved,
 		}
 		switch n := p.random.IntN(100); {
-		case n < 3:
+		case n < 3: // absent with a note: sick (no reason), on annual leave, or on official travel
 			note.Reason = []attendance.NoteReason{0, attendance.AnnualLeave, attendance.OfficialTravel}[n]
 			if note.Code = note.Reason.Code(); note.Code == 0 {
 				note.Code = attendance.Sick
@@ -55,7 +59,7 @@ func (b *builder) addWorkday(day attendance.Day) {
 		case n < 9: // leaves early
 			p.addArrival(attendance.Present)
 			p.addCheckIn(attendance.Out, p.hours.End-90, time.Hour)
-		case n < 15:
+		case n < 15: // arrives late
 			p.addArrival(attendance.Late)
 			p.addCheckIn(attendance.Out, p.hours.End, 2*time.Hour)
 		default:
@@ -65,10 +69,10 @@ func (b *builder) addWorkday(day attendance.Day) {
 	}
 }
 
-// addTeachersArrivals adds today's arrivals of all teachers but the first two. They arrive after the early classes have
-// started.
+// addTeachersArrivals adds today's arrivals of all teachers but the first two. They arrive after the early classes,
+// which start earlyBy before the rest of the school today, have started.
 func (b *builder) addTeachersArrivals(today attendance.Day, early attendance.Hours) {
-	// An arrival must be nearer to the site's start than to midnight, or it could count for yesterday; see hoursAt.
+	// An arrival must be nearer to the school's start than to midnight, or it could count for yesterday; see hoursAt.
 	from := max(early.Start+10, (early.Start+earlyBy)/2)
 	for i, teacher := range b.teachers() {
 		if i >= 2 {
