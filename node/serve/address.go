@@ -9,6 +9,9 @@ import (
 	"strings"
 )
 
+// This file validates the address flags, and derives the addresses that a node announces. For example, a node that
+// binds :7400 on the machine lab-pc announces lab-pc:7400, because other machines cannot dial ":7400".
+
 // isLoopback reports whether only this machine can reach the address.
 func isLoopback(addr string) bool {
 	host, _, err := net.SplitHostPort(addr)
@@ -45,7 +48,7 @@ func advertised(given, bound, hostname string) string {
 	return net.JoinHostPort(hostname, port)
 }
 
-// httpURL returns the URL at which people reach this node.
+// httpURL returns the URL at which people reach this node: the given URL, or else a URL made from the bound address.
 func httpURL(given, bound, hostname string, tls bool) string {
 	if given != "" {
 		return strings.TrimRight(given, "/")

@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file connects the node to package backup, which writes the nightly backups of the school's data. It also makes a
+// backup before an upgrade, and exports the metrics of backups.
+
 // backupStopTime bounds the wait for a backup at a shutdown, so that a slow USB disk does not prevent the transfer of
 // leadership.
 const backupStopTime = 300 * time.Millisecond
@@ -41,9 +44,12 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 
 // newBackups creates n.keeper, which makes this node's backups, and returns the backup service for the HTTP API.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
+	// Nightly backups are on by default for a node that was configured through the setup, and always on for a school
+	// that hadir host runs.
 	b := &backups.Backups{
 		Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != "", IsSample: n.Demo || n.sample != nil,
 	}
+	// Offer each cluster key for the printed recovery sheet, unless the node uses the public development key.
 	if !n.keys.Insecure() {
 		for i, groups := range n.keys.Paper() {
 			key := backups.Key{ID: store.FingerprintOf(keys[i]), Groups: func() []string { return groups }}
@@ -58,6 +64,7 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 		// dates, and the next restore would mistake them for the newest.
 		isCopy, errCopy := backups.IsCopy(tx)
 		on, err := b.Nightly(tx)
+		// A cluster that is still being created has nothing to back up.
 		return on && !isCopy && founded(tx), errors.Join(errCopy, err)
 	}
 	var err error
@@ -92,9 +99,9 @@ func (n *running) backupCollector() collector {
 			to <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value)
 		}
 		r := n.keeper.Result()
-		send("nightly", "1 if this node makes nightly backups.", one(!r.Since.IsZero()))
+		send("nightly", "1 if this node makes nightly backups.", gaugeOf(!r.Since.IsZero()))
 		send("age_seconds", "Time without a backup on this node while nightly backups were on.",
 			r.Age(n.clock.Now()).Seconds())
-		send("failed", "1 if the last backup of this node failed.", one(r.Fault != ""))
+		send("failed", "1 if the last backup of this node failed.", gaugeOf(r.Fault != ""))
 	}
 }

@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// This file loads the HTTPS certificate that the operator supplies with --tls-cert and --tls-key. After a renewal,
+// SIGHUP loads the files again without a restart.
+
 func (p *settings) readCertificate() error {
 	if (p.TLSCert == "") != (p.TLSKey == "") {
 		return &UsageError{"--tls-cert and --tls-key must be used together"}
@@ -40,7 +43,7 @@ func loadKeyPair(certFile, keyFile string) (tls.Certificate, error) {
 	return tls.X509KeyPair([]byte(cert), []byte(key))
 }
 
-// reloadCertificate replaces the certificate for new connections. Open ones continue.
+// reloadCertificate replaces the certificate for new connections. Open connections are unaffected.
 func (n *running) reloadCertificate() {
 	if n.TLSCert == "" {
 		n.log.Info("ignored SIGHUP: this node has no certificate to reload")

@@ -19,7 +19,8 @@ func (collector) Describe(chan<- *prometheus.Desc) {}
 // Collect implements prometheus.Collector.
 func (c collector) Collect(to chan<- prometheus.Metric) { c(to) }
 
-// queueCollector exports the state of this node's queue.
+// queueCollector exports the state of this node's queue. The outbox stores check-ins on disk until the cluster can
+// decide them, and the mirror keeps second copies in Redis.
 func queueCollector(q *queue.Queue) collector {
 	return func(to chan<- prometheus.Metric) {
 		send := func(kind prometheus.ValueType, name, help string, value float64) {
@@ -37,13 +38,14 @@ func queueCollector(q *queue.Queue) collector {
 		send(gauge, "outbox_oldest_seconds", "How long the oldest check-in has waited; 0 if none waits.", v.OldestAge.Seconds())
 		send(counter, "outbox_decided_total", "Check-ins decided from the outbox since the start of the process.", float64(v.Decided))
 		if m := v.Mirror; m != nil {
-			send(gauge, "mirror_up", "1 if Redis accepts copies. Absent without --redis-url.", one(m.Up))
-			send(gauge, "mirror_fsync", "1 if copies in Redis survive a power failure.", one(m.Fsync))
+			send(gauge, "mirror_up", "1 if Redis accepts copies. Absent without --redis-url.", gaugeOf(m.Up))
+			send(gauge, "mirror_fsync", "1 if copies in Redis survive a power failure.", gaugeOf(m.Fsync))
 		}
 	}
 }
 
-func one(b bool) float64 {
+// gaugeOf returns 1 for true and 0 for false.
+func gaugeOf(b bool) float64 {
 	if b {
 		return 1
 	}
@@ -60,7 +62,8 @@ func jobCollector(j *jobs.Jobs) collector {
 	}
 }
 
-// noticeCollector exports the state of the messages to guardians. Only the leader counts them.
+// noticeCollector exports the state of the messages to guardians ("notices"), and of the gateway that sends them. Only
+// the leader counts them, so other nodes export zero counts.
 func noticeCollector(s *notices.Sender) collector {
 	open := prometheus.NewDesc("hadir_notices", "Unsent messages to guardians, by state.", []string{"state"}, nil)
 	up := prometheus.NewDesc("hadir_gateway_up", "0 while messages wait because the gateway fails.", nil, nil)
@@ -69,6 +72,6 @@ func noticeCollector(s *notices.Sender) collector {
 		for _, state := range []notices.State{"waiting", "held", "sending", "failed"} {
 			to <- prometheus.MustNewConstMetric(open, prometheus.GaugeValue, float64(r.Counts[state]), string(state))
 		}
-		to <- prometheus.MustNewConstMetric(up, prometheus.GaugeValue, one(!r.IsFailing))
+		to <- prometheus.MustNewConstMetric(up, prometheus.GaugeValue, gaugeOf(!r.IsFailing))
 	}
 }

@@ -16,7 +16,7 @@ type UsageError struct{ Text string }
 // Error implements error.
 func (e *UsageError) Error() string { return e.Text }
 
-// hints say what to do about errors of the operating system. Errors of hadir already contain it.
+// hints contains advice for errors of the operating system. hadir's own errors already end with their advice.
 var hints = []struct {
 	err  error
 	hint string

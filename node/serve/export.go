@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
-// readExports reads the export targets. Errors never contain a URL, because it may contain a
-// password.
+// readExports parses the URLs of the SQL databases to which the node exports its events. Errors never contain a URL,
+// because it may contain a password.
 func (p *settings) readExports() error {
 	urls := p.ExportURL
 	if p.ExportURLFile != "" {

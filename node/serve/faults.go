@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/cluster/faults"
 )
 
+// The demo lets a visitor break a node on purpose, for example by setting its clock wrong. The demo process writes the
+// wanted faults to a file, and the node watches that file.
+
 // FaultsPath is where a node of a demo reports its [faults.Active]. No request can change them.
 const FaultsPath = "/demo/faults"
 

@@ -77,7 +77,8 @@ func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*s
 	if err = o.applyChoices(); err == nil {
 		p, err = o.resolve(hostname)
 	}
-	// The node takes over the setup's listener, unless it has failed or its stored address is another one.
+	// The node takes over the setup's listener, unless the options are invalid or the node's stored address differs.
+	// The addresses need no comparison with an explicit --http-addr, because the setup has used that flag too.
 	if result.Listener != nil && (err != nil || result.Addr != o.HTTPAddr && !o.isGiven("http-addr")) {
 		err = errors.Join(err, result.Listener.Close())
 		result.Listener = nil
@@ -120,6 +121,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	if o.isGiven("node-id") && !cluster.ValidName(o.NodeID) {
 		return none, &UsageError{fmt.Sprintf("--node-id %q needs 1 … 32 of a-z A-Z 0-9 . _ -", o.NodeID)}
 	}
+	// The cluster key does not exist before the setup has ended, so resolve must not require it.
 	o.awaitsKey = true
 	p, err := o.resolve(hostname)
 	if err != nil {
@@ -142,6 +144,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	warnOfMissingScripts(log)
 	announce(server.Pass(), o.DataDir, proc.Terminal, log)
 
+	// Serve the setup until it is complete, or a signal stops it. If both happen, the signal wins.
 	ctx, cancel := context.WithCancel(ctx)
 	signalled := make(chan bool)
 	go func() {
@@ -213,6 +216,7 @@ func (o *Options) applyChoices() error {
 	if len(o.Join) == 0 {
 		o.Join = c.Join
 	}
+	// A node that founds a school uses the time zone from the setup, and creates the cluster alone by default.
 	if c.Founding != nil {
 		o.TimeZone, o.TimeZoneGiven = c.Founding.TimeZone, false
 		if !o.isGiven("bootstrap-expect") {
@@ -222,8 +226,8 @@ func (o *Options) applyChoices() error {
 	return nil
 }
 
-// isPC reports whether the node was set up in a browser, and is not hosted. Such a node finds its own address, and
-// makes its own certificate.
+// isPC reports whether the node runs on a school's own PC: it has stored choices, and is not one of the many schools
+// that hadir host runs on a shared machine. Such a node finds its own address, and makes its own certificate.
 func (o *Options) isPC() bool { return o.Chosen != nil && o.Hosted == "" }
 
 // ownHost returns the host under which this machine announces itself. A node that was set up in a browser uses its

@@ -30,14 +30,14 @@ type genesis struct {
 	zone     *time.Location
 	email    string
 	password string
-	itemKeys items.Keys
-	sample   *sample.School    // optional
-	school   *choices.Founding // from the setup; optional
+	itemKeys items.Keys        // encrypt the secrets in the replicated state
+	sample   *sample.School    // the demo's made-up school; optional
+	school   *choices.Founding // the answers from the setup pages; optional
 }
 
-// commands returns the commands that the first leader proposes, in order. Each has a fixed key. If
-// a second leader proposes them again, with other random bytes or another time, they are refused as
-// key_reused and change nothing.
+// commands returns the commands that the first leader proposes, in order. level is the command level, the version of
+// the commands that all founding nodes support. Each command has a fixed idempotency key. If a second leader proposes
+// them again, with other random bytes or another time, they are refused as key_reused and change nothing.
 //
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
@@ -50,10 +50,12 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if params.Zone, err = attendance.SiteZone(g.zone, g.now()); err != nil {
 		return nil, err
 	}
+	// For a school from the setup, attendance counts only once the school has chosen its first day.
 	if g.school != nil {
 		params.School, params.CountsFrom = g.school.School, attendance.Undecided
 	}
 	out := g.add(nil, "time-zone", attendance.SetParams{Params: params})
+	// The demo's commands replace the list, because they begin with the time zone, too.
 	if g.sample != nil {
 		out = g.sample.Commands(params, attendance.MillisOf(g.now()))
 	}
@@ -64,6 +66,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 		}
 		out = g.add(out, "gateway", put)
 	}
+	// The first administrator comes from the setup or from the flags. A restored backup brings its own.
 	if g.school != nil && !g.school.Restore {
 		out = g.add(out, "admin", attendance.PutUser{
 			Name: g.school.AdminName, Email: g.school.AdminEmail, PasswordHash: g.school.AdminHash,
@@ -78,18 +81,21 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
-	// level is the highest command level that all founding nodes are known to support, and stays low while one of them
-	// is down. The school then starts without default hours, instead of waiting for that node.
+	// Add the default school hours as schedule 1, and assign it to the whole school. level stays low while one of the
+	// founding nodes is down. The school then starts without default hours, instead of waiting for that node.
 	if level >= attendance.SchoolDayLevel && g.sample == nil {
 		today, _ := params.Zone.Day(attendance.MillisOf(g.now()))
 		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
 		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
 		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
 	}
+	// A new school starts with two optional features on: wider permissions for the principal and homeroom teachers, and
+	// links that guardians can request by message.
 	if level >= attendance.ItemLevel && (g.school == nil || !g.school.Restore) {
 		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
 		out = g.add(out, "guardian-keys", switches.GuardianKeys.Put(true))
 	}
+	// Turn off the features that the school has declined in the setup.
 	if g.school != nil && g.school.NoGate && level >= attendance.ItemLevel {
 		out = g.add(out, "gate", switches.Gate.Put(false))
 	}
@@ -103,7 +109,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	return g.add(out, "session-secret", secret), nil
 }
 
-// renew returns the commands that end all sessions of a restored backup, because each copy of the
+// renew returns the commands that end all sign-in sessions of a restored backup, because each copy of the
 // backup contains the key that signed them.
 func (g *genesis) renew() ([]attendance.Command, error) {
 	secret, err := access.NewSecret(rand.Reader)

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
+// A node that can no longer trust its disk or its state halts: it prints the reason and exits at once, without a
+// graceful shutdown. This file implements that, and chooses the process's exit code.
+
 // haltTimeout bounds the write of the last line, because standard error may be a pipe that is never
 // read.
 const haltTimeout = 200 * time.Millisecond

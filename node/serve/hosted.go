@@ -46,10 +46,13 @@ func (o *Options) applyHosting() error {
 		return &UsageError{"--hosted runs behind a proxy, and creates its school in the setup: remove the flags for " +
 			"a new cluster, a replica, the first administrator and the certificate"}
 	}
+	// The remaining cluster flags are for a school with nodes on several machines.
 	if o.hasClusterFlags() && (len(o.Join) == 0 || !o.isGiven("peer-addr") || !o.isGiven("gossip-addr")) {
 		return &UsageError{"a hosted school on several machines needs --join, --peer-addr and --gossip-addr"}
 	}
 
+	// Set the defaults. The proxy connects from this machine. Attendance machines, such as fingerprint readers, are
+	// served only if the operator has listed their networks.
 	o.Hosted = "https://" + strings.ToLower(u.Host)
 	o.HTTPAdvertise = o.Hosted
 	o.setDefault("node-id", &o.NodeID, "server")
@@ -159,7 +162,7 @@ func (n *running) upkeep() local.Upkeep {
 		Version: n.proc.Version, IsHosted: n.Hosted != "", Time: n.node, Backup: n.keeper.Current,
 		Findings: func(ctx context.Context) []local.Finding {
 			found, err := n.api.OperatorFindings(ctx)
-			if err != nil { // The findings then include that a part is unreadable.
+			if err != nil { // The findings (health problems) then report the unreadable part, too.
 				n.log.Warn("cannot compute part of the health status", "error", err)
 			}
 			all := make([]local.Finding, len(found))
@@ -180,6 +183,7 @@ func (n *running) voteFindings() []local.Finding {
 			voters++
 		}
 	}
+	// Only a school on several hosts runs with --join.
 	if !n.isGiven("join") || voters >= minVoters {
 		return nil
 	}

@@ -17,12 +17,17 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
+// A node gets HTTPS in one of three ways: from the files of --tls-cert, from a proxy in front of it, or by making its
+// own certificates. The last is the default on a school's own PC, which was configured through the setup pages (see
+// isPC). This file selects the way, and connects the node to package https, which makes those certificates.
+
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
 func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.isPC() }
 
-// front describes the proxies in front of the node. It sets Origin to the advertised URL if a proxy terminates TLS for
-// the school. That is assumed if trusted proxies are configured, and the URL uses HTTPS on a port other than the
-// node's. It is not assumed for a node that joins by flags alone, whose URL names that node and not the school.
+// front describes the proxies in front of the node. A school that hadir host runs always has a proxy. Otherwise, front
+// sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted proxies are
+// configured, and the URL uses HTTPS on a port other than the node's. It is not assumed for a node that joins by flags
+// alone, whose URL names that node and not the school.
 func (p *settings) front() setup.Front {
 	f := setup.Front{Trusted: p.proxies}
 	if p.Hosted != "" {
@@ -50,6 +55,7 @@ func (n *running) open(addr string) (net.Listener, error) {
 		return setup.OpenPort(addr)
 	}
 
+	// The port in ":0" is a placeholder. Only the IP address of the result is used.
 	ownAddr, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
 	if err != nil {
 		n.log.Debug("cannot read the address of this machine", "error", err)
@@ -123,7 +129,7 @@ func (n *running) serveAlso(l net.Listener) {
 	n.log.Debug("closed a port of the domain", "addr", l.Addr().String(), "reason", n.server.Serve(l))
 }
 
-// ownHosts implements https.Config.Hosts.
+// ownHosts returns the names and addresses of this machine, the preferred one first. It implements https.Config.Hosts.
 func (n *running) ownHosts() ([]string, error) {
 	addr, err := n.Chosen.Advertise(n.HTTPAddr)
 	if err != nil {
@@ -142,7 +148,8 @@ func (n *running) ownHosts() ([]string, error) {
 	return slices.DeleteFunc(append(all, others...), func(host string) bool { return host == "" }), nil
 }
 
-// memberHosts implements https.Config.Members.
+// memberHosts returns the hosts of the reachable nodes, and reports whether this node is the leader. It implements
+// https.Config.Members.
 func (n *running) memberHosts() (hosts []string, leads bool) {
 	status := n.node.Status()
 	for _, member := range status.Nodes {

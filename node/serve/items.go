@@ -14,6 +14,7 @@ const resealRetry = 5 * time.Second
 // the older keys from the key file. It does so once after the start, and again after each restore, which begins a new
 // epoch.
 func (n *running) reseal(ctx context.Context) {
+	// With a single cluster key, no key change is in progress.
 	if len(n.items.Keys) == 1 {
 		return
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/backups"
 )
 
-// newJobs creates the jobs and webhooks of this node. runJobs runs them.
+// newJobs creates this node's runner of background jobs, and its webhook sender. runJobs starts them. keys encrypt the
+// jobs that are stored in Redis.
 func (n *running) newJobs(keys [][]byte) {
 	n.jobs = jobs.New(jobs.Config{Peers: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Keys: keys, Redis: n.redis})
 	n.webhooks = webhook.New(webhook.Config{
@@ -25,9 +26,9 @@ func (n *running) runJobs() {
 	var wg sync.WaitGroup
 	wg.Go(func() { n.jobs.Run(ctx, n) })
 	wg.Go(func() { n.webhooks.Run(ctx) })
-	wg.Go(func() { n.api.Notices().Run(ctx) })
-	wg.Go(func() { n.api.Home().Run(ctx) })
-	wg.Go(func() { n.reseal(ctx) })
+	wg.Go(func() { n.api.Notices().Run(ctx) }) // messages to guardians
+	wg.Go(func() { n.api.Home().Run(ctx) })    // checks of the address for access from home
+	wg.Go(func() { n.reseal(ctx) })            // re-encryption of secrets after a key change
 	wg.Go(func() { n.runBackups(ctx) })
 	if n.cache != nil {
 		wg.Go(func() { n.cache.Run(ctx) })

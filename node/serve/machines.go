@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
+// Attendance machines speak plain HTTP and send no secret, so they get a port of their own, which --machines-from can
+// limit to the school's networks. If the school's address changes, its machines are refused. This file also remembers
+// those refusals, so that the operator is warned.
+
 // startMachines serves attendance machines, such as fingerprint readers, at --machine-addr.
 func (n *running) startMachines() error {
 	if n.MachineAddr == "" {
@@ -78,7 +82,7 @@ func (m *refusedMachines) add(from netip.Addr, now time.Time) (shouldLog bool) {
 	return true
 }
 
-// findings returns a warning to the operator for each address.
+// findings returns a warning to the operator for each address that was refused within refusalTime.
 func (m *refusedMachines) findings(now time.Time) (all []local.Finding) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

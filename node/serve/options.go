@@ -96,17 +96,17 @@ type settings struct {
 	Options
 	setup           setup.Result // zero unless this process has served the setup
 	host            string       // name or address under which this machine announces itself at the start
-	password        string       // of the first administrator
+	password        string       // the first administrator's password
 	keys            transport.Keys
 	zone            *time.Location
 	sample          *sample.School // nil without --demo-people-file
 	tls             *tls.Config
 	cert            atomic.Pointer[tls.Certificate] // replaced by SIGHUP
 	proxies         []netip.Prefix
-	scrapers        []netip.Prefix // networks that may read /metrics without a token
-	machineNetworks []netip.Prefix // networks of the attendance machines
-	redis           *redis.Options // nil without Redis
-	targets         []export.Target
+	scrapers        []netip.Prefix  // networks that may read /metrics without a token
+	machineNetworks []netip.Prefix  // networks of the attendance machines
+	redis           *redis.Options  // nil without Redis
+	targets         []export.Target // databases to which events are exported
 	hooks           []webhook.Hook
 }
 
@@ -114,6 +114,7 @@ type settings struct {
 func (o *Options) snapshotPolicy() cluster.SnapshotPolicy {
 	p := cluster.SnapshotPolicy{Trailing: uint64(o.TrailingLogs)}
 	if o.SnapshotKiB > 0 {
+		// A share of almost zero makes the state's size irrelevant. Zero would select the default.
 		p.MinGrowth, p.Share = int64(o.SnapshotKiB)<<10, 1e-9
 	}
 	return p
@@ -226,6 +227,7 @@ func (p *settings) readKey() error {
 	if p.awaitsKey {
 		return nil
 	}
+	// No key was given, so check that no other machine can reach this node.
 	p.keys = transport.DevelopmentKeys()
 	type named struct{ flag, addr string }
 	all := []named{
@@ -244,6 +246,8 @@ func (p *settings) readKey() error {
 	return nil
 }
 
+// readAdmin reads the first administrator's password. Only a new cluster uses it, so a node that is already a member
+// tolerates a missing file, and an unclear or weak password.
 func (p *settings) readAdmin() error {
 	if (p.AdminEmail == "") != (p.AdminPasswordFile == "") {
 		return &UsageError{"--admin-email and --admin-password-file must be used together"}
@@ -253,28 +257,28 @@ func (p *settings) readAdmin() error {
 	}
 	text, err := textfile.ReadNewPassword(p.AdminPasswordFile)
 	switch {
-	case errors.Is(err, fs.ErrNotExist) && p.member():
+	case errors.Is(err, fs.ErrNotExist) && p.wasMember():
 		// The same command line as at the first start, but the secret has been removed.
 		p.AdminEmail = ""
 		return nil
-	case errors.Is(err, textfile.ErrUnclear) && p.member():
+	case errors.Is(err, textfile.ErrUnclear) && p.wasMember():
 		return nil // the cluster has its administrator, so the password is not used
 	case err != nil:
 		return fmt.Errorf("--admin-password-file: %w", err)
 	}
-	if err := password.Check(text); err != nil && !p.member() {
+	if err := password.Check(text); err != nil && !p.wasMember() {
 		return &UsageError{fmt.Sprintf("--admin-password-file: %s: choose another one", err)}
 	}
 	p.password = text
 	return nil
 }
 
-// member reports whether this node has been a member of a cluster, which then has an administrator.
+// wasMember reports whether this node has been a member of a cluster, which then has an administrator.
 // Files alone prove nothing: a first start that failed leaves some.
-func (p *settings) member() bool {
+func (p *settings) wasMember() bool {
 	info, err := store.InspectNode(filepath.Join(p.DataDir, "node.db"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false
 	}
-	return err != nil || info.Member // the start will report the error
+	return err != nil || info.Member // An unreadable file counts as a member's; the start reports the error.
 }

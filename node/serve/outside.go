@@ -37,13 +37,13 @@ type outside struct {
 	addr    string
 	handler http.Handler
 	log     *slog.Logger
-	isOpen  func(context.Context) (bool, error)
+	isOpen  func(context.Context) (bool, error) // reports whether remote access is turned on
 
 	mu      sync.Mutex
 	state   home.Listener
 	server  *http.Server  // nil while the port is not bound
 	served  chan struct{} // closed when server has released the port
-	stopped bool
+	stopped bool          // the node is shutting down, so the port stays closed
 }
 
 // checkOutsideAddr returns an error for an address that other machines can reach. The listener uses plain HTTP, and
@@ -75,7 +75,7 @@ func (n *running) isOpenToOutside(ctx context.Context) (bool, error) {
 	return settings.IsOpen, err
 }
 
-// follow updates the listener until stopping is closed.
+// follow calls update once per outsideEvery, until stopping is closed.
 func (o *outside) follow(ctx context.Context, stopping <-chan struct{}) {
 	for {
 		o.update(ctx)
@@ -105,6 +105,7 @@ func (o *outside) update(ctx context.Context) home.Listener {
 	return o.state
 }
 
+// isServing reports whether the server was started, and has not ended since.
 func (o *outside) isServing() bool {
 	select {
 	case <-o.served:

@@ -21,6 +21,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// When the cluster cannot decide a check-in, for example during an election, the node stores it in its outbox, a queue
+// on its own disk. Redis, if configured, keeps second copies (the mirror). This file starts the queue, and the
+// components that depend on it or share its Redis connection.
+
 // readRedis reads the Redis URL. Errors do not contain the URL, because it may contain a password.
 func (p *settings) readRedis() error {
 	text, from := p.RedisURL, "--redis-url"
@@ -43,6 +47,7 @@ func (p *settings) readRedis() error {
 // startQueue opens the outbox and starts the queue, with copies in Redis if it is configured.
 // stopQueue ends them.
 func (n *running) startQueue(measure *metrics.Metrics) error {
+	// own is the database of this node's unreplicated data. Its incarnation is the random id of this data directory.
 	own := n.node.Own()
 	outbox, err := own.Outbox(store.OutboxOptions{})
 	if err != nil {
@@ -69,6 +74,8 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	}
 	n.queue = queue.New(config)
 	n.sharedQueue.Store(n.queue)
+	// These monitors let pages warn that attendance may be incomplete: check-ins are still queued, or a time correction
+	// (a "shift") is pending.
 	watched := incomplete.Config{Node: n.node, Clock: n.clock, Log: n.log, Depth: n.queue.Depth}
 	if n.mirror != nil {
 		watched.InRedis = n.mirror.HasCopies
@@ -76,6 +83,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	n.incomplete = incomplete.New(watched)
 	n.shifts = &incomplete.ShiftMonitor{Node: n.node, Clock: n.clock, Log: n.log}
 	n.newJobs(keys)
+	// The backlog lists the waiting and failed work of the whole cluster for administrators.
 	n.backlog = &backlog.Backlog{
 		Queue: n.queue, Jobs: n.jobs, Mirror: n.mirror, Keys: keys, Clusters: func() []attendance.ClusterID { return n.node.Status().Clusters() },
 	}
@@ -88,6 +96,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	if d := outbox.Depth(); d.Waiting+d.Failed > 0 {
 		n.log.Info("outbox has check-ins from a previous run", "waiting", d.Waiting, "failed", d.Failed)
 	}
+	// Run everything until stopQueue is called.
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 	wg.Go(func() { n.queue.Run(ctx) })
@@ -104,7 +113,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	return nil
 }
 
-// queueChanged reports a changed entry to the HTTP API if that has started.
+// queueChanged reports a changed outbox entry to the HTTP API if that has started.
 func (n *running) queueChanged(e store.OutboxEntry) {
 	if api := n.sharedAPI.Load(); api != nil {
 		api.QueueChanged(e)

@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A school that has lost its server uploads a backup in the setup pages of a new machine. The setup only stores the
+// file. This file restores it when the node starts, as part of founding (creating) the new cluster.
+
 // restoreFounding restores the backup that was uploaded in the setup, unless an earlier start has already done so. It
 // restores into an empty cluster that was created for this purpose. That cluster has no administrator and has served no
 // request, so users never see an empty school after a failure.
@@ -26,6 +29,7 @@ func (n *running) restoreFounding(ctx context.Context) error {
 		return fmt.Errorf("cannot restore the backup of the setup: %w: fix that and start again, "+
 			"or move %s away to begin anew", err, n.DataDir)
 	}
+	// A restored school sends no messages until the restore is confirmed, because its former server may still run.
 	if n.founding().Confirm {
 		return backups.ConfirmAsSystem(ctx, n.items)
 	}
@@ -53,6 +57,8 @@ func (n *running) restoreFile(ctx context.Context, path string) error {
 	}
 	n.restored.NewKey = h.Key != store.FingerprintOf(keys[0])
 
+	// read fetches the epoch, and expresses the backup's time in the school's zone. It runs again after the restore,
+	// because only then is the school's own zone known.
 	var epoch uint64
 	read := func(tx *store.ReadTx) error {
 		epoch = tx.Meta().Epoch

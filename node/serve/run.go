@@ -100,6 +100,7 @@ func Run(ctx context.Context, o Options, proc Process) error {
 	log = log.With("node", p.NodeID)
 	logLibrariesTo(log)
 	n := &running{settings: p, proc: proc, log: log, failed: make(chan error, 2), stopping: make(chan struct{})}
+	// The first signal starts the shutdown, and the second ends the process.
 	signalled := make(chan struct{})
 	go func() {
 		if _, ok := n.awaitStopSignal(); !ok {
@@ -130,23 +131,23 @@ type running struct {
 	log  *slog.Logger
 
 	machine faults.Clock     // the machine's clock, with any faults that a demo injects
-	clock   *siteclock.Clock // the time of the site, once the node has started
+	clock   *siteclock.Clock // the time that the cluster agrees on; nil before the node has started
 
-	restored setup.Restored // zero unless this process has completed a restore of the setup
+	restored setup.Restored // zero unless this process has restored a backup that the setup received
 
 	listener   net.Listener
 	debug      *http.Server
 	node       *cluster.Node
-	items      *items.System
-	journal    *journal.Journal
-	queue      *queue.Queue
-	redis      *redis.Client // nil without Redis, as are mirror and cache
-	mirror     *mirror.Mirror
-	backlog    *backlog.Backlog
-	incomplete *incomplete.Monitor
-	shifts     *incomplete.ShiftMonitor
+	items      *items.System            // named values in the replicated state, such as settings
+	journal    *journal.Journal         // this node's record of refused requests
+	queue      *queue.Queue             // check-ins that wait for the cluster's decision
+	redis      *redis.Client            // nil without Redis, as are mirror and cache
+	mirror     *mirror.Mirror           // second copies of the queued check-ins
+	backlog    *backlog.Backlog         // lists the cluster's waiting and failed work
+	incomplete *incomplete.Monitor      // reports whether check-ins may be missing
+	shifts     *incomplete.ShiftMonitor // tracks the days with a pending time correction
 	jobs       *jobs.Jobs
-	keeper     *backup.Keeper
+	keeper     *backup.Keeper // makes the backups
 	webhooks   *webhook.Hooks
 	cache      *cache.Cache // nil without Redis
 	exporter   *export.Exporter
@@ -154,11 +155,11 @@ type running struct {
 	certs      *https.Manager // nil unless the node was set up, and has no --tls-cert
 	server     *http.Server
 	starting   *setup.Starting // the handler of server
-	machines   *http.Server    // nil without --machine-addr
-	refused    refusedMachines
-	outside    *outside
+	machines   *http.Server    // for attendance machines; nil without --machine-addr
+	refused    refusedMachines // attendance machines that called from a wrong address
+	outside    *outside        // the listener for access from home
 	draining   atomic.Bool
-	failed     chan error
+	failed     chan error    // gets the error of server or machines
 	stopping   chan struct{} // closed when the shutdown starts
 
 	stopQueue func() // nil before startQueue
@@ -182,12 +183,14 @@ func (n *running) awaitStopSignal() (os.Signal, bool) {
 	return nil, false
 }
 
+// start starts the node's components in the order that the package comment describes.
 func (n *running) start(ctx context.Context) error {
 	n.followFaults(ctx)
 	itemKeys, err := n.keys.ItemKeys()
 	if err != nil {
 		return err
 	}
+	// g supplies the first commands, in case this node creates a new cluster.
 	g := &genesis{
 		node: n.NodeID, now: n.machine.Now, zone: n.zone, itemKeys: itemKeys,
 		email: n.AdminEmail, password: n.password, sample: n.sample, school: n.founding(),
@@ -195,6 +198,7 @@ func (n *running) start(ctx context.Context) error {
 	if err := g.check(); err != nil {
 		return err
 	}
+	// Open the ports. Browsers get a "starting" page from here on.
 	if n.listener, err = n.listen(); err != nil {
 		return fmt.Errorf("--http-addr %s: %w", n.HTTPAddr, err)
 	}
@@ -202,6 +206,7 @@ func (n *running) start(ctx context.Context) error {
 	if err := n.startDebug(); err != nil {
 		return err
 	}
+	// Open the data directory, and start Raft.
 	at := n.addresses(n.host)
 	measure := metrics.New(n.proc.Version)
 	n.backUpBeforeUpgrade(ctx)
@@ -226,6 +231,7 @@ func (n *running) start(ctx context.Context) error {
 	}
 	n.clock = n.node.Clock()
 	n.items = &items.System{Node: n.node, Clock: n.clock, Rand: rand.Reader, Keys: itemKeys}
+	// Create or restore the school that the setup has requested, and then start the services.
 	if err := n.completeFounding(ctx); err != nil {
 		return err
 	}
@@ -261,7 +267,8 @@ func (n *running) start(ctx context.Context) error {
 	return nil
 }
 
-// leave implements cluster.Config.OnRemoval.
+// leave is called when this node is removed from its cluster, and returns how many check-ins remain in its outbox, the
+// queue on its disk. It implements cluster.Config.OnRemoval.
 func (n *running) leave() store.OutboxDepth {
 	if q := n.sharedQueue.Load(); q != nil {
 		return q.Leave()
@@ -269,6 +276,7 @@ func (n *running) leave() store.OutboxDepth {
 	return store.OutboxDepth{Waiting: 1} // the outbox is not open yet: assume that it is not empty
 }
 
+// startHTTP creates the HTTP API, starts the background work that needs it, and replaces the "starting" page with it.
 func (n *running) startHTTP(measure *metrics.Metrics) error {
 	backupKeys, err := n.keys.BackupKeys()
 	if err != nil {
@@ -290,6 +298,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		CertificatesFile: filepath.Join(n.DataDir, "device-trust.json"),
 	}
 	if n.Hosted == "" {
+		// A school that hadir host runs is on the internet already, and needs no access from home.
 		config.Outside = n.outside.update
 	}
 	if n.proc.MayAddProcessors {

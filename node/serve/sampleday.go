@@ -16,7 +16,8 @@ type sampleDay struct {
 	node   *cluster.Node
 }
 
-// Act implements admin.Demo.
+// Act implements admin.Demo. "Starting" the pseudo-node sample.DayTarget generates the data. Other actions are passed
+// on.
 func (d sampleDay) Act(ctx context.Context, node, act string) error {
 	if node == sample.DayTarget && act == "start" {
 		return d.school.BeginDay(ctx, d.node, d.node.Clock().Now())

@@ -19,6 +19,8 @@ func (n *running) servePages() {
 	n.starting = setup.NewStarting(n.log, n.hosting())
 	n.server = httpapi.NewServer(n.starting, n.log)
 	l := n.listener
+	// A school's own PC, which was configured through the setup, serves HTTP and HTTPS on one port. Other nodes serve
+	// only one of them.
 	if !n.isPC() {
 		n.server.TLSConfig = n.tls
 	} else {
@@ -41,6 +43,7 @@ func (n *running) ownCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, 
 			return stored, nil
 		}
 		<-n.starting.Ended()
+		// The wait may have used up the handshake's timeout.
 		if err := hello.Conn.SetDeadline(time.Now().Add(n.server.ReadHeaderTimeout)); err != nil {
 			return nil, err
 		}
@@ -57,8 +60,9 @@ func (n *running) storedCertificate(hello *tls.ClientHelloInfo) *tls.Certificate
 	cert, key := filepath.Join(n.DataDir, authority.ServerCert), filepath.Join(n.DataDir, authority.ServerKey)
 	stored, err := tls.LoadX509KeyPair(cert, key)
 	if err != nil {
-		return nil // the manager reports one that cannot be read
+		return nil // The certificate manager logs an unreadable file.
 	}
+	// A client that connects to an IP address sends no server name.
 	host := hello.ServerName
 	if local, ok := hello.Conn.LocalAddr().(*net.TCPAddr); ok && host == "" {
 		host = local.IP.String()

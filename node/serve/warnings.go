@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// Some flags, such as --time-zone, take effect only when a cluster is created. An operator who changes such a flag
+// later would see no effect and no error. This file logs warnings for that, and for other doubtful configurations.
+
 // compareRetry is the pause between attempts to compare the flags with the cluster.
 const compareRetry = time.Second
 
@@ -37,6 +40,8 @@ func (n *running) warnOfIgnoredFlags(ctx context.Context) {
 	}
 }
 
+// compareFlags logs a warning for each first-start flag that differs from the cluster's state. It returns an error if
+// that state cannot be read yet.
 func (n *running) compareFlags(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, compareRetry)
 	defer cancel()
@@ -63,6 +68,7 @@ func (n *running) compareFlags(ctx context.Context) error {
 			"flag", n.TimeZone, "cluster", zone)
 	}
 	for _, member := range n.node.Status().Nodes {
+		// This node runs with --non-voter, but already has a vote, which the flag does not take away.
 		if n.NonVoter && member.Name == n.NodeID && member.Voter && member.Replica {
 			n.log.Warn("--non-voter applies only to a new node: run hadir cluster remove, then start it with an empty --data-dir")
 		}

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
+// A webhook sends the school's events to another system over HTTP. If that system refuses an event, the delivery
+// becomes a background job, which is retried. This file reads the webhooks' configuration, and runs those jobs.
+
 // readWebhooks reads the webhooks. Errors do not contain the line, because it contains a secret.
 func (p *settings) readWebhooks() error {
 	if p.WebhookFile == "" {
@@ -28,9 +31,9 @@ func (p *settings) readWebhooks() error {
 
 // delivery is the content of a job that delivers an event.
 type delivery struct {
-	Hook  string `json:"hook"`
-	Epoch string `json:"epoch"` // of the history that has the event
-	Seq   uint64 `json:"seq"`
+	Hook  string `json:"hook"`  // the webhook's name
+	Epoch string `json:"epoch"` // identifies the event's history, because a restore reuses event numbers
+	Seq   uint64 `json:"seq"`   // the event's number
 }
 
 // startDelivery starts a job for an event that an endpoint has refused.
@@ -43,7 +46,7 @@ func (n *running) startDelivery(ctx context.Context, hook, epoch string, seq uin
 	return err
 }
 
-// deliver runs such a job.
+// deliver runs a job that startDelivery has started.
 func (n *running) deliver(ctx context.Context, spec []byte) error {
 	var d delivery
 	if err := json.Unmarshal(spec, &d); err != nil {
