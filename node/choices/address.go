@@ -14,6 +14,9 @@ import (
 	"strings"
 )
 
+// A school sets up a node without typing any address. This file picks a node name and free ports for it, and finds the
+// IP address at which other machines can reach it. The name and the ports are stored as the node's Choices.
+
 const (
 	loopback = "127.0.0.1"
 
@@ -25,7 +28,8 @@ const (
 )
 
 // Propose returns the choices for a new node in a data directory. It keeps the given values, and fills in a name and
-// addresses that are currently free. If a setup is waiting, the node reuses its HTTP address.
+// addresses that are currently free. If the setup pages are being served for this directory, the node reuses their HTTP
+// address, which is stored in the Pass.
 func Propose(dir string, given Choices) (Choices, error) {
 	c := given
 	if c.Node == "" {
@@ -145,6 +149,7 @@ func (c Choices) Advertise(bound string) (string, error) {
 	return net.JoinHostPort(chooseHost(c.Host, physical, virtual), port), nil
 }
 
+// chooseHost implements the list in the comment of Advertise. stored is Choices.Host.
 func chooseHost(stored string, physical, virtual []*net.IPNet) string {
 	ip := net.ParseIP(stored)
 	isStored := func(addr *net.IPNet) bool { return addr.IP.Equal(ip) }

@@ -5,7 +5,7 @@
 //
 // These files in the data directory are written atomically, with mode 0600:
 //
-//	setup.json    the Pass, while the machine awaits setup
+//	setup.json    the Pass (the secret and the address of the setup pages), while the machine awaits setup
 //	cluster.key   the cluster key, in the format of --cluster-key-file
 //	choices.json  the Choices
 //
@@ -51,9 +51,8 @@ type Choices struct {
 	// Host is the IP address at which this machine was reached during the setup. Only the operator changes it
 	// afterwards. It is optional: see [Choices.Advertise].
 	Host string   `json:"host,omitempty"`
-	Join []string `json:"join,omitempty"`
-	// Founding is the request to found a cluster. The node removes it once the cluster exists, so that it founds no
-	// second one after a loss of its data.
+	Join []string `json:"join,omitempty"` // addresses of nodes of the cluster to join
+	// Founding is nil unless this node has yet to create its cluster.
 	Founding *Founding `json:"founding,omitempty"`
 }
 
@@ -65,7 +64,7 @@ type Founding struct {
 	AdminName  string `json:"admin_name"`
 	AdminEmail string `json:"admin_email"`
 	AdminHash  string `json:"admin_password_hash"`
-	// NoGate and NoStaff turn off the switches Gate and StaffAttendance of package settings.
+	// NoGate and NoStaff turn off check-ins at the school's gate, and the attendance of staff.
 	NoGate  bool `json:"no_gate,omitempty"`
 	NoStaff bool `json:"no_staff_attendance,omitempty"`
 	// Restore means that the school comes from the backup at [BackupPath], which also supplies its name and its

@@ -11,12 +11,16 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
+// Until a machine is set up, it serves the setup pages to anyone who has its setup link, such as
+// http://192.168.1.10:8080/setup?key=SECRET. The parts of that link are stored in the data directory, so that another
+// command can print it.
+
 // ErrNoPass means that no setup is waiting in a data directory.
 var ErrNoPass = errors.New("no setup is waiting")
 
 // Pass contains the parts of the setup link. Anyone who knows its secret may set up this machine.
 type Pass struct {
-	Addr   string `json:"addr"` // at which the setup listens
+	Addr   string `json:"addr"` // the address at which the setup pages listen
 	Secret string `json:"secret"`
 	// Proxy is the origin at which people reach the setup through a proxy; "" without one.
 	Proxy string `json:"proxy,omitempty"`

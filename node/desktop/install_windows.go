@@ -15,6 +15,9 @@ import (
 	"github.com/hadir-school/hadir/internal/private"
 )
 
+// This file installs hadir as a Windows service, so that a school's server starts at boot without anyone signing in. It
+// also removes the service, and opens the firewall for it.
+
 const (
 	stopTimeout = 30 * time.Second
 	pollEvery   = 100 * time.Millisecond
@@ -31,8 +34,9 @@ func InstalledPath() (string, error) {
 	return filepath.Join(dir, "hadir", "hadir.exe"), nil
 }
 
-// Install copies a binary to InstalledPath, and starts it as a service with args, both now and at each boot. It
-// replaces an earlier installation. If keep is set, that installation's arguments are preserved.
+// Install copies a binary to InstalledPath, and starts it as a service with args, both now and at each boot. dir is the
+// data directory. Install replaces an earlier installation. If keep is set, that installation's arguments are
+// preserved.
 func Install(program, dir string, args []string, keep bool) error {
 	installed, err := InstalledPath()
 	if err != nil {
@@ -65,6 +69,7 @@ func Install(program, dir string, args []string, keep bool) error {
 	case !keep:
 		err = setCommand(s, append([]string{installed}, args...))
 	default:
+		// The service exists, and keeps its arguments.
 		err = nil
 	}
 	if err == nil {

@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// LogFile is the log of the service. When it is full, it gets the suffix .old and a new one begins.
-// Its methods may be called concurrently.
+// LogFile is the log of the service. When the file would exceed Max bytes, it is renamed with the suffix .old, and a
+// new file begins. Its methods may be called concurrently.
 type LogFile struct {
 	Path string
 	Max  int64 // bytes

@@ -36,7 +36,7 @@ type service struct {
 	node Node
 }
 
-// Execute implements svc.Handler.
+// Execute implements svc.Handler. It runs the node, and turns a stop or shutdown request into an interrupt signal.
 func (s service) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (bool, uint32) {
 	signals, ended := make(chan os.Signal, 1), make(chan int)
 	go func() { ended <- s.run(signals) }()

@@ -48,6 +48,7 @@ func Lock(dir string) (io.Closer, error) {
 
 // OwnsWindow reports whether the console was opened for this process, as by a double click, and closes with it.
 func OwnsWindow() bool {
+	// Count the processes that are attached to the console. After a start from a terminal, the shell is attached too.
 	var ids [2]uint32
 	list := windows.NewLazySystemDLL("kernel32.dll").NewProc("GetConsoleProcessList")
 	n, _, _ := list.Call(uintptr(unsafe.Pointer(&ids[0])), uintptr(len(ids))) // 0 without a console

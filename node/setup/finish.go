@@ -11,11 +11,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// Each setup mode (new school, join, restore) ends in the same way: it stores the node's configuration in the data
+// directory, and hands the port over to the node. This file does that, and explains failures to the user.
+
 // outcome is the configuration that a setup mode has produced.
 type outcome struct {
 	choices choices.Choices
 	key     string       // cluster key
-	first   *FirstSignIn // optional
+	first   *FirstSignIn // signs the new administrator in once; nil if no account was created
 }
 
 // finish stores the outcome, ends the setup, and redirects the browser to the final page. If it returns an error, it
@@ -32,6 +35,8 @@ func (s *Server) finish(r *web.Request, o outcome) error {
 	}
 	err = choices.Create(s.Dir, o.choices, o.key)
 	if errors.Is(err, choices.ErrSetUp) {
+		// The setup has already ended. Unless this is the same administrator again, show that another browser was
+		// faster.
 		if !s.first.isSame(o.first) {
 			return r.Redirect(latePath)
 		}
@@ -55,6 +60,7 @@ func (s *Server) finish(r *web.Request, o outcome) error {
 // page.
 func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
 	s.Log.Error("cannot finish the setup", "error", err)
+	// On a machine that hosts many schools, only its operator can fix the problem.
 	if h := s.Front.Hosting; h.IsOn() {
 		return &ui.SetupObstacle{Kind: "operator", Detail: h.Operator}, http.StatusInternalServerError
 	}

@@ -65,13 +65,16 @@ func (s *Server) joinWithToken(r *web.Request, text string) error {
 	return s.finish(r, outcome{choices: c, key: key})
 }
 
-// Redeem exchanges a join token for the cluster key, and completes the proposed choices. It stores nothing. It may be
-// repeated with the same pass until the token expires. Errors are of the type *join.Error.
+// Redeem sends a join token to the running school that issued it, and gets the cluster key in return. It completes c,
+// the proposed configuration of this node, with the name and the addresses from the school's response. pass contains
+// the secret of this machine's setup link. Redeem stores nothing. It may be repeated with the same pass until the token
+// expires. Errors are of the type *join.Error.
 func Redeem(
 	ctx context.Context, token join.Token, pass choices.Pass, c choices.Choices,
 ) (complete choices.Choices, key string, err error) {
-	// The claim must be the same in every attempt of this machine, and unknown to others. The hash of the pass's secret
-	// suits, because that secret is random and survives a crash.
+	// The claim identifies this machine to the school, so that a retry is not taken for a second use of the token. It
+	// must be the same in every attempt, and unknown to others. The hash of the pass's secret suits, because that
+	// secret is random and survives a crash.
 	secretHash := sha256.Sum256([]byte(pass.Secret))
 	welcome, err := join.Redeem(ctx, token, join.Guest{
 		Name: c.Node, Claim: hex.EncodeToString(secretHash[:]), PeerAddr: c.PeerAddr, GossipAddr: c.GossipAddr,
@@ -80,6 +83,6 @@ func Redeem(
 		return c, "", err
 	}
 	c.Node, c.Join = welcome.Name, welcome.Seeds
-	c.Host, _, _ = net.SplitHostPort(welcome.PeerAdvertise) // the school has reached it
+	c.Host, _, _ = net.SplitHostPort(welcome.PeerAdvertise) // The school has reached this machine at that address.
 	return c, welcome.Keys, nil
 }

@@ -60,14 +60,18 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 	}
 	check("school", f.School != "" && attendance.CheckText("school", f.School, attendance.MaxName) == nil)
 	check("zone", isZone(f.TimeZone))
+	// The name and the email address are each checked with a valid placeholder for the other.
 	check("name", isAdmin(f.AdminName, "admin@school.example"))
 	check("email", f.AdminEmail != "" && isAdmin("Administrator", f.AdminEmail))
+	// A password that is made of these names is too easy to guess.
 	own := password.Names{f.School, f.AdminName, f.AdminEmail}
 	check("password", password.Check(form.Get("password")) == nil && !own.Guess(form.Get("password")))
 	check("again", form.Get("again") == form.Get("password"))
 	return f, wrong
 }
 
+// isZone reports whether a new cluster would accept a time zone. Go takes "" and "Local" as zones, but they name no
+// place.
 func isZone(name string) bool {
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "" || name == "Local" {

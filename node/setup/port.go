@@ -10,6 +10,9 @@ import (
 	"time"
 )
 
+// A node listens on a TCP port, or on a Unix socket if it is one of many schools behind a shared proxy. This file opens
+// either kind as a Port, which the setup can later hand over to the node without closing it.
+
 const socketPrefix = "unix:"
 
 // Port is a listener whose Accept can be interrupted without closing the listener.

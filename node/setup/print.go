@@ -16,7 +16,8 @@ Open this link in a browser to set up hadir. Keep it to yourself.
 
 `
 
-// PrintLink writes a link for a person, whose language is not known yet.
+// PrintLink writes the link to the setup pages, whose secret and address are in pass. The text is in Indonesian and
+// English, because the reader's language is not known yet.
 func PrintLink(w io.Writer, pass choices.Pass) error {
 	urls, err := pass.URLs()
 	if err != nil {

@@ -23,6 +23,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file lets a school that has lost its server continue on a new machine. In the setup pages, the user uploads a
+// backup or selects one on a USB disk, and types the cluster key from the printed recovery sheet.
+
 const (
 	// maxBackup bounds an upload in bytes. The free space of the disk is the real limit.
 	maxBackup = 1 << 40
@@ -34,7 +37,7 @@ const (
 
 // Restored describes the backup that a node has restored, for the final setup page.
 type Restored struct {
-	At     time.Time // of its last change, in the school's zone
+	At     time.Time // the time of the backup's last change, in the school's zone
 	NewKey bool      // new backups are encrypted with another key than the restored one
 }
 
@@ -91,16 +94,17 @@ func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
 	return page
 }
 
-// refusalOf returns the text key and its argument for an error in the form's input. The key is "" for any other error.
+// refusalOf returns the key of a translated message, and its argument, for an error in the form's input. The key is ""
+// for any other error.
 func refusalOf(err error) (string, any) {
 	if e, ok := errors.AsType[*transport.TypingError](err); ok && e.Group > 0 {
-		return "group", e.Group
+		return "group", e.Group // the group of characters on the recovery sheet that has a typo
 	}
 	if e, ok := errors.AsType[keyError](err); ok {
 		return "key", e.id
 	}
 	if e, ok := errors.AsType[spaceError](err); ok {
-		return "space", e.missing>>20 + 1
+		return "space", e.missing>>20 + 1 // in MiB, rounded up
 	}
 	switch {
 	case errors.Is(err, transport.ErrBadKey):
@@ -174,6 +178,8 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 		}
 	}
 
+	// The loop always ends with an error, which is io.EOF after a complete form. Any other error, except from this
+	// machine's disk, means a broken upload.
 	_, isDisk := errors.AsType[*os.PathError](err)
 	_, isFull := errors.AsType[spaceError](err)
 	switch {
@@ -184,6 +190,7 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 	case !errors.Is(err, io.EOF):
 		return fmt.Errorf("%w: %w", store.ErrBackup, err)
 	}
+	// The request is read completely, so remove its deadline.
 	r.ReadWithin(0)
 	if size > 0 {
 		return nil
@@ -262,6 +269,7 @@ func (s *Server) checkBackup(ctx context.Context, file io.ReaderAt, typed string
 	if err != nil {
 		return "", err
 	}
+	// The backup uses commands that this version of hadir does not know.
 	if h.Level > attendance.Level {
 		return "", store.ErrFutureSchema
 	}

@@ -34,6 +34,8 @@ var modes = []mode{
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.serve(w, r, s.route) }
 
+// route serves a machine that awaits its setup. Probes, API clients and static files need no setup link. Any other path
+// leads to the setup pages.
 func (s *Server) route(r *web.Request) error {
 	select {
 	case <-s.ended: // the request is for the node, which a new connection reaches
@@ -48,7 +50,8 @@ func (s *Server) route(r *web.Request) error {
 	case strings.HasSuffix(path, "/readyz"):
 		return r.SendText(http.StatusServiceUnavailable, "[-]node waits for its setup: run hadir setup-link\n")
 	case strings.HasPrefix(path, web.Prefix+"/"), path == "/metrics", auth.IsPairedPath(path):
-		// A kiosk treats this as an outage, and keeps taking cards until the backup is restored.
+		// These paths are for the API and for paired devices. A kiosk (a check-in terminal) treats this as an outage,
+		// and keeps taking cards until the backup is restored.
 		p := problem.New(problem.CodeNotReady, "This node waits for its setup. Run hadir setup-link on its machine.")
 		r.Fail(p, p)
 		r.SendProblem(p)
@@ -94,11 +97,11 @@ func (s *Server) guard(r *web.Request) error {
 func (s *Server) admitted(r *web.Request) error {
 	first := ui.Setup{Lost: s.lost}
 	for _, m := range modes {
-		if m.name == "join" && s.Front.Hosting.IsOn() { // Only the operator adds servers.
+		if m.name == "join" && s.Front.Hosting.IsOn() { // On a shared host, only its operator adds servers.
 			continue
 		}
 		if r.HTTP.URL.Path == firstPath+"/"+m.name {
-			r.Match(nil, m.maxBody)
+			r.Match(nil, m.maxBody) // sets the limit of the body's size
 			return m.serve(s, r)
 		}
 		first.Ways = append(first.Ways, m.name)

@@ -31,14 +31,14 @@ type Config struct {
 	// MinFree is how many bytes the node needs on the disk to accept changes.
 	MinFree uint64
 	Log     *slog.Logger
-	Front   Front
+	Front   Front // the proxies in front of the node
 }
 
 // Server serves the setup pages until the setup is complete.
 type Server struct {
 	Config
 	*site
-	pass     choices.Pass
+	pass     choices.Pass // the secret and the address of the setup link
 	listener Port
 	own      keptOpen // wraps listener for the setup's HTTP server
 	lost     bool     // a node has run in this directory, and its data is gone
@@ -66,6 +66,7 @@ func Listen(c Config) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{Config: c, site: site, ended: make(chan struct{})}
+	// Stored choices in a directory that needs the setup mean that a node has lost its data.
 	earlier, err := choices.Load(c.Dir)
 	if err != nil && !errors.Is(err, choices.ErrNone) {
 		return nil, err
@@ -102,17 +103,18 @@ func (s *Server) bind() (err error) {
 	}
 	s.own.Port = s.listener
 	s.pass.Addr = addr
+	// If the system has chosen the port, the link needs the actual one.
 	if strings.HasSuffix(addr, ":0") || strings.HasSuffix(addr, ":") {
 		s.pass.Addr = s.listener.Addr().String()
 	}
 	return nil
 }
 
-// Pass returns the pass to the setup.
+// Pass returns the secret and the address from which the setup link is built.
 func (s *Server) Pass() choices.Pass { return s.pass }
 
-// Serve serves the setup pages until they or hadir join have stored the choices. If ctx ends first, it returns ctx's
-// error. After any error, the port is closed.
+// Serve serves the setup pages until they or hadir join have stored the node's configuration, its choices. If ctx ends
+// first, it returns ctx's error. After any error, the port is closed.
 func (s *Server) Serve(ctx context.Context) (Result, error) {
 	server := httpapi.NewServer(s, s.Log)
 	stopped := make(chan error, 1)
@@ -125,6 +127,8 @@ func (s *Server) Serve(ctx context.Context) (Result, error) {
 		err = errors.Join(err, server.Close())
 	}
 	if err == nil {
+		// Wait for the server to end. Then remove the deadline that has interrupted Accept, so that the node can use
+		// the port.
 		<-stopped //nolint:errcheck // http.ErrServerClosed
 		err = s.listener.SetDeadline(time.Time{})
 	}

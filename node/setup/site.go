@@ -21,9 +21,9 @@ const (
 
 // Front describes the load balancers or other proxies in front of a node. The zero value means that there are none.
 type Front struct {
-	Trusted web.Proxies
-	Origin  string // the school's public origin, if a proxy terminates its TLS
-	Hosting hosting.Hosting
+	Trusted web.Proxies     // the networks of proxies whose forwarding headers are trusted
+	Origin  string          // the school's public origin, if a proxy terminates its TLS
+	Hosting hosting.Hosting // set if the school is one of many that hadir host runs behind a shared proxy
 }
 
 // site renders pages without a running node. Server, Starting and Welcome share it.
@@ -48,7 +48,7 @@ func (s *site) serve(w http.ResponseWriter, req *http.Request, handler func(*web
 	}
 	p := problem.Of(err)
 	r.Fail(p, err)
-	if r.Status() != 0 {
+	if r.Status() != 0 { // The response has already begun.
 		return
 	}
 	page := ui.ErrorPage{Status: p.Status(), Code: string(p.Code), Request: r.ID}

@@ -15,10 +15,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// When the setup ends, the node takes over its port, so the node must serve the setup's last page. That page leads the
+// new administrator into the school without a second sign-in.
+
 const (
-	donePath  = firstPath + "/done"
-	latePath  = firstPath + "/late"
-	enterPath = firstPath + "/enter"
+	donePath  = firstPath + "/done"  // the final page
+	latePath  = firstPath + "/late"  // the final page for a browser that submitted after another had finished
+	enterPath = firstPath + "/enter" // signs the first administrator in
 
 	// firstSignInLife is how long a FirstSignIn is valid. It leaves the user time to install the CA certificate first.
 	firstSignInLife = 30 * time.Minute
@@ -90,9 +93,9 @@ type Welcome struct {
 	Joined bool         // the node was added to a school
 	First  *FirstSignIn // optional
 	Log    *slog.Logger
-	Front  Front
+	Front  Front // the proxies in front of the node
 
-	Restored Restored // optional
+	Restored Restored // the backup that the setup has restored; zero without a restore
 }
 
 // Handler returns the handler for all paths.
@@ -113,6 +116,8 @@ func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	isSecure := r.TLS != nil || h.Front.Trusted.ForwardsTLS(r)
+	// Sign the administrator in, but only over HTTPS if the node offers it. sheetParam asks to continue at the recovery
+	// sheet, the printout of the backup key.
 	if r.URL.Path == enterPath && (isSecure || !h.Secure) {
 		if in := h.First.redeem(h.web.WithOwnCookies(r)); in != nil {
 			if r.URL.Query().Has(sheetParam) {
@@ -134,11 +139,14 @@ func (h *welcome) route(r *web.Request) error {
 		if h.Secure {
 			base.Scheme = "https"
 		}
+		// Warning announces the browser's certificate warning, which follows if the user moves from plain HTTP to the
+		// node's own HTTPS. Sheet offers the recovery sheet to the browser that has created the school.
 		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
 			URL: cmp.Or(h.Front.Origin, base.String()), Late: path == latePath, Joined: h.Joined,
 			Warning:  h.Secure && !r.Secure() && h.Front.Origin == "",
 			Restored: h.Restored.At, NewKey: h.Restored.NewKey, Sheet: h.First.isHeldBy(r.HTTP),
 		})
+	// A form that is submitted after the end is late, unless it comes from the browser that completed the setup.
 	case isRead(r), h.First.isHeldBy(r.HTTP):
 		return r.Redirect(donePath)
 	}

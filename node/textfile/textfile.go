@@ -39,7 +39,7 @@ var lineEnds = strings.NewReplacer("\r\n"+byteOrderMark, "\n", "\n"+byteOrderMar
 // file, it leaves even invalid UTF-8 unchanged, because a webhook signs with the exact bytes of its secret.
 func Decode(file []byte) (string, error) {
 	text := string(file)
-	isMarked := strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff")
+	isMarked := strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") // UTF-16's mark
 	zeros := strings.Count(text, "\x00")
 	// In ASCII text encoded as UTF-16, every second byte is zero. Any other share of zeros suggests mixed encodings, as
 	// when PowerShell's >> appends UTF-16 to a UTF-8 file.
@@ -55,6 +55,7 @@ func Decode(file []byte) (string, error) {
 	return lineEnds.Replace(strings.TrimPrefix(text, byteOrderMark)), nil
 }
 
+// decode converts a file in another encoding, such as UTF-16, to UTF-8.
 func decode(file []byte) (string, error) {
 	text, err := table.Decode(file)
 	if err != nil {
@@ -108,6 +109,7 @@ func ReadValue(path string) (string, error) {
 	return text, nil
 }
 
+// isBlank reports whether r is a space, or a formatting character such as a zero-width space.
 func isBlank(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
 
 var blankLines = regexp.MustCompile(`^([ \t]*\n)+|(\n[ \t]*)+$`)
