@@ -23,8 +23,8 @@ const behindMark = " behind"
 // sameClock is the largest difference at which two clocks count as showing the same time.
 const sameClock attendance.Millis = 60_000
 
-// receipt returns the receipt for a request. While the cluster's time is in doubt, it stores the reading of the
-// machine's own wall clock, because that clock may turn out to be right.
+// receipt returns the receipt for a request. While this node cannot trust the cluster's time (Doubt is set), it stores
+// the reading of the machine's own wall clock, because that clock may turn out to be right.
 func (q *Queue) receipt(received time.Time) store.Receipt {
 	age := max(0, q.cfg.Clock.Now().Sub(received))
 	id, since := q.cfg.Clock.Boot()
@@ -32,7 +32,7 @@ func (q *Queue) receipt(received time.Time) store.Receipt {
 	if site.Doubt != "" {
 		wall = site.Machine - attendance.Millis(age.Milliseconds())
 	}
-	if site.Doubt == siteclock.Behind || site.Doubt == siteclock.Split {
+	if site.Doubt == siteclock.Behind || site.Doubt == siteclock.Split { // Split: the nodes' clocks disagree.
 		id += behindMark
 	}
 	return store.Receipt{
@@ -47,12 +47,13 @@ func (q *Queue) bootAge(r store.Receipt) (age time.Duration, known bool) {
 	return max(0, since-r.Boot.Duration()), id != "" && id == strings.TrimSuffix(r.BootID, behindMark)
 }
 
-// request returns the proposal for an entry. Until the machine restarts, the entry's age comes from the boot clock.
-// After a restart, the proposal contains the receipt's wall-clock time instead.
+// request returns the proposal for an entry of the outbox, the queue on this node's disk. Until the machine restarts,
+// the entry's age comes from the boot clock. After a restart, the proposal contains the receipt's wall-clock time
+// instead.
 func (q *Queue) request(e store.OutboxEntry) cluster.Request {
 	received := q.cfg.Clock.Now()
 	body, _ := e.Command.Body.(attendance.CheckIn) // The outbox contains only check-ins.
-	body.Age, body.Recorded = 0, true
+	body.Age, body.Recorded = 0, true              // Recorded marks a check-in that has been queued.
 	switch age, known := q.bootAge(e.Receipt); {
 	case known:
 		received = received.Add(-age)

@@ -20,19 +20,20 @@ const (
 	proposeTimeout = 5 * time.Second
 )
 
-// drain is the state of Run, which empties the outbox by proposing its entries in order. Only the goroutine of Run uses
-// it. The subject of an entry is the user or the card that checks in.
+// drain is the state of Run, which empties the outbox, this node's on-disk queue of undecided check-ins, by proposing
+// its entries in order. Only the goroutine of Run uses it. The subject of an entry is the user or the card that checks
+// in.
 type drain struct {
 	*Queue
 	ready    []store.OutboxEntry // entries that were read but not yet proposed, in order
 	loaded   uint64              // number of the last entry that was read
-	inFlight map[uint64]bool     // by number of the entry
+	inFlight map[uint64]bool     // numbers of the entries that are being proposed
 	busy     map[uint64]bool     // subjects with an entry in flight
 	results  chan result
 	pausing  time.Time // no proposal starts before this time
 }
 
-// result is the end of a proposal.
+// result reports that the proposal of entry number n has ended.
 type result struct {
 	n, subject uint64
 	retry      bool // the entry was not decided
@@ -72,6 +73,9 @@ func (d *drain) untilRetry() time.Duration {
 	return clock.UntilTick(d.cfg.Clock, retryPause)
 }
 
+// mayStart reports whether to propose entries. The node must reach the leader, or have been removed from its cluster,
+// after which it is never confirmed as up to date. It must also trust its time, have a working outbox, and not be
+// pausing after a failure.
 func (d *drain) mayStart() bool {
 	fresh := d.leaving.Load() || reachesLeader(d.cfg.Node.Freshness())
 	fresh = fresh && d.cfg.Time().Doubt == ""
@@ -83,6 +87,7 @@ func (d *drain) fill() {
 	if d.rewind.Swap(false) {
 		d.ready, d.loaded = nil, 0
 	}
+	// Read only if at most half a window is left, and the outbox has unread entries.
 	if len(d.ready) > window/2 || d.loaded >= d.cfg.Outbox.Depth().Newest {
 		return
 	}
@@ -100,7 +105,8 @@ func (d *drain) fill() {
 	}
 }
 
-// start proposes entries in their order, and those of one user or card one at a time, so that a later one never overtakes.
+// start proposes the ready entries in order. It proposes only one entry of a user or card at a time, so that a later
+// check-in never overtakes an earlier one.
 func (d *drain) start(ctx context.Context) {
 	kept := d.ready[:0]
 	for i, e := range d.ready {
@@ -153,6 +159,7 @@ func (q *Queue) settle(ctx context.Context, e store.OutboxEntry) bool {
 		q.cfg.Log.Error("cannot record a decision in the outbox", "entry", e.N, "error", err)
 		return false
 	}
+	// Notify the statistics and the waiting requests, and delete the entry's second copy in Redis.
 	q.meter.decided(q.cfg.Clock.Now(), q.age(e.Receipt))
 	e.State, e.Outcome, e.At = store.OutboxDecided, result.Outcome, at
 	q.deliver(e.N, result)
@@ -166,6 +173,7 @@ func (q *Queue) settle(ctx context.Context, e store.OutboxEntry) bool {
 // fail marks an entry that can never be decided as failed, and reports whether it has done so. It first records the
 // failure in the audit trail, with an idempotency key, so that a repeated call adds no second record.
 func (q *Queue) fail(ctx context.Context, e store.OutboxEntry, reason string) bool {
+	// "Poison" is the usual name for a queued message that can never be processed.
 	key := fmt.Sprintf("poison-%s-%d", q.cfg.Origin, e.N)
 	note := attendance.SystemCommand(q.cfg.Node.Name(), key, attendance.Audit{
 		Action:  "queue.poison",

@@ -7,8 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file covers the check-ins of a node that leaves or is lost. A removed node drains its own outbox (Leave). If a
-// node is lost, another node takes its check-ins over, from their copies in Redis (Adopt) or from its disk (Import).
+// This file covers the check-ins of a node that leaves or is lost. A removed node drains its own outbox, the queue of
+// undecided check-ins on its disk (Leave). If a node is lost, another node takes its check-ins over, from their copies
+// in Redis (Adopt) or from its disk (Import).
 
 // Leave prepares the queue of a node that was removed from its cluster, and returns what remains to be drained. From
 // then on, the queue refuses new entries, and drains even though the node's state is stale.
@@ -22,7 +23,7 @@ func (q *Queue) Leave() store.OutboxDepth {
 	return q.Depth()
 }
 
-// Adopt takes over another node's entry from its mirrored copy, and reports whether the entry was decided or has failed
+// Adopt takes over another node's entry from its copy in Redis, and reports whether the entry was decided or has failed
 // before ctx ended. Several nodes may adopt the same entry, because its idempotency key leads to one decision.
 func (q *Queue) Adopt(ctx context.Context, e store.OutboxEntry) (settled bool, err error) {
 	adopted, err := q.put(e)
@@ -57,6 +58,7 @@ func (q *Queue) Import(e store.OutboxEntry) (known bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	// Entries are numbered in order, so a number that existed before the write belongs to an earlier entry.
 	if taken.N <= before {
 		return true, nil
 	}

@@ -7,20 +7,20 @@ import (
 )
 
 const (
-	rateSpan  = 10 // seconds
-	maxWaits  = 1024
-	waitsSpan = time.Hour
+	rateSpan  = 10        // seconds over which the rate is measured
+	maxWaits  = 1024      // number of waiting times that are kept
+	waitsSpan = time.Hour // older waiting times are ignored
 )
 
-// meter measures how fast the outbox drains. It counts the decided entries of each recent second, and samples how long
-// they waited.
+// meter measures how fast the outbox, this node's queue of undecided check-ins, drains. It counts the decided entries
+// of each recent second, and samples how long they waited.
 type meter struct {
 	mu      sync.Mutex
 	total   uint64
 	seconds [rateSpan + 1]int64 // the Unix time to which each element of counts belongs
-	counts  [rateSpan + 1]int
-	waits   []wait // ring buffer of the newest samples
-	next    int    // index of the oldest, once the ring is full
+	counts  [rateSpan + 1]int   // decisions per second; the extra element is for the current second
+	waits   []wait              // ring buffer of the newest samples
+	next    int                 // index of the oldest, once the ring is full
 }
 
 type wait struct {
@@ -75,5 +75,6 @@ func (m *meter) waited(now time.Time) (count int, median, p99 time.Duration) {
 		return 0, 0, 0
 	}
 	slices.Sort(took)
+	// The percentiles use the nearest rank: of 200 samples, p99 is the 198th.
 	return count, took[(count-1)/2], took[(count*99+99)/100-1]
 }

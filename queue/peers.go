@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A check-in that the cluster cannot decide yet waits in the outbox, the on-disk queue of the node that received it.
+// Behind a load balancer, the client's next request may reach another node. This file lets any node look up such a
+// check-in in the other nodes' outboxes.
+
 // Peers is the interface for RPCs between the queues of different nodes. [*cluster.Node] implements it.
 type Peers interface {
 	Status() cluster.Status
@@ -20,7 +24,7 @@ type Peers interface {
 }
 
 const (
-	questionFind = "queue.find"
+	questionFind = "queue.find" // the name of the RPC
 	// askTimeout bounds the wait for nodes that hang.
 	askTimeout = 500 * time.Millisecond
 )
@@ -57,6 +61,7 @@ func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key st
 		}
 		mu.Lock()
 		defer mu.Unlock()
+		// Keep the first entry that is found, unless a later one has been decided.
 		if !known || e.State == store.OutboxDecided && best.State != store.OutboxDecided {
 			best, known = Found{e, name}, true
 		}
@@ -67,7 +72,7 @@ func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key st
 	return best, nil
 }
 
-// answerFind answers questionFind.
+// answerFind serves the RPC questionFind. It reports a damaged entry as missing.
 func (q *Queue) answerFind(_ context.Context, question []byte) ([]byte, error) {
 	r := attendance.NewReader(question)
 	r.Version(1)
@@ -85,6 +90,7 @@ func (q *Queue) answerFind(_ context.Context, question []byte) ([]byte, error) {
 	return encodeFound(&e)
 }
 
+// encodeFind encodes the request: the format version 1, the sender of the check-in, and its idempotency key.
 func encodeFind(p attendance.Principal, key string) []byte {
 	w := attendance.NewWriter(nil)
 	w.Uint(1)
@@ -94,6 +100,8 @@ func encodeFind(p attendance.Principal, key string) []byte {
 	return w.Data()
 }
 
+// encodeFound encodes the response: the format version 1, whether an entry was found, and the entry. e is nil if none
+// was found.
 func encodeFound(e *store.OutboxEntry) ([]byte, error) {
 	w := attendance.NewWriter(nil)
 	w.Uint(1)
@@ -114,6 +122,7 @@ func encodeFound(e *store.OutboxEntry) ([]byte, error) {
 	return w.Data(), nil
 }
 
+// decodeFound decodes the result of encodeFound. It returns store.ErrNotFound if that contains no entry.
 func decodeFound(b []byte) (e store.OutboxEntry, err error) {
 	r := attendance.NewReader(b)
 	r.Version(1)

@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A pupil's check-in must not be lost or refused because the cluster has no leader for a moment. This file decides
+// whether a check-in is proposed at once, or is stored in the outbox, a queue on this node's disk. The drain
+// ([Queue.Run]) proposes the stored entries later. "Decided" means that the cluster has accepted or rejected it.
+
 // Node is the part of the cluster that the queue uses. [cluster.Node] implements it.
 type Node interface {
 	Name() string
@@ -69,7 +73,8 @@ type Config struct {
 	Outbox Outbox
 	Clock  Clock
 	Log    *slog.Logger
-	// Time returns whether Clock can be trusted. Optional: it is always trusted.
+	// Time returns the status of Clock, whose Doubt is set while the time cannot be trusted. Optional: it is always
+	// trusted.
 	Time func() siteclock.Status
 	// Origin is the random id of this node's data directory.
 	Origin string
@@ -228,6 +233,7 @@ func (q *Queue) degraded() bool {
 	if freshness.Age < 0 { // No leader has confirmed this node since its start.
 		return q.cfg.Clock.Now().Sub(q.started) > freshAtStart
 	}
+	// A leader that was just elected has had no chance to confirm this node yet.
 	return !reachesLeader(freshness) && !freshness.HasNewLeader
 }
 
@@ -257,6 +263,7 @@ func (q *Queue) record(
 		return Answer{Result: cluster.Result{Outcome: outcome}}, nil
 	}
 
+	// The receipt records when the request arrived, so that the check-in counts at that time.
 	receipt := q.receipt(req.ReceivedAt)
 	entry, err := q.put(store.OutboxEntry{Command: command, Receipt: receipt})
 	if isOutboxUnusable(err) {
