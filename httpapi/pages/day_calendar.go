@@ -9,6 +9,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file reads the lines that tell users about today's calendar entry, such as "Independence Day, school resumes on
+// Monday at 07:00". An entry (attendance.SpecialDay) replaces the weekly schedule with a day off or with other hours,
+// for the whole school or for some groups. Entries are among the "site facts": the stored schedules and other data
+// about groups and the school.
+
 // maxBreakDays limits the search for the next school day after a day off. It exceeds the longest holidays.
 const maxBreakDays = 92
 
@@ -27,8 +32,9 @@ func readSchoolsCalendar(tx *access.Scope) (ui.CalendarToday, error) {
 	return readCalendarToday(tx, attendance.User{}, groups...)
 }
 
-// readCalendarToday returns the calendar entry for the day of a user's running session, followed by the other entries
-// that apply to the given groups today. The zero user stands for the whole school.
+// readCalendarToday returns the calendar entry for the day of a user's current school hours (yesterday, during a night
+// shift), followed by the other entries that apply to the given groups today. The zero user stands for the whole
+// school.
 func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64) (d ui.CalendarToday, err error) {
 	site, err := tx.SiteFacts(tx.Today().Only().Widen(1))
 	if err != nil {
@@ -38,13 +44,14 @@ func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64)
 	if !slices.ContainsFunc(site.Entered, isSpecial) { // Open pages poll this, and most days have no entry.
 		return d, nil
 	}
-	own, err := tx.ScheduleOf(user, tx.Today().Only())
+	schedule, err := tx.ScheduleOf(user, tx.Today().Only())
 	if err != nil {
 		return d, err
 	}
 
-	day := own.Running(tx.Now()).Day
-	entry, ok := own.SpecialDayOn(day)
+	day := schedule.Running(tx.Now()).Day
+	entry, ok := schedule.SpecialDayOn(day)
+	// An entry without hours is a day off.
 	if line := calendarLine(entry, day); ok && len(line.Hours) > 0 {
 		d.Lines = append(d.Lines, line)
 	} else if ok {
@@ -61,7 +68,8 @@ func readCalendarToday(tx *access.Scope, user attendance.User, groups ...uint64)
 	return d, nil
 }
 
-// readGroupsLines returns a line for each entry that applies to some groups today, except the entry with the id shown.
+// readGroupsLines returns a line for each entry that applies to some groups today, except the entry that the page
+// already shows, whose id is shown.
 func readGroupsLines(
 	tx *access.Scope, site *attendance.JudgeInput, groups []uint64, shown uint64,
 ) (lines []ui.CalendarLine, _ error) {
@@ -100,6 +108,7 @@ func readDayOff(tx *access.Scope, user attendance.User, name string, day attenda
 
 	off := &ui.NamedDayOff{Name: name}
 	for next := ahead.Since; next < ahead.Until; next++ {
+		// A user who belongs to groups has school only on the days of a membership.
 		if sessions := f.Timetable(next); len(sessions) > 0 && (len(f.Groups) == 0 || f.IsMember(next)) {
 			off.NextDay, off.NextStart = next.Time(), wallTime(sessions[0].Start)
 			break

@@ -15,6 +15,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the class page, on which a teacher sees who is missing today, and acts on it. A roll
+// (register.Roll) is a group with each member's attendance in the current session, which is a block of school hours
+// such as 07:00 to 13:00. A school with a gate records arrivals at its entrance; other schools rely on the teacher's
+// roll call.
+
 func (s *Site) classRoutes() []auth.Route {
 	p := newPage(s, "dashboard", s.readClass, "show")
 	class := access.Staff.About(access.OneGroup)
@@ -30,12 +35,13 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		return err
 	}
 	d.Show = readFilter(r.query)
-	t := s.newContactStatuses(r)
+	statuses := s.newContactStatuses(r)
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
 		if err != nil {
 			return err
 		}
+		// Read the heading, and the links that the caller may follow. A stand-in replaces the homeroom teacher.
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
 		d.IsUntaken = roll.NoGate && roll.IsUntaken()
 		d.IsClass = roll.Group.Kind == attendance.Class
@@ -45,6 +51,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Coming, err = readComingClass(tx, d.ID); err != nil {
 			return err
 		}
+		// The guardians' secret links can be printed only from the school's own network.
 		d.HasLinks = !r.IsOutside && tx.NeedLinks(d.ID) == nil
 		if len(roll.Members) > 0 {
 			if d.SeesGuardians, err = tx.SeesGuardians(roll.Members[0].ID); err != nil {
@@ -55,10 +62,12 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if err != nil {
 			return err
 		}
+		// Show the number of open leave requests only if the class's rows for today do not contain them all.
 		if toDecide > d.Requests && slices.Contains(tx.HeadedGroups(), d.ID) {
 			d.ToDecide = toDecide
 		}
 
+		// Read the warnings, and then the members' rows.
 		d.Nights, d.Doubtful = nightsOf(tx, roll), doubtfulIn(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)
@@ -73,12 +82,13 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 			return err
 		}
 		readSession(tx, roll, d)
-		return errors.Join(s.readPupils(tx, day, roll, d), readOwnGroups(tx, d), t.keep(tx, told))
+		return errors.Join(s.readPupils(tx, day, roll, d), readOwnGroups(tx, d), statuses.keep(tx, told))
 	})
 
-	t.complete()
-	t.annotate(d.Open)
-	d.Untold = t.untold(0, "")
+	// Show whether the parents of absent pupils were told. This may ask the leader, so it follows the transaction.
+	statuses.complete()
+	statuses.annotate(d.Open)
+	d.Untold = statuses.untold(0, "")
 	if d.Own {
 		r.nav = "class"
 	}
@@ -98,6 +108,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		if d.Show != "" && !filters[d.Show](m) {
 			continue
 		}
+		// Read the member's leave notes and other stored facts, from the earliest day for which a note can be entered.
 		entered, err := tx.FactsBySeq(m.ID, (day - attendance.NoteDaysBack).Onwards())
 		if err != nil {
 			return err
@@ -118,6 +129,8 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 			d.InBatch = append(d.InBatch, p)
 			continue
 		}
+		// A pupil who has come still needs attention with an open leave request, while out with a permit, when skipping
+		// class, or if the check-in is doubtful.
 		came := m.Arrived() && !isVisitor(m)
 		if d.Show != "" || !came || p.Request != nil || p.MayReturn || m.Skipping() || p.Evidence.IsDoubtful() {
 			d.Open = append(d.Open, p)
@@ -126,6 +139,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		}
 		d.Arrivals = append(d.Arrivals, p)
 	}
+	// Pupils with a leave request come first, then the most urgent attendance codes, then the longest absences.
 	slices.SortStableFunc(d.Open, func(a, b ui.Pupil) int {
 		return cmp.Or(oneIf(b.Request != nil)-oneIf(a.Request != nil), byUrgency(a.Member, b.Member), b.AbsentDays-a.AbsentDays)
 	})
@@ -152,7 +166,8 @@ func mayCall(tx *access.Scope, roll register.Roll) bool {
 	return session.Number != 0 && facts.MayChange(tx, nil, call)
 }
 
-// doubtfulIn returns the pupils whom the caller should look for. Each link leads to the pupil's row in the roll call.
+// doubtfulIn returns the pupils whom the caller should look for: they were seen at school, and then marked absent
+// twice. Each link leads to the pupil's row in the roll call.
 func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 	for _, m := range roll.Members {
 		if m.IsDoubtful() && mayCall(tx, roll) {
@@ -194,6 +209,7 @@ func readLostIntervals(tx *access.Scope, roll register.Roll, untaken []ui.Untake
 	zone := tx.Params().Zone
 	takenAt := roll.TakenAt() // A pupil may have checked in after a roll call from before the restore.
 	followsRollCall := func(lost attendance.Span) bool { return takenAt < lost.Until }
+	// Collect the periods for which the page shows a gap. A gap is explained by a lost period that overlaps it.
 	var open []attendance.Span
 	for _, m := range roll.Members {
 		if m.IsUnknown() || (m.Code == attendance.NotYet && slices.ContainsFunc(all, followsRollCall)) {

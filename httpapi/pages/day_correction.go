@@ -15,10 +15,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A correction overrides a person's arrival, departure or attendance code in one session, or discards check-ins. The
-// form shows the stored corrections, and repeats them in hidden fields such as was_in. Only the fields that differ from
-// those are saved. So if one teacher corrects the arrival while another has the form open to correct the departure,
-// both changes take effect.
+// A correction overrides a person's arrival, departure or attendance code in one session (a block of school hours), or
+// discards check-ins. The form shows the stored corrections, and repeats them in hidden fields such as was_in. Only the
+// fields that differ from those are saved. So if one teacher corrects the arrival while another has the form open to
+// correct the departure, both changes take effect.
 
 // corrections returns the day's corrections, the latest first.
 func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
@@ -46,6 +46,8 @@ func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
 	return all
 }
 
+// uiOverride returns a corrected arrival or departure for display. NoTime in o discards check-ins. A partial
+// correction, which changes only the parts that it sets, lists those check-ins in c.Discards, so the result omits them.
 func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
 	if !o.Set || o.At == attendance.NoTime {
 		return ui.Override{Discards: o.Set && !c.IsPartial()}
@@ -56,14 +58,15 @@ func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
 // fixForms returns a form for each session that the caller may correct. sent contains the values of a refused form.
 // Staff times count on a timesheet, so they can be corrected even on a day without an attendance code.
 func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
-	hasLetter := len(p.marks) > 0 && len(p.facts.Sessions(p.day)) > 0
-	if (!hasLetter && p.user.Role == attendance.Student) ||
+	hasCode := len(p.marks) > 0 && len(p.facts.Sessions(p.day)) > 0
+	if (!hasCode && p.user.Role == attendance.Student) ||
 		!facts.MayChange(tx, nil, attendance.Correction{UserID: p.user.ID, Day: p.day, Reason: anyReason}) {
 		return nil
 	}
 	for i := range max(1, len(p.facts.Sessions(p.day))) {
 		form := p.fixForm(uint8(i + 1))
-		form.TimesOnly = !hasLetter
+		form.TimesOnly = !hasCode
+		// If this session's form was refused, open it again with what the user has entered.
 		if sent.Values.Has("reason") && cmp.Or(sent.Values.Get("session"), "1") == fmt.Sprint(form.Session) {
 			form.Inputs, form.Open = sent, true
 			for k, box := range form.CheckIns {
@@ -95,6 +98,7 @@ func (p personDay) fixForm(session uint8) ui.FixForm {
 	showTime(attendance.Out, stored.Out())
 	show("code", stored.Code.String())
 
+	// List the discarded check-ins as checked boxes, and those that still count as unchecked boxes.
 	var picked []string
 	for _, d := range discards {
 		if box := p.discardBox(d); !slices.Contains(picked, box.Name) {
@@ -117,6 +121,7 @@ func (p personDay) discardBox(d attendance.Discard) ui.Discard {
 	}
 }
 
+// parseDiscard parses a checkbox name from discardBox: the kind, a dot, and the time in milliseconds.
 func parseDiscard(box string) (attendance.Discard, error) {
 	name, millis, _ := strings.Cut(box, ".")
 	kind, ok := attendance.ParseKind(name)
@@ -203,6 +208,7 @@ func (p personDay) readCorrection(tx *access.Scope, in *form) (attendance.Correc
 // that are still checked.
 func (f *form) discards(clears *attendance.Parts) (all []attendance.Discard, err error) {
 	picked, was := f.picked(), strings.Fields(f.text("was_picked"))
+	// Revert what the user has unchecked: a single check-in, or else all arrivals or all departures.
 	for _, box := range was {
 		switch d, err := parseDiscard(box); {
 		case err != nil:
@@ -221,6 +227,7 @@ func (f *form) discards(clears *attendance.Parts) (all []attendance.Discard, err
 		if err != nil {
 			return nil, err
 		}
+		// Include a box that is newly checked, or that must be repeated because all discards are reverted.
 		if d.At != 0 && (*clears&attendance.DiscardsPart != 0 || !slices.Contains(was, box)) {
 			all = append(all, d)
 		}

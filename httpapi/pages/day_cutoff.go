@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// A session's cut-off (the field absent_from) is the time from which a missing person counts as absent. If the user
-// moves the start from 07:00 to 08:30 and leaves the cut-off at 08:00, the cut-off should move to 09:30. JavaScript
-// does that while the user types. This file does it for browsers without JavaScript.
+// A session is a block of school hours. Its cut-off (the field absent_from) is the time from which a missing person
+// counts as absent. If the user moves the start from 07:00 to 08:30 and leaves the cut-off at 08:00, the cut-off should
+// move to 09:30. JavaScript does that while the user types. This file does it for browsers without JavaScript.
 
 // In a form for hours, each session has these fields besides start, tolerance, absent_from and end.
 const (
@@ -36,6 +36,7 @@ func movingCutOff[T any](act action[T]) action[T] {
 		}
 
 		hasMoved := false
+		// A form with one session uses no prefix. A form with two uses fields such as 1.start and 2.start.
 		for _, prefix := range []string{"", "1.", "2."} {
 			hasMoved = moveCutOff(r.inputs.Values, prefix) || hasMoved
 		}
@@ -54,10 +55,12 @@ func moveCutOff(v url.Values, prefix string) bool {
 	shown, hasCutOff := attendance.ParseMinute(cutOff)
 	sent, isTime := attendance.ParseTypedMinute(v.Get(prefix + "absent_from"))
 	h, isValid := typedSession(v, prefix)
+	// A cut-off that differs from the one shown was chosen by the user, and stays.
 	if !hasStart || !hasCutOff || !isTime || !isValid || sent != shown {
 		return false
 	}
 
+	// Keep the distance from the start. Adding a day makes it positive across midnight, as from 23:30 to 00:30.
 	h.AbsentFrom = facts.MoveCutOff(h, (shown - shownStart + attendance.DayMinutes).OnClock())
 	if h.AbsentFrom.OnClock() == sent {
 		return false
@@ -68,8 +71,9 @@ func moveCutOff(v url.Values, prefix string) bool {
 	return true
 }
 
-// typedSession returns the start, the tolerance and the end of a session, and reports whether they are valid. The form
-// of the school's week has an end for each ticked day, of which the earliest counts.
+// typedSession returns the start, the tolerance (the minutes before an arrival is late) and the end of a session, and
+// reports whether they are valid. The form of the school's week has an end for each ticked day, of which the earliest
+// counts.
 func typedSession(v url.Values, prefix string) (h attendance.Hours, ok bool) {
 	start, hasStart := attendance.ParseTypedMinute(v.Get(prefix + "start"))
 	tolerance, err := strconv.ParseUint(v.Get(prefix+"tolerance"), 10, 16)

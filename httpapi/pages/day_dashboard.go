@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the dashboard: today's attendance of the whole school, with the caller's open tasks. A roll
+// (register.Roll) is a group with each member's attendance in the current session, which is a block of school hours. A
+// duty, such as a shift at the front desk, lets a teacher see the whole school for a limited time.
+
 func (s *Site) dashboardRoutes() []auth.Route {
 	p, lists := newPage(s, "dashboard", s.readDashboard, "duty"), access.Staff.About(access.People)
 	groups, members := newPage(s, "dashboard", s.readGroups, "show", "cursor"), newPage(s, "", s.readGroup)
@@ -26,20 +30,21 @@ func (s *Site) dashboardRoutes() []auth.Route {
 	}
 }
 
-// readDashboard reads the day so far. The chart covers the whole site, and the rest what the caller may see.
+// readDashboard reads the day so far. The chart covers the whole school, and the rest what the caller may see.
 func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	needsDuty := r.query.Flag("duty") // With this flag, an open page gets an error once the duty ends.
 	var today attendance.Day
-	var seesAllWeeks bool
+	var readsHistory bool // the request is for the whole page, and the caller may see everyone on all days
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		noDuty := tx.NeedDuty()
 		if needsDuty && noDuty != nil {
 			return noDuty
 		}
 		d.OnDuty = noDuty == nil
-		today, seesAllWeeks = day, !r.Route.Part && tx.ToView(attendance.Always()).Everyone()
+		// Read the classes, the reminders about past months, and the open tasks.
+		today, readsHistory = day, !r.Route.Part && tx.ToView(attendance.Always()).Everyone()
 		classes, others, err := s.readClasses(tx)
-		if err == nil && seesAllWeeks {
+		if err == nil && readsHistory {
 			d.MonthEnd, err = readMonthCard(tx)
 			err = cmp.Or(err, s.readChangedMonths(r, tx, &d.Changed))
 		}
@@ -49,12 +54,13 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		if err := s.readWaiting(tx, classes, d); err != nil {
 			return err
 		}
-		if seesAllWeeks && r.Kind() == access.Teacher {
+		if readsHistory && r.Kind() == access.Teacher {
 			if d.Decisions, err = readDecisions(tx, d.ToDecide); err != nil {
 				return err
 			}
 		}
 		refreshAt(&d.Live, classes...)
+		// Read the school's schedule and calendar, and the time from which check-ins count as today's.
 		site, errSite := tx.SiteFacts(day.Only().Widen(1))
 		since, err := tx.PresentSince(tx.Now())
 		if err := cmp.Or(errSite, err); err != nil {
@@ -68,10 +74,13 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		}
 		d.IsClosed = d.Calendar.Off != nil && isOff(classes...)
 		d.Scheduled = site.Version(day) != nil
+		// Count today's attendance.
 		d.Summary, d.Nights = summaryOf(classes), nightsOf(tx, slices.Concat(classes, others)...)
-		if len(d.ToDecide)+len(d.WithTeachers) > 0 { // Those lists count all days, and a chip would count only today.
+		// The lists of requests cover all days, so omit the summary's count, which covers only today.
+		if len(d.ToDecide)+len(d.WithTeachers) > 0 {
 			d.Summary.Requests = 0
 		}
+		// It is a day off if the school already counts attendance, and none of the people has school.
 		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People
 		if settings.StaffAttendance.IsOn(tx.ReadTx) {
 			d.Staff = staffToday(staffOf(others))
@@ -79,6 +88,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		omitManyCells(d)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
+		// d.Rolls is set if the school relies on roll calls instead of check-ins, so there are no arrivals to chart.
 		if d.Rolls == nil {
 			d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
 		} else {
@@ -87,7 +97,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
 	})
-	if err != nil || !seesAllWeeks {
+	if err != nil || !readsHistory {
 		return err
 	}
 
@@ -96,6 +106,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 			return err
 		}
 	}
+	// Read the lists that cover several days: the missing staff roll calls, the pupils at risk, and the trend.
 	d.UntakenStaff, err = readRecentUntakenStaff(r, dashboardTab.Href)
 	if err != nil {
 		return err
@@ -104,7 +115,8 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 }
 
 // readWaiting reads the caller's open tasks: classes whose roll call is due, and leave requests. The primary button
-// belongs to the first class that needs a stand-in, or else to the first request.
+// belongs to the first class that needs a stand-in (a substitute for its teacher on leave), or else to the first
+// request.
 func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dashboard) (err error) {
 	if d.Untaken, err = readWantedRolls(tx, classes); err != nil {
 		return err
@@ -132,10 +144,10 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 // weeks, so that it can skip holidays.
 const trendWeeks, trendWeeksBack = 6, 10
 
-// readOutlook reads the number of pupils at risk, and the weekly trend. It reads every pupil, so it runs only for the
-// whole page, not for a refresh.
+// readOutlook reads the number of pupils at risk (absent or late too often), and the weekly trend. It reads every
+// pupil, so it runs only for the whole page, not for a refresh.
 func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
-	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1)
+	first := today - attendance.Day(today.Weekday()) - 7*(trendWeeksBack-1) // the Monday of the oldest week
 	o, err := r.reports().Outlook(r.Context(), first, today)
 	d.RiskProgress = progressOfReport(err)
 	if d.RiskProgress != nil {
@@ -205,6 +217,7 @@ func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 	return nights
 }
 
+// cardsOf returns the dashboard's card for each group: its counts, and a coloured cell for each member.
 func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
@@ -225,6 +238,7 @@ func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 // maxCells is the number of people above which the dashboard's class cards show only counts, and not a cell per person.
 const maxCells = 2_000
 
+// omitManyCells removes the cells from all cards if there are more than maxCells.
 func omitManyCells(d *ui.Dashboard) {
 	cells := 0
 	for _, card := range slices.Concat(d.Classes, d.Others) {
@@ -266,7 +280,7 @@ func arrivalsSince(tx *access.Scope, since attendance.Millis, day attendance.Day
 	return arrivals
 }
 
-// latestRows returns the latest records from a time until the end of a day.
+// latestRows returns the latest check-ins and check-outs from a time until the end of a day.
 func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) ([]ui.Row, error) {
 	first, _ := tx.Params().Zone.Day(since)
 	l := register.List{Query: store.Query{From: first, To: day, Limit: maxLatestRows}}

@@ -35,6 +35,7 @@ func readsByName(q *input.Query, view recap.View) bool {
 func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.Digest {
 	rows, otherOrder := slices.Clone(s.Rows), sortByMissed
 	if !byName {
+		// Sort by the share of missed days, in millionths to avoid ties. A report card sorts by their number.
 		missed := func(row recap.Row) int { return row.Totals.Rate(1_000_000) }
 		if s.View == recap.ReportCard {
 			missed = func(row recap.Row) int { return int(row.Totals.Absences()) }
@@ -43,7 +44,8 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 		otherOrder = sortByName
 	}
 
-	// Without the parameter "letters", a department's month redirects to its timesheet.
+	// Without the parameter "letters", which asks for attendance codes, a department's month redirects to its
+	// timesheet.
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
 	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder, Later: s.LaterNote(lang)}
 	for _, row := range rows {
@@ -54,8 +56,8 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 	return d
 }
 
-// uiTotals returns the totals that a view shows. A report card shows only missed days, because its earlier totals do
-// not say how many days a pupil attended.
+// uiTotals returns the totals that a view shows. A report card shows only missed days, because it may include totals
+// from before the school used hadir, which do not say how many days a pupil attended.
 func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
 	if view != recap.ReportCard {
 		return uiAttendance(link, t, lang)
@@ -65,7 +67,7 @@ func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) 
 	}}
 }
 
-// uiAttendance returns totals as the printed sheet shows them: "on duty" counts as "present".
+// uiAttendance returns totals as the printed sheet shows them: "on duty" (away on school business) counts as "present".
 func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
 	a := ui.Attendance{Link: link}
 	if t.SchoolDays() > 0 {
@@ -82,7 +84,7 @@ func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance
 }
 
 // openRollOf returns the URL of the latest missing roll call on a sheet. It returns "" if no roll call is missing, the
-// sheet has ever been closed, or the caller may not enter that roll call.
+// sheet has ever been closed (stored as a final revision), or the caller may not enter that roll call.
 func openRollOf(tx *access.Scope, s recap.Sheet) (string, error) {
 	if len(s.NotTaken) == 0 || !s.HasRoll || len(s.Revisions) > 0 {
 		return "", nil

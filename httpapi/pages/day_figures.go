@@ -15,6 +15,10 @@ import (
 )
 
 // This file counts today's attendance for the overviews. All of them use these functions, so that their numbers agree.
+//
+// A roll (register.Roll) is a group with each member's mark: the attendance code and times in the current session,
+// which is a block of school hours. A session "opens" some time before its start, when arrivals begin to count. A
+// school with a gate records arrivals at its entrance. A school without a gate relies on roll calls.
 
 // everyone yields each member of the lists once, with the first group that contains the member.
 func everyone(rolls []register.Roll) iter.Seq2[*register.Member, *attendance.Group] {
@@ -64,6 +68,7 @@ func summaryOf(classes []register.Roll) ui.Summary {
 	var rolls ui.Rolls
 	var taken []register.Roll
 	for _, class := range classes {
+		// List the classes whose session has opened. Count those that start later, and keep their earliest start.
 		if class.IsDue() {
 			rolls.Classes = append(rolls.Classes, ui.RollMark{Name: class.Group.Name, IsTaken: hasFigures(class)})
 		} else if i := slices.IndexFunc(class.Members, func(m register.Member) bool { return m.IsLater }); i >= 0 {

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file lists people with their attendance today. For example, a click on the dashboard's number of sick pupils
+// shows those pupils by class. It also converts a mark (an attendance code with its times and flags) for display.
+
 // peoplePerPage is the number of people after whom a list of classes continues on the next page.
 const peoplePerPage = 500
 
@@ -33,6 +36,8 @@ func (s *Site) readGroups(r *request, d *ui.Groups) error {
 		var shown []register.Roll
 		for i, listed := first, 0; i < uint64(len(classes)); i++ {
 			roll := classes[i].Only(filters[d.Show])
+			// The list of those who are away omits a class whose school hours have not begun or whose attendance is not
+			// taken.
 			if len(roll.Members) == 0 || (d.Show == "away" && !hasFigures(classes[i])) {
 				continue
 			}
@@ -90,7 +95,8 @@ func uiToday(tx *access.Scope, m register.Member) ui.Member {
 	return member
 }
 
-// uiMemberOn is like uiMember, but distinguishes a day before attendance counts from a day off.
+// uiMemberOn is like uiMember, but shows a day before the school began to count attendance as "uncounted", not as a day
+// off.
 func uiMemberOn(tx *access.Scope, day attendance.Day, name string, m attendance.Mark) ui.Member {
 	member := uiMember(tx, name, m)
 	if member.Code == ui.NoSchool && day < tx.Params().CountsFrom {

@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file builds the text that a teacher pastes into a chat group, such as the parents' WhatsApp group: how many
+// pupils have come today, and how many are sick or absent. A roll (register.Roll) is a class with its members'
+// attendance. A school without a gate has no check-ins at its entrance, and relies on roll calls.
+
 const schoolMessagePath = "/dashboard/share"
 
 // messageReloadSeconds is the interval at which the page of a message reloads itself, also without JavaScript.
@@ -39,6 +43,7 @@ func (s *Site) readMessage(r *request, d *ui.DayMessage, read func(*access.Scope
 		return read(tx)
 	}
 
+	// The node may lack some of today's check-ins. The message must then call no pupil absent.
 	d.IsIncomplete = s.Doubts().Today() != 0
 	err := r.readLive(&d.Live, fill)
 	if err == nil && d.Live.Stale && !d.IsIncomplete { // Only the read itself reports that it is stale.
@@ -89,6 +94,7 @@ func readClassDayOff(tx *access.Scope, roll register.Roll) (*ui.NamedDayOff, err
 			return nil, err
 		}
 
+		// Drop the name of the day off if the members disagree on it, and likewise the next school day.
 		switch off := calendar.Off; {
 		case off == nil || (shared != nil && off.Name != shared.Name):
 			return &ui.NamedDayOff{}, nil
@@ -121,6 +127,7 @@ func (s *Site) readSchoolMessage(r *request, d *ui.DayMessage) error {
 			names = append(names, class.Group.Name)
 			d.Classes = append(d.Classes, classFigures(r, tx, class, d))
 		}
+		// If the caller sees only some classes, the heading names them.
 		if !tx.ToView(tx.Today().Only()).AllPupils() {
 			d.Of = strings.Join(names, ", ")
 		}
@@ -172,6 +179,7 @@ func classFigures(r *request, tx *access.Scope, roll register.Roll, d *ui.DayMes
 		return f
 	}
 
+	// Due is the number of pupils who are expected at school.
 	f.Came, f.Due = card.Arrived(), card.People-card.Free()
 	if card.NoSchool == card.People { // A day off has no attendance rate, even if some have come.
 		f.Came, f.Due = 0, 0

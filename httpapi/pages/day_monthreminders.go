@@ -8,9 +8,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// After a month has ended, the school closes each group's attendance sheet, which stores a revision of it. This file
-// builds the reminders about that: sheets to close, closed sheets whose data has changed since, and gaps that a
-// homeroom teacher can still fill.
+// After a month has ended, the school closes each group's attendance sheet, which stores a final copy (a revision) for
+// signing. This file builds the reminders about that: sheets to close, closed sheets whose data has changed since, and
+// gaps that a homeroom teacher can still fill.
 
 // hintDays is the number of days at the start of a month on which a homeroom teacher is reminded of the previous month.
 const hintDays = 10
@@ -65,8 +65,9 @@ func (s *Site) readChangedMonths(r *request, tx *access.Scope, d *ui.ChangedMont
 // readChangedPart reads the part of a home page that JavaScript refreshes while closed sheets are unchecked.
 func (s *Site) readChangedPart(r *request, d *ui.ChangedMonths) error {
 	return r.readState(func(tx *access.Scope) error {
+		// A caller who may not see everyone's reports gets an empty part, not an error.
 		tx.MarkChecked()
-		if !tx.ToSeeRecaps(attendance.Always()).Everyone() { // The principal's duty has ended.
+		if !tx.ToSeeRecaps(attendance.Always()).Everyone() { // For example, a former principal's page is open.
 			return nil
 		}
 		return s.readChangedMonths(r, tx, d)
@@ -77,6 +78,7 @@ func (s *Site) readChangedPart(r *request, d *ui.ChangedMonths) error {
 // omits a class if the caller may no longer enter its roll calls for that month.
 func readMonthHints(r *request, tx *access.Scope) (hints []ui.MonthHint, err error) {
 	month := lastMonth(tx)
+	// month.Until is the first day of the current month.
 	if tx.Today() >= month.Until+hintDays {
 		return nil, nil
 	}

@@ -42,7 +42,7 @@ func labelRiskPupils(tx *access.Scope, pupils []ui.RiskPupil) {
 	}
 }
 
-// readLabelledJournal is teaching.Read for a page.
+// readLabelledJournal reads the journal of lessons, and labels the namesakes in it.
 func readLabelledJournal(tx *access.Scope, sel teaching.Selection) (teaching.Journal, error) {
 	j, err := teaching.Read(tx, sel)
 	if err != nil {
@@ -54,7 +54,7 @@ func readLabelledJournal(tx *access.Scope, sel teaching.Selection) (teaching.Jou
 	return j, nil
 }
 
-// listNamesOf is like namesOf, for a list that mixes classes.
+// listNamesOf returns a function that looks up a user's labelled name by id, for a list that mixes classes.
 func listNamesOf(tx *access.Scope) func(uint64) (string, error) {
 	plain := namesOf(tx.ReadTx)
 	return func(id uint64) (string, error) {
@@ -69,6 +69,7 @@ func listNamesOf(tx *access.Scope) func(uint64) (string, error) {
 // sheetNames contains the labelled names of the pupils who have a namesake on their sheet, by id.
 type sheetNames map[uint64]string
 
+// readSheetNames labels the pupils who share a name on one of the sheets. A sheet is a group's attendance report.
 func readSheetNames(tx *access.Scope, sheets []recap.Sheet) sheetNames {
 	all := make(sheetNames)
 	for _, s := range sheets {
@@ -93,6 +94,7 @@ func (all sheetNames) onPaper(s recap.Sheet) recap.Sheet {
 	}
 	s.Rows = slices.Clone(s.Rows)
 	for i, row := range s.Rows {
+		// A report card shows only the national number (NISN). Other views also show the school number (NIS).
 		showsNumber := row.NISN != "" || (row.NIS != "" && s.View != recap.ReportCard)
 		if name, ok := all[row.ID]; ok && !showsNumber {
 			s.Rows[i].Name = name

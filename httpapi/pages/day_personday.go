@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file reads one person's attendance on one day, for the page /people/ID/days/DATE and its printed slips. A day
+// has one or two sessions, which are blocks of school hours. A mark is the attendance code of one session, with its
+// times. A note is a stored leave or a request for leave.
+
 // daySlipRoutes returns the routes of the late slip and of the permit to leave.
 func (s *Site) daySlipRoutes() []auth.Route {
 	slip, pupil := newPage(s, "desk", s.readLateSlip, "print"), access.Staff.About(access.Person)
@@ -29,6 +33,7 @@ func (s *Site) daySlipRoutes() []auth.Route {
 	}
 }
 
+// dayOf returns the path of the page of a person's day.
 func dayOf(user uint64, day attendance.Day) string {
 	return fmt.Sprintf("/people/%d/days/%s", user, day)
 }
@@ -38,8 +43,8 @@ type personDay struct {
 	user  attendance.User
 	day   attendance.Day
 	class string
-	marks []attendance.Mark
-	facts attendance.JudgeInput
+	marks []attendance.Mark     // one for each session
+	facts attendance.JudgeInput // the schedules, notes and check-ins from which the marks are computed
 }
 
 func pathDay(r *request) (user uint64, day attendance.Day, err error) {
@@ -98,6 +103,7 @@ func classOn(tx *access.Scope, f attendance.JudgeInput, day attendance.Day) (str
 	return strings.Join(names, ", "), nil
 }
 
+// subject returns the person and the day on which the page's buttons act.
 func (p personDay) subject() ui.Subject {
 	return ui.Subject{User: p.user.ID, Date: p.day.String(), Back: dayOf(p.user.ID, p.day)}
 }
@@ -115,6 +121,7 @@ func (p personDay) lateSession() (session uint8) {
 // readSightings reads when roll calls and lessons marked the person present or absent on the day.
 func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
 	for _, o := range p.facts.Observations {
+		// Saw is 0 if a roll call was taken, but recorded nothing about this person.
 		if o.Day != p.day || o.Saw == 0 {
 			continue
 		}
@@ -133,6 +140,7 @@ func isAtSchool(marks []attendance.Mark) bool {
 		return false
 	}
 	m := marks[len(marks)-1]
+	// An arrival is unconfirmed while a check-in from outside the school is its only evidence.
 	hasCome := m.Code.IsAttending() && !m.IsUnconfirmed()
 	return hasCome && m.LeftAt == 0 && m.Leave == 0
 }
@@ -157,6 +165,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
 	d.Class, d.Day = p.class, p.day.Time()
 	d.IsToday = p.day == tx.Today()
+	// Show each session's mark, with the evidence for its arrival.
 	for i, m := range p.marks {
 		mark := uiMemberOn(tx, p.day, fmt.Sprint(i+1), m)
 		if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
@@ -164,11 +173,13 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 		}
 		d.Marks = append(d.Marks, mark)
 	}
+	// If the pupil was sent home ill, warn when the message to the guardians has failed.
 	if p.facts.SentHomeIll(p.day, p.marks).At != 0 {
 		if d.IsHomeUntold, err = notices.HasFailedSentHome(tx.ReadTx, user, p.day); err != nil {
 			return err
 		}
 	}
+	// Offer the forms that the caller may send. If the day is too old to correct, show the limit instead.
 	d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
 	d.MayExcuse = p.mayEnterLeave(tx)
 	forms := newLeaveForms(&d.Inputs)
@@ -176,6 +187,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	if earliest := tx.EarliestDayOf(user); len(d.Fixes) == 0 && p.day < earliest {
 		d.DaysBack = int(tx.Today() - earliest)
 	}
+	// A check-in or check-out by hand is possible only on the day of the person's current session.
 	running, err := tx.IsRunning(p.day, user)
 	if err != nil {
 		return err
@@ -184,6 +196,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	d.MayArrive = d.IsRunning && !isAtSchool(p.marks)
 	d.MayLeave = d.IsRunning && checksOut(tx, p.user) && mayBeInside(p.marks)
 
+	// Read the month's calendar and notes. d.Month is nil if the caller may see only this day.
 	days := p.day.Month()
 	link := func(day attendance.Day) string { return dayOf(user, day) }
 	if d.Month, err = readMonth(tx, user, p.day, link, true); err != nil {
@@ -195,6 +208,7 @@ func (p personDay) fill(tx *access.Scope, leave string, d *ui.PersonDay) (err er
 	if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
 		return err
 	}
+	// After a note was saved, the success message warns if some of its days cannot count.
 	for _, note := range d.Notes {
 		if !d.Day.Before(note.First) && !d.Day.After(note.Last) {
 			d.Form.Done = savedAs(d.Form.Done, note)

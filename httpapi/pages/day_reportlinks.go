@@ -13,6 +13,7 @@ import (
 // This file builds the URLs of reports. A recap is the attendance report of a group for a period. A summons is a letter
 // that asks a pupil's parents to come to school.
 
+// monthEndOf returns the URL of the page on which the school makes a month's reports final.
 func monthEndOf(month attendance.DayRange) string {
 	return monthEndPath + "/" + month.Since.Time().Format(attendance.MonthLayout)
 }
@@ -21,7 +22,8 @@ func recapOf(sel recap.Selection, more ...string) string {
 	return address(recapPath, paramsOf(sel, more...)...)
 }
 
-// paramsOf returns more, followed by the query parameters of a selection, as name-value pairs.
+// paramsOf returns more, followed by the query parameters of a selection, as name-value pairs. The day-by-day view is
+// selected by its month, and the other views by their first and last day.
 func paramsOf(sel recap.Selection, more ...string) []string {
 	more = append(more, "group_id", web.Cursor(sel.GroupID), "revision", web.Cursor(uint64(sel.Revision)))
 	if sel.View == recap.Days {

@@ -20,17 +20,21 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// rows builds the rows of the lists of pupils that staff see, such as the front desk's. It is valid only while its
-// scope is open.
+// This file builds a pupil's row in the staff's lists, and handles the row's buttons, such as "sick" or "check in". A
+// session is a block of school hours. A note is a stored leave, a request for leave, or the reason for being late. It
+// is one kind of fact, which is any entered input to attendance. A fact's seq is the number of its last event.
+
+// rows builds the rows of the lists of pupils that staff see, such as the front desk's. It is valid only within the
+// read transaction tx.
 type rows struct {
 	tx     *access.Scope
 	day    attendance.Day                 // today
-	since  attendance.Millis              // see store.ReadTx.PresentSince
-	back   string                         // see ui.Subject
-	queued map[uint64]attendance.Sighting // check-ins that wait on this node, by user
+	since  attendance.Millis              // check-ins from this time on count as current
+	back   string                         // path of the page to which the buttons return
+	queued map[uint64]attendance.Sighting // check-ins that this node has yet to commit, by user
 
-	messages notices.Settings // for the language of a chat
-	tooMany  bool             // see maxContacts
+	messages notices.Settings // selects the language of a prepared chat with a guardian
+	tooMany  bool             // more than maxContacts pupils are missing, so contact buttons omit the numbers
 }
 
 func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows, error) {
@@ -39,7 +43,8 @@ func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows,
 		return rows{}, err
 	}
 	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
-	if err != nil && !errors.Is(err, items.ErrSealed) { // The defaults have a language, too.
+	// If this node cannot decrypt the settings, the default language applies.
+	if err != nil && !errors.Is(err, items.ErrSealed) {
 		return rows{}, err
 	}
 	queued, err := s.CheckIns.Waiting(tx.ReadTx, since, tx.Params().Zone.Start(day+1))
@@ -65,7 +70,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	if number > 1 { // Leave entered in the first session covers the whole day.
 		p.Session = number
 	}
-	// A note would leave a corrected attendance code as it is.
+	// Offer leave for a missing member who has a session. A note has no effect on a manually corrected attendance code.
 	p.MayExcuse = m.Missing() && number != 0 && !m.HasCorrectedLetter && mayExcuse(b.tx, m.ID, day)
 	for _, f := range entered {
 		n, ok := f.Content.(attendance.Note)
@@ -76,6 +81,10 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		if err != nil {
 			return p, err
 		}
+		// Request is a request for this session, or else the first request for another time on which the caller can
+		// act. A note with the code Late stores the reason for a late arrival. Excuse is leave that was approved today,
+		// and can be undone. A note that yields to other notes, as for a class trip, is the Excuse only if it has the
+		// member's code.
 		today, covers := n.In(m.Session)
 		switch {
 		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
@@ -86,6 +95,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		case m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
 			p.Excuse = &note
 		}
+		// List approved leave that covers only some hours of the session.
 		if m.Leave != 0 && today.HasHours() && n.State == attendance.Approved && covers {
 			note := note
 			note.From, note.Until = uiBound(today.From), uiBound(today.Until)
@@ -100,8 +110,8 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	return p, nil
 }
 
-// offerArrival adds the button "has come" to the row of a member who was marked absent in the roll call. With a gate,
-// the member checks in instead.
+// offerArrival adds the button "has come" to the row of a member who was marked absent in the roll call. If the school
+// has a gate (a check-in point at its entrance), the member checks in there instead.
 func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui.Pupil) {
 	if roll.NoGate && roll.CalledAt != 0 && m.Missing() && !m.IsLater && mayCall(tx, roll) {
 		p.ArrivesIn = roll.Group.ID
@@ -111,6 +121,7 @@ func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui
 // anyReason is a placeholder for the reason that the user has yet to type, for permission checks.
 const anyReason = "reason"
 
+// mayExcuse reports whether the caller may enter approved leave for a user on a day.
 func mayExcuse(tx *access.Scope, user uint64, day attendance.Day) bool {
 	dates := attendance.Dates{First: day, Last: day}
 	note := attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved, Text: anyReason}
@@ -143,17 +154,20 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	if isRecent {
 		note.Changed = siteZone(tx.Params().Zone).local(change.At)
 	}
+	// The guardians were to get a confirmation of their request. Warn if that message has failed.
 	if n.Announced && (n.State == attendance.Requested || n.State == attendance.Approved) {
 		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, f.ID); err != nil {
 			return note, err
 		}
 	}
+	// Letter is the photo of a written excuse, such as a doctor's note.
 	if note.Letter, err = readSentLetter(tx, f); err != nil {
 		return note, err
 	}
 	for _, act := range facts.NoteActs(tx, n, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
+	// If a teacher's leave is approved or can be, link to the page that chooses a substitute.
 	mayApprove := slices.ContainsFunc(note.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
 	if mayApprove || attendance.SetsLetters(n) {
 		note.StandIn, err = standInPathFor(tx, f, back)
@@ -255,6 +269,8 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 	return afterButton(back, "note_saved").naming(noteDetails(note)), err
 }
 
+// setNoteState changes the state of the note in the path, for example to approve a request. The field seq identifies
+// the version of the note that the user has seen.
 func setNoteState(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	id, errID := r.PathID()

@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file converts calendar entries for display. An entry (attendance.SpecialDay) replaces the weekly schedule on
+// some dates, with days off or with other hours. For example, school may end at 11:00 during Ramadan.
+
 // readSpecialDay returns the row of a calendar entry. The row also names those to whom the entry does not apply: groups
 // and people with their own hours, and possibly its author.
 func readSpecialDay(
@@ -27,6 +30,8 @@ func readSpecialDay(
 	for _, g := range groups {
 		if slices.Contains(day.Groups, g.ID) {
 			row.Groups = append(row.Groups, g.Name)
+			// A pupil may be in a class and in another group, such as a club. ClassWeek selects whether an entry for
+			// that other group keeps the class's hours or replaces them.
 			isDepartment := g.Kind != attendance.Class
 			row.KeepsClass = row.KeepsClass || (isDepartment && day.ClassWeek == attendance.KeepClass)
 			row.ReplacesClass = row.ReplacesClass || (isDepartment && day.ClassWeek != attendance.KeepClass)
@@ -37,6 +42,7 @@ func readSpecialDay(
 		return ui.SpecialDay{}, err
 	}
 	row.OwnHours = namesOfOwners(keeping)
+	// Except exempts the entry's author on the days before Except.Until.
 	if day.Except.Until <= day.First {
 		return row, nil
 	}
@@ -48,7 +54,7 @@ func readSpecialDay(
 	return row, nil
 }
 
-// uiEnds returns the weekdays that have an end of their own.
+// uiEnds returns the weekdays on which the entry ends school at a different time, such as an earlier end on Friday.
 func uiEnds(day attendance.SpecialDay) (all []ui.WeekdayEnd) {
 	for weekday, end := range day.Ends {
 		if end != 0 {

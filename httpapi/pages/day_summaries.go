@@ -13,8 +13,10 @@ import (
 )
 
 // This file converts attendance totals for the pages: the summary of a group's report, the pupils at risk (those who
-// exceed the school's limits for absence or lateness), and the weekly trend.
+// exceed the school's limits for absence or lateness), and the weekly trend. A sheet (recap.Sheet) is a group's report
+// for a period.
 
+// reports returns the reader that computes the pupils at risk and the weekly totals for the caller.
 func (r *request) reports() risk.Reader {
 	return risk.Reader{
 		Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule, MaxNewCodes: codesPerReport,
@@ -34,6 +36,7 @@ func progressOfReport(err error) *ui.Progress {
 	return &ui.Progress{Done: unfinished.Done, Of: unfinished.Of}
 }
 
+// uiSummary returns a group's row in the list of reports.
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
 	row := ui.SheetSummary{
@@ -44,6 +47,7 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	if s.View == recap.ReportCard {
 		row.Lacking = cmp.Or(recap.CoverageNote(s.Coverage, lang), s.LaterNote(lang))
 	}
+	// The totals of an outline are not computed. Link to the part of the list that starts with this group.
 	if s.IsOutline {
 		id := web.Cursor(s.GroupID)
 		sel.GroupID = 0
@@ -65,6 +69,8 @@ func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
 	}
 }
 
+// uiRiskPupil returns a pupil's row in the list of pupils at risk. If the pupil has reached a limit and is still at the
+// school, the row links to a summons: a letter that asks the parents to come.
 func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 	row := ui.RiskPupil{
 		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name, Left: p.Left,
@@ -90,6 +96,7 @@ func uiMisses(t attendance.Totals, lang ui.Lang) (all []ui.Miss) {
 	return all
 }
 
+// uiMiss returns the number of days with one attendance code, formatted for display.
 func uiMiss(t attendance.Totals, code attendance.Code, lang ui.Lang) ui.Miss {
 	return ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(t[code].Days()), None: t[code] == 0}
 }

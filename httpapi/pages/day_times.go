@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file converts dates and school hours between their stored form, the views and form fields. A session
+// (attendance.Hours) is one block of school hours. For example, it starts at 07:00, tolerates 10 minutes of lateness,
+// counts a missing person as absent from 08:00, and ends at 13:00.
+
 // wallTime returns a minute of the day as a time whose date has no meaning.
 func wallTime(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
 
@@ -44,7 +48,8 @@ func hoursValues(h attendance.Hours) url.Values {
 	}
 }
 
-// hoursForm returns the fields that hoursValues names as a facts.Form. It takes the end from endField.
+// hoursForm returns the fields that hoursValues names as a facts.Form, which parses and validates them. It takes the
+// end from endField.
 func hoursForm(v url.Values, endField string) facts.Form {
 	return facts.Form{
 		"start": v.Get("start"), "tolerance": v.Get("tolerance"), "absent_from": v.Get("absent_from"),
@@ -52,7 +57,7 @@ func hoursForm(v url.Values, endField string) facts.Form {
 	}
 }
 
-// readMoment reads a field of the type datetime-local, in the time zone of the site.
+// readMoment reads a field of the type datetime-local, in the time zone of the school.
 func readMoment(r *request, in *form, field string) (attendance.Millis, error) {
 	zone, err := readZone(r.Request)
 	if err != nil {

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file lets staff change today's hours at short notice, for example to end school at 10:00 because of a flood. The
+// change is stored as a calendar entry (attendance.SpecialDay) for one day. A session is a block of school hours, and
+// the site is the school as a whole. The front desk is the teacher on duty who receives late pupils.
+
 // todaysHoursRoutes are the forms that change today's hours or close the school for today. The front desk's page
 // contains them. They also have a page of their own, for the principal and for errors.
 func (s *Site) todaysHoursRoutes() []auth.Route {
@@ -44,6 +48,8 @@ func readTodaysHours(r *request, d *ui.TodaysHours) error {
 			return err
 		}
 
+		// Fill the form with the current hours, unless a refused form has sent its own. Keep the typed reason for
+		// closing.
 		values := todaysHoursValues(site.Running(tx.Now()))
 		if values != nil && d.Values.Has("closure") {
 			values.Set("closure", d.Values.Get("closure"))
@@ -96,6 +102,7 @@ func closeSchoolToday(r *request, in *form, _ *ui.TodaysHours) (next, error) {
 		return nil, invalid.New("closure", invalid.Missing)
 	}
 
+	// Groups with their own calendar entry for today keep their hours. The success message then warns about that.
 	var before ui.TodaysHours
 	if err := readTodaysHours(r, &before); err != nil {
 		return nil, err
@@ -118,6 +125,7 @@ func backFromTodaysHours(in *form, what string) next { return in.orReturn(what, 
 // readHoursOfDay returns the exceptions to the school's weekly hours on the day of the running session: calendar
 // entries, and groups and people with different hours.
 func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfDay, err error) {
+	// The running session may have begun yesterday. A caller who may not see that day gets today instead.
 	day := site.Running(tx.Now()).Day
 	if !tx.ToView(day.Only()).Everyone() {
 		day = tx.Today()
@@ -132,6 +140,7 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 	}
 	d.OwnHours, d.HasTwoSessions = namesOfOwners(keeping), len(wholeSchool.Sessions) > 1
 
+	// List the groups and people with other hours. Those with equal hours share a row.
 	for _, owner := range others {
 		hours := uiHours(owner.Sessions)
 		i := slices.IndexFunc(d.Shifts, func(s ui.SameHoursGroup) bool { return slices.Equal(s.Hours, hours) })
@@ -141,6 +150,7 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 		d.Shifts[i].Names = append(d.Shifts[i].Names, owner.Name)
 	}
 
+	// List the day's calendar entries.
 	for _, f := range site.Entered {
 		special, ok := f.Content.(attendance.SpecialDay)
 		if !ok || !special.Days().Has(day) {
@@ -153,6 +163,7 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 		}
 		row.MayDelete = f.Days() == day.Only() && facts.MayDeleteSpecialDay(tx, f)
 		d.Special = append(d.Special, row)
+		// This entry gives its groups hours even on a day off, so they would stay open if the school closed.
 		if len(special.Sessions) > 0 && !special.KeepDaysOff {
 			d.StayOpen = append(d.StayOpen, row.Groups...)
 		}

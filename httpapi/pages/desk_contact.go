@@ -11,14 +11,16 @@ import (
 )
 
 // This file builds the contact button in a missing pupil's row. The button lists the guardians' numbers, and opens a
-// chat with a prepared question.
+// chat with a prepared question. A member is a person with their attendance in the current session, which is a block of
+// school hours.
 
 // maxContacts is the number of missing pupils above which the contact buttons of a page omit the numbers and the text.
 // The limit matters before school starts, when every pupil is missing.
 const maxContacts = 200
 
-// awaits reports whether a member is a missing pupil whose absence is unexplained. This excludes a pupil with the
-// attendance code ? (unknown), who may be in the classroom.
+// awaits reports whether a member is a missing pupil whose absence is unexplained. This excludes a pupil whose
+// attendance is not taken, who may be in the classroom. It also excludes a pupil with a leave request, or with a
+// check-in that is still queued on this node.
 func (b rows) awaits(m register.Member) bool {
 	isMissing := m.Missing() && !isUnknown(m)
 	return m.Role == attendance.Student && isMissing && !hasRequest(m) && b.queued[m.ID].At == 0
@@ -92,7 +94,7 @@ func readContact(tx *access.Scope, pupil uint64, name, text string) (*ui.Contact
 	return c, err
 }
 
-// rolls returns the lists of some groups.
+// rolls returns the member list of each group, with the most urgent members first, and with their contact buttons.
 func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 	awaited := 0
 	for _, roll := range all {

@@ -25,11 +25,11 @@ type contactStatuses struct {
 	zone   siteZone
 	today  attendance.Day
 	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
-	days   map[pupilDay]string // results of openDayOf
+	days   map[pupilDay]string // path of the pupil's page for that day; "" if the caller may not open it
 
 	contacts map[uint64]*ui.ContactButton // by pupil with an open item
 
-	report func() *notices.Report // asks the leader at most once
+	report func() *notices.Report // returns why messages are delayed; asks the leader at most once
 }
 
 type pupilDay struct {
@@ -51,15 +51,15 @@ func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (e
 	if err := t.readContacts(tx); err != nil {
 		return err
 	}
-	for i, one := range all {
-		t.all[i].Pupil = tx.NameInClass(one.UserID, one.Pupil)
-		if t.days[pupilDay{one.UserID, one.Day}], err = openDayOf(tx, one.UserID, one.Day); err != nil {
+	for i, status := range all {
+		t.all[i].Pupil = tx.NameInClass(status.UserID, status.Pupil)
+		if t.days[pupilDay{status.UserID, status.Day}], err = openDayOf(tx, status.UserID, status.Day); err != nil {
 			return err
 		}
-		if !one.DoubtsNumber() {
+		if !status.DoubtsNumber() {
 			continue
 		}
-		if t.mayFix[one.UserID], err = tx.ChangesGuardians(one.UserID); err != nil {
+		if t.mayFix[status.UserID], err = tx.ChangesGuardians(status.UserID); err != nil {
 			return err
 		}
 	}
@@ -71,14 +71,14 @@ func (t *contactStatuses) readContacts(tx *access.Scope) error {
 	open := t.all.Open()
 	b := rows{tx: tx, tooMany: len(open) > maxContacts}
 	t.contacts = make(map[uint64]*ui.ContactButton)
-	for _, one := range open {
+	for _, status := range open {
 		var pupil register.Member
-		pupil.ID, pupil.Name = one.UserID, one.Pupil
+		pupil.ID, pupil.Name = status.UserID, status.Pupil
 		contact, err := b.anyContact(pupil, "")
 		if err != nil {
 			return err
 		}
-		t.contacts[one.UserID] = contact
+		t.contacts[status.UserID] = contact
 	}
 	return nil
 }
@@ -109,26 +109,27 @@ func (t *contactStatuses) annotate(lists ...[]ui.Pupil) {
 		session uint8
 	}
 	byRow := make(map[row]notices.ContactStatus, len(t.all))
-	for _, one := range t.all {
-		byRow[row{one.UserID, one.Day.String(), one.Session}] = one
+	for _, status := range t.all {
+		byRow[row{status.UserID, status.Day.String(), status.Session}] = status
 	}
 
 	for _, list := range lists {
 		for i := range list {
 			p := &list[i]
-			one, ok := byRow[row{p.User, p.Date, max(p.Session, 1)}]
+			status, ok := byRow[row{p.User, p.Date, max(p.Session, 1)}]
 			if ok && p.Code == ui.Code(attendance.Absent.String()) {
-				p.Told = t.told(one)
+				p.Told = t.told(status)
 			}
 		}
 	}
 }
 
-func (t *contactStatuses) told(one notices.ContactStatus) ui.Told {
+// told converts a status to the note that a pupil's row shows.
+func (t *contactStatuses) told(status notices.ContactStatus) ui.Told {
 	return ui.Told{
-		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
-		IsUnsure: one.Status == notices.StatusFailed && one.Message().Unsure > 0, IsOnlyAccepted: one.IsOnlyAccepted,
-		WasEnteredLate: one.WasEnteredLate(),
+		Status: string(status.Status), At: t.zone.local(status.ToldAt), IsOpen: status.Status.IsOpen(),
+		IsUnsure:       status.Status == notices.StatusFailed && status.Message().Unsure > 0,
+		IsOnlyAccepted: status.IsOnlyAccepted, WasEnteredLate: status.WasEnteredLate(),
 	}
 }
 
@@ -139,52 +140,55 @@ const maxUntoldNames = 3
 // the pupils without a guardian's number come last. back is the path of the page that shows the rows.
 func (t *contactStatuses) untold(maxRows int, back string) (u ui.Untold) {
 	open := t.all.Open()
-	names.Sort(open, func(one notices.ContactStatus) string { return one.Pupil })
+	names.Sort(open, func(status notices.ContactStatus) string { return status.Pupil })
 	slices.SortStableFunc(open, func(a, b notices.ContactStatus) int {
 		return cmp.Or(cmp.Compare(b.Day, a.Day),
 			oneIf(a.Status == notices.StatusNoNumber)-oneIf(b.Status == notices.StatusNoNumber))
 	})
 
 	isCounted := make(map[uint64]bool)
-	for _, one := range open {
-		if !isCounted[one.UserID] && len(u.Names) < maxUntoldNames {
-			u.Names = append(u.Names, one.Pupil)
+	for _, status := range open {
+		if !isCounted[status.UserID] && len(u.Names) < maxUntoldNames {
+			u.Names = append(u.Names, status.Pupil)
 		}
-		isCounted[one.UserID] = true
+		isCounted[status.UserID] = true
 		if len(u.Rows) < maxRows {
-			u.Rows = append(u.Rows, t.row(one, back))
+			u.Rows = append(u.Rows, t.row(status, back))
 		}
 	}
 	u.Pupils, u.Unnamed = len(isCounted), len(isCounted)-len(u.Names)
 	return u
 }
 
-func (t *contactStatuses) row(one notices.ContactStatus, back string) ui.UntoldRow {
-	message := one.Message()
+// row returns the row of an open item, with its buttons.
+func (t *contactStatuses) row(status notices.ContactStatus, back string) ui.UntoldRow {
+	message := status.Message()
 	row := ui.UntoldRow{
-		Subject: ui.Subject{User: one.UserID, Date: one.Day.String(), Session: one.Session, Back: back},
-		Told:    t.told(one), Name: one.Pupil, Class: one.Class,
-		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: t.zone.holds(one.Holds),
-		MaySend: one.MaySend(), DayPath: t.days[pupilDay{one.UserID, one.Day}], Contact: t.contacts[one.UserID],
+		Subject: ui.Subject{User: status.UserID, Date: status.Day.String(), Session: status.Session, Back: back},
+		Told:    t.told(status), Name: status.Pupil, Class: status.Class,
+		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: t.zone.holds(status.Holds),
+		MaySend: status.MaySend(), DayPath: t.days[pupilDay{status.UserID, status.Day}],
+		Contact: t.contacts[status.UserID],
 	}
-	if one.Day != t.today {
-		row.OtherDay = one.Day.Time()
+	if status.Day != t.today {
+		row.OtherDay = status.Day.Time()
 	}
-	if one.DoubtsNumber() {
-		row.Numbers, row.MayFix = fmt.Sprintf("/people/%d/guardians", one.UserID), t.mayFix[one.UserID]
+	if status.DoubtsNumber() {
+		row.Numbers, row.MayFix = fmt.Sprintf("/people/%d/guardians", status.UserID), t.mayFix[status.UserID]
 	}
 	return row
 }
 
-// readOwnContactStatuses reads the open items for the caller's first page. An administrator gets only the items that no
-// teacher may see in time; see notices.ContactStatuses.Unattended.
+// readOwnContactStatuses reads the open items for the caller's first page. An administrator gets only the items that
+// might not reach a teacher in time; see notices.ContactStatuses.Unattended.
 func (s *Site) readOwnContactStatuses(tx *access.Scope, t *contactStatuses) error {
 	err := tx.NeedToTellParents()
 	if errors.Is(err, access.ErrNoDuty) {
 		return nil
 	}
 
-	// Without a gateway, only stored notices make an open item.
+	// Without a messaging gateway, absent pupils get no message, so the class lists are not needed. Only messages that
+	// are already stored can then be open items.
 	var rolls []register.Roll
 	if err == nil && s.hasGateway(tx) {
 		rolls, err = s.Rolls.All(tx)

@@ -16,6 +16,9 @@ import (
 
 // This file contains the page of the front desk: the teacher on duty who receives late pupils, and follows up on
 // absences in the whole school. It also contains the evacuation list, which shows who is in the building.
+//
+// A roll (register.Roll) is a group with each member's attendance in the current session, which is a block of school
+// hours. A school with a gate records arrivals at its entrance.
 
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
@@ -48,7 +51,7 @@ func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {
 // readDesk reads the lists of the front desk. It returns the fields of the form for today's hours; nil on a day off.
 func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err error) {
 	d.Query, d.IsOutside = strings.TrimSpace(r.query.Text("q")), r.IsOutside
-	t := s.newContactStatuses(r)
+	statuses := s.newContactStatuses(r)
 	var lists deskLists
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
@@ -57,6 +60,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 		if err := errors.Join(errRolls, errRows, err); err != nil {
 			return err
 		}
+		// Read the totals, the missing roll calls, and today's hours.
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
 		d.NoGate = hasNoGate(classes)
 		if d.Untaken, err = untakenNow(tx, classes); err != nil {
@@ -74,22 +78,24 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			}
 		}
 		d.Uncalled = uncalled(classes)
+		// Read the lists of people. The printed report (IsWhole) omits the guardians' numbers.
 		rolls := slices.Concat(classes, others)
 		b.tooMany = d.IsWhole
 		lists = b.sortIntoLists(rolls, d.People)
 		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(d),
-			readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, t))
+			readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, statuses))
 	})
 	if err != nil {
 		return hours, err
 	}
 
-	t.complete()
-	t.addToDesk(lists, d)
+	// Show whether the parents were told. This may ask the leader, so it follows the transaction.
+	statuses.complete()
+	statuses.addToDesk(lists, d)
 	if !d.IsWhole {
 		d.Gaps, d.MoreGaps = shortenQueue(d.Gaps, gapEntry(langOf(r.Request)))
 	}
-	d.Messages, err = s.readNoticeLine(r, t)
+	d.Messages, err = s.readNoticeLine(r, statuses)
 	return hours, err
 }
 
@@ -159,15 +165,15 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 	p = p.WithoutButtons(m.SentHomeAt != 0)
 	isInside := m.Inside(b.queued[m.ID])
 	switch {
-	case b.mayArrive(m):
+	case b.mayArrive(m): // A missing pupil arrives.
 		p.MayArrive = true
-	case m.IsAwaited(b.queued[m.ID]):
+	case m.IsAwaited(b.queued[m.ID]): // The person has left with a permit, and is expected back.
 		p.MayReturn = b.tx.NeedNow(m.ID) == nil
-	case !isInside || m.IsUnconfirmed():
+	case !isInside || m.IsUnconfirmed(): // The person is not here, or has only checked in remotely.
 		p.MayCheckIn = !m.Excused()
 	case m.IsLate():
 		p.MayPrintSlip = true
-	default:
+	default: // A pupil who is at school may be sent home ill.
 		p.MaySendHome = m.Arrived() && m.Role == attendance.Student && m.Session.Number != 0 &&
 			mayExcuse(b.tx, m.ID, m.Session.Day)
 	}
@@ -182,6 +188,7 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 		if err := errors.Join(errRolls, err); err != nil {
 			return err
 		}
+		// People who belong to no group may be in the building, too.
 		var rest register.Roll
 		unlisted, err := register.OnNoRoll(tx.ReadTx, slices.Concat(classes, others), day, b.queued)
 		if err != nil {
@@ -197,11 +204,13 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 				isInside, remote := m.Inside(b.queued[m.ID]), m.RemoteCheckIn(b.queued[m.ID])
 				// A check-out over the internet does not show that the person has left the building.
 				mayHaveStayed := remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet
+				// List each person once, and skip those who are known to be outside.
 				if listed[m.ID] || !isInside && !m.IsUnknown() && !mayHaveStayed {
 					continue
 				}
 
 				listed[m.ID] = true
+				// To help find the person, show where a teacher last marked them present, and when they were missed.
 				seen, err := register.ReadSeen(tx.ReadTx, m.LastTick())
 				if err != nil {
 					return err

@@ -14,7 +14,9 @@ import (
 )
 
 // A late slip is the paper with which the front desk sends a late pupil to class. This file contains the form that
-// records the arrival and its reason, and the slip to print.
+// records the arrival and its reason, and the slip to print. The front desk is the teacher on duty at the entrance. The
+// reason is stored as a note, like leave. A session is a block of school hours, and the running session is the one that
+// counts now.
 
 // mayArrive reports whether a member is a missing pupil whom the caller may check in.
 func (b rows) mayArrive(m register.Member) bool {
@@ -71,6 +73,7 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 	note := facts.LateNote(p.facts, m.ID, p.day, m.Session.Number)
 	d.Reason = note.Text
 	d.IsCorrected = m.HasCorrectedLetter
+	// Ask for a reason only if the arrival will count as late. A manually corrected attendance code would not change.
 	d.May = !d.IsCorrected && tx.Now() >= zone.At(p.day, m.Session.LateFrom()) && facts.MayChange(tx, nil, note)
 	row, err := b.deskRow(m, p.class)
 	if err != nil {
@@ -97,10 +100,11 @@ func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, erro
 	var totals attendance.Totals
 	shown := person.AsShown(tx.ReadTx)
 	for day := days.Since; day < days.Until; day++ {
+		// The count would reveal a day that the caller may not see.
 		if !visible.Overlaps(day.Only()) {
 			return 0, nil
 		}
-		totals.Add(shown.Verdict(day).Letters())
+		totals.Add(shown.Verdict(day).Letters()) // the day's attendance codes
 	}
 	if halves := int(totals[attendance.Late]); halves%2 == 0 {
 		return halves / 2, nil
@@ -139,6 +143,8 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 	if err != nil { // The earlier check-in counts, with its own time.
 		arrival = details{user: user, days: day.Only()}
 	}
+	// The check-in is queued or needs a review, so it is not yet known to be late. There is no slip, and no reason is
+	// saved.
 	if what == "received" {
 		if in.lateReason() != "" || in.text("then") == "print" {
 			what = "received_without_slip"
@@ -149,7 +155,8 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 		return in.orReturn("checked_in", done(dayPath, "checked_in")).naming(arrival), nil
 	}
 
-	// A corrected attendance code stays. The reason must not go to another session of the day instead.
+	// Save the reason only if the pupil is late in the running session. If a correction has set another code, the
+	// reason would otherwise be attached to an earlier session of the day.
 	var members []register.Member
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
 		members, err = register.ReadMembers(tx, []uint64{user})
@@ -180,7 +187,7 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 		return nil, err
 	}
 	saved := details{user: note.UserID, days: note.Days()}
-	if note.Session == 0 && mayWrite { // The code has changed since the form was opened.
+	if note.Session == 0 && mayWrite { // The pupil no longer counts as late.
 		return in.orReturn("not_late", done(dayPath, "not_late")).naming(saved), nil
 	}
 

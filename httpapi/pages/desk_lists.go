@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file sorts people into the lists of the front desk, the teacher on duty who follows up on absences: late,
+// absent, on leave, and so on. A note is a stored leave or a request for leave. A batch is a set of notes that were
+// entered together, as for a class trip, and is shown as one row. A session is a block of school hours.
+
 // maxDeskRows limits each list on the front desk's page. The desk's report has no limit.
 const maxDeskRows = 30
 
@@ -27,7 +31,7 @@ func maxRowsOf(d *ui.DeskBoard) int {
 type listed struct {
 	*register.Member
 	group   string
-	changed attendance.Millis // see lastChange
+	changed attendance.Millis // when the member arrived or a note last changed; set by firstRows
 }
 
 // deskList contains the members in one of the front desk's lists.
@@ -44,7 +48,14 @@ func (l *deskList) add(m listed) {
 
 // deskLists are the lists of the front desk. A person may be in several, but in each only once.
 type deskLists struct {
-	late, actions, absent, notYet, leave, notes, early, teachers, others deskList
+	late, absent deskList
+	actions      deskList // people for whom the desk may have to act
+	notYet       deskList // missing pupils who do not count as absent yet
+	leave        deskList // people who are excused for the session
+	notes        deskList // people with leave for some hours, or with a refused request
+	early        deskList // people who left early, or were sent home ill
+	teachers     deskList // staff who have not arrived
+	others       deskList // people outside the classes who are late or have leave
 }
 
 // sortIntoLists distributes the members of some groups among the lists. The parameter counted is the number of leading
@@ -53,54 +64,56 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	seen := 0
 	var noted []listed
 	for m, group := range everyone(rolls) {
-		one := listed{Member: m, group: group.Name}
+		person := listed{Member: m, group: group.Name}
+		// The desk acts on a leave request, on skipping class, on being sent home ill, and on a return from a permit.
 		if hasRequest(*m) || m.Skipping() || m.SentHomeAt != 0 || m.IsAwaited(b.queued[m.ID]) {
-			l.actions.add(one)
+			l.actions.add(person)
 		}
 		if isMissingTeacher(*m) {
-			l.teachers.add(one)
+			l.teachers.add(person)
 		}
 		seen++
 		if seen <= counted {
-			l.sortCounted(one)
+			l.sortCounted(person)
 		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
-			l.others.add(one)
+			l.others.add(person)
 		}
 		if seen <= counted && !m.Excused() && hasDecidedLeave(*m) {
-			noted = append(noted, one)
+			noted = append(noted, person)
 		}
 	}
 
-	for _, one := range noted {
-		l.sortNoted(one)
+	// These come last, because sortNoted needs the complete list of batches on leave.
+	for _, person := range noted {
+		l.sortNoted(person)
 	}
 	return l
 }
 
 // sortCounted adds a member whom the school's totals include to the lists that match the member's attendance.
-func (l *deskLists) sortCounted(one listed) {
-	m := *one.Member
+func (l *deskLists) sortCounted(person listed) {
+	m := *person.Member
 	switch part, isPupil := partOf(m), m.Role == attendance.Student; {
 	case m.IsLate():
-		l.late.add(one)
+		l.late.add(person)
 	case isPupil && part == ui.Absent:
-		l.absent.add(one)
+		l.absent.add(person)
 	case isPupil && part == ui.NotYet:
-		l.notYet.add(one)
+		l.notYet.add(person)
 	}
 	if m.SentHomeAt != 0 || m.LeftEarly != 0 && m.Left() {
-		l.early.add(one)
+		l.early.add(person)
 	}
 	if m.Excused() {
-		l.leave.addWithNotes(one, m.Notes)
+		l.leave.addWithNotes(person, m.Notes)
 	}
 }
 
-// sortNoted lists a member who has a decided leave note, but is not excused by it. A batch (notes entered together, as
-// for a trip) gets only one row. If the batch is already in the leave list, that row also counts this member.
-func (l *deskLists) sortNoted(one listed) {
+// sortNoted lists a member who has a decided leave note, but is not excused by it. A batch gets only one row. If the
+// batch is already in the leave list, that row also counts this member.
+func (l *deskLists) sortNoted(person listed) {
 	var amongLeave, rest []attendance.Fact
-	for _, f := range one.Notes {
+	for _, f := range person.Notes {
 		n, _ := f.Content.(attendance.Note)
 		if slices.ContainsFunc(l.leave.batches, func(row ui.BatchRow) bool { return row.Batch == n.Batch }) {
 			amongLeave = append(amongLeave, f)
@@ -109,21 +122,22 @@ func (l *deskLists) sortNoted(one listed) {
 		rest = append(rest, f)
 	}
 
-	l.leave.batches = withBatches(l.leave.batches, amongLeave, one.Session.Day)
-	if !isOnlyInBatch(*one.Member) || len(withBatches(nil, rest, one.Session.Day)) > 0 {
-		l.notes.addWithNotes(one, rest)
+	l.leave.batches = withBatches(l.leave.batches, amongLeave, person.Session.Day)
+	// Skip a member whose leave is fully described by the batches in the leave list.
+	if !isOnlyInBatch(*person.Member) || len(withBatches(nil, rest, person.Session.Day)) > 0 {
+		l.notes.addWithNotes(person, rest)
 	}
 }
 
 // addWithNotes counts a member in the rows of the batches to which the notes belong. The member also gets a separate
 // row, unless the batches describe all of the member's leave.
-func (l *deskList) addWithNotes(one listed, notes []attendance.Fact) {
-	l.batches = withBatches(l.batches, notes, one.Session.Day)
-	if isOnlyInBatch(*one.Member) {
+func (l *deskList) addWithNotes(person listed, notes []attendance.Fact) {
+	l.batches = withBatches(l.batches, notes, person.Session.Day)
+	if isOnlyInBatch(*person.Member) {
 		l.count++
 		return
 	}
-	l.add(one)
+	l.add(person)
 }
 
 // hasDecidedLeave reports whether a member has approved or refused leave. Refused leave is listed so that the refusal
@@ -132,6 +146,7 @@ func hasDecidedLeave(m register.Member) bool {
 	return m.Excused() || m.HasLeave(attendance.Approved, attendance.Refused)
 }
 
+// isMissingTeacher reports whether a member of staff has not arrived, although their session is open for arrivals.
 func isMissingTeacher(m register.Member) bool {
 	return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0 && partOf(m) != ui.Later
 }
@@ -256,6 +271,7 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 	}
 	p.Class, p.IsTruant = group, m.Skipping()
 	p.MayPrintSlip = m.IsLate() && !p.IsTruant
+	// A pupil who skips class also gets a contact button, but without a prepared question.
 	if !p.IsTruant || b.needsContact(m) {
 		p.Contact, err = b.contact(m, group)
 	} else if m.Role == attendance.Student {
@@ -271,17 +287,19 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 // A pupil gets only one action, even with open messages from several days.
 func (t *contactStatuses) addToDesk(l deskLists, d *ui.DeskBoard) {
 	t.annotate(d.Found, d.AbsentList.Rows)
+	// Count the absent pupils whose parents were told. A message that the gateway has only accepted counts separately.
 	absent := make(map[uint64]attendance.DatedSession, l.absent.count)
 	for _, m := range l.absent.members {
 		absent[m.ID] = m.Session
 	}
-	for _, one := range t.all {
-		if one.ToldAt != 0 && !one.Status.IsOpen() && absent[one.UserID].Is(one.Day, one.Session) {
-			d.AbsentTold += oneIf(!one.IsOnlyAccepted)
-			d.AbsentAccepted += oneIf(one.IsOnlyAccepted)
+	for _, status := range t.all {
+		if status.ToldAt != 0 && !status.Status.IsOpen() && absent[status.UserID].Is(status.Day, status.Session) {
+			d.AbsentTold += oneIf(!status.IsOnlyAccepted)
+			d.AbsentAccepted += oneIf(status.IsOnlyAccepted)
 		}
 	}
 
+	// places maps a user to the index in d.Actions, so that an open message joins the user's existing action.
 	places := make(map[uint64]int, len(d.Actions))
 	for i, action := range d.Actions {
 		places[action.User] = i

@@ -21,8 +21,10 @@ import (
 )
 
 // This file contains the page of notices: the automatic messages that tell guardians about a pupil's attendance. A
-// notice is held while there is a reason to doubt it. Staff can send or discard held notices. See contactStatuses for
-// open items.
+// notice is held while there is a reason (a hold) to doubt it, such as a kiosk that has yet to send its check-ins.
+// Staff can send or discard held notices. An open item is a case that needs a person's action, such as a failed
+// message; see contactStatuses. The gateway is the external service that delivers messages, and the front desk is the
+// teacher on duty for the whole school.
 
 func (s *Site) noticeRoutes() []auth.Route {
 	p, pupil := newPage(s, "desk", s.readNotices, ui.ExpandField), access.Staff.About(access.Person)
@@ -56,7 +58,7 @@ func decideNotices(discard bool, what string) action[ui.Notices] {
 }
 
 // readNoticeLine returns the front desk's summary of the notices. It asks the leader only while a notice waits.
-func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLine, err error) {
+func (s *Site) readNoticeLine(r *request, statuses *contactStatuses) (line ui.NoticeLine, err error) {
 	var all []notices.Item
 	var settings notices.Settings
 	read := func(report *notices.Report) error {
@@ -74,13 +76,14 @@ func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLin
 	err = read(nil)
 	waits := func(n notices.Item) bool { return n.State == attendance.NoticeWaiting }
 	if err == nil && slices.ContainsFunc(all, waits) {
-		err = read(t.report())
+		err = read(statuses.report())
 	}
 	line.NoticeCounts = countNotices(all)
 	line.IsCloudAPI = settings.Gateway.IsCloudAPI()
 	return line, err
 }
 
+// hasGateway reports whether settings for a gateway are stored.
 func (s *Site) hasGateway(tx *access.Scope) bool {
 	return tx.ItemVersion(notices.SettingsItem(s.ItemKeys).Name()) != 0
 }
@@ -105,8 +108,8 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 }
 
 func (s *Site) readNotices(r *request, d *ui.Notices) error {
-	t := s.newContactStatuses(r)
-	report, lists := t.report(), r.readLongLists(noticesPath)
+	statuses := s.newContactStatuses(r)
+	report, lists := statuses.report(), r.readLongLists(noticesPath)
 	err := r.readState(func(tx *access.Scope) error {
 		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -122,6 +125,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 		d.NoticeCounts, d.Now = countNotices(all), siteZone(tx.Params().Zone).local(tx.Now())
 		d.IsCloudAPI = settings.Gateway.IsCloudAPI()
 		d.Enabled, d.MaySet = settings.Enabled, tx.Everyone()
+		// A homeroom teacher reaches this page from the class page.
 		if !tx.IsFrontDesk() {
 			d.Class, r.nav = classPath(tx.OwnGroups()[0]), "class"
 		}
@@ -132,28 +136,30 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 		}
 		return errors.Join(
 			listNotices(tx, all, d), readUnreachable(tx, classes, d),
-			s.readContactStatuses(tx, slices.Concat(classes, others), t))
+			s.readContactStatuses(tx, slices.Concat(classes, others), statuses))
 	})
 
-	t.complete()
-	d.Untold = t.untold(math.MaxInt, noticesPath)
+	statuses.complete()
+	d.Untold = statuses.untold(math.MaxInt, noticesPath)
 	describeUntold := func(x ui.UntoldRow) entry { return entry{x.Class, x.Name} }
 	d.Untold.Rows, d.MoreUntold = shortenQueue(d.Untold.Rows, describeUntold)
 	d.Rows, d.More = shorten(lists, "others", d.Rows, func(n ui.NoticeRow) entry { return entry{n.Class, n.Name} })
-	d.ExpiredIDs, d.ExpiredItems = expiredOf(t.all.Open())
+	d.ExpiredIDs, d.ExpiredItems = expiredOf(statuses.all.Open())
 	return err
 }
 
 // expiredOf returns the ids of the expired messages of some open items, and the number of those items.
 func expiredOf(open notices.ContactStatuses) (ids string, count int) {
 	var all []notices.Item
-	for _, one := range open {
-		if one.Status != notices.StatusExpired || len(one.Unsent) == 0 || len(all)+len(one.Unsent) > notices.MaxIDs {
+	for _, status := range open {
+		// One form can send at most MaxIDs ids, so skip an item whose messages no longer fit.
+		fits := len(all)+len(status.Unsent) <= notices.MaxIDs
+		if status.Status != notices.StatusExpired || len(status.Unsent) == 0 || !fits {
 			continue
 		}
 
 		count++
-		for _, n := range one.Unsent {
+		for _, n := range status.Unsent {
 			if n.State == attendance.NoticeExpired {
 				all = append(all, notices.Item{Notice: n})
 			}
@@ -214,6 +220,7 @@ func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotice
 		class := ui.HeldNotices{Count: len(ofClass), IDs: idsOf(ofClass)}
 		class.Group, class.Class = id, ofClass[0].Class
 
+		// Collect the class's other reasons, and name each pupil once, even with several notices.
 		var own []notices.Hold
 		for i, n := range ofClass {
 			for _, h := range n.Holds {
@@ -249,7 +256,7 @@ func (z siteZone) holds(all []notices.Hold) (shown []ui.NoticeHold) {
 	return shown
 }
 
-// readUnreachable lists the caller's pupils without a number, by class.
+// readUnreachable lists the caller's pupils without a guardian's phone number, by class.
 func readUnreachable(tx *access.Scope, classes []register.Roll, d *ui.Notices) error {
 	for _, roll := range classes {
 		class := ui.PupilsOfClass{Group: roll.Group.ID, Class: roll.Group.Name}

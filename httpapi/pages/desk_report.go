@@ -6,6 +6,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the printed daily report of the front desk, the teacher on duty who follows up on late and absent
+// pupils. It has the same lists as the desk's page.
+
 const deskReportPath = deskPath + "/report"
 
 // readDeskReport reads the front desk's lists without a limit, for printing. A list that is too long for full rows
@@ -37,7 +40,8 @@ func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
 	return nil
 }
 
-// deskEntry names a person with the code of their leave, and with the times of a late arrival and of a departure.
+// deskEntry returns a person's short form, for a list that is too long for full rows: the name, the attendance code of
+// any leave, and the times of a late arrival and of a departure.
 func deskEntry(p ui.Pupil, lang ui.Lang) entry {
 	var notes []string
 	if p.Code.IsLeave() {
@@ -52,7 +56,8 @@ func deskEntry(p ui.Pupil, lang ui.Lang) entry {
 	return entry{p.Class, withNote(p.Name, strings.Join(notes, " · "))}
 }
 
-// gapEntry returns a function that names a period without a lesson by its start.
+// gapEntry returns a function that builds the short form of a gap: a period in which no lesson is recorded for a class.
+// The form consists of the period's start and its subject.
 func gapEntry(lang ui.Lang) func(ui.LessonGap) entry {
 	return func(g ui.LessonGap) entry { return entry{g.With, withNote(lang.Time(g.From), g.Subject)} }
 }

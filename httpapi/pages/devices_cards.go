@@ -18,7 +18,8 @@ import (
 
 // This file contains the pages that assign ("enrol") chip cards to people. Card readers type the same card's number in
 // different formats, such as decimal or hexadecimal. The reader test learns the format from a card that is already
-// enrolled, and a cookie stores it in the browser.
+// enrolled, and a cookie stores it in the browser. A badge is anything that identifies a person at a check-in, such as
+// a chip card or an attendance machine's PIN.
 
 func (s *Site) cardRoutes() []auth.Route {
 	test := newPage(s, "admin", readReaderTest)
@@ -106,7 +107,7 @@ func cardGroup(g people.Coming) ui.CardGroup {
 	}
 }
 
-// holderOf returns a user with the badge of a kind.
+// holderOf returns a user with their badge of the given kind, for display.
 func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
 	badge := uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
 	return ui.CardHolder{
@@ -148,6 +149,7 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 		return err
 	}
 
+	// last is the index of the member whose card was just saved or skipped, or -1. Digits is "" without a card.
 	last := slices.IndexFunc(d.Members, func(m ui.CardHolder) bool { return m.ID == after })
 	if last >= 0 && d.Form.Done != "" {
 		d.Saved = d.Members[last].Name
@@ -203,7 +205,8 @@ func queriedMember(r *request) (uint64, error) {
 	return user, cmp.Or(r.query.Done(), err)
 }
 
-// readCardOwner finds the owner of an unknown card.
+// readCardOwner reads the page on which staff search for the owner of an unknown card. The id in the path is the event
+// of the rejected check-in.
 func readCardOwner(r *request, d *ui.CardOwner) error {
 	d.Query = strings.TrimSpace(r.query.Text("q"))
 	seq, err := r.PathID()
@@ -216,6 +219,7 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 			return err
 		}
 		text := d.Query
+		// The number is one user's card and another user's barcode, so search for it by default.
 		if badge.Kind == attendance.Ambiguous {
 			text = cmp.Or(text, badge.Value)
 		}
@@ -238,6 +242,8 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 			}
 
 			holder := ui.CardHolder{ID: u.ID, Name: tx.NameInClass(u.ID, u.Name)}
+			// Show the person's current badge of this kind. A scanned code cannot be assigned, so it has nothing to
+			// replace.
 			if !badge.Kind.IsScanned() {
 				holder = holderOf(labelled(tx, u), badge.Kind)
 			}

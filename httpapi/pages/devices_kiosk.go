@@ -44,7 +44,7 @@ type kioskStateJSON struct {
 	School       string            `json:"school"`
 	Epoch        string            `json:"epoch"`
 	FormerEpochs map[string]uint64 `json:"former_epochs,omitempty"`
-	RestoredAt   attendance.Millis `json:"restored_at,omitempty"` // the age of kept cards counts from here
+	RestoredAt   attendance.Millis `json:"restored_at,omitempty"` // the age of kept scans counts from the restore
 }
 
 // kioskDays is the number of days for which a kiosk gets Departures in advance.
@@ -61,6 +61,7 @@ func (s *Site) noteBacklog(r *auth.Request, tx *access.Scope) {
 	unsent, errUnsent := strconv.ParseUint(query.Get("unsent"), 10, 31)
 	refused, errRefused := strconv.ParseUint(query.Get("refused"), 10, 31)
 	history := tx.Meta().History()
+	// Counts from another epoch say nothing about the scans that the last restore has lost.
 	if errUnsent == nil && errRefused == nil && query.Get("epoch") == history {
 		report := activity.Backlog{History: history, Unsent: int(unsent), Refused: int(refused), At: tx.Now()}
 		s.Devices.Backlogs.Note(r.Device.ID, report)
@@ -70,6 +71,7 @@ func (s *Site) noteBacklog(r *auth.Request, tx *access.Scope) {
 func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
 	s.noteBacklog(r, tx)
 	days := attendance.DayRange{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
+	// Read the schedules, from which Departures is computed. days includes yesterday, whose night shift may be running.
 	f, err := tx.SiteFacts(days)
 	if err != nil {
 		return nil, err
@@ -86,6 +88,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	if err != nil {
 		return nil, err
 	}
+	// Read what restores have lost, so that the kiosk can find the scans to send again.
 	lost, err := tx.LostIntervals()
 	if err != nil {
 		return nil, err
@@ -129,8 +132,8 @@ func classesWithHours(tx *access.Scope, site attendance.JudgeInput) (classes []u
 
 // cardResultJSON is what a kiosk shows for a card.
 type cardResultJSON struct {
-	Look   string            `json:"look"`           // in, out, late, again, stored, unknown or desk
-	Type   string            `json:"type,omitempty"` // of the record
+	Look   string            `json:"look"`           // in, out, late, again, stored, unknown, or desk (ask the staff)
+	Type   string            `json:"type,omitempty"` // the recorded direction: in or out
 	At     attendance.Millis `json:"at,omitempty"`
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
@@ -143,7 +146,7 @@ type cardResultJSON struct {
 	Receipt *cardReceiptJSON `json:"receipt,omitempty"`
 }
 
-// cardReceiptJSON is a [checkin.Receipt].
+// cardReceiptJSON identifies the event that has recorded a scan; see [checkin.Receipt].
 type cardReceiptJSON struct {
 	School string            `json:"school"`
 	Epoch  string            `json:"epoch"`
@@ -229,13 +232,16 @@ func cardResultOf(tx *access.Scope, out attendance.Outcome) (result cardResultJS
 	if tx.Sees(p.User.ID) {
 		result.Person = strings.Join(append([]string{shortName(p.User.Name)}, classes...), " · ")
 	}
+	// mark is the person's attendance code and times. Its ArrivedAt is the arrival that counts.
 	mark := p.Mark()
 	arrives := record.Kind == attendance.In
 	switch {
+	// This scan is the arrival that counts, or a repetition of it, and it is late.
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:
 		result.Look, result.Late = "late", mark.Late
 	case arrives && mark.ArrivedAt != 0 && mayEndStay(p.User, mark, out):
 		result.Look = "stored"
+	// The person has arrived earlier, so the kiosk shows that time.
 	case arrives && mark.ArrivedAt != 0 && mark.ArrivedAt < record.FirstSeenAt:
 		result.Look, result.At = "again", mark.ArrivedAt
 	case out.Status == attendance.DuplicateStatus:

@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file imports the log of a fingerprint or face terminal (an attendance machine) that has no network connection.
+// An administrator uploads the log, and a background job previews the import. The administrator can then change the
+// first day or correct the machine's clock by some minutes (the shift), and finally applies the import.
+
 // uploadMachineFile starts the preview of an attendance machine's log file, as exported to a USB stick.
 func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error) {
 	job, err := s.previewMachineFile(r)
@@ -28,6 +32,8 @@ func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error
 	return nil, err
 }
 
+// previewMachineFile parses the uploaded log, and starts a dry run of its import. The field order selects whether the
+// log's dates put the day or the month first.
 func (s *Site) previewMachineFile(r *request) (jobs.Job, error) {
 	id, errID := r.PathID()
 	fields, err := readUpload(r, "file", "order")
@@ -77,6 +83,7 @@ func (s *Site) readMachineFile(r *request, d *ui.MachineFile) error {
 	return nil
 }
 
+// showFileResult copies the report of a finished job into d, and fills the form with the job's options.
 func showFileResult(d *ui.MachineFile, result machines.FileResult) {
 	report, o := result.Report, result.Options
 	d.Done, d.DryRun = true, o.DryRun
@@ -98,7 +105,7 @@ func showFileResult(d *ui.MachineFile, result machines.FileResult) {
 	}
 }
 
-// confirmMachineFile applies a preview as it was shown, or starts another with the choices in the form.
+// confirmMachineFile applies a preview as it was shown, or starts another preview with the choices in the form.
 func (s *Site) confirmMachineFile(r *request, in *form, _ *ui.MachineFile) (next, error) {
 	preview, err := s.findMachineFile(r)
 	if err != nil {

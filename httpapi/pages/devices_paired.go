@@ -16,8 +16,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Kiosks, gate screens and wall displays are browsers that have no user. An administrator creates a device and gets a
-// pairing code. Entering that code in the browser pairs it with the device. The browser then polls its state.
+// Three kinds of device are browsers without a user: a kiosk reads cards, a gate screen shows a code for phones to
+// scan, and a wall display shows today's counts. An administrator creates a device and gets a pairing code. Entering
+// that code in the browser pairs it with the device. The browser then polls its state.
 
 // pairedRoutes returns the routes of a kind of device that keeps working without a connection. Its page, with data of
 // type T, is the same for all devices of that kind. JavaScript reads each device's state separately.
@@ -53,7 +54,7 @@ func (s *Site) ifPaired(kind access.Kind, show handler) handler {
 type pairedJSON struct {
 	Name   string            `json:"name"`
 	Now    attendance.Millis `json:"now"`
-	Offset attendance.Millis `json:"offset"` // of the site's time zone
+	Offset attendance.Millis `json:"offset"` // the school's time zone, as an offset from UTC
 	// TimeIsChecked reports whether a time source vouches for Now.
 	TimeIsChecked bool `json:"time_is_checked,omitempty"`
 }
@@ -66,6 +67,7 @@ func (s *Site) sendState(read stateReader) handler {
 	return func(r *auth.Request) error {
 		status := s.Node.Status()
 		clock := status.Time
+		// A device sets its clock from the state, so a node that doubts its own time must not send one.
 		if clock.Doubt != "" {
 			r.Header().Set("X-Hadir-Time", "unknown") // A starting node returns the same problem code.
 			return problem.ErrTimeUnknown
@@ -88,7 +90,7 @@ func (s *Site) sendState(read stateReader) handler {
 	}
 }
 
-// noteCertificate records whether the calling device trusts the certificate, if the device knows that.
+// noteCertificate records whether the calling device trusts the cluster's HTTPS certificate, if the device knows that.
 func (s *Site) noteCertificate(r *auth.Request) {
 	state := r.HTTP.Header.Get("X-Hadir-Certificate")
 	if s.Hosting.IsOn() || state != "missing" && state != "trusted" { // A hosted school has nothing to install.
@@ -120,6 +122,7 @@ func (s *Site) pairingPage() page[ui.Pairing] {
 // pairingErrors are the texts of the problems that the pairing form shows.
 var pairingErrors = map[problem.Code]string{problem.CodeUnauthenticated: "error.code", problem.CodeRateLimited: "error.limited"}
 
+// pair pairs the browser with the device whose code was entered, and redirects to that device's page.
 func (s *Site) pair(r *request, in *form, d *ui.Pairing) (next, error) {
 	scope, err := s.Auth.Pair(r.Request.Request, in.values.Get("code"))
 	if err != nil {
@@ -134,8 +137,8 @@ func (s *Site) pair(r *request, in *form, d *ui.Pairing) (next, error) {
 	return goTo(auth.PathOf(scope)), nil
 }
 
-// toFirstPageOfKiosk redirects a newly paired kiosk to the test of its card reader. The test needs an enrolled card, so
-// a school without one skips it.
+// toFirstPageOfKiosk redirects a newly paired kiosk to the test of its card reader. The test needs a chip card that is
+// assigned to a person, so a school without one skips it.
 func (s *Site) toFirstPageOfKiosk(r *request) error {
 	var enrolled int
 	_, err := s.People.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {

@@ -41,6 +41,7 @@ func readReissue(r *request, d *ui.Reissue) error {
 		return err
 	}
 
+	// A card's code is a credential, so record who has seen it before showing it.
 	if err := recordCards(r, 0, u); err != nil {
 		return err
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file selects the people on a printout of cards or of guardians' links: one person, one group, or the whole
-// school.
+// This file selects the people on a printout of cards or of slips with guardians' secret links: one person, one group,
+// or the whole school. A printout is "narrowed" if onlyParam limits it to some of those people.
 
 // onlyParam limits a printout to some users. The button that creates missing cards or links lists their users in this
 // parameter. So the resulting page shows the same people, even if the form is submitted twice.
@@ -90,6 +90,7 @@ func printoutOf(
 		return p, nil
 	}
 
+	// The printout of all groups misses pupils who are in no group, so count them for a warning.
 	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
 	if err != nil {
 		return p, err
@@ -102,8 +103,8 @@ func printoutOf(
 	return p, nil
 }
 
-// chooseGroups returns the groups in the chosen part of a page of cards or slips. A group that exceeds one part
-// continues in the next.
+// chooseGroups splits a long printout into parts of at most maxPerPart people, and returns the groups in the chosen
+// part. A group that exceeds one part continues in the next.
 func chooseGroups(
 	choice partChoice, groups []people.Coming, path string, params ...string,
 ) ([]people.Coming, ui.PrintParts) {

@@ -20,6 +20,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the Devices page, on which an administrator creates and revokes tokens. A token is the credential
+// of a script, of an attendance machine (a fingerprint or face terminal), or of a browser without a user, such as the
+// kiosk that reads cards at the entrance. Such a browser is paired with its token by entering a code.
+
 func (s *Site) tokensPage() page[ui.Tokens] {
 	return newPage(s, "admin", s.readTokens, "cursor", "scope", "serial")
 }
@@ -60,6 +64,7 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 		}
 
 		for _, t := range tokens {
+			// Machines have a list of their own.
 			if slices.ContainsFunc(d.Machines.Known, func(m ui.Machine) bool { return m.ID == t.ID }) {
 				continue
 			}
@@ -74,7 +79,8 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 	})
 }
 
-// readTokenForm proposes a name for the first kiosk of a school. Further ones need names that tell them apart.
+// readTokenForm fills the form for a new token with the groups to choose from. It proposes a name only for a school's
+// first kiosk, because further kiosks need names that tell them apart.
 func readTokenForm(tx *access.Scope, lang ui.Lang, d *ui.Tokens) error {
 	active, err := people.ActiveTokens(tx.ReadTx)
 	if err != nil {
@@ -97,7 +103,8 @@ func readTokenForm(tx *access.Scope, lang ui.Lang, d *ui.Tokens) error {
 	return nil
 }
 
-// uiToken returns a device without the names of its owner and its groups.
+// uiToken returns a device without the names of its owner and its groups. heard contains the time of each device's last
+// request.
 func uiToken(tx *access.Scope, t attendance.Token, heard activity.Heard) ui.Token {
 	zone := siteZone(tx.Params().Zone)
 	row := ui.Token{
@@ -140,6 +147,7 @@ func (s *Site) createToken(r *request, in *form, d *ui.Tokens) (next, error) {
 		return nil, err
 	}
 
+	// The secret is empty if the form was sent again, because only the first response contains it.
 	*d = ui.Tokens{Made: token.Name, Secret: secret, Lost: secret == "", ForScript: token.Owner != 0}
 	if token.Scope.NeedsPairing() {
 		d.PairAt = s.printedURL(r.Request) + auth.PathOf(token.Scope)

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the wall display: a public screen that shows today's attendance by class, without names.
+// This file contains the wall display: a public screen that shows today's attendance by class, without names. A banner
+// announces the start and the end of a session, which is a block of school hours.
 
 func (s *Site) wallRoutes() []auth.Route {
 	p, browsers := newPage(s, "", s.readWall), access.Browsers.And(access.Display)
@@ -48,6 +49,7 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 		}
 		d.School = tx.Params().School
 		d.Summary = summaryOf(classes)
+		// While some roll calls are missing, the attendance rate would be misleading.
 		if d.Rolls != nil && d.Rolls.IsOpen() {
 			d.Share = ui.Share{}
 		}
@@ -67,6 +69,7 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 			return err
 		}
 		session := wallSession(classes, site, tx.Now())
+		// Without a session, announce a day off only if the school has a schedule and already counts attendance.
 		if session.Number != 0 || (site.Version(day) != nil && site.Counts(day)) {
 			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Share)
 		}
@@ -94,6 +97,7 @@ func wallSession(rolls []register.Roll, site attendance.JudgeInput, now attendan
 	return best
 }
 
+// isAnnounced reports whether the banner shows a session: from announceStart before its start through its last minute.
 func isAnnounced(zone attendance.Zone, s attendance.DatedSession, now attendance.Millis) bool {
 	return s.Number != 0 && zone.At(s.Day, s.Start-announceStart) <= now && now < zone.At(s.Day, s.End+1)
 }
@@ -110,6 +114,7 @@ func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Mi
 		return ui.Banner{Kind: "starts", At: wallTime(s.Start), Number: int(minutes)}
 	case now >= zone.At(s.Day, s.End-announceEnd):
 		return ui.Banner{Kind: "ends", At: wallTime(s.End)}
+	// Show the attendance rate only from the time at which missing pupils count as absent.
 	case now < zone.At(s.Day, s.AbsentFrom), share.Percent == 0:
 		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
 	}

@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file turns the OpenAPI description into the API reference at /api/docs. An area is an OpenAPI tag with its
+// operations, and a shape is a named object schema.
+
 func (s *Site) docsRoutes() []auth.Route {
 	components := newPage(s, "", readComponents)
 	return []auth.Route{
@@ -85,6 +88,7 @@ func anchor(kind, name string) string {
 	return kind + "-" + strings.ToLower(strings.ReplaceAll(name, " ", "-"))
 }
 
+// docOperation converts an operation: who may call it, its parameters, its request body and its responses.
 func docOperation(d *openapi.Document, method, path string, op openapi.Operation) (ui.DocOperation, error) {
 	out := ui.DocOperation{
 		ID: op.ID, Method: method, Path: path, Summary: op.Summary, Detail: paragraphs(op.Description), Public: len(op.Access) == 0,
@@ -92,6 +96,7 @@ func docOperation(d *openapi.Document, method, path string, op openapi.Operation
 	}
 	for _, role := range op.Access {
 		a := ui.DocAccess{Kind: role.Name, Reach: role.Value}
+		// Reach describes a limit on the role's access. Unlimited access needs no remark.
 		if a.Reach == "allowed" {
 			a.Reach = ""
 		}
@@ -163,12 +168,13 @@ func docBody(d *openapi.Document, content openapi.Entry[openapi.Media]) (ui.DocB
 
 func docFields(d *openapi.Document, s *openapi.Schema) (fields []ui.DocField) {
 	for _, p := range s.Properties {
-		says := p.Value.Description
-		if says == "" {
-			says = d.Resolve(p.Value).Description
+		description := p.Value.Description
+		if description == "" {
+			description = d.Resolve(p.Value).Description
 		}
 		fields = append(fields, ui.DocField{
-			Name: p.Name, Type: docType(d, p.Value), Description: says, Optional: !slices.Contains(s.Required, p.Name),
+			Name: p.Name, Type: docType(d, p.Value), Description: description,
+			Optional: !slices.Contains(s.Required, p.Name),
 		})
 	}
 	return fields
@@ -180,6 +186,7 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 	switch {
 	case s.Ref != "" && len(target.Properties) > 0:
 		return ui.DocType{ShapeID: anchor("shape", s.Name()), Name: s.Name()}
+	// The type is nullable. A link follows the text, so a named object reads "null or Name".
 	case len(target.OneOf) == 2 && slices.Equal(target.OneOf[1].Type, openapi.Types{"null"}):
 		t := docType(d, target.OneOf[0])
 		if t.ShapeID == "" {

@@ -53,6 +53,9 @@ func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 	return s.describeEntrance(r, code, e, d)
 }
 
+// describeEntrance fills the form for the digits, with the reason why the link cannot be opened, if there is one. A
+// link is locked after too many wrong tries. The page may then offer a key, with which guardians get in without the
+// slip.
 func (s *Site) describeEntrance(r *request, code string, e link.Entrance, d *ui.FamilyEntry) (err error) {
 	d.Code, d.TriesLeft = code, e.TriesLeft
 	d.Locked, d.NoPhone = errors.Is(e.Closed, link.ErrLocked), errors.Is(e.Closed, link.ErrNoPhone)
@@ -62,6 +65,7 @@ func (s *Site) describeEntrance(r *request, code string, e link.Entrance, d *ui.
 	return err
 }
 
+// openLink checks the entered digits, and redirects to the child's page if they are right.
 func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 	code := in.values.Get(auth.FamilyCode)
 	e, isOpen, err := s.Auth.FindLink(r.Request, code)
@@ -72,20 +76,21 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 		return goTo(auth.ChildPath(e.Pupil)), nil
 	}
 
-	index, why := s.Auth.OpenLink(r.Request, e, code, in.values.Get("digits"))
-	if why == nil {
+	index, errOpen := s.Auth.OpenLink(r.Request, e, code, in.values.Get("digits"))
+	if errOpen == nil {
 		return goTo(auth.ChildPath(e.Pupil)), nil
 	}
+	// The attempt has failed. Read the link again, to show how many tries are left.
 	if e, err = link.Find(r.Context(), &s.Cluster, r.VisitOf(code), cluster.Read{MinIndex: index}); err != nil {
 		return errorPage(err), nil
 	}
-	if errors.Is(why, link.ErrLocked) || errors.Is(why, link.ErrNoPhone) { // this node may not know it yet
-		e.Closed = why
+	if errors.Is(errOpen, link.ErrLocked) || errors.Is(errOpen, link.ErrNoPhone) { // this node may not know it yet
+		e.Closed = errOpen
 	}
 	if err := s.describeEntrance(r, code, e, d); err != nil {
 		return errorPage(err), nil
 	}
-	return nil, why
+	return nil, errOpen
 }
 
 // readChildren runs f once for each guardian's child, and records in l how fresh the data is. days returns the days
@@ -110,6 +115,7 @@ func (s *Site) readChildren(
 		})
 	}
 
+	// The node may lack some of today's check-ins. The page must then not call the child absent.
 	l.Incomplete = s.Doubts().Today() != 0
 	for i := range guardians {
 		err := read(i)
@@ -124,7 +130,8 @@ func (s *Site) readChildren(
 	return nil
 }
 
-// familyToday returns the running day of a child with some requests.
+// familyToday returns a child's attendance on the current school day. If one of the leave requests covers that day and
+// is undecided, the result also has the code that the guardian has reported.
 func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui.FamilyToday {
 	d := ui.FamilyToday{
 		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
@@ -142,6 +149,7 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 	return d
 }
 
+// familyNote returns a leave request for display, with its photo of a written excuse.
 func familyNote(tx *access.Scope, n link.Request) (note ui.Note, err error) {
 	f := attendance.Fact{ID: n.ID, Seq: n.Seq, Content: n.Note}
 	note = plainNote(f)
@@ -161,6 +169,7 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 		if err != nil {
 			return err
 		}
+		// Offer a message at each arrival if the school records arrivals at its entrance, or so that it can be stopped.
 		d.OffersArrivals = offer.IsOpen && (offer.IsChosen || settings.Gate.IsOn(tx.ReadTx))
 		d.GetsArrivals = offer.IsChosen
 		if !child.Days.Has(day) {
@@ -191,7 +200,7 @@ func (s *Site) readSiblings(r *request, d *ui.FamilyChild) error {
 	return nil
 }
 
-// readChildsYear reads the month of a day, and the semester.
+// readChildsYear reads a child's leave requests, the calendar of day's month, and the current semester's totals.
 func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *ui.FamilyChild) error {
 	limits, err := risk.ReadLimits(tx.ReadTx)
 	if err != nil {
@@ -202,6 +211,8 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 		return err
 	}
 	today, shown := tx.Today(), day.Month()
+	// The current month also lists future requests, and those back to the first day for which a guardian may request
+	// leave.
 	if shown.Has(today) {
 		shown = min(shown.Since, first.First).Onwards()
 	}
@@ -241,7 +252,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	return err
 }
 
-// semesterTotalsOf returns the totals of a semester beside the limits of the school.
+// semesterTotalsOf returns the totals of a semester beside the limits at which the school considers a pupil at risk.
 func semesterTotalsOf(t attendance.Totals, l risk.Limits) []ui.SemesterTotal {
 	days := func(code attendance.Code) ui.Total {
 		return ui.Total{Code: ui.Code(code.String()), Halves: int(t[code])}
@@ -261,6 +272,7 @@ func semesterTotalsOf(t attendance.Totals, l risk.Limits) []ui.SemesterTotal {
 	return all
 }
 
+// withdrawRequest withdraws a guardian's leave request, and reads it back for the success message.
 func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	id, err := strconv.ParseUint(in.text("delete"), 10, 63)
 	if err != nil {
@@ -282,6 +294,7 @@ func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	return in.orReturn("withdrawn", done(childPath, "withdrawn")).naming(withdrawn), err
 }
 
+// chooseArrivals starts or stops the messages that tell a guardian when the child has arrived.
 func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	switch in.text("arrivals") {
 	case "start":

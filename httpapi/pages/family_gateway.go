@@ -50,6 +50,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		d.NeedsTrial = stored.NeedsTrial(tx.ReadTx)
 		return nil
 	})
+	// The settings are sealed if this node's keys cannot decrypt them. The page then asks for new settings.
 	d.Sealed = errors.Is(err, items.ErrSealed)
 	if err != nil && !d.Sealed {
 		return err
@@ -63,6 +64,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		}
 	}
 	d.Placeholders = notices.Placeholders()
+	// Estimate how long arrival messages take to send: for the guardians who have chosen them, and for all.
 	d.Chosen = ui.Messages{Count: load.Chosen, Minutes: stored.MinutesFor(load.Chosen)}
 	d.All = ui.Messages{Count: load.All, Minutes: stored.MinutesFor(load.All)}
 	for _, p := range gateway.Presets() {
@@ -129,7 +131,7 @@ func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case trial.Shape != "":
+	case trial.Shape != "": // The gateway has responded. Ask whether the message has arrived.
 		d.Shape = trial.Shape
 	case trial.Failure != nil:
 		d.Fault, d.Detail = string(trial.Failure.Fault), trial.Failure.Error()

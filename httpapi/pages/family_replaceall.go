@@ -10,13 +10,14 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A teacher who leaves a class may have kept copies of its guardian links or printed cards. This file suggests
-// replacing them, and replaces them for a whole group at once.
+// A teacher who leaves a class may have kept copies of its secrets: the links at which guardians see their child's
+// attendance, and the printed QR cards with which pupils check in. This file suggests replacing them, and replaces them
+// for a whole group at once.
 
 // replaceAllSuffix follows the path of the page that prints a group's links or cards.
 const replaceAllSuffix = "/replace-all"
 
-// formerParam names the classes that a form has just taken from a teacher.
+// formerParam is the query parameter that lists the classes that a form has just taken from a teacher.
 const formerParam = "former"
 
 // replacer is the page that replaces one kind of secret for a whole group.

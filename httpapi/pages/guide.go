@@ -13,6 +13,8 @@ import (
 	"github.com/hadir-school/hadir/ui/guide"
 )
 
+// This file serves the user guide, which is built into the binary, in the reader's language.
+
 func (s *Site) guideRoutes() []auth.Route {
 	p := newPage(s, "", readGuide)
 	picture := func(r *auth.Request) error { return sendPicture(r, r.Var("lang"), r.Var("name")) }
@@ -31,7 +33,7 @@ func readGuide(r *request, d *ui.Guide) (err error) {
 // IsGuide reports whether a path belongs to the guide.
 func IsGuide(path string) bool { return strings.HasPrefix(path+"/", guide.Path+"/") }
 
-// SendGuide sends the page or the picture of the guide that a request names.
+// SendGuide sends the page or the picture of the guide that a request names. It needs no cluster state.
 func (p Plain) SendGuide(req *web.Request) error {
 	r := &auth.Request{Request: req}
 	name := strings.TrimPrefix(strings.TrimPrefix(req.HTTP.URL.Path, guide.Path), "/")

@@ -24,8 +24,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A batch is the same leave for many people, such as a class trip. It is stored as one note per person, and can be
-// changed or withdrawn as a whole.
+// A batch is the same leave for many people, such as a class trip. It is stored as one note (a leave entry) per person,
+// and can be changed or withdrawn as a whole.
 //
 // The form's checkboxes are named pick.USER on the page of one class. On the page of all groups, they are named
 // pick.USER.GROUP, and pick.gGROUP selects a whole group.
@@ -92,6 +92,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		}
 		day := cmp.Or(roll.Session().Day, tx.Today())
 		d.Path, d.Class = classPath(id)+"/notes", ui.Choice{ID: id, Name: roll.Group.Name}
+		// Notes can yield only once all nodes support it, which the cluster's command level shows.
 		d.OnlyToday, d.MayYield = !mayExcuseRoll(tx, roll, day+1), tx.Meta().Level >= attendance.SpanLevel
 		d.HasOthers = tx.ToChange(tx.Today().Only()).Everyone() || len(tx.OwnGroups()) > 1
 		var group ui.BatchGroup
@@ -99,12 +100,12 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 			if !mayExcuse(tx, m.ID, day) {
 				continue
 			}
-			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), tx.NameInClass(m.ID, m.Name))
-			seat.Picked = seat.Picked || (ticksAll && (d.MayYield || !m.Excused()))
+			box := boxOf(d.Inputs, fmt.Sprint(m.ID), tx.NameInClass(m.ID, m.Name))
+			box.Picked = box.Picked || (ticksAll && (d.MayYield || !m.Excused()))
 			if m.Excused() { // The form asks whether the new note replaces that attendance code.
-				seat.Code = codeOf(m.Mark)
+				box.Code = codeOf(m.Mark)
 			}
-			group.Members = append(group.Members, seat)
+			group.Members = append(group.Members, box)
 		}
 		if group.Teachers, err = teacherBoxes(tx, d.Inputs, id, day, ""); err != nil {
 			return err
@@ -182,6 +183,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 			}
 		}
 		omitClosedGroups(d.Groups)
+		// A teacher on duty at the front desk may enter leave for everyone, but not for tomorrow.
 		d.OnlyToday = mine.Everyone() && !tx.ToChange((tx.Today() + 1).Only()).Everyone()
 		d.MayYield = tx.Meta().Level >= attendance.SpanLevel
 		if d.Values == nil {
@@ -194,7 +196,7 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 // maxBoxes is the number of checkboxes for people up to which the form lists the members of every group.
 const maxBoxes = 600
 
-// omitClosedGroups removes the members of the groups that are not open, if the form has too many boxes.
+// omitClosedGroups removes the members of the groups that are collapsed in the form, if the form has too many boxes.
 func omitClosedGroups(groups []ui.BatchGroup) {
 	boxes := 0
 	for _, g := range groups {
@@ -216,6 +218,7 @@ func (f *form) sharedNote() facts.Form {
 
 // addBatch creates the batch of a form, and leads to its page.
 func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
+	// The button that lists a collapsed group's members also submits the form.
 	if in.isExpanding() {
 		return stay(http.StatusOK), nil
 	}
@@ -309,6 +312,7 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		}
 	}
 
+	// Test two sample changes to find what the caller may do: toggling the state, and extending the batch by a day.
 	act := "withdraw"
 	toggled, longer := n, n
 	toggled.State = attendance.Withdrawn
@@ -339,11 +343,11 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, lists *longLists, d *ui.Ba
 		if err != nil {
 			return err
 		}
-		then, err := tx.ScheduleOf(u, f.Days().Since.Only())
+		schedule, err := tx.ScheduleOf(u, f.Days().Since.Only())
 		if err != nil {
 			return err
 		}
-		class, errClass := classOn(tx, then, f.Days().Since)
+		class, errClass := classOn(tx, schedule, f.Days().Since)
 		note, err := listedNote(tx, f, batchAt(b.ID))
 		if err := errors.Join(errClass, err); err != nil {
 			return err
@@ -364,7 +368,7 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, lists *longLists, d *ui.Ba
 	return nil
 }
 
-// otherLeave returns the approved notes of a person that share a day with one of their notes.
+// otherLeave returns the approved notes of a person that share a day with the given note.
 func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err error) {
 	all, err := tx.FactsAbout(note.Subject(), note.Days())
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 )
 
 // A note records a person's sickness or leave. This file handles the forms for notes on a person's page: the leave
-// sheet (see leave_sheet.go), departures, and changes to a note's end. A departure is a note for leaving during the
-// school day, either sent home ill or with a permit.
+// sheet (the dialog for entering leave; see leave_sheet.go), departures, and changes to a note's end. A departure is a
+// note for leaving during the school day, either sent home ill or with a permit.
 
 // onClock formats the start or end time of a note for a form field.
 func onClock(b attendance.Bound) string {
@@ -82,7 +82,8 @@ func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	if adoptEarlierForm(r, in) {
 		return nil, invalid.New("when", invalid.Missing)
 	}
-	if in.text("when") != ui.OtherDates { // The question about a closed month would name these unused dates.
+	// Remove the unused date fields, which the question about changing past days would otherwise name.
+	if in.text("when") != ui.OtherDates {
 		in.values.Del("first")
 		in.values.Del("last")
 	}
@@ -150,6 +151,8 @@ func newLeaveForms(page *ui.Inputs) leaveForms {
 	return forms
 }
 
+// form returns the form with the given id: open with the submitted values if it was refused, and otherwise closed with
+// its defaults.
 func (all leaveForms) form(id string, defaults url.Values) ui.LeaveForm {
 	if all.sent.Values.Get("form") == id {
 		return ui.LeaveForm{Inputs: all.sent, ID: id, Open: true}
@@ -168,7 +171,8 @@ func (p personDay) mayEnterLeave(tx *access.Scope) bool {
 	return mayExcuse(tx, p.user.ID, p.day)
 }
 
-// addSheet opens the sheet for sickness and leave, if code names one or if one of its forms was refused.
+// addSheet opens the sheet for sickness and leave, if code (sick or excused) is set, or if one of the sheet's forms was
+// refused.
 func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui.PersonDay) error {
 	sent := all.sent.Values.Get("form")
 	switch sent {
@@ -185,6 +189,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 	}
 
 	user := p.user.ID
+	// Find the days to offer. Likely is the day to preselect.
 	days, err := register.ReadLeaveDays(tx, user, func(day attendance.Day) bool { return mayExcuse(tx, user, day) })
 	if err != nil {
 		return err
@@ -193,6 +198,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 		days.Likely = 0
 	}
 
+	// Fill the main form. Other dates are hidden from a caller who sees only this day (d.Month is nil).
 	sheet := newLeaveSheet(tx, all.form(ui.LeaveSheetID, nil), code)
 	sheet.Form.Problem, d.Form.Problem = d.Form.Problem, ""
 	sheet.Name, sheet.Return = d.Name, d.Return
@@ -211,6 +217,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 		return err
 	}
 
+	// Add the form for a departure: being sent home in a sheet for sickness, and otherwise leaving with a permit.
 	reason := attendance.Permit
 	if sheet.Code == ui.Sick {
 		reason = attendance.SentHome
@@ -252,6 +259,7 @@ func (all leaveForms) addEnds(tx *access.Scope, d *ui.PersonDay) error {
 // movableEnd returns the fields last, until and continuous of an approved note, each if the caller may change it.
 func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	values := make(url.Values)
+	// Only approved leave, which sets attendance codes, has an end to move.
 	if !attendance.SetsLetters(n) {
 		return values
 	}
@@ -260,6 +268,7 @@ func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 		changed.Last = last
 		return last >= n.First && facts.MayChange(tx, n, changed)
 	}
+	// A permit is for one day, and a pupil who is sent home has no time of return.
 	if n.Reason != attendance.Permit && (mayEnd(n.Last+1) || mayEnd(n.Last-1)) {
 		values.Set("last", n.Last.String())
 	}
@@ -272,6 +281,7 @@ func movableEnd(tx *access.Scope, n attendance.Note) url.Values {
 	return values
 }
 
+// readPermit reads the printable slip of a departure. The slip is valid only while its note is approved.
 func readPermit(r *request, d *ui.PermitSlip) error {
 	id, err := r.PathID()
 	if err != nil {

@@ -15,8 +15,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Each leave note has a page that shows the photo of its letter, such as a doctor's certificate, or accepts an upload.
-// For a guardian, the path of that page begins with the child's path. The nginx files in deploy name these paths.
+// Each leave note (a stored sickness or leave) has a page that shows the photo of its letter, such as a doctor's
+// certificate, or accepts an upload. For a guardian, the path of that page begins with the child's path. The nginx
+// files in deploy name these paths.
 const (
 	photoPath      = "/notes/{id}/photo"
 	childPhotoPath = childPath + "/notes/{note}/photo"
@@ -74,7 +75,7 @@ func noteInPath(r *auth.Request) (uint64, error) {
 	return r.PathID()
 }
 
-// uiLetter returns the letter of a note, as the caller may see it.
+// uiLetter returns the state of a note's photo, with a link to its page if the caller may open or add it.
 func uiLetter(tx *access.Scope, note uint64, l photos.Letter) ui.Letter {
 	out := ui.Letter{IsStored: l.State == attendance.PhotoStored, MayOpen: l.MayOpen, MayAdd: l.MayAdd}
 	if l.MayOpen || l.MayAdd {
@@ -86,7 +87,7 @@ func uiLetter(tx *access.Scope, note uint64, l photos.Letter) ui.Letter {
 	return out
 }
 
-// readLetter returns the letter of a note that the caller may see.
+// readLetter returns the state of a note's photo. The caller must be allowed to see the note.
 func readLetter(tx *access.Scope, note attendance.Fact) (ui.Letter, error) {
 	l, err := photos.Of(tx, note)
 	if err != nil {

@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file lists leave requests for those who decide them, and lets users request their own leave. A request is a note
+// (attendance.Note) in the state Requested. The sheet is the dialog in which a user enters leave.
+
 // readRequests returns the leave requests that the caller decides, oldest first. back is the path to which their
 // buttons return.
 func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveRequest, err error) {
@@ -31,6 +34,7 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 				return nil, err
 			}
 		}
+		// An undecided request that the caller cannot approve includes days of a closed month, whose reports are final.
 		mayApprove := slices.ContainsFunc(row.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
 		row.IsClosed = x.Note.State == attendance.Requested && !mayApprove
 		rows = append(rows, row)
@@ -55,6 +59,7 @@ func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveReques
 	return rows, nil
 }
 
+// requestEntry returns the short form of a request, for a list that is too long for full rows.
 func requestEntry(x ui.LeaveRequest) entry { return entry{x.Class, x.Name} }
 
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
@@ -84,8 +89,8 @@ func readDecisions(tx *access.Scope, listed []ui.LeaveRequest) (rows []ui.LeaveR
 // in the month of day. The current month also lists all recent, undecided and future notes.
 func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	today, days := tx.Today(), day.Month()
-	isPresent := days.Has(today)
-	if isPresent {
+	isCurrentMonth := days.Has(today)
+	if isCurrentMonth {
 		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
 	all, err := tx.FactsAbout(tx.Viewer.ID, attendance.Always())
@@ -98,7 +103,8 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	for _, f := range all {
 		n, ok := f.Content.(attendance.Note)
 		isOpen := n.State == attendance.Requested
-		if !ok || (n.Days().Within(days).IsEmpty() && !(isOpen && isPresent)) {
+		// Skip a note outside the listed days, except an undecided one in the current month.
+		if !ok || (n.Days().Within(days).IsEmpty() && !(isOpen && isCurrentMonth)) {
 			continue
 		}
 		row, err := uiRequest(tx, f, historyPath)
@@ -117,6 +123,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 		}
 		d.Staff.Requests = append(d.Staff.Requests, row)
 	}
+	// Replace the general success message with one that fits the new request.
 	if d.Form.Done == "requested" {
 		d.Form.Done = d.Staff.Answer()
 	}
@@ -131,7 +138,8 @@ func mayRequestLeave(tx *access.Scope, day attendance.Day) bool {
 	})
 }
 
-// readOwnSheet opens the sheet for the caller's own leave, if code names one or if its form was refused.
+// readOwnSheet opens the sheet for the caller's own leave, if code (sick or excused) is set, or if its form was
+// refused.
 func readOwnSheet(tx *access.Scope, code string, d *ui.History) error {
 	if d.Values == nil && (code == "" || !d.MayRequest) {
 		return nil

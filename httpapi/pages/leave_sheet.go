@@ -18,7 +18,8 @@ import (
 
 // The leave sheet is the dialog in which a user enters sickness or leave. It opens over a person's page, the user's own
 // history, and the guardians' start page. It offers days as tiles, which are checkboxes, or lets the user type other
-// dates. Each of these pages decides which days it offers, and what it does with the notes.
+// dates. Each of these pages decides which days it offers, and what it does with the resulting notes, which are the
+// stored leave entries.
 
 const (
 	leaveParam = "leave" // opens the sheet; its value is sick or excused
@@ -26,7 +27,8 @@ const (
 	maxTiles   = 10      // limit on the checked tiles of a submitted form
 )
 
-// newLeaveSheet returns the sheet for a code, without its days. in contains the values of a refused form, if any.
+// newLeaveSheet returns the sheet for a code, without its days. The code is sick or excused. in contains the values of
+// a refused form, and is otherwise empty.
 func newLeaveSheet(tx *access.Scope, in ui.LeaveForm, code string) *ui.LeaveSheet {
 	sheet := &ui.LeaveSheet{LeaveForm: in, Code: ui.Excused, Today: tx.Today().Time(), HasOtherDates: true}
 	if code == attendance.Sick.String() {
@@ -71,6 +73,7 @@ func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSh
 		}
 	}
 
+	// A new form preselects the most likely day. A refused form (sheet.Open) keeps the user's choice.
 	tiles := func(all []attendance.Day) (tiles []ui.LeaveDay) {
 		for _, day := range slices.Sorted(slices.Values(all)) {
 			isGuess := !sheet.Open && day == days.Likely
@@ -91,6 +94,8 @@ func offerLeaveDays(tx *access.Scope, days register.LeaveDays, sheet *ui.LeaveSh
 		sheet.Values.Set("when", ui.OtherDates)
 	}
 
+	// For each kind of leave, list the sessions (blocks of school hours) that the person has attended, but whose
+	// attendance code the leave would replace, so that the sheet can warn about them.
 	sheet.Overruled = make(map[string][]ui.OverruledSession)
 	for _, kind := range sheet.Kinds {
 		for _, s := range days.Overruled(parseLeaveKind(kind)) {
@@ -155,6 +160,7 @@ func (f *form) leaveNotes() ([]attendance.Note, error) {
 		return nil, err
 	}
 	isOtherDates := f.text("when") == ui.OtherDates
+	// The user must either check tiles or type dates.
 	if isOtherDates == (len(days) > 0) {
 		return nil, invalid.New("when", invalid.Missing)
 	}

@@ -19,6 +19,9 @@ import (
 
 // This file fills the form in which a teacher records a lesson: its subject, topic and periods, and a row with an
 // answer (present, late, sick and so on) for each pupil. lesson_save.go processes the submitted form.
+//
+// A period is a numbered slot of the timetable, such as period 3 from 08:30 to 09:15. A draft (lessons.Draft) is a
+// stored or proposed lesson with its pupils' rows. If a substitute teaches, ForID is the replaced teacher.
 
 const (
 	newLessonRoute = "/lessons/new"
@@ -98,16 +101,16 @@ func queryMinute(q *input.Query, name string) attendance.Minute {
 // was stored or changed after the form was opened. It then becomes a form that edits the stored lesson; see
 // mergeLesson.
 func readLesson(r *request, d *ui.Lesson) error {
-	r.readRanges("kept") // Only the phone's JavaScript needs it.
-	left := r.readRanges("left")
+	r.readRanges("kept")         // Accept this parameter, which only the phone's JavaScript needs.
+	left := r.readRanges("left") // pupils who have left the group, so the last save skipped them
 	id, asked, err := askedLesson(r)
 	if err != nil {
 		return err
 	}
 	asked = withSentTimes(asked, d.Values)
-	hasMet := d.Form.Problem == attendance.FactChanged.String()
+	hasConflict := d.Form.Problem == attendance.FactChanged.String()
 	if id == 0 && d.Existing != 0 {
-		id, hasMet = d.Existing, true
+		id, hasConflict = d.Existing, true
 	}
 
 	return r.readState(func(tx *access.Scope) error {
@@ -116,6 +119,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 			return err
 		}
 
+		// The version identifies the lesson even after a backup is restored, when its id may differ.
 		version, err := resend.LessonVersion(tx.ReadTx, draft.Seq)
 		if err != nil {
 			return err
@@ -127,7 +131,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 		switch {
 		case d.Values == nil:
 			d.Values, d.Existing = stored, draft.Existing
-		case hasMet:
+		case hasConflict:
 			d.HasMet, d.StoredTopic = true, draft.Topic
 			mergeLesson(d.Values, stored)
 		}
@@ -188,6 +192,8 @@ func mergeLesson(sent, stored url.Values) {
 		sent.Set(field, cmp.Or(sent.Get(field), stored.Get(field)))
 	}
 
+	// A pupil's row has the fields was (the answer shown at first), pick (the box "present") and why (any other
+	// answer).
 	for _, id := range rowsOf(sent) {
 		if isAsShown(sent, id) {
 			sent.Del("why." + id)
@@ -208,7 +214,7 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 	d.Subjects, d.LastTopic = draft.Subjects, draft.LastTopic
 
 	periods := make(map[uint8]ui.Period)
-	if draft.HasPeriods { // The bell times may lack them by now.
+	if draft.HasPeriods { // The timetable may no longer contain the lesson's periods.
 		periods[draft.First], periods[draft.Last] = ui.Period{Number: draft.First}, ui.Period{Number: draft.Last}
 	}
 	for _, p := range draft.Periods {
@@ -229,6 +235,7 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 		seat.Name = tx.NameInClass(seat.ID, seat.Name)
 		row := lessonSeat(seat)
 		row.Seen = uiSeen(tx, seat.Seen)
+		// Tell the teacher if only a check-in from outside the school shows that the pupil has come.
 		if seat.Session.Remote.IsUnconfirmed {
 			row.Member, row.HasEvidence = uiMember(tx, seat.Name, seat.Session), true
 		}
@@ -244,6 +251,7 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 			d.Inside = append(d.Inside, seat.ID)
 		}
 
+		// The button "all are present" checks only the missing pupils about whom nothing is known.
 		isMissing := answer == "" || answer == string(ui.Absent)
 		row.IsTicked = answer == string(ui.Present) || (ticksAll && isMissing && row.IsUnknown)
 		if slices.Contains(row.Whys, answer) {

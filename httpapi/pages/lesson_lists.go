@@ -12,6 +12,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file reads the lists of lessons that other pages show: a pupil's lessons of a day, skipped lessons, and classes
+// without a teacher. A lesson's mark is one pupil's attendance in it. A pupil has skipped a lesson if they were at
+// school, but missing from it.
+
+// lessonLine returns a lesson's summary. with is the name of its teacher or its class.
 func lessonLine(m lessons.Marked, with string) ui.LessonLine {
 	return ui.LessonLine{Subject: m.Title, With: with, Periods: m.Periods(), Day: m.Day.Time(), From: wallTime(m.From)}
 }
@@ -47,7 +52,8 @@ func readSkipped(tx *access.Scope, user uint64, days attendance.DayRange) ([]ui.
 	return pupilLessons(tx, skipped)
 }
 
-// readLessons reads the lessons of a pupil's day, and flags the sessions with a skipped one.
+// readLessons reads the lessons of a pupil's day, and flags each session (block of school hours) in which the pupil has
+// skipped a lesson.
 func (p *personDay) readLessons(tx *access.Scope, d *ui.PersonDay) error {
 	if !tx.HasLessons() || p.user.Role != attendance.Student {
 		return nil
@@ -113,6 +119,7 @@ func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error 
 
 	for _, g := range gaps {
 		row := ui.LessonGap{LessonLine: lessonLine(lessons.Marked{Lesson: g.Lesson}, g.Group.Name)}
+		// Show the number of pupils without a lesson only if it is not the whole class.
 		if g.Waiting < g.Pupils {
 			row.Waiting = g.Waiting
 		}

@@ -17,9 +17,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// In the form of a lesson, each pupil's row has three fields. For the pupil with id 42, was.42 is the answer that the
-// form showed when it was opened, pick.42 is the checkbox for "present", and why.42 is the answer that applies if that
-// box is unchecked.
+// This file saves the form in which a teacher records a lesson and its attendance. A period is a numbered slot of the
+// timetable. If a substitute teaches, ForID is the replaced teacher.
+//
+// In that form, each pupil's row has three fields. For the pupil with id 42, was.42 is the answer that the form showed
+// when it was opened, pick.42 is the checkbox for "present", and why.42 is the answer that applies if that box is
+// unchecked.
 
 // formAnswers maps the answers of a lesson to the values that the rows of a roll call form use.
 var formAnswers = map[lessons.Answer]string{
@@ -109,8 +112,8 @@ func newDraft(r *request, l attendance.Lesson) (draft lessons.Draft, err error) 
 
 // followTimes resets the untouched rows of a new lesson if the teacher has chosen another start, and reports whether a
 // row has changed. For example, a form for yesterday opens with period 1, in which a latecomer is not marked present.
-// She must not get a B (skipped) because the teacher then chooses period 5. A change of the start, or of the replaced
-// teacher, also recomputes which pupils are not part of the lesson.
+// She must not count as having skipped the lesson because the teacher then chooses period 5. A change of the start, or
+// of the replaced teacher, also recomputes which pupils are not part of the lesson.
 func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)
 	if err != nil || id != 0 {
@@ -130,6 +133,8 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ 
 
 	for _, seat := range draft.Rows {
 		row := strconv.FormatUint(seat.ID, 10)
+		// Reset only rows that the teacher has left alone. If just the replaced teacher has changed, reset only the
+		// pupils who thereby join or leave the lesson.
 		changesPart := (v.Get("was."+row) == ui.NotPart) != (seat.Answer == lessons.NotPart)
 		if !v.Has("was."+row) || !isAsShown(v, row) || (!hasMoved && !changesPart) {
 			continue
@@ -183,6 +188,7 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 	return e, err
 }
 
+// sentLessonAnswers returns the answer of each row, by pupil.
 func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	answers := make(map[uint64]lessons.Answer)
 	for _, id := range rowsOf(v) {
@@ -204,13 +210,16 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 
 // saveLesson saves the form. As in a roll call, the buttons "all are present" and "whole class" save nothing, and
 // return the form with the boxes checked. The first save asks for confirmation instead if it would newly mark many
-// pupils absent, or if the browser's date differs. An absence from an activity changes no attendance code.
+// pupils absent, or if the browser's date differs. An activity (a lesson without periods) never asks about many
+// absences, because they change no attendance code.
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {
 		return nil, err
 	}
 
+	// The field "anyway" is set once the teacher has confirmed the form, and skips all questions. First adapt the
+	// subject and the rows to a changed teacher or start, which the teacher must see before they are saved.
 	onlyTicks := in.values.Has("all") || in.values.Has("whole")
 	if !in.values.Has("anyway") {
 		hasChanged, err := followSubject(r, d.Values, e)
@@ -231,6 +240,7 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 			d.HasMoved, d.MissesMany = d.HasMoved || hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
 		}
 	}
+	// Ask if the phone's date differs, or if the lesson lies outside school hours.
 	if !in.values.Has("anyway") && !onlyTicks {
 		if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
 			return nil, err
@@ -250,6 +260,7 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	if err != nil {
 		return nil, explainLesson(err, d)
 	}
+	// If some pupils' rows were not saved, return to the lesson, which names them.
 	if skipped := e.Skipped(saved.Lesson); len(skipped) > 0 {
 		return done(lessonPath(saved.ID), "lesson_saved", keptParams(nil, skipped)...).naming(details{key: in.key}), nil
 	}
@@ -279,7 +290,8 @@ func describeRows(v url.Values, e *lessons.Entry) error {
 	return nil
 }
 
-// otherDayOfLesson is otherDeviceDay for the form of a lesson.
+// otherDayOfLesson returns the browser's time if the form is meant for today, but the browser's date is not the
+// lesson's. Otherwise it returns the zero time.
 func otherDayOfLesson(r *request, in *form) (time.Time, error) {
 	if !isForToday(in.values, false) {
 		return time.Time{}, nil
@@ -345,6 +357,7 @@ func afterLesson(day attendance.Day, what string) next {
 			if err != nil {
 				return err
 			}
+			// work[0] is the teacher's start page.
 			if r.Kind() == access.Teacher && work[0] == todayTab && day == tx.Today() {
 				then = done(firstPath, what)
 			}

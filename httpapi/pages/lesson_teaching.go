@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the page that lists a teacher's lessons of one day, with links to record more.
+
 func (s *Site) teachingRoutes() []auth.Route {
 	p := newPage(s, todayTab.Key, readTeachingPage, "date")
 	return []auth.Route{get(teachingPath, access.Staff.About(access.Self), p.show).FromHome()}
@@ -37,6 +39,7 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 		}
 		for _, g := range groups {
 			href := newLessonPath(attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, Day: day}, ForID: g.ForID})
+			// ForID is set for another teacher's group, such as an elective, in which the caller may substitute.
 			if link := (ui.Link{Name: g.Name, Href: href}); g.ForID == 0 {
 				d.Groups = append(d.Groups, link)
 			} else {
@@ -67,6 +70,7 @@ func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 		d.Rows = append(d.Rows, row)
 		return nil
 	}
+	// A mark is one pupil's attendance in the lesson.
 	for _, m := range entered {
 		row := ui.TeachingRow{State: m.State.String(), There: len(m.Present) + len(m.Late), Pupils: len(m.Marks)}
 		if tx.NeedToEnterLesson(m.Lesson) == nil {

@@ -39,6 +39,7 @@ func readMe(r *request, d *ui.Me) error {
 		if r.Kind() != access.Teacher {
 			return nil
 		}
+		// work lists the pages for the teacher's responsibilities, with the start page first.
 		work, err := workOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
 		if err != nil {
 			return err
@@ -67,7 +68,7 @@ func readMe(r *request, d *ui.Me) error {
 
 // withoutGatePages removes the pages that a teacher does not need in a school without a gate, where pupils do not check
 // in on arrival. The reviews stay while a check-in awaits review. The dashboard stays for a teacher who heads several
-// groups. A teacher who sees the whole school keeps the dashboard and the records.
+// groups. A teacher who sees the whole school keeps the dashboard and the list of check-ins.
 func withoutGatePages(tx *access.Scope, items []ui.HubItem) ([]ui.HubItem, error) {
 	reviews, _, err := checkin.Reviews(tx, 0, 1, false)
 	if err != nil {

@@ -8,6 +8,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file contains the administrator's two menu pages, Data and Settings. Each links the pages that belong to its
+// tab.
+
 func (s *Site) menuRoutes() (routes []auth.Route) {
 	for _, menu := range []ui.NavItem{dataTab, settingsTab} {
 		read := func(r *request, d *ui.AdminMenu) error { return s.readMenu(r, menu, d) }
@@ -22,6 +25,7 @@ func (s *Site) readMenu(r *request, menu ui.NavItem, d *ui.AdminMenu) error {
 		return err
 	}
 	d.Key, d.Groups = menu.Key, menuOf(menu, s.isSinglePC(s.Node.Status()))
+	// Remove the pages that this installation does not have, and the groups that become empty.
 	for i, g := range d.Groups {
 		d.Groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return s.lacks(x.Href) })
 	}

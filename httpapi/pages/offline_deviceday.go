@@ -16,10 +16,11 @@ const (
 	// deviceField contains the browser's time in milliseconds. It is empty without JavaScript. A lesson may wait on the
 	// phone for days, so its field contains the time at which the teacher began to fill it in.
 	deviceField = "device"
-	// todayField is set if the form was opened for the day or the night that was running by the server's clock.
+	// todayField is set if the form was opened for the current school day or night shift, according to the server's
+	// clock.
 	todayField = "is_today"
 
-	deviceTimeBits = 47 // hold the times up to the year 6429
+	deviceTimeBits = 47 // enough for times in milliseconds up to the year 6429
 )
 
 // nightGrace is how long after the end of a night session its roll call is saved without a question about the date.

@@ -24,7 +24,7 @@ type keptForm struct {
 	*form
 	origin  resend.Origin
 	receipt uint64   // from the last time that the form was saved; 0 for none
-	skipped []string // the ids of the rows that were removed
+	skipped []string // ids of the pupils whose rows were removed, because the restore has lost them
 }
 
 // formKind describes the forms of one route.
@@ -86,6 +86,7 @@ func (k formKind) prepare(r *request, f *keptForm) (isStored bool, _ error) {
 		if school := f.text("origin_school"); school != "" && school != resend.SchoolOf(tx.ReadTx) {
 			return access.ErrNoSession // The form waits for a session in its own school.
 		}
+		// A form from the current history that was never saved needs no adaptation.
 		if f.receipt == 0 && f.origin.IsCurrent(tx.ReadTx) {
 			return nil
 		}

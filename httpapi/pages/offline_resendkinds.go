@@ -13,7 +13,12 @@ import (
 	"github.com/hadir-school/hadir/school/resend"
 )
 
-// This file adapts each kind of resent form to the state after a restore; see offline_resend.go.
+// Teachers' phones keep their saved forms, and resend them if restoring a backup has lost them; see offline_resend.go.
+// An id in such a form may then be missing, or belong to another object. This file checks and adapts each kind of form.
+// f.origin describes the state from which the form was rendered.
+//
+// A pupil's row has the fields was.ID (the answer shown at first), pick.ID (the box "present") and why.ID (any other
+// answer). report_ID names a guardian's leave request that the row showed.
 
 // The kinds of forms that phones keep.
 var (
@@ -68,6 +73,7 @@ func (f *keptForm) checkUsers(tx *access.Scope, fields ...string) error {
 	return nil
 }
 
+// adaptRollCall checks that the group still exists, and adapts each row.
 func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 	group, errGroup := r.PathID()
 	sent, err := sentAnswers(f.values)
@@ -80,7 +86,7 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 
 	sent.GroupID = group
 	call, err := sent.Read(tx)
-	if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
+	if problem.IsCode(err, problem.CodeForbidden) { // A former substitute may save what she can no longer read.
 		return nil
 	}
 	if err != nil {
@@ -95,8 +101,9 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 }
 
 // adaptRow handles a row that relied on data which the restore has lost. It removes the reference to a guardian's lost
-// leave request. If the teacher left the row unchanged, and the check-in or note behind it is lost, the result of
-// [register.Row.Restate] becomes the teacher's own answer.
+// leave request. If the teacher left the row unchanged, and the check-in or note behind it is lost, what the row showed
+// becomes the teacher's own answer; see [register.Row.Restate]. For example, a pupil who was shown as checked in is
+// marked present.
 func (f *keptForm) adaptRow(tx *access.Scope, row register.Row) error {
 	id := fmt.Sprint(row.ID)
 	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.values, id), row.ID)
@@ -119,6 +126,7 @@ func (f *keptForm) adaptRow(tx *access.Scope, row register.Row) error {
 	return nil
 }
 
+// adaptArrival checks the form of the button that records one pupil's arrival after the roll call.
 func adaptArrival(r *request, tx *access.Scope, f *keptForm) error {
 	group, err := r.PathID()
 	if err != nil {

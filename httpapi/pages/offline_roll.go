@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// A teacher's phone can take a roll call without a connection. This file sends what the phone stores for that: an empty
+// form, and the teacher's classes with their pupils for the next days.
+
 // keptDays is the number of days, including today, for which a phone can take roll calls offline.
 const keptDays = 7
 
@@ -28,9 +31,9 @@ func (s *Site) offlineRoll(r *auth.Request) error {
 type keptClassesJSON struct {
 	User    string            `json:"user"`
 	School  string            `json:"school"`
-	Epoch   string            `json:"epoch"`
+	Epoch   string            `json:"epoch"` // changes when a backup is restored
 	Now     attendance.Millis `json:"now"`
-	IsFirst bool              `json:"is_first"`
+	IsFirst bool              `json:"is_first"` // the roll call is the phone's start page
 	Pupils  []keptPupilJSON   `json:"pupils,omitempty"`
 	Rolls   []keptRollJSON    `json:"rolls,omitempty"`
 }
@@ -42,6 +45,8 @@ type keptPupilJSON struct {
 	Hue      int    `json:"hue"`
 }
 
+// keptRollJSON is an upcoming roll call of one class in one session, which is a block of school hours. Opens is the
+// time from which arrivals count, and Ends is the end of the session. Until is midnight, or Ends if that is later.
 type keptRollJSON struct {
 	URL     string            `json:"url"`
 	Group   string            `json:"group"`
@@ -55,8 +60,8 @@ type keptRollJSON struct {
 	Pupils  []uint64          `json:"pupils"`
 }
 
-// sendKeptClasses sends the upcoming roll calls of the caller's own classes, and of the classes that she covers as a
-// stand-in.
+// sendKeptClasses sends the upcoming roll calls of the caller's own classes, and of the classes that she covers for an
+// absent teacher.
 func sendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
@@ -79,6 +84,7 @@ func sendKeptClasses(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, kept)
 }
 
+// add appends a roll call, and those of its pupils who are not listed yet.
 func (k *keptClassesJSON) add(tx *access.Scope, planned register.PlannedRoll, lang ui.Lang) {
 	zone, s := tx.Params().Zone, planned.Session
 	roll := keptRollJSON{

@@ -34,7 +34,7 @@ func uiCoverage(c attendance.Coverage) ui.Counting {
 	return ui.Counting{NotYet: true, From: c.Since.Time()}
 }
 
-// noteCounting returns from when a note counts. NotYet is false if all of its days count.
+// noteCounting returns the day from which a leave note affects attendance. NotYet is false if all of its days count.
 func noteCounting(tx *access.Scope, n attendance.Note) (ui.Counting, error) {
 	from, err := register.NoteCountsFrom(tx.ReadTx, n)
 	if err != nil {

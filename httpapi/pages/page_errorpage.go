@@ -17,11 +17,13 @@ import (
 // SendProblem shows a problem to a person. Without a session the browser goes to the sign-in page; JavaScript that
 // fetches a part of a page receives the HTTP status.
 func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
+	// Too many requests come from outside the school's network.
 	if errors.Is(p, auth.ErrOverShare) { // A flood must cost neither a read nor a template.
 		_ = r.SendText(p.Status(), langOf(r).Text("error.busy")+"\n")
 		return
 	}
-	isClosed := p.Code == problem.CodeSchoolOnly
+	isClosed := p.Code == problem.CodeSchoolOnly // the page is available only in the school's network
+	// Guardians have no account, and get an error page of their own.
 	if r.Route != nil && r.Route.IsFamily() && !isClosed {
 		s.sendFamilyProblem(r, p)
 		return

@@ -16,7 +16,7 @@ import (
 // A hosted school runs on the machines of an operator, who serves many schools. The operator manages the servers, their
 // addresses, clocks and disks. So the school has no pages about these, and the operator receives the health findings.
 
-// machinePages returns a function that reports whether a URL leads to a page about the machines. It consults the route
+// machinePages returns a function that reports whether a URL leads to a page about the servers. It consults the route
 // table, so the menus and the checklist of a hosted school never link to a missing page.
 func (s *Site) machinePages() func(href string) bool {
 	routes := sync.OnceValue(func() []auth.Route {
@@ -39,7 +39,7 @@ type OperatorFinding struct {
 
 // OperatorFindings returns all findings of the health status. The result is valid even with an error.
 func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
-	v, err := s.Health.Verdict(ctx)
+	v, err := s.Health.Verdict(ctx) // the health status: a list of findings, such as a full disk
 	if err != nil {
 		err = fmt.Errorf("cannot compute part of the health status: %w", err)
 	}

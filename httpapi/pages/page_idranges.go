@@ -20,8 +20,8 @@ type idRanges []idRange
 type idRange struct{ first, last uint64 }
 
 const (
-	maxPlainRanges = 100 // bytes
-	packedMark     = "~"
+	maxPlainRanges = 100 // bytes; a longer text is packed
+	packedMark     = "~" // begins a packed text
 	packedBase     = 62
 )
 
@@ -109,6 +109,7 @@ func (all idRanges) pack() string {
 	return number.Text(packedBase)
 }
 
+// unpackRanges is the inverse of pack.
 func unpackRanges(text string) (all idRanges, ok bool) {
 	number, ok := new(big.Int).SetString(text, packedBase)
 	if !ok || number.Sign() <= 0 {

@@ -17,7 +17,7 @@ import (
 
 // A row has up to 25 elements, so these limits keep a page under 5,000 elements.
 const (
-	maxRowsPerPage = 200 // total of all lists that are not summarised
+	maxRowsPerPage = 200 // full rows in all of a page's lists that are not summarised
 	maxRowsPerLine = 60  // A larger class has several lines. shortenQueue also uses this limit.
 	minLongList    = 11  // A shorter list is always shown whole.
 )

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file chooses a user's navigation tabs, and the tab to highlight. A teacher's tabs depend on her classes and her
+// duties. A duty is an assigned role, such as principal, counsellor, or today's front desk, which receives late pupils.
+
 // maxTabs is how many tabs fit a phone.
 const maxTabs = 4
 
@@ -26,7 +29,7 @@ var (
 	settingsTab  = ui.NavItem{Key: "settings", Href: settingsPath}
 )
 
-// navigation has the tabs of each role. Those of a teacher also depend on classes and duties.
+// navigation contains the default tabs of each role.
 var navigation = map[attendance.Role][]ui.NavItem{
 	attendance.Student: {{Key: "home", Href: "/"}, {Key: "history", Href: historyPath}, meTab},
 	attendance.Teacher: {todayTab, meTab},
@@ -56,8 +59,8 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 }
 
 // workOf returns the links to the pages on which a teacher works at the time now, in the order in which they get a tab.
-// The recap (the attendance report) is included for a teacher who is or was in charge of a group, who acts for a class,
-// or who sees the whole school.
+// The recap (the attendance report) is included for a teacher who is or was in charge of a group, who replaces a
+// class's homeroom teacher, or who sees the whole school.
 func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
 	desks, err := desksOf(tx, u, now)
 	if err != nil {
@@ -69,6 +72,7 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 	}
 
 	work := slices.Concat([]ui.NavItem{todayTab}, desks)
+	// The principal starts on the dashboard instead of the Today page, and also gets the staff's timesheets.
 	if i := slices.Index(desks, dashboardTab); i >= 0 {
 		work = slices.Concat([]ui.NavItem{dashboardTab}, desks[:i], desks[i+1:], []ui.NavItem{staffTab})
 	}
@@ -78,6 +82,7 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 	if wasInCharge || hasClass || seesSchool {
 		work = append(work, recapTab)
 	}
+	// The teaching journal lists recorded lessons. It is offered once the school has entered its bell times.
 	hasJournal := !u.NonTeaching || seesSchool || len(tx.GroupsOf(u.ID, store.Responsible)) > 0
 	if hasJournal && tx.ItemVersion(access.BellsItem) != 0 {
 		work = append(work, journalTab)
@@ -97,6 +102,7 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	if key == "" || len(f.Nav) == 0 {
 		return ui.NavItem{}
 	}
+	// Pages about today belong to the user's first tab, and so does a teacher's own check-in page (home).
 	if key == todayTab.Key || key == "home" && f.Nav[0] == todayTab {
 		return f.Nav[0]
 	}
@@ -107,6 +113,7 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 		return f.Nav[i]
 	case key == riskTab.Key && f.Nav[0] == dashboardTab: // The overview leads to the pupils at risk.
 		return dashboardTab
+	// An administrator's page belongs to the menu that lists it, unless it is a personal page.
 	case f.Admin() && !slices.Contains([]string{"me", "home", "history", "account"}, key):
 		menu, _ := locate(path)
 		return menu

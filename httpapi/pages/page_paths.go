@@ -8,11 +8,14 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 )
 
+// This file declares the URL paths of the pages, so that a page can link to another. A comment explains each path whose
+// name does not describe its page.
+
 // These are the paths of the menus and the general pages.
 const (
 	accountPath  = "/account"
 	auditPath    = "/admin/audit"
-	journalPath  = "/admin/journal"
+	journalPath  = "/admin/journal" // refused requests
 	mePath       = "/me"
 	adminPath    = "/admin"
 	dataPath     = "/admin/data"
@@ -25,31 +28,31 @@ const (
 	// firstPath is the start page. The icon on a phone's home screen also opens it.
 	firstPath = "/"
 
-	batchesPath    = "/note-batches"
+	batchesPath    = "/note-batches" // leave for many people at once
 	batchPath      = batchesPath + "/{id}"
 	classBatchPath = "/groups/{id}/notes"
-	doubtsPath     = "/doubts"
-	deskPath       = "/desk"
+	doubtsPath     = "/doubts" // today's signs of cheating
+	deskPath       = "/desk"   // the front desk, which receives late pupils
 	deskHoursPath  = deskPath + "/hours"
 	historyPath    = "/history"
 	checkInPath    = "/check-in"
-	noticesPath    = deskPath + "/messages"
+	noticesPath    = deskPath + "/messages" // automatic messages to guardians
 	onlinePath     = "/online"
 
 	// dayPath is the route of a person's day.
 	dayPath = "/people/{id}/days/{date}"
 
-	recordsPath    = "/records"
-	reviewsPath    = "/reviews"
+	recordsPath    = "/records" // the list of check-ins
+	reviewsPath    = "/reviews" // check-ins that wait for a person's decision
 	sickReportPath = historyPath + "/sick"
 	teachingPath   = "/teaching"
-	untakenPath    = "/admin/not-taken"
+	untakenPath    = "/admin/not-taken" // days on which attendance was not taken
 )
 
 // These are the paths of the reports.
 const (
 	monthEndPath        = "/month-end"
-	recapPath           = "/recap"
+	recapPath           = "/recap" // the attendance report of a month or a semester
 	absenteesPath       = "/recap/absentees"
 	summaryPath         = "/recap/summary"
 	classNotesPath      = "/recap/notes"
@@ -58,8 +61,8 @@ const (
 	atRiskPath          = "/at-risk"
 	weeksPath           = "/weeks"
 	pupilsPath          = "/pupils"
-	limitsPath          = "/admin/limits"
-	summonsPath         = "/people/{id}/summons"
+	limitsPath          = "/admin/limits"        // the absences from which a pupil is at risk
+	summonsPath         = "/people/{id}/summons" // a letter that invites the guardians to school
 	teachingJournalPath = "/teaching/journal"
 	timesheetsPath      = "/timesheets"
 )
@@ -70,9 +73,9 @@ const (
 	addServerPath    = serversPath + "/add"
 	removeServerPath = serversPath + "/{server}/remove"
 	addressPath      = "/admin/address"
-	authorityPath    = addressPath + "/authority"
+	authorityPath    = addressPath + "/authority" // the certificate authority
 	backupsPath      = "/admin/backups"
-	sheetPath        = backupsPath + "/sheet"
+	sheetPath        = backupsPath + "/sheet" // the printed recovery sheet
 
 	// certificatePath is also served over plain HTTP, because its readers do not trust the school's CA yet.
 	certificatePath = "/certificate"
@@ -84,7 +87,7 @@ const (
 	// findServersPath is the page for servers that have got new addresses. It needs no quorum.
 	findServersPath = serversPath + "/find"
 
-	fromHomePath = "/admin/home"
+	fromHomePath = "/admin/home" // access from outside the school's network
 	queuePath    = "/admin/queue"
 	replicasPath = "/admin/replicas"
 	restoredPath = "/admin/restored"
@@ -95,7 +98,7 @@ const (
 	cardsPath        = "/admin/cards"
 	readerPath       = "/reader" // below cardsPath and auth.KioskPath
 	machineFilesPath = "/admin/machine-files/"
-	machinesPath     = "/admin/machines"
+	machinesPath     = "/admin/machines" // fingerprint and face terminals
 	machinePath      = machinesPath + "/{id}"
 	allCardsPath     = cardsPath + "/print"
 	printPath        = cardsPath + "/{id}/print"
@@ -119,16 +122,16 @@ const (
 	// guardiansPath is the route of a pupil's guardians.
 	guardiansPath = "/people/{id}/guardians"
 
-	reportPath        = childPath + "/report"
-	askKeyPath        = auth.FamilyPath + "/ask"
-	linksPath         = "/groups/{id}/links"
+	reportPath        = childPath + "/report"    // a guardian requests leave
+	askKeyPath        = auth.FamilyPath + "/ask" // a guardian requests a one-time key
+	linksPath         = "/groups/{id}/links"     // the guardians' secret links
 	allLinksPath      = "/admin/links"
 	familySignOutPath = auth.FamilyPath + "/sign-out"
 )
 
 // These are the paths of the pages that set up the school.
 const (
-	bellsPath          = "/admin/bells"
+	bellsPath          = "/admin/bells" // the times of the lesson periods
 	calendarPath       = "/admin/calendar"
 	calendarEntryPath  = calendarPath + "/entries/{id}"
 	calendarImportPath = calendarPath + "/import"
@@ -149,7 +152,7 @@ const (
 	placesPath         = "/admin/places"
 	profilePath        = "/admin/profile"
 	accessPath         = "/admin/access"
-	promotionPath      = "/admin/promotion"
+	promotionPath      = "/admin/promotion" // moving pupils up at the end of the school year
 	schedulePath       = "/admin/schedule"
 	timePath           = "/admin/time"
 )

@@ -15,7 +15,7 @@ import (
 // prints one at a time. For example, 30 classes of 32 pupils become three parts of 12, 12 and 6 classes.
 
 // maxPerPart is the number of people in one part of a printout or a roll call. It is a multiple of cardsPerSheet and
-// slipsPerSheet.
+// slipsPerSheet, so a full part fills its sheets of paper.
 const maxPerPart = 400
 
 const (

@@ -31,6 +31,7 @@ func drawQR(text string, level qr.Ecc) (ui.QR, error) {
 				x++
 			}
 			if x > first {
+				// In SVG: move to the run's start, go right, down by one module, back left, and close the path.
 				add("M", quietZone+first)
 				add(" ", quietZone+y)
 				add("h", x-first)
@@ -49,8 +50,8 @@ func LinkCode(link string) (ui.QR, error) { return drawQR(link, qr.Low) }
 // reserved for check-ins.
 var cores = runtime.GOMAXPROCS(0)
 
-// drawCodes sets the QR code of each slip. of returns a slip's URL, and the field for its code. Choosing the most
-// readable mask is slow, so drawCodes uses all cores.
+// drawCodes sets the QR code of each printed slip of paper. of returns a slip's URL, and the field for its code.
+// Choosing the most readable mask is slow, so drawCodes uses all cores.
 func drawCodes[T any](slips []T, of func(*T) (string, *ui.QR)) error {
 	var workers errgroup.Group
 	workers.SetLimit(cores)
@@ -61,6 +62,7 @@ func drawCodes[T any](slips []T, of func(*T) (string, *ui.QR)) error {
 			return err
 		})
 	}
+	// Encoding fails only for a URL that does not fit into a QR code.
 	if err := workers.Wait(); err != nil {
 		return problem.NotFound("The name of the host is too long.")
 	}

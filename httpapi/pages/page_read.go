@@ -14,8 +14,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// latest returns the options for a read that sees the writes of this request, and of the form that redirected here,
-// even if another node processed that form.
+// This file contains the helpers with which pages read the replicated state, and convert times and names for display.
+
+// latest returns the options for a read that sees the writes of this request, and the writes of the form that
+// redirected here, even if another node processed that form.
 func (r *request) latest() cluster.Read {
 	return cluster.Read{MinIndex: max(r.Trace().Index, r.minIndex)}
 }
@@ -96,19 +98,20 @@ func address(path string, params ...string) string {
 	return path + "?" + values.Encode()
 }
 
-// utc stands in for the time zone of the site while the state cannot be read.
+// utc stands in for the time zone of the school while the state cannot be read.
 var utc = siteZone{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
 
-// siteZone is the time zone of the site.
+// siteZone is the school's time zone.
 type siteZone attendance.Zone
 
-// zoneNames are the usual names of the zones of Indonesia. Those of the time zone database
-// differ between editions.
+// zoneNames are the usual names of the zones of Indonesia. The names in the time zone database differ between its
+// versions.
 var zoneNames = map[string]string{
 	"Asia/Jakarta": "WIB", "Asia/Pontianak": "WIB", "Asia/Makassar": "WITA", "Asia/Jayapura": "WIT",
 }
 
-// local converts m to the school's time zone. It returns the zero time if m is 0 or attendance.LostReceipt.
+// local converts m to the school's time zone. It returns the zero time if m is 0 or attendance.LostReceipt, which
+// stands for an unreliable time.
 func (z siteZone) local(m attendance.Millis) time.Time {
 	if m == 0 || m == attendance.LostReceipt {
 		return time.Time{}

@@ -29,13 +29,14 @@ type details struct {
 	days  attendance.DayRange   // may have no end
 	runs  []attendance.DayRange // further days
 	times []attendance.Minute   // one time of day, or a start and an end
-	hours []attendance.Hours    // sessions, with their times of lateness and absence
-	at    attendance.Millis
+	hours []attendance.Hours    // school hours, with the times from which a person is late and absent
+	at    attendance.Millis     // an instant, such as that of a check-in
 
-	from, until attendance.Bound // of leave, which may be open on one side
+	from, until attendance.Bound // the hours of a leave; either may be unset
 
-	// key is the idempotency key of a command that stored a fact or a check-in. The person, the groups and the days are
-	// then read from that command's event, so the message shows what is really stored.
+	// key is the idempotency key of a command that stored a check-in or a fact (an entry such as a leave note or a
+	// holiday). The person, the groups and the days are then read from that command's event, so the message shows what
+	// is really stored.
 	key string
 }
 
@@ -126,7 +127,7 @@ func (d *details) addDecision(tx *store.ReadTx, by attendance.Principal) error {
 	}
 
 	switch detail := event.Detail.(type) {
-	case attendance.Tap:
+	case attendance.Tap: // a check-in
 		d.user, d.days = detail.UserID, detail.Day.Only()
 	case attendance.Fact:
 		d.addFact(detail)
@@ -155,7 +156,7 @@ func (d *details) addFact(fact attendance.Fact) {
 	}
 }
 
-// addNote adds the person, the kind, the days and the hours of a note.
+// addNote adds the person, the kind, the days and the hours of a leave note.
 func (d *details) addNote(n attendance.Note) {
 	d.user, d.days = n.UserID, n.Days()
 	d.from, d.until = n.From, n.Until
@@ -179,6 +180,7 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 		return "", err
 	}
 
+	// Collect the names, then the days, and then the times. joinSome drops the empty parts.
 	parts := []string{d.name, users, groups, lang.Text(d.label)}
 	if d.month != 0 {
 		parts = append(parts, lang.Month(d.month.Time()))

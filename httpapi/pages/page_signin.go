@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// This file signs users in and out. If a session ends while a form is open, a dialog lets the same user sign in again
+// without losing the input.
+
 func (s *Site) signInRoutes() []auth.Route {
 	return []auth.Route{
 		post("/sign-in", access.Browsers, s.signInPage().form(s.signIn)).FromHome(),
@@ -36,7 +39,7 @@ func (s *Site) signInURL(r *auth.Request) string {
 }
 
 func (s *Site) readSignIn(r *request, d *ui.SignIn) error {
-	d.Login = cmp.Or(d.Login, r.query.Text("login")) // The QR code of a password slip contains it.
+	d.Login = cmp.Or(d.Login, r.query.Text("login")) // from the QR code on a printed password slip
 	d.Next = cmp.Or(d.Next, s.returnURL(r.longParam("next")))
 	d.IsUnsaved = r.query.Flag("unsaved")
 	if r.IsOutside { // The buttons for a demo's accounts contain their passwords.
@@ -85,7 +88,7 @@ var signInErrors = map[problem.Code]string{
 // signIn starts a session. The dialog of checkSession also sends the field user_id. Only that user may then sign in,
 // and success is reported with status 204 instead of a redirect.
 func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
-	only, err := in.number("user_id", 63)
+	onlyUser, err := in.number("user_id", 63)
 	if err != nil {
 		return nil, err
 	}
@@ -97,14 +100,14 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 		return stay(http.StatusUnauthorized), nil
 	}
 
-	session, err := s.Auth.SignInOnly(r.Request.Request, only, login, secret)
+	session, err := s.Auth.SignInOnly(r.Request.Request, onlyUser, login, secret)
 	if err != nil {
 		p := problem.Of(err)
 		text, known := signInErrors[p.Code]
 		if !known {
 			return nil, err
 		}
-		if only != 0 && p.Code == problem.CodeUnauthenticated {
+		if onlyUser != 0 && p.Code == problem.CodeUnauthenticated {
 			text = "error.same_user"
 		}
 		r.Fail(p, err)
@@ -112,7 +115,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 		return stay(p.Status()), nil
 	}
 
-	if only != 0 {
+	if onlyUser != 0 {
 		return (*request).SendNothing, nil
 	}
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {

@@ -70,13 +70,13 @@ type Config struct {
 	Outside  home.ListenerFunc
 	Home     *home.Checker
 	ItemKeys items.Keys
-	Accounts []admin.Account // of a demo
+	Accounts []admin.Account // the sample accounts that a demo's sign-in page offers
 
 	Health      *health.Checker
 	HealthAllow []netip.Prefix // networks that may read the health status without a session
 	Timekeeper  admin.Timekeeper
 
-	// Certificates remembers which paired devices lack the certificate.
+	// Certificates remembers which paired devices do not trust the cluster's HTTPS certificate.
 	Certificates *activity.Certificates
 	// IsPage reports whether a browser can open a path as a whole page.
 	IsPage func(path string) bool
@@ -86,17 +86,18 @@ type Config struct {
 type Site struct {
 	Config
 	ui        *ui.Pages
-	changes   recap.ChangeIndex
+	changes   recap.ChangeIndex // finds finalized monthly reports whose data has changed since
 	uses      home.Uses
 	previewer admin.Previewer
-	// lacks reports whether an address leads to a page that a hosted school does not have.
+	// lacks reports whether an address leads to a page that the school does not have, because a hosting provider runs
+	// its servers.
 	lacks func(href string) bool
 }
 
 // templates are parsed once for all sites of a process.
 var templates, hostedTemplates = sync.OnceValues(ui.New), sync.OnceValues(ui.NewHosted)
 
-// New returns the pages.
+// New returns a Site with its templates parsed.
 func New(c Config) (*Site, error) {
 	s, parse := &Site{Config: c, lacks: func(string) bool { return false }}, templates
 	if c.Hosting.IsOn() {
@@ -159,7 +160,8 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 // hasOneServer reports whether the names of nodes would mean nothing to the users of a site.
 func hasOneServer(status cluster.Status) bool { return len(status.Nodes) < 2 }
 
-// pulse summarises the state of the cluster.
+// pulse returns the cluster's status for the page header: the leader, the time, and the gravest reason why this node
+// may lack some of today's check-ins.
 func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 	reasons := s.Doubts().Today()
 	p := ui.Pulse{
@@ -168,7 +170,8 @@ func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 		IsRestored: status.Epoch > 1,
 		Time:       now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
-	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons
+	// A start explains all reasons except a full disk and a wrong clock.
+	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 {
 		p.Incomplete = "starting"
 	}
 	return p
@@ -192,11 +195,14 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 	return r.SendPage(status, page)
 }
 
-// screen sends a whole page inside its frame. active is the key of its navigation tab. For days, see request.days.
+// screen sends a whole page inside its frame. active is the key of its navigation tab. days are the days whose
+// attendance the page shows, if they are other than today.
 func (s *Site) screen(r *auth.Request, status int, active string, days attendance.DayRange, page any) error {
+	// Add the health status. Warn if times on the page's days await correction after a wrong server clock.
 	f := s.frame(r)
 	s.addVerdict(r, &f)
 	f.HasShiftedDays = f.Pulse.Incomplete == "" && s.Doubts().Shifted.Days.Overlaps(days)
+	// Read the school's name and settings, and a teacher's tabs. hidden lists the pages that the school does not use.
 	var hidden []string
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School, hidden = tx.Params().School, unoffered(tx)
@@ -221,12 +227,14 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	if s.Operator.Demo == nil {
 		hidden = append(hidden, replicasPath)
 	}
+	// Find the page's place in the navigation.
 	path := r.HTTP.URL.Path
 	f.Tab = tabOf(f, active, path)
 	f.Below = f.Tab.Href != "" && f.Tab.Href != path
 	if _, p := locate(path); active != "" && !s.lacks(p.item.Href) {
 		placeIn(&f, path, hidden)
 	}
+	// Some pages adjust the frame. Snapshot marks a page that shows attendance without refreshing it.
 	switch page := page.(type) {
 	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonPage, ui.AtRisk, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
@@ -241,7 +249,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		f.HereParams = map[string]string{"next": page.Next, "login": r.HTTP.URL.Query().Get("login")}
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()
-	case ui.Cluster, ui.Replicas:
+	case ui.Cluster, ui.Replicas: // Their live content shows the cluster's status.
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
 	case ui.SinglePC: // Its content shows the whole health status.
 		f.Pulse.OnlyTime, f.Warnings = true, nil

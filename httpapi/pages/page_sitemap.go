@@ -16,7 +16,7 @@ var (
 	journalItem   = ui.HubItem{Key: "lessons", Href: teachingJournalPath, Icon: "book"}
 )
 
-// The Servers page has another name on a single PC.
+// The Servers page has another name in a school with a single server.
 var (
 	clusterItem  = ui.HubItem{Key: "cluster", Href: clusterPath, Icon: "server"}
 	singlePCItem = ui.HubItem{Key: "pc", Href: clusterPath, Icon: "server"}
@@ -103,9 +103,10 @@ type menuPage struct {
 
 // pageTab is a tab in the header of a page. Its key selects the text pagetab.KEY.
 type pageTab struct {
-	key, path                 string
-	isForTeachers, isFromHome bool
-	isForClusters             bool // a single PC links the page among its details for technicians
+	key, path     string
+	isForTeachers bool // teachers may open it, besides administrators
+	isFromHome    bool // it is also served outside the school's network
+	isForClusters bool // the tab is hidden in a school with a single server
 }
 
 // isBelow reports whether a path is top, or lies below it.

@@ -20,7 +20,7 @@ import (
 // The health status is a list of findings, such as a full disk or a missing backup. This file turns findings into the
 // warnings that administrators see, each with a link to the page that helps to fix it.
 
-// remedies maps a finding to the page that fixes it, unless that is the Servers page.
+// remedies maps a finding's key to the page that fixes it, unless that is the Servers page.
 var remedies = map[string]string{
 	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
 	"time_upgrade": clockPath, "shift": clockPath,
@@ -117,6 +117,7 @@ func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning
 	for _, f := range v {
 		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], clusterPath), Grave: f.Level >= health.Grave}
 		w.Step = fixingSteps[f.Key]
+		// After a restore, a school whose pupils check in at the entrance is also told about their card scans.
 		w.NamesCards = f.Key == "restored" && hasGate
 		for _, value := range f.Values {
 			if t, isTime := value.(attendance.Millis); isTime {

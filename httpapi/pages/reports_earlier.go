@@ -99,7 +99,8 @@ func usualLastDay(rows []facts.EarlierRow) (usual attendance.Day) {
 	return usual
 }
 
-// uiEarlierRow returns a row with its stored numbers or, after a refusal, with the texts that were sent.
+// uiEarlierRow returns a row with its stored numbers or, after a refusal, with the texts that were sent. Each field
+// also carries the value that the form first showed (Shown), so that a save can detect changes.
 func uiEarlierRow(row facts.EarlierRow, in ui.Inputs) ui.EarlierRow {
 	out := ui.EarlierRow{
 		ID: row.ID, Name: row.Name, Last: row.Totals.Last.Time(), SchoolDays: row.SchoolDays(),
@@ -173,11 +174,13 @@ func readEarlierNotice(tx *access.Scope, s recap.Sheet, lang ui.Lang) (ui.Earlie
 		return ui.EarlierNotice{}, nil
 	}
 	notice := ui.EarlierNotice{Later: s.LaterNote(lang), Included: s.EarlierNote(lang)}
+	// Link the form only for an existing class and a whole semester.
 	if !s.HasRoll || s.Days != recap.Semester(s.Days.Since) {
 		return notice, nil
 	}
 
 	for _, row := range s.Rows {
+		// Skip a pupil whose whole semester hadir has counted, and who has no earlier totals.
 		if !row.Coverage.IsPartial() && len(row.Earlier) == 0 {
 			continue
 		}

@@ -18,7 +18,7 @@ import (
 )
 
 // This file serves the reports that consist of a single table, called a sheet: the absentees of a day, the summary by
-// class, a pupil's semester, and the notes of a class.
+// class, a pupil's semester, and the leave notes of a class.
 
 const excelSuffix = "/excel"
 
@@ -55,7 +55,7 @@ type singleSheet struct {
 	filename string // without the extension
 }
 
-// show is the reader of a sheet's page.
+// show fills a sheet's page. It warns if this node may lack check-ins on the sheet's days.
 func (source sheetSource) show(r *request, d *ui.SingleSheet) error {
 	lang, missing := langOf(r.Request), r.Incomplete()
 	d.Back = ui.Link{Name: lang.Text("hub.recap"), Href: recapPath}
@@ -144,6 +144,7 @@ func readAbsentees(r *request, tx *access.Scope, page *ui.SingleSheet) (singleSh
 	return s, nil
 }
 
+// linkAbsentees sets the title of the absentees' page, and its links to the file and to the adjacent days.
 func linkAbsentees(page *ui.SingleSheet, day, today attendance.Day, lang ui.Lang) {
 	page.Title, page.Period = lang.Text("absence.title.day"), lang.Date(day.Time())
 	page.Date, page.Today = day.String(), today.String()
@@ -176,6 +177,7 @@ func readSummary(r *request, tx *access.Scope, page *ui.SingleSheet) (singleShee
 	return s, nil
 }
 
+// linkSummary sets the title of the summary's page, and its links to the file and to the adjacent months or semesters.
 func linkSummary(page *ui.SingleSheet, days attendance.DayRange, lang ui.Lang) {
 	sel, periodOf := recap.Selection{Days: days, View: recap.Totals}, recap.Semester
 	if days == days.Since.Month() {

@@ -19,7 +19,9 @@ import (
 )
 
 // The recap is the attendance report of a month or a semester. It has one sheet (a table) per group, with a row per
-// person. Closing a month stores the sheet as a numbered revision, which later changes do not affect.
+// person. Closing a month stores the sheet as a numbered revision, which later changes do not affect. A sheet has three
+// views: the attendance codes of each day of a month (Days), the totals of a period (Totals), and the missed days for
+// report cards (ReportCard). A session is a block of school hours.
 
 var recapParams = recap.Params(withParts("all", "start", "letters", "sort")...)
 
@@ -46,14 +48,15 @@ func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all, choice := q.Flag("all"), r.readPartChoice()
 	start, letters := q.ID("start"), q.Flag("letters")
-	var instead, roll string
+	var redirectTo, missingRollURL string
 	var sel recap.Selection
 	var list recap.List
 	var zone siteZone
 	var labels sheetNames
 	var seesSchool, mayClose, byName bool
-	missing := r.Incomplete()
+	missing := r.Incomplete() // the reasons why this node may lack check-ins
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
+		// Find what the caller may see, and link the other groups and periods.
 		sel, zone = recap.ReadSelection(q, tx.Today()), siteZone(tx.Params().Zone)
 		mayClose, byName = tx.MayCloseMonth(), readsByName(q, sel.View)
 		view := tx.ToSeeRecaps(sel.Days)
@@ -67,6 +70,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		seesSchool = view.AllPupils()
 		d.NoClass = len(own) == 0 && !view.Everyone()
 		linkPeriods(sel, tx.Today(), d)
+		// Read the list of all groups, one printable part of their sheets, or one group's sheet.
 		switch err = q.Done(); {
 		case err != nil:
 		case sel.GroupID == 0 && !all:
@@ -84,16 +88,18 @@ func readRecap(r *request, d *ui.Recap) error {
 		}
 		labels = readSheetNames(tx, list.Sheets)
 		if !all && !letters && r.status == http.StatusOK {
-			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
+			redirectTo, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
 		if err == nil && len(list.Sheets) == 1 {
-			roll, err = openRollOf(tx, list.Sheets[0])
+			missingRollURL, err = openRollOf(tx, list.Sheets[0])
 		}
 		if err == nil && len(list.Sheets) == 1 {
 			d.Earlier, err = readEarlierNotice(tx, list.Sheets[0], lang)
 		}
 		return err
 	})
+
+	// Fill the form for the period before handling errors, so that a refused query keeps its dates.
 	if sel.View != recap.Days {
 		d.Values = url.Values{
 			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
@@ -108,9 +114,10 @@ func readRecap(r *request, d *ui.Recap) error {
 	if err != nil {
 		return err
 	}
-	if instead != "" {
-		return r.Redirect(instead)
+	if redirectTo != "" {
+		return r.Redirect(redirectTo)
 	}
+	// Show whole tables for one group or for printing, and otherwise a line for each group.
 	d.Stale, d.Now = fresh.Stale, zone.local(attendance.MillisOf(r.Began))
 	d.AsOf = fresh.AsOf.In(d.Now.Location())
 	d.Downloads = reportDownloads(recapPath, lang, fresh, paramsOf(sel))
@@ -128,6 +135,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	if len(d.List) > 1 && seesSchool && !list.IsTooLarge && sel.View != recap.ReportCard {
 		d.School = uiSchool(recap.SchoolOf(list.Sheets), lang)
 	}
+	// Link the related reports: those of the school from the list, and the leave notes from a class.
 	if seesSchool && sel.GroupID == 0 && !all && len(list.Sheets) > 0 {
 		d.Summary = address(summaryPath, datesOf(sel.Days)...)
 		d.Absentees = address(absenteesPath, "date", min(attendance.DateOf(d.Now), sel.Days.Until-1).String())
@@ -138,11 +146,13 @@ func readRecap(r *request, d *ui.Recap) error {
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
 		d.Digest = uiDigest(list.Sheets[0], labels, byName, lang)
-		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
+		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, missingRollURL
 	}
+	// Staff have no report card, so do not link that view.
 	if single && list.Sheets[0].IsOfStaff() && sel.View != recap.ReportCard {
 		d.Views = slices.DeleteFunc(d.Views, func(l ui.Link) bool { return l.Name == string(recap.ReportCard) })
 	}
+	// Offer to close the month.
 	if !mayClose || sel.View != recap.Days {
 		return nil
 	}
@@ -164,7 +174,7 @@ func readRecapPart(
 	if err != nil {
 		return list, parts, err
 	}
-	list.IsTooLarge = groups.People()*sel.Days.Len() > recap.MaxLetters
+	list.IsTooLarge = groups.People()*sel.Days.Len() > recap.MaxLetters // counts attendance codes
 	if sel.View == recap.ReportCard {
 		groups = slices.DeleteFunc(groups, func(e recap.Entry) bool { return e.IsOfStaff })
 	}
@@ -190,6 +200,7 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	link := func(view recap.View, days attendance.DayRange) string {
 		return recapOf(recap.Selection{GroupID: sel.GroupID, Days: days, View: view})
 	}
+	// When the user switches to the month, show the month of the period that is closest to today.
 	month, semester := min(max(today, sel.Days.Since), sel.Days.Until-1).Month(), sel.Days
 	periodOf := recap.Semester
 	if sel.View == recap.Days {
@@ -204,6 +215,8 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	}
 }
 
+// linkRevisions links a sheet's stored revisions, the latest first. If the request has selected a revision, it also
+// links the sheet with the current data.
 func linkRevisions(s recap.Sheet, selected bool, zone siteZone, d *ui.Recap) {
 	sel := s.Selection
 	for _, x := range slices.Backward(s.Revisions) {

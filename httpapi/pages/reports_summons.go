@@ -55,15 +55,15 @@ func readSummons(r *request, d *ui.Summons) error {
 	return r.refuseQuery(err)
 }
 
-// readMeeting reads and validates the letter's number and round, and the day, time and place of the meeting. The form
-// keeps what was typed, even if it is invalid.
+// readMeeting reads and validates the letter's number and round (first, second or a later summons), and the day, time
+// and place of the meeting. The form keeps what was typed, even if it is invalid.
 func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *ui.Summons) {
 	d.Values = make(url.Values)
-	for name, absent := range map[string]string{
+	for name, fallback := range map[string]string{
 		"from": letter.Days.Since.String(), "to": (letter.Days.Until - 1).String(), "letter_number": "", "round": "0",
 		"meeting_day": letter.Meeting.String(), "meeting_time": "08:00", "meeting_place": "",
 	} {
-		d.Values.Set(name, cmp.Or(strings.TrimSpace(q.Text(name)), absent))
+		d.Values.Set(name, cmp.Or(strings.TrimSpace(q.Text(name)), fallback))
 	}
 	for _, name := range []string{"letter_number", "meeting_place"} {
 		if text := d.Values.Get(name); utf8.RuneCountInString(text) > maxSummonsText {
@@ -84,6 +84,8 @@ func readMeeting(q *input.Query, letter risk.Summons, today attendance.Day, d *u
 	d.Meeting, d.MeetingTime = day.Time(), wallTime(minute)
 }
 
+// fillSummons copies the letter into d. NIS and NISN are the pupil's school and national numbers, and NIP is a signer's
+// civil servant number. letter.Judged contains the days whose attendance was evaluated.
 func fillSummons(d *ui.Summons, letter risk.Summons, lang ui.Lang) {
 	u := letter.Pupil
 	d.Name = u.Name
@@ -114,6 +116,8 @@ func monthsOf(dates []risk.Date) (months []ui.SummonsMonth) {
 	for len(dates) > 0 {
 		first, n := dates[0], 1
 		month := first.Day.Month()
+		// n becomes the number of consecutive whole days within the month. A day with two blocks of school hours can be
+		// missed by half.
 		for n < len(dates) && first.Weight == attendance.WholeDay && month.Has(dates[n].Day) &&
 			dates[n] == (risk.Date{Day: first.Day + attendance.Day(n), Weight: attendance.WholeDay}) {
 			n++

@@ -19,6 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The teaching journal lists the lessons that teachers have recorded, with their topics and attendance. There is a
+// journal for each teacher and for each group.
+
 func (s *Site) teachingJournalRoutes() []auth.Route {
 	p := newPage(s, journalTab.Key, readTeachingJournal, "teacher_id", "group_id", "subject", "view", "from", "to")
 	return []auth.Route{get(teachingJournalPath, access.Staff.About(access.OneGroup), p.show).FromHome()}
@@ -203,6 +206,7 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 		d.Covered = append(d.Covered, row)
 	}
 
+	// Link each subject of each group once, if one of its lessons has pupils' attendance (Marks).
 	for _, e := range slices.Backward(slices.Concat(j.Covered, j.Entries)) {
 		subject := lessons.List{GroupID: e.GroupID, Subject: strings.ToLower(e.Title)}
 		if !linked[subject] && len(e.Marks) > 0 {
