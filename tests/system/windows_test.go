@@ -180,7 +180,7 @@ func TestWindowsKeepsCheckInsThroughKillsAndARestore(t *testing.T) {
 	node := w.hadir(serve + "first" + export)
 	checkInNew(t, w.signIn(), 0, 30)
 	w.await("ls first/snapshots/*[0-9]/state.bin")
-	wantText(t, w.wait(w.hadir(serve+"first"), 1), "stop the program that uses this address")
+	wantText(t, w.wait(w.hadir(serve+"unused"), 1), "stop the program that uses this address")
 	wantText(t, w.wait(w.hadir(serve+"first --http-addr :8081"), 1), "stop the other hadir")
 	checkInNew(t, w.signIn(), 30, 35)
 	node.Kill()
