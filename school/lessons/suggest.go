@@ -12,9 +12,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Teachers record each lesson that they have held. This file fills in the choices on that form. For example, a teacher
+// who taught VII A in periods 1 and 2 last Monday is offered that lesson again this Monday.
+//
+// The caller is the signed-in user, s.Viewer. The caller's courses contain the lessons that she teaches, and those that
+// a substitute has held for her. A period is a numbered teaching hour, and an activity is a lesson that has only clock
+// times. A department is any group other than a class, and a group's heads are the teachers in charge of it.
+
 // Suggestions returns the lessons that the caller probably still has to enter for a day, by start time. It repeats the
 // lessons of the caller's courses on that weekday in the last two school weeks. If those weeks have different lessons
-// at one time, the later week counts. Each suggestion has only a slot, periods and a title.
+// at one time, the later week counts. Each suggestion has only a slot (teacher, group and time), periods and a title.
 //
 // Periods get the bell times of the given day. A holiday has no periods, so only activities are suggested for it.
 func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, _ error) {
@@ -27,6 +34,7 @@ func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, 
 		return nil, err
 	}
 
+	// Collect the lessons of that weekday, the latest week first.
 	var usual []repeated
 	for earlier := day - week; earlier >= since; earlier -= week {
 		ofWeek, err := repeat(s, earlier, day)
@@ -38,6 +46,7 @@ func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, 
 		})...)
 	}
 
+	// Keep the lessons that are possible on the day and have not been entered yet.
 	entered, _, err := OwnList(s, day).read(s, anyLesson)
 	if err != nil {
 		return nil, err
@@ -62,11 +71,11 @@ func OwnList(s *access.Scope, day attendance.Day) List {
 // repeated is an earlier lesson as it would be on another day.
 type repeated struct {
 	attendance.Lesson
-	isPossible bool // that day has its periods, and the caller may enter it
+	isPossible bool // the new day has the lesson's periods, and the caller may enter the lesson
 }
 
 // repeat returns the lessons of the caller's courses on the day earlier, as they would be on day. It omits a lesson if
-// earlier is before that lesson's recentSince.
+// earlier is more than two school weeks back. Weeks in which that lesson could not take place do not count.
 func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ error) {
 	own, _, err := OwnList(s, earlier).read(s, func(l attendance.Lesson) bool { return ownerOf(l) == s.Viewer.ID })
 	if err != nil {
@@ -134,6 +143,7 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 		if err != nil {
 			return nil, err
 		}
+		// Where the caller may not teach in her own name, she may still substitute for a head.
 		if !may {
 			if l.ForID, err = headToReplace(s, l); err != nil {
 				return nil, err
@@ -144,6 +154,7 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 		switch {
 		case may && g.Kind == attendance.Class:
 			classes = append(classes, offered)
+		// A department is offered only if it has pupils, which the staff's department does not.
 		case may || l.ForID != 0:
 			isTaught, err := hasPupils(s, g.ID, day)
 			if err != nil {

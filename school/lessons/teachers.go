@@ -13,7 +13,8 @@ type Named struct {
 }
 
 // Teachers returns the teachers whom the form of a lesson offers, by name: all active teaching staff, and the lesson's
-// own TeacherID and ForID. It returns a problem unless the caller may enter the lesson.
+// own teacher (TeacherID) and the teacher who is replaced (ForID), even if they have left. It returns a problem unless
+// the caller may enter the lesson.
 func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 	if err := s.NeedToEnterLesson(l); err != nil {
 		return nil, err
@@ -23,7 +24,9 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if u.ID == l.TeacherID || u.ID == l.ForID || (u.Role == attendance.Teacher && u.Active && !u.NonTeaching) {
+		isNamedInLesson := u.ID == l.TeacherID || u.ID == l.ForID
+		teaches := u.Role == attendance.Teacher && u.Active && !u.NonTeaching
+		if isNamedInLesson || teaches {
 			all = append(all, Named{u.ID, u.Name})
 		}
 	}

@@ -9,11 +9,15 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// This file finds the pupils who have skipped lessons, from the lessons that teachers have entered. A mark is one
+// pupil's attendance in one lesson, and a Marked is a lesson with its marks. A mark that is flagged as unsure does not
+// count.
+
 // Truant is a pupil with skipped lessons.
 type Truant struct {
 	UserID  uint64
-	Skipped int
-	Last    Marked // the last of those lessons
+	Skipped int    // the number of skipped lessons
+	Last    Marked // the latest skipped lesson
 }
 
 // Truants returns the pupils who have certainly skipped a lesson on some days, in the lessons that the caller may read.
@@ -24,6 +28,7 @@ func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Give each lesson only the marks of the pupils who have skipped it.
 	marker := NewMarker(s, days)
 	for i := range all {
 		if all[i].Marks, err = marker.skipped(all[i].Lesson); err != nil {
@@ -31,6 +36,7 @@ func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 		}
 	}
 
+	// If two teachers list a pupil at the same time, Counted keeps only one of the marks.
 	counted, byUser := Counted(all), make(map[uint64]Truant)
 	for _, m := range all {
 		for _, mark := range counted[m.ID] {
@@ -62,6 +68,7 @@ func SkippedBy(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked
 	if err != nil {
 		return nil, err
 	}
+	// Each lesson has exactly one mark here, which is this pupil's.
 	all = slices.DeleteFunc(all, func(m Marked) bool { return !m.Marks[0].HasSkipped() })
 	counted := Counted(all)
 	return slices.DeleteFunc(all, func(m Marked) bool { return len(counted[m.ID]) == 0 }), nil
