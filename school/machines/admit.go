@@ -13,12 +13,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// A wall-mounted attendance machine identifies itself only by its serial number. This file checks that number, and
+// keeps an attacker from guessing it. An administrator may also bind a machine to a network, such as 192.168.1.0/24.
+
 var errUnknown = problem.Forbidden(problem.RuleDeviceScope,
 	"This machine is unknown. An administrator adds it under Machines.")
 
-// Admit authenticates a machine by its serial number, and records its contact. The serial number is the only
-// credential, so guessing is rate limited. A machine outside the network to which it is bound gets the same error as an
-// unknown one.
+// Admit authenticates a machine by its serial number, and records the time and address of its request. The serial
+// number is the only credential, so guessing is rate limited. A machine outside the network to which it is bound gets
+// the same error as an unknown one.
 func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*access.Caller, error) {
 	var machine Machine
 	c, err := m.Machine(ctx, serial)
@@ -32,6 +35,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 	now := m.Clock.Now()
 	contact := Contact{Serial: serial, Address: from, At: attendance.MillisOf(now)}
 	inBoundNetwork := machine.Address.Contains(from)
+	// The serial number must be known, and the machine must be in its bound network or be bound to none.
 	isValid := err == nil && (inBoundNetwork || !machine.Address.IsValid())
 
 	// The rate limit also applies to a correct serial number, or else the response would reveal a correct guess. A
@@ -47,7 +51,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 	case isValid:
 		m.known.add(contact)
 		return c, nil
-	case err == nil:
+	case err == nil: // The serial number is known, but comes from outside the bound network.
 		m.known.add(Contact{Serial: serial, Stranger: Finding{At: contact.At, Text: from.String()}})
 	default:
 		m.unknown.add(contact)
@@ -79,7 +83,7 @@ func (g *guesses) take(now time.Time, from netip.Addr, serial string, isRight bo
 	_, isRepeated := tried[serial]
 
 	switch {
-	case !isRepeated && len(tried) >= maxGuesses:
+	case !isRepeated && len(tried) >= maxGuesses: // The network must wait until its oldest guess expires.
 		wait = guessLifetime
 		for _, expires := range tried {
 			wait = min(wait, expires.Sub(now))
@@ -88,6 +92,7 @@ func (g *guesses) take(now time.Time, from netip.Addr, serial string, isRight bo
 	case isRight || isRepeated:
 		return 0
 	case tried == nil:
+		// If too many networks are guessing, forget them all to bound the memory.
 		if g.byNetwork == nil || len(g.byNetwork) >= maxGuessers {
 			g.byNetwork = make(map[netip.Prefix]map[string]time.Time)
 		}

@@ -18,27 +18,28 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file lets an administrator decide about a machine's bundle: the lines that could not be checked in
-// automatically. For example, after a power cut a machine dates 300 lines in the year 2000. They wait in the bundle
-// until an administrator discards them, or accepts them with a time correction. A job then applies the decision.
+// A line is one check-in in the log of an attendance machine: a PIN, which identifies the person, and the time that the
+// machine showed (Wall). This file lets an administrator decide about a machine's bundle: the lines that could not be
+// checked in automatically. For example, after a power cut a machine dates 300 lines in the year 2000. They wait in the
+// bundle until an administrator discards them, or accepts them with a time correction. A job then applies the decision.
 
 // Obstacle is the reason why a line cannot be accepted.
 type Obstacle uint8
 
 // The obstacles.
 const (
-	None      Obstacle = iota
-	WrongTime          // later than its receipt, or before the school years that are kept
-	NoHolder           // no user has its PIN
-	OwnLine            // it is the viewer's own check-in, so another administrator must accept it
-	Unreadable
+	None       Obstacle = iota
+	WrongTime           // it is dated later than it arrived, or before the school years that are kept
+	NoHolder            // no user has its PIN
+	OwnLine             // it is the signed-in administrator's own check-in, so another one must accept it
+	Unreadable          // the machine has sent text that cannot be parsed
 )
 
 // Line is a line in a bundle, as an administrator sees it.
 type Line struct {
 	store.WaitingLine
-	At       attendance.Millis
-	UserID   uint64 // present holder of the PIN; 0 for none
+	At       attendance.Millis // the machine's time as an instant, after any time correction
+	UserID   uint64            // present holder of the PIN; 0 for none
 	Obstacle Obstacle
 }
 
@@ -65,6 +66,7 @@ type examiner struct {
 
 func newExaminer(s *access.Scope) examiner { return examiner{s, make(map[string]uint64)} }
 
+// examine returns a waiting line with its user, its time and its obstacle.
 func (x examiner) examine(waiting store.WaitingLine) (l Line, err error) {
 	user, known := x.holders[waiting.PIN]
 	if !known {
@@ -84,6 +86,7 @@ func (x examiner) shift(l Line, by attendance.Millis) Line {
 	switch _, isUnreadable := l.Unreadable(); {
 	case isUnreadable:
 		l.Obstacle = Unreadable
+	// The machine's clock may be ahead by up to p.Window. Check-ins before meta.Floor may have been deleted.
 	case l.At > l.Received+p.Window || !p.CanAccept(meta.Level, l.At, x.Now(), meta.Floor):
 		l.Obstacle = WrongTime
 	case l.UserID == 0:
@@ -109,7 +112,7 @@ type Decision struct {
 	// Shift is the time correction, in minutes. If it is set, the decision covers only the lines with the obstacle
 	// WrongTime, or with ShiftAll all lines. A Shift of 0 accepts future-dated lines whose time has come.
 	Shift    *int
-	ShiftAll bool
+	ShiftAll bool // Shift also applies to the lines whose time is plausible
 }
 
 // shift returns what the decision adds to the time of a line.
@@ -141,9 +144,12 @@ func ReadDecision(in *input.Body) (d Decision, err error) {
 
 // covers reports whether the decision takes a line out of the bundle.
 func (d Decision) covers(x examiner, l Line) bool {
+	// The line must have arrived in the chosen interval, and its corrected date must be d.Since or later.
 	if l.Received < d.ReceivedSince || l.Received > d.ReceivedUntil || attendance.UTCDay(l.Wall+d.shift()) < d.Since {
 		return false
 	}
+	// Any line can be discarded. A correction without ShiftAll is meant only for lines with a wrong time. If that
+	// correction is 0, a future-dated line is treated as if it had just arrived.
 	switch {
 	case !d.Accept:
 		return true
@@ -185,6 +191,7 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 	}
 	note.Note = describe(d.Since, d.shift())
 	if err := c.Find(ctx, func(s *access.Scope) error {
+		// Level is the command level: the newest command format that all nodes understand.
 		if (d.Shift != nil || d.ReceivedSince != 0) && s.Meta().Level < attendance.MemoryLevel {
 			return cluster.ErrUpgrading // An older node would run the job without these two fields.
 		}
@@ -225,6 +232,8 @@ func (m *Machines) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	if err := json.Unmarshal(t.Spec, &d); err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
+	// Each round decides one batch of lines. The first read is strong, and each later read waits for the previous
+	// batch.
 	how, from, done := access.Strong, "", 0
 	for {
 		var machine Machine
@@ -263,6 +272,7 @@ func nextLines(s *access.Scope, machine attendance.Token, d Decision, after stri
 		}
 		return len(lines) < linesPerStep
 	})
+	// An accepted line needs its direction: arrival or departure.
 	for i := 0; i < len(lines) && d.Accept && err == nil; i++ {
 		lines[i].Kind, err = direction(s.ReadTx, machine, lines[i], d.shift())
 	}

@@ -9,11 +9,13 @@ import (
 )
 
 // This file estimates how wrong a machine's clock was, so that an administrator can be offered a time correction. A
-// connected machine sends each line at once. If a line dated 13:45 arrives at 06:45, the clock is seven hours ahead.
+// line is one check-in in the machine's log, and a connected machine sends each line at once. If a line dated 13:45
+// arrives at 06:45, the clock is seven hours ahead.
 
 const (
 	minute attendance.Millis = 60_000
-	// clockTolerance is the largest difference between a line's time and its receipt that counts as a correct clock.
+	// clockTolerance is the largest difference between a line's time and its arrival at the server that counts as a
+	// correct clock.
 	clockTolerance = 2 * minute
 	// uploadGap is the longest pause between two requests of the same upload.
 	uploadGap attendance.Millis = 10_000
@@ -28,9 +30,10 @@ func Minutes(offset attendance.Millis) int {
 
 // Episode is an interval during which a machine's clock was wrong by the same amount.
 type Episode struct {
-	Since, Until attendance.Millis // receipt of its first and its last line
+	Since, Until attendance.Millis // when its first and its last line were received
 	Lines        int
-	// Newest is the line that is furthest ahead of its receipt. If it was sent at once, it shows the offset.
+	// Newest is the line that is dated furthest ahead of the time at which it was received. If it was sent at once, it
+	// shows the offset.
 	Newest Line
 }
 
@@ -57,6 +60,7 @@ func Episodes(lines []Line) []Episode {
 	return join(uploads, func(a, b Episode) bool { return isSmall(a.Offset() - b.Offset()) })
 }
 
+// isSmall reports whether an offset is within the tolerance of a correct clock.
 func isSmall(offset attendance.Millis) bool { return offset.Abs() <= clockTolerance }
 
 // join merges the neighbours that belong together.

@@ -9,8 +9,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file keeps late lines from changing a closed month unnoticed. A school closes a month when its attendance is
-// final, so an administrator must confirm any check-in that is added to it.
+// A line is one check-in in the log of an attendance machine. This file keeps lines that are accepted late, from a USB
+// file or by an administrator's [Decision], from changing a closed month unnoticed. A school closes a month when its
+// attendance is final, so an administrator must confirm any check-in that is added to it.
 
 // checkClosedMonths returns a [classlist.UnconfirmedError] if the decision would accept lines in a closed month that
 // confirmed does not cover. For a request to the API, confirmed is nil, and nothing is checked.
@@ -43,15 +44,18 @@ func (o FileOptions) checkClosedMonths(
 	x := newExaminer(s)
 	run := fileRun{FileOptions: o, seen: make(map[string]bool)}
 	accept := attendance.DecideLines{Shift: attendance.Millis(o.Shift) * minute}
+	// Sort the lines as the import would, only to learn which of them it would accept.
 	var upload attendance.Upload
 	for _, line := range lines {
-		if err := run.sort(x, machine, line, &upload, &accept); err != nil {
+		if err := run.classify(x, machine, line, &upload, &accept); err != nil {
 			return err
 		}
 	}
 	return x.checkClosedMonths(accept, *confirmed)
 }
 
+// checkClosedMonths finds the user and the day of each line in accept, and compares the effect on closed months with
+// what the administrator has confirmed.
 func (x examiner) checkClosedMonths(accept attendance.DecideLines, confirmed classlist.Confirmation) error {
 	late := make(classlist.LateCheckIns)
 	for _, line := range accept.Lines {

@@ -14,9 +14,9 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// This file tracks when each machine last contacted the cluster, and which problems it showed. Machines poll too often
-// for that to be replicated. So each node keeps its own contacts in memory, and Machines.Contacts merges those of all
-// nodes.
+// This file tracks when each attendance machine last contacted the cluster, and which problems it showed. Machines poll
+// too often for that to be replicated. So each node keeps its own contacts in memory, and Machines.Contacts merges
+// those of all nodes.
 
 // Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
 type Peers interface {
@@ -38,7 +38,7 @@ type Contact struct {
 	Address netip.Addr
 	At      attendance.Millis // 0 if there are only findings
 
-	Clock    Finding // from its newest line; Offset is 0 if the clock is right
+	Clock    Finding // the error of its clock, from its newest check-in; Offset is 0 if the clock is right
 	Stranger Finding // a request from outside its network; Text is the sender's address
 	Denied   Finding // it refused a person at its door; Text is the event's code, or "" after a later check-in
 	Table    Finding // an unreadable upload; Text is the name of the uploaded table
@@ -46,9 +46,9 @@ type Contact struct {
 
 // Finding is a condition that a node has observed at a machine, such as a wrong clock.
 type Finding struct {
-	At     attendance.Millis // 0 for none
-	Text   string
-	Offset attendance.Millis
+	At     attendance.Millis // when the condition was observed; 0 for never
+	Text   string            // a detail whose meaning depends on the field of Contact
+	Offset attendance.Millis // how far the machine's clock is ahead; only for Contact.Clock
 }
 
 // merge combines two contacts of one machine. It keeps the later request, and the later finding of each kind.
@@ -79,6 +79,7 @@ func (all *contacts) get(serial string) Contact {
 	return all.bySerial[serial]
 }
 
+// add merges c into the contact of its machine. If the list is full, it drops the oldest contact.
 func (all *contacts) add(c Contact) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -105,7 +106,8 @@ func (m *Machines) answerContacts(context.Context, []byte) ([]byte, error) {
 	return json.Marshal(m.ownContacts())
 }
 
-// AddFindings records the findings in c, which must be the contact of an admitted machine.
+// AddFindings records the findings in c, which must be the contact of a machine that [Machines.Admit] has
+// authenticated.
 func (m *Machines) AddFindings(c Contact) { m.known.add(c) }
 
 // Contacts returns the last contact of each machine at any node that answers in time, by serial number.

@@ -15,7 +15,7 @@
 //	it first arrived future-dated, and now arrives at that time   check it in; see areReal
 //	it is already decided, or in the bundle                       drop it
 //	its time is unreadable, too old, or in the future             add it to the bundle
-//	it is from an earlier day, and would need a review            add it to the bundle
+//	it is from an earlier day, and its PIN has no valid holder    add it to the bundle
 //	otherwise                                                     check it in at its own time
 //
 // # Invariants

@@ -18,9 +18,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file imports the log that a machine has written to a USB stick, for example because it has no network. Each new
-// line is first added to the machine's bundle. The lines that need no further decision are then accepted, and the
-// others wait there.
+// This file imports the log that a machine has written to a USB stick, for example because it has no network. A line of
+// the log is one check-in, with a time and the person's PIN. Each new line is first added to the machine's bundle, the
+// list of lines that await an administrator's decision. The lines that need no further decision are then accepted, and
+// the others wait there.
 
 // FileJobKind is the kind of the jobs that read a file from a USB stick.
 const FileJobKind = "machine_file"
@@ -28,7 +29,7 @@ const FileJobKind = "machine_file"
 // FileOptions configure the import of a machine's log file.
 type FileOptions struct {
 	MachineID uint64
-	DryRun    bool
+	DryRun    bool           // only report what the import would change
 	Since     attendance.Day // earlier lines wait in the bundle; 0 for the age limit of a network upload
 	Shift     int            // time correction for the accepted lines, in minutes
 }
@@ -37,13 +38,13 @@ type FileOptions struct {
 type FileReport struct {
 	DryRun     bool        `json:"dry_run"`
 	Accepted   int         `json:"accepted"`
-	Known      int         `json:"known"`
-	Waiting    int         `json:"waiting"`
+	Known      int         `json:"known"`     // already decided, or repeated in the file
+	Waiting    int         `json:"waiting"`   // left in the bundle
 	Unshifted  int         `json:"unshifted"` // not stored: the bundle cannot keep their time correction
 	Ambiguous  int         `json:"ambiguous"` // not stored: see mayBePadded
 	Older      int         `json:"older"`     // waiting or unshifted ones that an earlier Since would accept
 	Unreadable int         `json:"unreadable"`
-	First      string      `json:"first,omitempty"` // times of the accepted lines
+	First      string      `json:"first,omitempty"` // the earliest and the latest time among the accepted lines
 	Last       string      `json:"last,omitempty"`
 	NoHolder   []string    `json:"unknown_pins,omitempty"`
 	Faults     []usb.Fault `json:"faults,omitempty"`
@@ -122,7 +123,8 @@ func (m *Machines) RunFile(
 	return out, err
 }
 
-// beginFile records a file in the audit trail, and returns its machine.
+// beginFile records a file in the audit trail, and returns the caller that acts as the machine. A dry run records
+// nothing.
 func (m *Machines) beginFile(ctx context.Context, c *access.Caller, o FileOptions) (*access.Caller, error) {
 	var machine Machine
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
@@ -152,7 +154,7 @@ func (f *fileRun) step(ctx context.Context, c, device *access.Caller, lines []at
 	accept := attendance.DecideLines{MachineID: f.MachineID, Accept: true, Shift: attendance.Millis(f.Shift) * minute}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		for _, line := range lines {
-			if err := f.sort(newExaminer(s), *device.Device, line, &upload, &accept); err != nil {
+			if err := f.classify(newExaminer(s), *device.Device, line, &upload, &accept); err != nil {
 				return err
 			}
 		}
@@ -167,11 +169,12 @@ func (f *fileRun) step(ctx context.Context, c, device *access.Caller, lines []at
 	return err
 }
 
-// sort counts a line in the report. It appends a new line to upload, and a line that can be accepted to accept.
-func (f *fileRun) sort(
+// classify counts a line in the report. It appends a new line to upload, and a line that can be accepted to accept.
+func (f *fileRun) classify(
 	x examiner, machine attendance.Token, line attendance.MachineLine,
 	upload *attendance.Upload, accept *attendance.DecideLines,
 ) error {
+	// Skip a line that the file repeats, or that is decided already.
 	line, isKnown, err := lookUp(x.ReadTx, machine, line)
 	if err != nil {
 		return err
@@ -182,6 +185,7 @@ func (f *fileRun) sort(
 		return nil
 	}
 	f.seen[key] = true
+	// A known line is in the bundle, and keeps the time at which it was received.
 	waiting := store.WaitingLine{MachineLine: line, Key: key, Received: x.Now()}
 	if isKnown {
 		if waiting, err = x.WaitingLine(machine.ID, key); err != nil {
@@ -192,26 +196,28 @@ func (f *fileRun) sort(
 		return nil
 	}
 
+	// Find out whether the line can be accepted with its corrected time.
 	l, err := x.examine(waiting)
 	if err != nil {
 		return err
 	}
 	l = x.shift(l, accept.Shift)
-	counts, err := f.counts(x, machine, l)
+	canAccept, err := f.canAccept(x, machine, l)
 	if err != nil {
 		return err
 	}
 	if !isKnown {
-		if !counts && f.Shift != 0 { // a bundle stores no time correction
+		if !canAccept && f.Shift != 0 { // a bundle stores no time correction
 			f.report.Unshifted++
 			return nil
 		}
 		upload.Lines = append(upload.Lines, line)
 	}
-	if !counts {
+	if !canAccept {
 		f.report.Waiting++
 		return nil
 	}
+	// Accept the line.
 	at := (line.Wall + accept.Shift).Time().UTC().Format(time.DateTime)
 	f.report.Accepted++
 	f.report.First, f.report.Last = min(cmp.Or(f.report.First, at), at), max(f.report.Last, at)
@@ -222,9 +228,9 @@ func (f *fileRun) sort(
 	return nil
 }
 
-// counts reports whether a line can be accepted without a further decision. It also adds unknown PINs and old lines to
-// the report.
-func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, error) {
+// canAccept reports whether a line can be accepted without a further decision. It also adds unknown PINs and old lines
+// to the report.
+func (f *fileRun) canAccept(x examiner, machine attendance.Token, l Line) (bool, error) {
 	if l.Obstacle == NoHolder && len(f.report.NoHolder) < maxUnknownPINs && !slices.Contains(f.report.NoHolder, l.PIN) {
 		f.report.NoHolder = append(f.report.NoHolder, l.PIN)
 	}
@@ -235,6 +241,7 @@ func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, er
 	if err != nil {
 		return false, err
 	}
+	// A machine may be limited to some groups. Without groups, it serves all users.
 	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
 	if !u.Active || !isServed || mayBePadded(x.ReadTx, l.PIN) {
 		return false, nil
@@ -243,6 +250,7 @@ func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, er
 	if err != nil {
 		return false, err
 	}
+	// A line is too old if it is before the chosen day or, without such a day, beyond the age limit of network uploads.
 	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < cutoff {
 		f.report.Older++
 		return false, nil

@@ -11,13 +11,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Machine is a machine that an administrator has added.
+// Machine is a wall-mounted attendance machine that an administrator has added.
 type Machine struct {
-	attendance.Token
-	store.Machine
+	attendance.Token // its name, serial number and permissions
+	store.Machine    // the state of its uploads
+
 	Address netip.Prefix      // the only network from which it is admitted; zero for any
 	Request attendance.Memory // the current request that it resend its log; see memory.go
-	Contact Contact           // set by List; zero if no node remembers one
+	Contact Contact           // its last request; set by List, and zero if no node remembers a request
 }
 
 // silentAfter is how long a machine may go without a request. It is many times the interval at which machines poll.
@@ -26,7 +27,9 @@ const silentAfter = 5 * minute
 // IsSilent reports whether a machine is overdue, given heard, the time of its last request. It is false for a machine
 // that has never used the network, such as one that is read only by USB stick.
 func (m Machine) IsSilent(heard, now attendance.Millis) bool {
-	return !m.Revoked && now-heard > silentAfter && (heard != 0 || m.Stamp != "" || m.Request.AccessControl)
+	// Nodes forget requests when they restart. The upload cursor (Stamp) and the door-lock mode are stored.
+	hasUsedNetwork := heard != 0 || m.Stamp != "" || m.Request.AccessControl
+	return !m.Revoked && now-heard > silentAfter && hasUsedNetwork
 }
 
 // Find returns a machine, or store.ErrNotFound.
@@ -42,7 +45,8 @@ func Find(tx *store.ReadTx, id uint64) (m Machine, err error) {
 	return m, err
 }
 
-// All returns the machines, ordered by id. It includes a revoked machine as long as lines wait in its bundle.
+// All returns the machines, ordered by id. It includes a revoked machine as long as some of its check-ins await an
+// administrator's decision.
 func All(tx *store.ReadTx) (all []Machine, err error) {
 	for id := uint64(1); id < tx.Meta().NextToken; id++ { // tokens are never deleted
 		switch m, err := Find(tx, id); {
@@ -64,6 +68,7 @@ func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unkno
 		return nil, nil, err
 	}
 	others := maps.Clone(contacts)
+	// A contact without a time records only a problem, and no request.
 	maps.DeleteFunc(others, func(_ string, c Contact) bool { return c.At == 0 })
 	for i, m := range known {
 		known[i].Contact = contacts[m.Serial]

@@ -17,11 +17,14 @@ type Config struct {
 	Log      *slog.Logger
 }
 
-// Machines serves machines, and the administrators who manage them. Its methods may be called concurrently.
+// Machines serves the wall-mounted attendance machines that upload check-ins, and the administrators who manage them.
+// Its methods may be called concurrently.
 type Machines struct {
 	Config
-	known, unknown contacts // separate, so that guessed serial numbers cannot evict the school's machines
-	guesses        guesses
+	// known and unknown contain the last request of each serial number. They are separate, so that guessed serial
+	// numbers cannot evict the school's machines.
+	known, unknown contacts
+	guesses        guesses // limits the guessing of serial numbers
 }
 
 // New returns a Machines, and registers it to answer the other nodes' requests for contacts.

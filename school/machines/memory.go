@@ -10,10 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file makes a machine resend its whole log, called its memory, when hadir may lack some lines. A machine normally
-// sends only the lines after its stamp, an upload cursor that it gets from hadir in a handshake. hadir cannot call a
-// machine. It can only answer a poll with a command, and a handshake with the stamp 0. attendance.Memory stores the
-// stage that such a request has reached. For example, after a restore at 09:00:
+// This file makes an attendance machine resend its whole log, called its memory, when hadir may lack some of its lines
+// (check-ins). A machine normally sends only the lines after its stamp, an upload cursor that it gets from hadir in a
+// handshake. hadir cannot call a machine. It can only answer a poll with a command, and a handshake with the stamp 0.
+// attendance.Memory stores the stage that such a request has reached. For example, after a restore at 09:00:
 //
 //	09:00:10  the machine polls, and gets the command                        MemoryWanted
 //	09:00:11  it confirms the command                                        MemoryCommanded
@@ -87,7 +87,7 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 	}
 	request := machine.Request
 	switch {
-	case request.Stage < attendance.MemoryRewound || request.AccessControl:
+	case request.Stage < attendance.MemoryRewound || request.AccessControl: // The first handshake in this mode.
 		m.advance(ctx, c, attendance.Memory{Request: request.Request, Stage: attendance.MemoryRewound})
 	case request.Stage != attendance.MemoryRepeated:
 		return machine.Stamp, nil
@@ -123,7 +123,8 @@ func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Me
 }
 
 // pending returns the request of the calling machine if that request waits for the result of a command, or else the
-// zero value. Below attendance.MemoryLevel no request waits, because the result could not be stored.
+// zero value. While some node is too old for attendance.MemoryLevel, no request waits, because the result could not be
+// stored.
 func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	machine, level, err := findCaller(ctx, c)
 	if err != nil {
@@ -185,7 +186,8 @@ func (m *Machines) advance(ctx context.Context, c *access.Caller, request attend
 	return err == nil
 }
 
-// findCaller returns the machine that calls, and the command level.
+// findCaller returns the machine that calls, and the command level: the newest command format that all nodes
+// understand.
 func findCaller(ctx context.Context, c *access.Caller) (machine Machine, level uint32, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		level = s.Meta().Level

@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file stores what an administrator sets for an attendance machine: the network from which it may connect, and the
+// request to resend its log. Each setting is an item: a named value in the replicated state, whose version changes with
+// each write.
+
 // addressOf returns the item with the network to which a machine is bound.
 func addressOf(machine uint64) items.Of[netip.Prefix] {
 	return items.Plain[netip.Prefix](fmt.Sprintf("machine/%d/address", machine))
@@ -63,7 +67,7 @@ func Bind(ctx context.Context, c *access.Caller, key string, machine uint64, net
 	return change(ctx, c, key, machine, put)
 }
 
-// ReadAgain makes the nodes ask a machine for its whole memory.
+// ReadAgain makes the nodes ask a machine to resend its whole log of check-ins.
 func ReadAgain(ctx context.Context, c *access.Caller, key string, machine uint64) error {
 	put, err := rereadOf(machine).Put(true)
 	if err != nil {
@@ -72,7 +76,7 @@ func ReadAgain(ctx context.Context, c *access.Caller, key string, machine uint64
 	return change(ctx, c, key, machine, put)
 }
 
-// change sets an item of a machine.
+// change stores an item of a machine, unless the machine is unknown or revoked.
 func change(ctx context.Context, c *access.Caller, key string, machine uint64, put attendance.PutItem) error {
 	if err := c.Find(ctx, func(s *access.Scope) error {
 		_, err := findValid(s.ReadTx, machine)

@@ -13,6 +13,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file handles an upload from an attendance machine. Each line of an upload is one check-in: a local time, and a
+// PIN that identifies the person. A plausible line is checked in at once. A doubtful line, such as one dated in the
+// year 2000, goes to the machine's bundle, where it awaits an administrator's decision. The stamp is the machine's
+// upload cursor, after which it resumes sending.
+
 // linesPerStep is the number of lines in one command about a bundle. A step then costs about as much as a check-in.
 const linesPerStep = 25
 
@@ -26,18 +31,20 @@ type checkIn struct {
 func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
 	var u sorted
 	var before Machine
-	var taken attendance.Memory
+	var resendProof attendance.Memory
+	// Divide the lines, and see whether they prove that the machine is resending its log as requested.
 	if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		if before, err = Find(s.ReadTx, c.Device.ID); err != nil {
 			return err
 		}
-		if taken, err = takenBy(s, before, lines); err == nil {
+		if resendProof, err = takenBy(s, before, lines); err == nil {
 			u, err = sortLines(s, *c.Device, lines)
 		}
 		return err
 	}); err != nil {
 		return err
 	}
+	// Record the error of the machine's clock, and store the lines.
 	m.AddFindings(Contact{Serial: c.Device.Serial, Clock: u.clock})
 	for _, line := range u.recent {
 		req := checkin.Request{Body: line.body, Key: line.key, Received: m.Clock.Now()}
@@ -48,9 +55,12 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 	if err := addToBundle(ctx, c, u.old); err != nil {
 		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
 	}
-	if taken.Request != 0 && m.advance(ctx, c, taken) {
+	// Ending the request for the log clears the stored stamp.
+	if resendProof.Request != 0 && m.advance(ctx, c, resendProof) {
 		before.Stamp = ""
 	}
+	// Store a new stamp only if no check-in waits in this node's queue. A queued line is not replicated yet, so the
+	// machine must still be able to resend it.
 	isNew := stamp != before.Stamp && attendance.CheckStamp(stamp) == nil
 	if !isNew || m.CheckIns.Queue.Depth().Waiting > 0 {
 		return nil
@@ -104,10 +114,11 @@ func lookUp(
 type sorted struct {
 	recent []checkIn                // to be checked in now
 	old    []attendance.MachineLine // for the bundle; some may be known
-	clock  Finding
+	clock  Finding                  // the error of the machine's clock; see readClock
 }
 
-// sortLines divides the lines of an upload as the package comment describes.
+// sortLines divides the lines of an upload into check-ins and lines for the bundle. It drops the repeated lines, and
+// the plausible lines that hadir already knows.
 func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (u sorted, err error) {
 	if u.clock, err = readClock(s, machine, lines); err != nil {
 		return u, err
@@ -160,8 +171,8 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 		return sorted{}, err
 	}
 	if isReal {
-		// They go first. If the upload fails midway, areReal would take many decided lines in the retry for a resent
-		// log.
+		// These lines go first. If they went last and the upload failed midway, the retry would contain decided
+		// lines, and areReal would mistake it for a resent log.
 		u.recent = slices.Concat(again, u.recent)
 	}
 	return u, nil
@@ -207,6 +218,7 @@ func readClock(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 		return Finding{}, err
 	case isSmall(offset):
 		return Finding{At: s.Now()}, nil
+	// A future time proves a fast clock. An old time proves a slow clock only in a small, live upload.
 	case offset > 0 || len(lines) <= maxLive:
 		return Finding{At: s.Now(), Offset: offset}, nil
 	}
@@ -222,9 +234,12 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	if err != nil {
 		return false, err
 	}
-	if s.Meta().Level >= attendance.LostTimeLevel { // An older state machine would open a review for each line.
+	// The time that a restore has lost does not count towards the age of a line. This applies only once all nodes are
+	// upgraded, because an older state machine would open a review for each such line.
+	if s.Meta().Level >= attendance.LostTimeLevel {
 		p.Deferral = s.Now() - cutoff
 	}
+	// OwnTime returns a reason if the time is too old or in the future.
 	if _, reason := p.OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
 		return true, nil
 	}

@@ -1,8 +1,8 @@
 // Package usb parses the log files that attendance machines write to a USB drive.
 //
-// 1_attlog.dat has no header, and its columns are PIN, time, machine number and status. AGL_001.TXT and the exports
-// of the vendors' PC software start with a header, and their columns vary. Any of these files may have been resaved
-// by a spreadsheet.
+// Each line is one check-in, with a time and a PIN, which identifies the person. 1_attlog.dat has no header, and its
+// columns are PIN, time, machine number and status. AGL_001.TXT and the exports of the vendors' PC software start with
+// a header, and their columns vary. Any of these files may have been resaved by a spreadsheet.
 package usb
 
 import (
@@ -23,8 +23,8 @@ import (
 // Log is the content of a file.
 type Log struct {
 	Lines      []attendance.MachineLine
-	Unreadable int
-	Faults     []Fault // of the first unreadable lines
+	Unreadable int     // the number of lines that could not be parsed
+	Faults     []Fault // the errors of the first maxFaults unreadable lines
 }
 
 // Fault is a parse error: it describes why a line of a file is unreadable.
@@ -35,6 +35,7 @@ type Fault struct {
 	Reason string       `json:"reason"`
 }
 
+// maxFaults limits Log.Faults, and maxQuoted the length of the text that a fault quotes.
 const maxFaults, maxQuoted = 100, 80
 
 // Order is the order of day and month in a date that ends in the year. With the zero value, the order is inferred from
@@ -58,6 +59,8 @@ func ParseOrder(name string) (Order, bool) {
 type layout struct{ pin, time, clock, status int }
 
 var (
+	// titles lists the English and Indonesian column titles of each field. The fields "name", "no" and "zkteco" only
+	// help to find the PIN in an export of ZKTeco's PC program; see layoutOf.
 	titles = table.Titles{
 		"pin":    {"EnNo", "Enroll No", "User ID", "AC-No", "No. ID"},
 		"time":   {"DateTime", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam"},
@@ -74,7 +77,8 @@ var (
 		"time":   {"Date And Time", "Check Time", "Att. Time", "Punch Time"},
 		"status": {"In/Out Status", "Punch State"},
 	}
-	// personTitle matches the table.Key of other titles for a person's number, such as "ID" and "No. Induk".
+	// personTitle matches the table.Key of other titles for a person's number, such as "ID" and "No. Induk" (school
+	// registration number). NIS, NISN, NIP, NIK, NIY and NUPTK are Indonesian identity numbers of pupils and staff.
 	personTitle = regexp.MustCompile(`^(no|nomor|kode|id)?(u?id|pin|nisn?|ni[pky]|nuptk|induk|kode|code|absen|` +
 		`pegawai|karyawan|siswa|guru|user|staff|emp|employee|badge|finger|enroll)(id|no|number|code)?$`)
 )
@@ -82,6 +86,8 @@ var (
 // columns maps each field in titles to the index of its first column, counted from 0.
 type columns map[string]int
 
+// columnsOf finds the known titles in cells. Later assignments win, so the weak titles come first, and the cells are
+// read from right to left.
 func columnsOf(cells []table.Cell) columns {
 	at := make(columns)
 	for _, known := range []table.Titles{weakTitles, titles} {
@@ -122,7 +128,7 @@ func layoutOf(cells []table.Cell) (layout, bool) {
 // that only align the titles on a screen.
 type header struct {
 	spaced, packed layout // with and without the empty cells
-	titles         int
+	titles         int    // the number of cells that are not empty
 }
 
 // headerOf returns the header in a line, and reports whether it is one.
@@ -167,11 +173,14 @@ var (
 	// attlog is the layout of 1_attlog.dat, and the default for a file without a header.
 	attlog = layout{pin: 0, time: 1, clock: -1, status: 3}
 
+	// timeForm matches a time such as "2026-01-05 06:45:10" or "5/1/2026 6.45 AM". Groups 1 to 3 are the numbers of the
+	// date as written, 4 to 6 the hour, minute and optional second, and 7 is AM or PM.
 	timeForm = regexp.MustCompile(`^(\d{4}|\d\d?)[-/.](\d\d?)[-/.](\d{4}|\d\d?)(?:\s+|T)` +
 		`(\d\d?)[:.](\d\d)(?:[:.](\d\d)(?:\.0+)?)?\s*([AaPp][Mm])?$`)
 	anyClock = regexp.MustCompile(`\d:\d\d`)
 	pinForm  = regexp.MustCompile(`^[0-9A-Za-z_-]+$`)
 
+	// statuses maps the words of the status column to a direction. "Masuk" is in; "keluar" and "pulang" are out.
 	statuses = map[string]attendance.Kind{
 		"dutyon": attendance.In, "in": attendance.In, "cin": attendance.In, "masuk": attendance.In,
 		"checkin": attendance.In, "cmasuk": attendance.In,
@@ -182,13 +191,14 @@ var (
 
 // row is a line of a file whose date has yet to be read.
 type row struct {
-	number    int
+	number    int // the line number
 	text, pin string
 	time      []string // the match of timeForm
 	kind      attendance.Kind
-	fault     invalid.Code
+	fault     invalid.Code // why the line is unreadable; "" if it may be readable
 }
 
+// read extracts the PIN, the time and the direction from the cells of a line.
 func (at layout) read(l table.Line) row {
 	status := l.Cell(at.status).Text
 	r := row{
@@ -218,12 +228,14 @@ func quote(l table.Line) string {
 
 // scanner collects the rows of a file.
 type scanner struct {
-	read      func(table.Line) row
+	read      func(table.Line) row // parses a line in the layout that was found last
 	hasHeader bool
 	rows      []row
 	cause     error // what the titles lack, in case no row can be read
 }
 
+// add handles the next line. A header changes the layout, and any other line becomes a row. Lines without a time above
+// the first row are skipped.
 func (s *scanner) add(l table.Line) error {
 	if len(s.rows) == 0 {
 		s.checkTitles(l)
@@ -242,9 +254,10 @@ func (s *scanner) add(l table.Line) error {
 func (s *scanner) checkTitles(l table.Line) {
 	at := columnsOf(l.Cells)
 	found, isHeader := layoutOf(l.Cells)
+	// The line is a row of titles if a known title is in a later column, or if it begins with "No.".
 	areTitles := found.pin > 0 || found.time > 0 || at.of("name") > 0 || at.of("no") == 0
 	switch {
-	case found.pin >= 0 && at.of("time") < 0:
+	case found.pin >= 0 && at.of("time") < 0: // A PIN, but no time of day.
 		s.cause = problem.InvalidField("file", invalid.NoTimeTitle, l.Number, quote(l))
 	case isHeader:
 		s.cause = nil
@@ -272,6 +285,7 @@ func Read(content []byte, stated Order) (log Log, err error) {
 		return log, err
 	}
 
+	// Convert the rows, and count those that fail.
 	for _, r := range rows {
 		line := attendance.MachineLine{PIN: r.pin, Kind: r.kind}
 		if r.fault == "" {
@@ -286,6 +300,8 @@ func Read(content []byte, stated Order) (log Log, err error) {
 			log.Faults = append(log.Faults, Fault{r.number, r.text, code, invalid.New("", code).Text()})
 		}
 	}
+
+	// If no line is readable, return the most specific reason.
 	switch {
 	case len(log.Lines) > 0:
 		return log, nil
@@ -304,8 +320,9 @@ func Read(content []byte, stated Order) (log Log, err error) {
 // be misread.
 func isDayFirst(rows []row, stated Order) (bool, error) {
 	var dayFirst, monthFirst bool
-	var doubtful row
+	var doubtful row // the first row whose date depends on the order
 	for _, r := range rows {
+		// Only a date that ends in the year can be ambiguous.
 		if r.time == nil || len(r.time[3]) != len("2026") {
 			continue
 		}
@@ -322,7 +339,7 @@ func isDayFirst(rows []row, stated Order) (bool, error) {
 	switch {
 	case stated != "":
 		return stated == DayFirst, nil
-	case dayFirst == monthFirst && doubtful.time != nil:
+	case dayFirst == monthFirst && doubtful.time != nil: // The file shows neither order, or both.
 		return false, problem.InvalidField("file", invalid.DayOrMonth, doubtful.number, doubtful.time[0])
 	}
 	return dayFirst, nil
