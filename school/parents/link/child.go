@@ -11,15 +11,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Child contains the data that a guardian sees about a pupil. It is valid as long as its scope.
+// This file reads what a guardian sees on a pupil's page: whether the child is at school, and the attendance of other
+// days. A session is a block of school hours, such as 07:00 to 14:00. A mark is the attendance in one session: a code
+// such as Present or Absent, with its times. Mark.Letter returns the code as people see it, and a Verdict contains the
+// marks of one day.
+
+// Child contains the data that a guardian sees about a pupil. It is valid as long as the transaction of the
+// access.Scope from which it was read.
 type Child struct {
 	Name     string
-	Class    string   // "" for a pupil without one
-	Teachers []string // names of those in charge of the class
-	Acting   []string // names of the stand-ins who run the class today
+	Class    string   // "" for a pupil without a class
+	Teachers []string // names of the homeroom teachers
+	Acting   []string // names of the teachers who replace a homeroom teacher today
 
-	Session attendance.DatedSession // the running one, which may be a night that began yesterday
-	Marks   []attendance.Mark       // of its day; none for a pupil without a group
+	Session attendance.DatedSession // the running session, which may be a night that began yesterday
+	Marks   []attendance.Mark       // one for each session of that day; empty for a pupil without a group
 	// Unsure means that the pupil appears absent, but a check-in may still be on its way to the server. Marks then
 	// contains NotYet instead of Absent.
 	Unsure bool
@@ -33,7 +39,8 @@ type Child struct {
 }
 
 // ReadChild returns the child of the caller, who must be a guardian, with some days around today. incomplete means that
-// check-ins may be missing from the state. The report is from [notices.Sender.LeadersReport].
+// check-ins may be missing from the state. The report is from [notices.Sender.LeadersReport], and lists the absences
+// that are in doubt. For a guardian, s.Viewer is the pupil.
 func ReadChild(
 	s *access.Scope, days attendance.DayRange, incomplete bool, report *notices.Report,
 ) (c Child, err error) {
@@ -49,6 +56,7 @@ func ReadChild(
 	if len(c.Marks) == 1 {
 		c.Marks[0] = running.Mark()
 	}
+	// Show an absence as NotYet while a check-in may be missing, so as not to alarm the guardian.
 	for i, m := range c.Marks {
 		if m.Letter() != attendance.Absent {
 			continue
@@ -62,6 +70,7 @@ func ReadChild(
 		}
 	}
 
+	// Read the other days.
 	if c.person, err = register.ReadPerson(s, s.Viewer.ID, c.Days); err != nil {
 		return c, err
 	}

@@ -6,18 +6,22 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file chooses the days that a guardian's page shows, and the days that its leave form offers. The running session
+// is the child's current block of school hours. For a night from 22:00 to 06:00, its day may be yesterday.
+
 // Year returns the days that a guardian can look up: from the start of the school year to the end of this month.
 func Year(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
 }
 
-// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The range reaches far enough ahead to span
-// the longest holiday, such as Ramadan and Lebaran (Eid) next to the end of a school year.
+// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The range begins three weeks ago, and
+// reaches far enough ahead to span the longest holiday, such as Ramadan and Lebaran (Eid) next to the end of a school
+// year.
 func Weeks(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today - 21, Until: today + 100}
 }
 
-// PastDays returns the last n school days up to that of the running session, the earliest first.
+// PastDays returns the last n school days up to the day of the running session, the earliest first.
 func (c Child) PastDays(n int) (days []attendance.Day) {
 	for day := c.Session.Day; c.Days.Has(day) && len(days) < n; day-- {
 		if c.hasSchool(day) {
@@ -56,6 +60,7 @@ func (c Child) hasSchool(day attendance.Day) bool {
 // not taken that day: a fever that is reported then concerns the next day.
 func (c Child) MayMissToday() bool {
 	return slices.ContainsFunc(c.Marks, func(m attendance.Mark) bool {
+		// The child has not come yet, attendance was not taken, or the only check-in was made from outside school.
 		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.IsUnconfirmed()
 		return m.Letter() == attendance.Absent || (isOpen && (c.Unsure || !c.hasEnded))
 	})

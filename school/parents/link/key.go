@@ -19,8 +19,9 @@ import (
 )
 
 // A key is a one-time link for a guardian who has no printed slip. Package notices sends it to the guardian's phone,
-// and stores it as a notice. Using the key signs the device in for every pupil whose guardians have that phone number.
-// The code is the secret part of the key's URL.
+// and stores it as a notice, the record of a message. Using the key signs the device in for every pupil whose guardians
+// have that phone number. The code is the secret part of the key's URL. A pupil's link is the permanent secret that the
+// slip shows, and a token is the credential that a device keeps in a cookie.
 
 // MaxChildren is the maximum number of children that one key gives access to. Each child needs a cookie, and proxies
 // refuse long headers.
@@ -79,14 +80,15 @@ func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.N
 }
 
 // UseKey marks a key as used, and returns a token for each pupil whose guardians currently have the key's phone number.
-// It needs a quorum. It issues a link for a pupil who has none. It ignores a lock on a link, because receiving the key
-// proves more than knowing the number's last digits.
+// It needs a quorum. It issues a link for a pupil who has none. It ignores that a link is locked after wrong guesses at
+// the phone number, because receiving the key proves more than knowing the number's last digits.
 //
 // press is the idempotency key of the form. If the guardian taps the button twice, the browser discards the first
 // response, so a second call with the same press returns the tokens again.
 func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens map[uint64]string, err error) {
 	sum := sha256.Sum256([]byte(press))
 	use := keyUse{cluster: n, code: code, prefix: fmt.Sprintf("%x-", sum[:12])}
+	// Each round submits one command: first the missing links, and then the use of the key.
 	for tokens == nil {
 		var next attendance.Command
 		if err := n.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
@@ -108,7 +110,7 @@ func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens 
 type keyUse struct {
 	cluster *access.Cluster
 	code    string
-	prefix  string // of the idempotency key of the command that spends it
+	prefix  string // a hash of press, with which the idempotency key of the spending command begins
 }
 
 // read returns either the tokens, or the next command that must be submitted before they can be returned. Missing links

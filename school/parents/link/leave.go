@@ -16,6 +16,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lets a guardian request leave for a child, such as two days of sickness, and withdraw the request. A
+// request is stored as an attendance.Note in the state Requested, until a teacher decides it. A note is one kind of
+// fact: a stored record with an id, and with the sequence number (seq) of its last change. The caller is a guardian who
+// has opened the child's secret link, so c.Child and s.Viewer are the pupil.
+
 // Limits of requests for leave.
 const (
 	MaxDaysAhead = 60 // from today to the first day
@@ -38,8 +43,8 @@ type Leave struct {
 	Code attendance.Code // Sick or Excused
 	Text string
 
-	From, Until attendance.Bound // as in attendance.Note
-	Continuous  bool
+	From, Until attendance.Bound // the times of day at which the leave begins and ends; zero for whole days
+	Continuous  bool             // From applies only to the first day, and Until only to the last
 }
 
 // FirstDays returns the days on which a leave may begin.
@@ -104,6 +109,7 @@ func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Lea
 		note := attendance.Note{
 			UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
 			From: l.From, Until: l.Until, Continuous: l.Continuous,
+			// Ask for a confirmation message to the guardians, once all nodes can store that.
 			Announced: s.Meta().Level >= attendance.BulletinLevel,
 		}
 		isRepeated, err := isAnswered(s, c, facts.RunKey(key, i), note)
@@ -190,7 +196,7 @@ func Withdraw(ctx context.Context, c *access.Caller, id uint64) error {
 type Request struct {
 	ID, Seq uint64
 	attendance.Note
-	Changed attendance.Millis // 0 if its event is pruned
+	Changed attendance.Millis // time of the last change; 0 if its event is pruned
 }
 
 // Covers reports whether the request is for the whole of a day, and is open or approved.
@@ -198,7 +204,7 @@ func (r Request) Covers(day attendance.Day) bool {
 	return r.Days().Has(day) && !r.HasHours() && (r.State == attendance.Requested || r.State == attendance.Approved)
 }
 
-// requestsOf returns the requests of the viewer's guardians that have a day of a period, the newest first.
+// requestsOf returns the requests of the viewer's guardians that overlap days, the newest first.
 func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err error) {
 	facts, err := s.FactsAbout(s.Viewer.ID, days)
 	if err != nil {

@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A link is the secret URL at which guardians see a pupil's attendance. To open it on a new device, a guardian enters
+// the last digits of a guardian's phone number. This file lets staff view a link, replace a leaked link, and unlock a
+// link after too many wrong digits.
+
 var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians.")
 
 // Slip contains a pupil and the pupil's link, as a teacher sees them. The teacher prints the link on a paper slip for
@@ -19,8 +23,8 @@ var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians
 type Slip struct {
 	Pupil    attendance.User
 	Link     attendance.Link // zero until one is issued
-	Locked   bool
-	HasPhone bool // a guardian has a number, without which no device can open the link
+	Locked   bool            // wrong attempts have locked the link, at school or from the internet
+	HasPhone bool            // a guardian has a number, without which no device can open the link
 }
 
 // ReadSlip returns the slip of an active pupil, or a problem unless the caller may change the guardians.
@@ -88,6 +92,7 @@ func Unlock(ctx context.Context, c *access.Caller, key string, pupil uint64) err
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkUnlocked})
 }
 
+// change stores a change of a pupil's link, if the caller may read the pupil's slip.
 func change(ctx context.Context, c *access.Caller, key string, link attendance.Link) error {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		_, err := ReadSlip(s, link.UserID)

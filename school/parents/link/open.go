@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A link is the secret URL at which guardians see a pupil's attendance. It is printed on paper, which other people may
+// see. So a new device must also enter the last four digits of a guardian's phone number. This file checks those
+// digits, and locks the link after too many wrong attempts.
+
 // askedDigits is how many of the last digits of a guardian's number open a link.
 const askedDigits = 4
 
@@ -26,7 +30,7 @@ var (
 
 // Visit is a device's request for a link.
 type Visit struct {
-	Code string
+	Code string // the part of the URL that contains the pupil's id and the secret
 	// Outside identifies the network of a visitor who connects from outside the school, through a tunnel. It is "" at
 	// school. Wrong attempts from outside are counted separately.
 	Outside string
@@ -39,7 +43,7 @@ type Entrance struct {
 	Closed    error // ErrLocked or ErrNoPhone; nil if a device may try
 
 	link    attendance.Link
-	visitor string // see attendance.Link
+	visitor string // a hash of Visit.Outside, under which wrong attempts are counted; "" at school
 	phones  []attendance.PhoneNumber
 }
 
@@ -101,6 +105,7 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 		return "", 0, problem.InvalidField("digits", invalid.Digits, askedDigits)
 	}
 
+	// The attempt is wrong unless a number ends in the digits. It is committed before the device learns the result.
 	try := attendance.Link{UserID: e.Pupil, Change: attendance.LinkMissed, Secret: e.link.Secret, Visitor: e.visitor}
 	var session attendance.SessionID
 	for _, phone := range e.phones {
@@ -109,7 +114,7 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 			break
 		}
 	}
-	if index, err = count(ctx, n, try); err != nil {
+	if index, err = submitAttempt(ctx, n, try); err != nil {
 		return "", 0, err
 	}
 	if try.Change != attendance.LinkOpened {
@@ -127,9 +132,10 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 	return token, index, err
 }
 
-// count submits an attempt. Its errors are the same for right and for wrong digits. It uses a random idempotency key,
-// because a client that could repeat a key would learn the result of an attempt without having it counted.
-func count(ctx context.Context, n *access.Cluster, try attendance.Link) (index uint64, err error) {
+// submitAttempt commits an attempt, so that it is counted. Its errors are the same for right and for wrong digits. It
+// uses a random idempotency key, because a client that could repeat a key would learn the result of an attempt without
+// having it counted.
+func submitAttempt(ctx context.Context, n *access.Cluster, try attendance.Link) (index uint64, err error) {
 	key, err := access.NewKey(n.Rand)
 	if err != nil {
 		return 0, err

@@ -5,11 +5,13 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// absencesPlaceholder stands for Case.Absences.
+// absencesPlaceholder is replaced by the number of days that the pupil has been absent in this semester. A school may
+// use it in the text of a message to guardians.
 const absencesPlaceholder = "{absences}"
 
-// absences returns the days with an A in the semester of a day, up to today, if a text needs them. An unknown
-// absence does not count.
+// absences returns the pupil's unexcused absences, in half days, in the semester that contains day, up to today. An
+// absence does not count if it is unknown because attendance was not taken. If no message text contains
+// absencesPlaceholder, absences skips the work and returns 0.
 func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, error) {
 	if !v.settings.Texts.has(absencesPlaceholder) {
 		return 0, nil
@@ -17,12 +19,13 @@ func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, er
 
 	days := recap.Semester(day)
 	days.Until = min(days.Until, v.today+1)
-	judged, err := v.Turnouts(days, v.now).Letters([]uint64{pupil})
+	// Letters returns each user's attendance code for each session.
+	byUser, err := v.Turnouts(days, v.now).Letters([]uint64{pupil})
 	if err != nil {
 		return 0, err
 	}
 
 	var totals attendance.Totals
-	totals.Add(judged[0].Letters...)
+	totals.Add(byUser[0].Letters...)
 	return totals[attendance.Absent], nil
 }

@@ -15,6 +15,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A message about an absence may stay unsent: it has failed, it is held because a check-in may be missing, or the
+// school has no phone number. Staff then see an open item for the pupil's session (block of school hours). This file
+// applies their answer: send the message anyway, discard it, or record that they have told the parents themselves. A
+// notice is the stored state of one message to one phone.
+
 // Act is the action that a person takes on the unsent messages about a pupil's session. The values appear in the API.
 type Act string
 
@@ -68,7 +73,7 @@ func (s *Sender) Answer(ctx context.Context, c *access.Caller, key string, a Ans
 	}
 
 	note := attendance.Audit{
-		Action: auditActions[a.Act], Subject: "1",
+		Action: auditActions[a.Act], Subject: "1", // The subject is a count, as in Decide.
 		Note: fmt.Sprintf("user %d, %s, session %d", a.UserID, a.Day, a.Session),
 	}
 	return decide(ctx, c, key, note, func(tx *access.Scope) ([]store.Notice, error) {
@@ -88,12 +93,13 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 	if err := s.NeedToTellParentsOf(a.UserID); err != nil {
 		return nil, err
 	}
-	if a.Act == Send {
+	if a.Act == Send { // A restored copy must send nothing while the original server may be running.
 		if err := backups.RefuseCopy(s.ReadTx); err != nil {
 			return nil, err
 		}
 	}
 
+	// Staff may decide about today, about a night session that is still running, and about a day with a recent notice.
 	p, err := v.plan(a.UserID, a.Day)
 	if err != nil {
 		return nil, err
@@ -115,6 +121,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 		return Decision{}.changes(t.Unsent), nil
 	}
 	changed = a.settle(p, t)
+	// Refuse a change that a node with an older release could not apply.
 	needsUpgrade := func(n store.Notice) bool { return attendance.Command{Body: n.Put()}.Level() > s.Meta().Level }
 	if slices.ContainsFunc(changed, needsUpgrade) {
 		return nil, cluster.ErrUpgrading
@@ -125,6 +132,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 // isSettledByHand reports whether a person has discarded the messages about an absence, or has told the parents. That
 // also holds for numbers that are added later.
 func (p plan) isSettledByHand(key attendance.NoticeKey) bool {
+	// A notice without a phone exists only to record such a decision; see settle.
 	key.Phone = ""
 	return p.find(key).ID != 0
 }

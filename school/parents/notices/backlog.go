@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The backlog is the administrator's list of work that has failed. This file adds the messages to guardians that the
+// gateway did not take, and lets the administrator retry or dismiss them. A notice is the stored state of one message
+// to one phone.
+
 // Failures implements backlog.Messages. It lists the notices that wait for a person or for another attempt.
 func (s *Sender) Failures(ctx context.Context) (all []backlog.Failed, err error) {
 	stuck, err := s.stuck(ctx)
@@ -34,7 +38,7 @@ func failureOf(n store.Notice) backlog.Failed {
 	}
 }
 
-// Stuck returns the open notices whose last attempt has failed.
+// Stuck returns the notices whose last attempt has failed, and that may still be sent.
 func Stuck(tx *store.ReadTx, now attendance.Millis) ([]store.Notice, error) {
 	all, err := tx.Notices(window(tx.DayAt(now)))
 	if err != nil {
@@ -52,12 +56,15 @@ func (s *Sender) stuck(ctx context.Context) (stuck []store.Notice, err error) {
 	return stuck, err
 }
 
-// Act implements backlog.Messages. Its caller records the action in the audit trail.
+// Act implements backlog.Messages. It retries or dismisses the stuck notices that the action selects, and returns their
+// number. Its caller records the action in the audit trail.
 func (s *Sender) Act(ctx context.Context, a backlog.Action) (found int, err error) {
 	stuck, err := s.stuck(ctx)
 	if err != nil {
 		return 0, err
 	}
+	// The action selects all notices, those with one reason, or those with the listed ids. A notice that the sender
+	// retries anyway keeps its hold (any reason to delay it), and a running attempt is left alone.
 	var pending []store.Notice
 	for _, n := range stuck {
 		switch f := failureOf(n); {

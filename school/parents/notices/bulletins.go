@@ -11,13 +11,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A bulletin is a message that does not report an attendance code: a confirmation of a leave request, a message that a
-// pupil was sent home ill, an arrival or a departure (a "passage"), or a one-time key. This file collects the bulletins
-// that are due, and fits them in between the messages about absences.
+// Each message to a guardian's phone is stored as a notice. A bulletin is a message that does not report an attendance
+// code: a confirmation of a leave request, a message that a pupil was sent home ill, an arrival or a departure (a
+// "passage"), or a one-time sign-in link (a "key"). This file collects the bulletins that are due, and fits them in
+// between the messages about absences.
 
 // dueBulletins returns the bulletins that a pupil's day requires. A bulletin exists only in the leader's memory until
-// the sender reserves it for an attempt. So a bulletin that is dropped leaves no event, and a new leader computes the
-// same bulletins again.
+// the sender reserves it for an attempt, by storing it in the state "sending". So a bulletin that is dropped leaves no
+// event, and a new leader computes the same bulletins again.
 func (v *view) dueBulletins(p plan) ([]store.Notice, error) {
 	if !p.isPupil() {
 		return nil, nil
@@ -58,6 +59,7 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 	t := s.leading
 	now := attendance.MillisOf(s.cfg.Clock.Now())
 
+	// Collect the bulletins that are due and need not wait for a retry or for the morning, the oldest first.
 	var due []store.Notice
 	for _, all := range t.bulletins {
 		for _, n := range all {
@@ -75,11 +77,13 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 			cmp.Compare(a.Phone, b.Phone))
 	})
 
+	// Confirmations and illnesses are ready at once.
 	ready = append(ready, slices.DeleteFunc(slices.Clone(due), isPassage)...)
 	if len(ready) > 0 || t.expectsUrgent(now) {
 		return ready, nil
 	}
 
+	// The sender is idle, so it may send one key, or else the oldest passage.
 	var key store.Notice
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		key, err = s.nextKey(s.view(tx))
@@ -87,7 +91,7 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 	}); err != nil {
 		return nil, err
 	}
-	if key.IsBulletin() {
+	if key.IsBulletin() { // The zero notice, for no key, is not a bulletin.
 		return []store.Notice{key}, nil
 	}
 	return due[:min(len(due), 1)], nil
@@ -102,9 +106,10 @@ func (w *watcher) isDue(n store.Notice, now attendance.Millis) bool {
 	return n.Due <= now
 }
 
-// expectsUrgent reports whether an attempt that begins now could delay a message about an absence, or a retraction. For
-// a cut-off at 08:00, that is so from 07:59:40, because an attempt may take until the gateway's timeout, to about
-// 08:00:30, when the first absence is ready to be sent.
+// expectsUrgent reports whether an attempt that begins now could delay a message about an absence, or a retraction,
+// which corrects an earlier message. The cut-off is the time at which missing pupils become absent. For a cut-off at
+// 08:00, that is so from 07:59:40, because an attempt may take until the gateway's timeout, to about 08:00:30, when the
+// first absence is ready to be sent.
 func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	isNear := func(n store.Notice) bool {
 		isUrgent := n.Retracts || n.About == attendance.Absent
@@ -125,15 +130,16 @@ func (v *view) isBulletinRight(p plan, reserved store.Notice) (bool, error) {
 	if i < 0 {
 		return false, nil
 	}
+	// Compute the due bulletins as if this one had not been reserved, and see whether it is among them.
 	p.bulletins[i].State = attendance.NoticeWaiting
 
-	judge := v.confirmations
+	computeDue := v.confirmations
 	if isPassage(reserved) {
-		judge = v.passages
+		computeDue = v.passages
 	} else if isAboutIllness(reserved) {
-		judge = v.illnesses
+		computeDue = v.illnesses
 	}
-	due, err := judge(p)
+	due, err := computeDue(p)
 	if err != nil {
 		return false, err
 	}

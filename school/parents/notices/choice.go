@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A guardian may subscribe to a message at each arrival and departure of the child, on the page behind the pupil's
+// secret link. This file reads and stores that choice, and estimates the load that it puts on the school's gateway.
+
 // errCannotStart is returned to a guardian if the school does not offer arrival and departure messages, or if the
 // guardian has subscribed too often today.
 var errCannotStart = problem.New(problem.CodeNotNow, "Messages about arrivals and departures cannot be started now.")
@@ -20,9 +23,9 @@ var errCannotStart = problem.New(problem.CodeNotNow, "Messages about arrivals an
 // Offer is a guardian's subscription status for arrival and departure messages.
 type Offer struct {
 	IsOpen   bool // the school sends them, and the guardian's number can receive them
-	IsChosen bool
+	IsChosen bool // the guardian has subscribed
 
-	guardians []attendance.Fact // with that number; both parents may have the same
+	guardians []attendance.Fact // the stored guardians with the caller's number, which both parents may share
 }
 
 // ReadOffer returns the subscription status for the number with which the caller, a guardian, has opened the link.
@@ -35,6 +38,7 @@ func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err
 	}
 
 	for _, f := range guardians {
+		// The caller's session id is derived from the phone number with which the link was opened.
 		if g, _ := f.Content.(attendance.Guardian); link.Session(g.Phone) == c.Sender().Session {
 			o.IsOpen = settings.Enabled && settings.Arrivals && g.Phone.IsMobile()
 			o.IsChosen = o.IsChosen || g.Choice.Arrivals
@@ -67,7 +71,8 @@ func Choose(ctx context.Context, c *access.Caller, keys items.Keys, arrivals boo
 			return errCannotStart
 		}
 
-		// The idempotency key contains the fact's seq, so a double tap results in one change.
+		// The idempotency key contains the sequence number of the record's last change, so a double tap results in one
+		// change.
 		g.Choice = next
 		put := attendance.PutFact{ID: f.ID, Seq: f.Seq, Content: g}
 		if _, err := c.Change(ctx, fmt.Sprint("choose-", f.Seq), put); err != nil {
@@ -79,13 +84,14 @@ func Choose(ctx context.Context, c *access.Caller, keys items.Keys, arrivals boo
 
 // Load is the number of messages in one morning if each phone number is notified of one arrival.
 type Load struct {
-	Chosen int // the numbers whose guardians have chosen that
+	Chosen int // the numbers whose guardians have subscribed
 	All    int // the mobile numbers of all active pupils; one that two pupils share counts twice
 }
 
 // ReadLoad counts the phone numbers that are subscribed to arrival messages, and those that could be.
 func ReadLoad(tx *store.ReadTx) (l Load, err error) {
 	counted := make(map[uint64]bool)
+	// There is one row for each guardian, and its Subject is the pupil.
 	for row := range tx.FactRows(attendance.GuardianFact, 0) {
 		pupil, errPupil := tx.User(row.Subject)
 		phones, errPhones := phonesOf(tx, row.Subject)

@@ -9,9 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A pupil who knows the guardians' link could request leave in their name. So each request that is made through the
-// link is confirmed by a message to the guardians' phones. Only a phone that was sent the confirmation is spared the
-// message about the absence.
+// Guardians request leave through a secret link, and a pupil who knows that link could do so in their name. So each
+// request that is made through the link is confirmed by a message to the guardians' phones. Only a phone that was sent
+// the confirmation is spared the message about the absence. A request is stored as an attendance.Note. Its confirmation
+// is a bulletin: a stored message that reports no attendance code.
 
 const (
 	// maxConfirmations is the maximum number of confirmations to one phone about one pupil in a day. A further request
@@ -41,6 +42,7 @@ func (v *view) confirmations(p plan) (all []store.Notice, err error) {
 
 // announced returns the ids of the requests from a pupil's link that are open, or were approved lately.
 func (v *view) announced(pupil uint64) (ids []uint64, err error) {
+	// Read the notes about the days whose messages can still change, the day before them, and all future days.
 	facts, err := v.FactsAbout(pupil, (window(v.today).Since - 1).Onwards())
 	if err != nil {
 		return nil, err
@@ -66,6 +68,7 @@ func (v *view) announced(pupil uint64) (ids []uint64, err error) {
 // confirmation returns the current state of the confirmation of a request to a phone. It returns zero if a new
 // confirmation would exceed maxConfirmations.
 func (p plan) confirmation(request uint64, phone attendance.PhoneNumber) store.Notice {
+	// today counts the confirmations of other requests to this phone on the plan's day.
 	today := 0
 	for _, n := range p.bulletinsTo(phone) {
 		switch {
@@ -85,6 +88,7 @@ func (p plan) confirmation(request uint64, phone attendance.PhoneNumber) store.N
 	return p.newBulletin(attendance.NoticeKey{Phone: phone, Topic: attendance.RequestTopic, Number: request})
 }
 
+// confirms reports whether n is the confirmation of the request with the given id.
 func confirms(n store.Notice, request uint64) bool {
 	return n.Topic == attendance.RequestTopic && n.Number == request
 }

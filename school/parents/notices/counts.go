@@ -5,7 +5,9 @@ import (
 )
 
 // Whether a pupil's absence can be trusted depends on the rest of the class. If 20 of 30 pupils have no check-in, the
-// card reader has probably failed. This file summarises a class's attendance for the rules in hold.go.
+// card reader has probably failed. This file summarises a class's attendance for the rules in hold.go, which compute
+// holds: reasons to delay a message to guardians. A session is a block of school hours, such as 07:00 to 14:00. A gate
+// is a device at which pupils check in.
 
 // classSession identifies one session of one class.
 type classSession struct {
@@ -15,29 +17,29 @@ type classSession struct {
 }
 
 // classCounts is the attendance of a class in one session, as far as the holds depend on it. Only events change it, so
-// the watcher caches it.
+// the leader caches it until the next event that affects attendance.
 type classCounts struct {
 	pupils map[uint64]pupilState // by pupil
 
-	dayBegins  attendance.Millis
-	opens      attendance.Millis // the earliest opening of the session
-	heardSince attendance.Millis // see heardDays
-	usedSince  attendance.Millis // see usedDays
+	dayBegins  attendance.Millis // midnight at the start of the session's day
+	opens      attendance.Millis // the earliest time at which a pupil's check-in counts for the session
+	heardSince attendance.Millis // a gate that has sent a request since then counts as in use
+	usedSince  attendance.Millis // a gate at which a classmate has checked in since then counts as used by the class
 }
 
 // pupilState is the attendance of one pupil in one session, as far as the holds depend on it.
 type pupilState struct {
 	user   attendance.User
-	starts attendance.Millis
+	starts attendance.Millis // when the session starts for this pupil
 
 	isDue     bool // the pupil counts for the class: has come, or is missing without leave
 	isMissing bool // the pupil has not come, and no teacher has stated that
 	isLate    bool // only a check-in shows that the pupil is late
 	hasCard   bool // the pupil has a card or a PIN, or has checked in without one
 
-	isConfirmed bool // see attendance.Absence
+	isConfirmed bool // a teacher has stated the absence by a correction, or after the cut-off for arriving
 	mayBeOnTime bool // the teacher may have confirmed the absence while an arrival was still on time
-	isUnlisted  bool // see attendance.Absence
+	isUnlisted  bool // the absence follows only from a roll call that does not list the pupil
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
 	isUndecided bool // a check-in that would change the attendance code waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
@@ -52,6 +54,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 
 	t = classCounts{pupils: make(map[uint64]pupilState), dayBegins: v.Params().Zone.Start(s.day), opens: v.now}
 	for _, id := range members {
+		// letters returns the pupil's attendance codes and school hours on the day.
 		l, err := v.letters(id, s.day)
 		if err != nil {
 			return t, err
@@ -77,6 +80,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
+	// The pupil is absent, or has not come yet and has no leave for a part of the session.
 	isAway := m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0)
 	s.isDue = isAway || m.Code.IsAttending() || m.ArrivedAt != 0
 	s.isMissing = isAway && !a.IsStated
@@ -89,6 +93,8 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 			return s, err
 		}
 	}
+	// A check-in may await a review, or be a claim: one whose time needs a person's approval. It no longer matters once
+	// a teacher has confirmed the absence or corrected the code.
 	isWaiting, err := v.turnouts.IsWaitingFor(l.user.ID, a.Session)
 	if err != nil {
 		return s, err
@@ -96,8 +102,8 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	s.isUndecided = (isWaiting || m.Flags&attendance.ClaimPending != 0) && !s.isConfirmed &&
 		m.Flags&attendance.Corrected == 0
 
-	// The counts of 07:59 may still be in use at 08:00, when the attendance code has become A. So every pupil who is
-	// not late is examined as for an absence.
+	// The counts of 07:59 may still be in use at 08:00, when the attendance code has become Absent. So every pupil who
+	// is not late is examined as for an absence.
 	key := attendance.NoticeKey{Session: session, About: attendance.Absent}
 	if m.Code == attendance.Late {
 		key.About = attendance.Late
@@ -154,6 +160,8 @@ func schoolDaysBefore(v *view, s classSession, number int) (attendance.Millis, e
 		return 0, err
 	}
 
+	// Evaluate the timetable for an imaginary pupil who is only in this class. If too few school days are found, the
+	// result is at least number calendar days back.
 	f.Groups = map[uint64]attendance.DaySet{s.class: {days}}
 	since, found := s.day-attendance.Day(number), 0
 	for day := s.day - 1; day >= days.Since && found < number; day-- {

@@ -16,6 +16,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file sends one message through the school's WhatsApp or SMS gateway, and stores the result. A notice is the
+// stored state of one message to one phone. Most notices report a pupil's absence or lateness in a session (block of
+// school hours). The others are bulletins, such as an arrival or departure (a passage) or a one-time sign-in link (a
+// key).
+
 const (
 	// maxUnsure is the number of lost or unclear responses after which a notice waits for a person. Each of those
 	// attempts may have put the message on the phone.
@@ -24,15 +29,16 @@ const (
 	stopTimeout = time.Second
 )
 
-// attempt is a reservation with its result, until that result is stored.
+// attempt is an attempt to send a notice, kept in memory until its result is stored.
 type attempt struct {
-	reservation uint64 // seq
+	reservation uint64 // sequence number of the event that stored the state "sending"
 	result      store.Notice
 }
 
 // deliver sends one notice. It first reserves the notice by storing the state "sending", so that no other leader sends
 // it. It then makes one attempt if the message is still needed, and records the result.
 func (s *Sender) deliver(running context.Context, n store.Notice) error {
+	// When the node stops, give the attempt stopTimeout to finish.
 	ctx, cancel := context.WithCancel(context.WithoutCancel(running))
 	defer cancel()
 	defer context.AfterFunc(running, func() {
@@ -44,17 +50,19 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	reserved.State = attendance.NoticeSending
 	result, err := put(ctx, &s.cfg.Cluster, reserved)
 	if err != nil || isRefused(result) {
-		s.leading.dirty[n.UserID] = true
+		s.leading.dirty[n.UserID] = true // The next step evaluates the pupil again.
 		return err
 	}
 	n.ID = result.Outcome.ID // The reservation of a bulletin may have created it.
 	reserved.ID, reserved.Seq = n.ID, result.Outcome.Seq
+	// If no attempt follows, record stores n as it was, which gives up the reservation.
 	s.unrecorded = &attempt{reserved.Seq, n}
 
 	message, err := s.compose(ctx, reserved)
 	if err != nil {
 		return err
 	}
+	// Send only a message that is still right, and only while this node leads in the same term.
 	if term, leads := s.leads(); message.Text != "" && leads && term == s.leading.term {
 		failure := s.send(ctx, n, message)
 		s.unrecorded.result = afterAttempt(n, failure)
@@ -68,6 +76,7 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 	err = s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) error {
 		v := s.view(tx)
 		p, err := v.plan(reserved.UserID, reserved.Day)
+		// If the settings have changed since the notice was chosen, the message stays empty.
 		if err != nil || tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) != s.leading.version {
 			return err
 		}
@@ -96,6 +105,7 @@ func (v *view) isRight(p plan, reserved store.Notice) (bool, error) {
 	if reserved.IsBulletin() {
 		return v.isBulletinRight(p, reserved)
 	}
+	// The reservation must be the notice's last change, and the attendance code must be the same.
 	isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && p.code(reserved.Session) == reserved.Code
 	return isCurrent && p.callsFor(reserved.NoticeKey) && v.now < p.expires(reserved.NoticeKey), nil
 }
@@ -118,6 +128,7 @@ func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 		c.Request, _ = f.Content.(attendance.Note)
 	case !isPassage(n): // The message reports an attendance code, in a text that the school may have written.
 		c.Mark, c.Now = p.reported(n.Session), v.now
+		// The text names the session only on a day with several.
 		if len(p.hours) > 1 || n.Session > 1 {
 			c.Session = n.Session
 		}
@@ -145,7 +156,8 @@ func (s *Sender) childPage(tx *store.ReadTx, pupil uint64) (string, error) {
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return "", err
 	}
-	if !link.IsIssued() && !offersKeys { // The page would open on no phone.
+	// Without a printed link or one-time keys, no guardian could open the page.
+	if !link.IsIssued() && !offersKeys {
 		return "", nil
 	}
 	return way.Origin() + s.cfg.ChildPath(pupil), nil
@@ -209,6 +221,7 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	if isUnsure {
 		n.Unsure++
 	}
+	// Passages and keys are never repeated after an unclear response.
 	isSentOnce := isPassage(n) || n.Topic == attendance.KeyTopic
 	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (hasUsedItsTries(n) || isSentOnce)) {
 		n.State = attendance.NoticeFailed
@@ -226,8 +239,8 @@ func hasUsedItsTries(n store.Notice) bool {
 // record stores the result of the last attempt, also if this node no longer leads.
 //
 // A failure is stored only while the notice still has this node's reservation. A success is stored in any case. If the
-// gateway took a message at 08:00:31 and the next leader has ended the lease at 08:01:00, the notice still becomes
-// sent.
+// gateway took a message at 08:00:31 and the next leader has given up waiting for the result at 08:01:00, the notice
+// still becomes sent.
 func (s *Sender) record(ctx context.Context) error {
 	for s.unrecorded != nil {
 		last := s.unrecorded
@@ -248,6 +261,7 @@ func (s *Sender) record(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
+			// The notice has changed since it was read, so read it again.
 			if result.Outcome.Reason == attendance.FactChanged {
 				continue
 			}

@@ -20,6 +20,10 @@ import (
 
 // This file serves the staff at the front desk and the homeroom teachers. It lists the notices, and applies a person's
 // decision to send a held or failed message, or to discard it.
+//
+// A notice is the stored state of one message to one guardian's phone. It is open while it is waiting, sending or
+// failed. A hold is a reason to delay it, such as an offline card reader. A retraction is a notice that corrects an
+// earlier message.
 
 // State is the displayed state of a notice: the name of an attendance.NoticeState, or Held.
 type State string
@@ -104,8 +108,10 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 
 	isDated, days := f.Days != attendance.DayRange{}, f.Days
 	if !isDated {
+		// These days contain every current notice.
 		days = window(s.Today()).Widen(1)
 	}
+	// Only a caller who sees the whole school may look up older days.
 	seesAll := s.Everyone()
 	if isDated && !seesAll && days.Within(window(s.Today())).IsEmpty() {
 		return nil, errNotCurrent
@@ -121,15 +127,16 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 		if len(item.Holds) > 0 {
 			item.Shown = Held
 		}
-		if !f.selects(item) || !((isDated && seesAll) || isCurrent(s, n)) {
+		isVisible := (isDated && seesAll) || isCurrent(s, n)
+		if !f.selects(item) || !isVisible {
 			continue
 		}
 
-		tells, err := s.TellsParents(n.UserID)
+		mayHandle, err := s.TellsParents(n.UserID)
 		if err != nil {
 			return nil, err
 		}
-		if tells {
+		if mayHandle {
 			items = append(items, item)
 		}
 	}
@@ -137,6 +144,7 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 	return items, nil
 }
 
+// selects reports whether an item matches the filter, in which a zero field matches anything.
 func (f Filter) selects(item Item) bool {
 	return cmp.Or(f.UserID, item.UserID) == item.UserID && cmp.Or(f.GroupID, item.GroupID) == item.GroupID &&
 		cmp.Or(f.Type, item.Type()) == item.Type() && cmp.Or(f.State, item.Shown) == item.Shown
@@ -195,7 +203,8 @@ func ReadDecision(in *input.Body, discard bool) (Decision, error) {
 	return Decision{ids, discard}, in.Done()
 }
 
-// apply returns a notice after the decision.
+// apply returns a notice after the decision. A waiting or failed notice can be sent or discarded, and an expired notice
+// can only be discarded.
 func (d Decision) apply(n store.Notice) store.Notice {
 	switch {
 	case n.State == attendance.NoticeExpired && d.Discard:
@@ -206,7 +215,7 @@ func (d Decision) apply(n store.Notice) store.Notice {
 	case n.State == attendance.NoticeFailed:
 		n.State, n.Fault = attendance.NoticeWaiting, "" // it may be held again
 	case canBeHeld(n.Notice):
-		n.Released = true
+		n.Released = true // It is sent despite its holds.
 	}
 	return n
 }
@@ -225,7 +234,7 @@ func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (chan
 	return decide(ctx, c, key, note, d.pending)
 }
 
-// decide records a note in the audit trail, and stores the notices that changes returns. changes must check
+// decide records an entry in the audit trail, and stores the notices that changes returns. changes must check
 // permissions.
 func decide(
 	ctx context.Context, c *access.Caller, key string, note attendance.Audit,
@@ -239,6 +248,7 @@ func decide(
 		})
 		return err
 	}
+	// The first read checks the permissions before anything is recorded.
 	if err := read(); err != nil {
 		return 0, err
 	}
@@ -252,6 +262,8 @@ func decide(
 		if err := read(); err != nil {
 			return changed, problem.NotDone(key, err)
 		}
+		// A repeated request leaves alone the notices that have changed since the first request. Later rounds retry
+		// only the notices that were refused.
 		pending = slices.DeleteFunc(pending, func(n store.Notice) bool {
 			isDone := recorded.Outcome.Replayed && n.Seq >= recorded.Outcome.Seq
 			return isDone || (round > 0 && !slices.Contains(refused, n.ID))
@@ -292,7 +304,7 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 	if err := s.NeedToTellParents(); err != nil {
 		return nil, err
 	}
-	if !d.Discard {
+	if !d.Discard { // A restored copy must send nothing while the original server may be running.
 		if err := backups.RefuseCopy(s.ReadTx); err != nil {
 			return nil, err
 		}
@@ -313,9 +325,11 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 		}
 
 		switch {
-		case n.IsBulletin(): // A person could repeat an arrival, or discard a confirmation.
+		// A bulletin reports no attendance code, and is not for staff to decide. They could otherwise repeat the
+		// message about an arrival, or discard the confirmation of a leave request.
+		case n.IsBulletin():
 			return nil, fmt.Errorf("notice %d: %w", id, store.ErrNotFound)
-		case isKept(n):
+		case isKept(n): // The notice is recent enough to be decided.
 			all = append(all, asOf(n, s.Now()))
 		case !s.Everyone():
 			return nil, errNotKept

@@ -18,6 +18,10 @@ import (
 // stores its check-ins and delivers them later, so a pupil who seems absent may be at school. This file determines
 // whether each gate has delivered all its check-ins up to a given time. A gate is "heard" when a node receives a
 // request from it.
+//
+// A doubt about a gate becomes a hold: a reason to delay the message about an absence. The due time of that message is
+// normally the cut-off, at which missing pupils become absent. The examples use a school session that accepts check-ins
+// from 05:30 on (its opening), and has its cut-off at 08:00.
 
 const (
 	// silentAfter is the time without a request after which a gate counts as silent. Kiosks call every 20 seconds, and
@@ -86,17 +90,22 @@ func (s *Sender) gatherHeartbeats(ctx context.Context) (all heartbeats, away []s
 // gate is a kiosk, a machine, or a reader that uses the API.
 type gate struct {
 	attendance.Token
-	heard, resumed, backlog, fresh attendance.Millis // see activity.Heartbeats
-	traffic
+	heard   attendance.Millis // its last request
+	resumed attendance.Millis // its first request after its last silence
+	backlog attendance.Millis // when it last sent a delayed check-in, or reported unsent ones
+	fresh   attendance.Millis // when it last sent a check-in without delay
+
+	traffic          // its check-ins, according to the event log
 	isForgotten bool // no node remembers its last request
 
-	bundled map[uint64]attendance.Millis // see bundle
+	bundled map[uint64]attendance.Millis // for a machine, bundle.newest
 }
 
+// gateScopes are the kinds of token that gates have. CheckInScope is a card reader that uses the API.
 var gateScopes = []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope, attendance.CheckInScope}
 
-// bundle summarises a machine's lines that await an administrator's decision. It records when each user's newest line
-// was received.
+// bundle summarises a machine's lines (the check-ins in its log) that await an administrator's decision. It records
+// when each user's newest line was received.
 type bundle struct {
 	machine store.Machine
 	newest  map[uint64]attendance.Millis // by user; 0 stands for the unreadable lines, which may be anyone's
@@ -167,6 +176,7 @@ func readBundle(v *view, machine uint64, known bundle) (b bundle, err error) {
 // pairing of a kiosk, then counts as its last request.
 func (g gate) with(t traffic) gate {
 	last := t.received
+	// PairBy is 0 once the kiosk has been paired.
 	if g.heard == 0 && g.Scope == attendance.KioskScope && g.PairBy == 0 {
 		last = max(last, g.UpdatedAt)
 	}
@@ -178,7 +188,8 @@ func (g gate) with(t traffic) gate {
 	return g
 }
 
-// admits reports whether a pupil can check in at the gate.
+// admits reports whether a pupil can check in at the gate. A gate may be limited to some groups, and a machine needs
+// the pupil's PIN.
 func (g gate) admits(tx *store.ReadTx, pupil attendance.User) bool {
 	return (len(g.Groups) == 0 || tx.TakesPart(pupil.ID, g.Groups)) &&
 		(g.Scope != attendance.MachineScope || pupil.MachinePIN != "")
@@ -189,6 +200,7 @@ func (g gate) admits(tx *store.ReadTx, pupil attendance.User) bool {
 // A recent check-in by a pupil of the class proves it. Otherwise every gate that is in use counts, unless earlier days
 // show that the class uses other gates and that other people use this one.
 func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
+	// The gate is open to all groups, and had check-ins before this day.
 	isForOthers := hasHabits && len(g.Groups) == 0 && len(g.users) > 0 && g.first < t.dayBegins
 	isRecent := func(at attendance.Millis) bool { return at >= t.usedSince }
 	return t.hasCheckIn(g.users, isRecent) || (g.heard >= t.heardSince && !isForOthers)
@@ -204,6 +216,7 @@ func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 	switch {
 	case g.Scope == attendance.CheckInScope:
 		return g.readerDoubts(t, now)
+	// The gate has delivered everything, over the network or in a file (g.filed is the time of its import).
 	case g.isCaughtUp() && g.heard >= due, due <= g.filed && g.filed <= now && g.newest >= t.opens:
 		return nil
 	case g.isForgotten, now-g.heard > silentAfter:

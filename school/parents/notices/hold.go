@@ -14,24 +14,29 @@ import (
 // A pupil may seem absent only because a check-in has not reached the cluster yet, for example while the kiosk at the
 // entrance is offline. A message about that absence would alarm the parents for nothing. This file computes holds: the
 // reasons to delay a message until the doubt ends, or until a person decides to send it.
+//
+// A notice is the stored state of one message, and a retraction is a notice that corrects an earlier message. A gate is
+// a device at which pupils check in. The examples use a session (block of school hours) that accepts check-ins from
+// 05:30 on, and has its cut-off at 08:00: pupils who are missing then become absent.
 
-// Reason is the reason why a message is held. The values appear in the API.
+// Reason is the reason why a message is held. The values appear in the API. "With" names the fields of [Hold] that a
+// reason sets.
 type Reason string
 
 // These reasons mean that a check-in may be missing. They end when their cause does, or when a teacher marks the pupil
 // absent after the cut-off.
 const (
-	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
-	NodeAway     Reason = "node_away"     // with Name
+	NoLeader     Reason = "no_leader"     // there is no leader, or it cannot prove yet that it knows all queues
+	NodeAway     Reason = "node_away"     // with Name: a node, whose queue may contain check-ins, is unreachable
 	Queued       Reason = "queued"        // check-ins wait in the queue of a node, in Redis, or behind a full disk
 	SetAside     Reason = "set_aside"     // check-ins wait for an administrator: in a queue, or for their right time
-	GateSilent   Reason = "gate_silent"   // with Name and Since
-	GateDraining Reason = "gate_draining" // with Name
-	Bundle       Reason = "bundle"        // with Name: a line of the pupil waits in the bundle of a machine
-	Undecided    Reason = "undecided"     // with Name and Count: a claim of the pupil's phone, or another review
+	GateSilent   Reason = "gate_silent"   // with Name and Since: a gate has stopped sending requests
+	GateDraining Reason = "gate_draining" // with Name: a gate is still delivering stored check-ins
+	Bundle       Reason = "bundle"        // with Name: a machine's check-in awaits an administrator's decision
+	Undecided    Reason = "undecided"     // with Name and Count: a check-in of the pupil awaits a review
 	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
-	FewCards     Reason = "few_cards"     // the class has cards, but its gate has not worked
-	Unlisted     Reason = "unlisted"      // a roll call without marks implies A, but does not list the pupil
+	FewCards     Reason = "few_cards"     // the class has cards, but too few of its pupils have checked in
+	Unlisted     Reason = "unlisted"      // a roll call of the class implies the absence, but omits the pupil
 
 	// settling is the normal wait for a gate's first request after the due time. People do not see it.
 	settling Reason = "settling"
@@ -39,7 +44,7 @@ const (
 
 // The reasons that only a person's decision ends.
 const (
-	Off       Reason = "off"       // messages are switched off, the settings are unreadable, or this is a copy
+	Off       Reason = "off"       // messages are off, the settings are unreadable, or this is a restored copy
 	Requested Reason = "requested" // with Name: a request for leave, not from a guardian, waits for a decision
 	Restored  Reason = "restored"  // with Since: the state may lack check-ins and sent messages
 	Overdue   Reason = "overdue"   // over an hour late, withheld before an upgrade, or the pupil joined late
@@ -48,7 +53,7 @@ const (
 // Hold is one reason to hold a message.
 type Hold struct {
 	Reason    Reason
-	Name      string // of a node, a gate or a pupil
+	Name      string // the name of a node, a gate or a pupil
 	Since     attendance.Millis
 	Count, Of int
 }
@@ -62,16 +67,16 @@ func canBeHeld(n attendance.Notice) bool {
 // holdChecker computes the holds on notices, from one view of the state and one round of responses from the nodes.
 type holdChecker struct {
 	*view
-	watcher *watcher
-	shifts  *incomplete.ShiftIndex
-	reasons incomplete.Reasons
-	away    []string // the nodes that did not answer
+	watcher *watcher               // what the leader has learned from the events
+	shifts  *incomplete.ShiftIndex // the records that a pending time correction would move
+	reasons incomplete.Reasons     // why the cluster may lack check-ins now
+	away    []string               // the nodes that did not answer
 	gates   []gate
 }
 
 // holds returns all reasons to hold a notice.
 func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
-	if n.Retracts {
+	if n.Retracts { // A retraction is held only if the server may have sent it before a restore.
 		return []Hold{{Reason: Restored, Since: cmp.Or(in.watcher.restored, n.Due)}}, nil
 	}
 
@@ -180,6 +185,7 @@ func (in holdChecker) clusterDoubts(reasons incomplete.Reasons, due attendance.M
 // gateDoubts returns the reasons why a gate may have kept a check-in that a pupil has made up to a due time.
 func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due attendance.Millis) (holds []Hold) {
 	isEarlier := func(at attendance.Millis) bool { return at < t.dayBegins }
+	// hasHabits means that a pupil of the class has used a gate on an earlier day.
 	hasHabits := t.hasCheckIn(in.watcher.usage.first, isEarlier)
 	for _, g := range in.gates {
 		if !g.admits(in.ReadTx, pupil) {
@@ -187,7 +193,7 @@ func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due atten
 		}
 
 		// A machine's line that was set aside since the session opened may be an arrival that a wrong clock has
-		// misdated.
+		// misdated. The key 0 stands for unreadable lines, which may be any pupil's.
 		if max(g.bundled[pupil.ID], g.bundled[0]) >= t.opens {
 			holds = append(holds, Hold{Reason: Bundle, Name: g.Name})
 		}
@@ -215,6 +221,7 @@ func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	if pupil.isUnlisted {
 		return []Hold{{Reason: Unlisted}}
 	}
+	// The school and the class normally check in with cards, but few classmates did on this day.
 	if !pupil.isConfirmed && !pupil.gateWorked && t.hasCards() && settings.Gate.IsOn(in.ReadTx) {
 		return []Hold{{Reason: FewCards}}
 	}
@@ -247,6 +254,8 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 
 		n = asOf(n, v.now)
 		if n.State == attendance.NoticeExpired {
+			// Holds are not stored. A notice that expired without an attempt was held, unless it was overdue from the
+			// start. An upgrade also makes held notices overdue, and lists them in the baseline.
 			wasHeld := !n.Overdue || slices.Contains(p.baseline.Held, n.ID)
 			return !a.IsConfirmed && wasHeld && !p.hasRequest(n.NoticeKey)
 		}

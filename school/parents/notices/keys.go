@@ -22,10 +22,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A key is a one-time link to the guardians' pages, for a guardian who has no printed slip. Any visitor may request
-// that a key be sent to any phone number. The request waits in the leader's memory, and the leader looks the number up
-// later. So neither the response nor its time shows whether the school knows the number, and an unknown number leaves
-// nothing in the log.
+// A key is a one-time link to the guardians' pages, for a guardian who did not get the permanent link on paper. It is
+// stored as a bulletin: the record of a message that reports no attendance code. Any visitor may request that a key be
+// sent to any phone number. The request waits in the leader's memory, and the leader looks the number up later. So
+// neither the response nor its time shows whether the school knows the number, and an unknown number leaves nothing in
+// the log.
 const (
 	// keyLife is how long a key stays valid after the attempt to send it.
 	keyLife = 30 * minute
@@ -36,9 +37,9 @@ const (
 	// 07:00:40.
 	keyPause = minute
 
-	maxKeysOfNumber = 3   // in a day
-	maxKeysOfSchool = 300 // in a day; with the default pause, they take the gateway about 35 minutes
-	maxKeyRequests  = 10_000
+	maxKeysOfNumber = 3      // per phone number in a day
+	maxKeysOfSchool = 300    // in a day; with the default pause, they take the gateway about 35 minutes
+	maxKeyRequests  = 10_000 // waiting in the leader's memory
 
 	questionKey = "notices.key"
 	noKeysLeft  = "none left" // the leader's answer after maxKeysOfSchool
@@ -173,6 +174,8 @@ func (s *Sender) nextKey(v *view) (next store.Notice, err error) {
 		if err != nil {
 			return next, err
 		}
+		// Drop the request if no key is due (n is zero), if keys are switched off, or if it needs a new key beyond the
+		// school's limit. Otherwise take the first key that is not pausing after a failure.
 		if !n.IsBulletin() || !isOffered || (isUsedUp && n.ID == 0) {
 			s.keyRequests.drop(phone, requests[phone])
 		} else if !next.IsBulletin() && s.leading.isRested(n, v.now.Time()) {
@@ -207,6 +210,7 @@ func (v *view) keyFor(
 
 	n := last // If the last key is still waiting, the gateway was down. Send that key again.
 	if last.State != attendance.NoticeWaiting {
+		// The last key answers an earlier request, and while it is unused also a request within keyPause.
 		isAnswered := requested <= last.Due || (requested < last.Due+keyPause && last.State != attendance.NoticeUsed)
 		if isAnswered || today >= maxKeysOfNumber {
 			return none, nil
@@ -243,11 +247,11 @@ func (v *view) lastKey(phone attendance.PhoneNumber, pupils []uint64) (last stor
 	return last, today, nil
 }
 
-// PupilsByNumber returns the active pupils of each mobile number of a guardian, by id.
+// PupilsByNumber maps each guardian's mobile number to the ids of that guardian's active pupils, in ascending order.
 func PupilsByNumber(tx *store.ReadTx) (map[attendance.PhoneNumber][]uint64, error) {
 	all := make(map[uint64]bool)
 	for row := range tx.FactRows(attendance.GuardianFact, 0) {
-		all[row.Subject] = true
+		all[row.Subject] = true // The subject of a guardian's record is the pupil.
 	}
 
 	pupils := make(map[attendance.PhoneNumber][]uint64)

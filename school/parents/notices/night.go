@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file keeps messages from waking guardians at night, and delays a correction that may come from a wrong clock. A
+// notice is the stored state of one message, and a retraction is a notice that corrects an earlier message. A session
+// is a block of school hours. It opens, that is, accepts check-ins, some time before its start.
+
 // Messages normally wait between these times, by the school's clock.
 const (
 	nightFrom  attendance.Minute = 21 * 60
@@ -27,6 +31,7 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 	}
 
 	l, err := v.letters(n.UserID, n.Day)
+	// A notice without a session always waits at night.
 	if err != nil || n.Session == 0 || !l.has(n.Session) {
 		return true, err
 	}
@@ -34,10 +39,10 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 	return v.now < l.at(h.Start+h.Opens) || v.now >= l.at(h.End), nil
 }
 
-// waitsForClock reports whether a retraction must wait because the site's clock may be a day behind. That is so in two
-// cases:
+// waitsForClock reports whether a retraction must wait because the cluster's clock may be a day behind. That is so in
+// two cases:
 //   - The server started in the last hour, after the session's end, and its clock may have stood still before that.
-//   - An unfinished [attendance.Shift] would move times forward, and those begin within a day after the session's end.
+//   - A pending time correction ([attendance.Shift]) moves times forward from within a day after the session's end.
 //     This delays only the retractions about pupils whose records of that day would move, and those that were
 //     waiting at an upgrade.
 //
@@ -61,9 +66,11 @@ func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bo
 	}
 
 	ended, start := l.at(l.hours[n.Session-1].End), runs.Current()
+	// The first case: a recent start of the server.
 	if start.MayHaveStoodStill(v.Params().Zone) && ended < start.Began && v.now < start.Began+attendance.HourMillis {
 		return true, nil
 	}
+	// The second case: a pending time correction. adopted.Held lists the notices that were waiting at an upgrade.
 	if err := pending.Follow(v.ReadTx); err != nil {
 		return false, err
 	}

@@ -18,14 +18,17 @@ import (
 // An open item is a pupil's session that staff must follow up, because the guardians have not been notified. For
 // example, the message has failed, or the school has no phone number. This file finds the open items that a caller may
 // see.
+//
+// A session is a block of school hours. A notice is the stored state of one message to one phone. A contact status
+// states whether the guardians were notified about one session. A day is settled if its notices need no more work.
 
 // keptDays is the number of days for which an open item stays listed. It is longer than the holiday between two
 // semesters.
 const keptDays = 30
 
-// keptSince stores a seq. Only a notice that changed after that seq can stay an open item beyond its own day. It is set
-// when a sender first changes a notice. It exists because up to release 0.3.0 an expired message could not be resolved,
-// so all such notices would otherwise appear as open items.
+// keptSince stores the sequence number of an event. Only a notice that changed after that event can stay an open item
+// beyond its own day. It is set when a sender first changes a notice. It exists because up to release 0.3.0 an expired
+// message could not be resolved, so all such notices would otherwise appear as open items.
 var keptSince = items.Plain[uint64]("open_notices")
 
 // beginKeeping stores keptSince, unless it exists.
@@ -60,7 +63,8 @@ func keptFilter(s *access.Scope) (func(store.Notice) bool, error) {
 	}, nil
 }
 
-// mayBeOpen reports whether a notice could be an open item, depending on the pupil's attendance code.
+// mayBeOpen reports whether a notice could be an open item, depending on the pupil's attendance code. That holds for an
+// unsent message about an absence or a lateness, and for any retraction, which corrects an earlier message.
 func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
@@ -71,7 +75,7 @@ func (t ContactStatus) isOpenBecauseOf(n attendance.Notice) bool {
 }
 
 // ContactStatuses returns whether the parents of the absent pupils on the given class lists were notified, and all open
-// items of the caller. The caller then completes them with [ContactStatuses.ApplyHolds].
+// items of the caller. The caller then adds the reasons for delayed messages with [ContactStatuses.ApplyHolds].
 func (s *Sender) ContactStatuses(tx *access.Scope, rolls []register.Roll) (ContactStatuses, error) {
 	return s.readContactStatuses(tx, rolls, func(uint64) bool { return true })
 }
@@ -83,6 +87,8 @@ func (s *Sender) ContactStatusesOf(tx *access.Scope, roll register.Roll) (Contac
 	})
 }
 
+// readContactStatuses returns the statuses of the absent pupils on the class lists, and the open items, for the pupils
+// whom wants accepts.
 func (s *Sender) readContactStatuses(
 	tx *access.Scope, rolls []register.Roll, wants func(uint64) bool,
 ) (ContactStatuses, error) {
@@ -99,6 +105,7 @@ func (s *Sender) readContactStatuses(
 		return nil, err
 	}
 
+	// Examine the days that may have an open item, and the days of the pupils who are absent now, the latest first.
 	isMissing := missingIn(rolls)
 	days = slices.AppendSeq(days, maps.Keys(isMissing))
 	slices.SortFunc(days, func(a, b pupilDay) int {
@@ -111,29 +118,30 @@ func (s *Sender) readContactStatuses(
 			continue
 		}
 
-		tells, errTells := tx.TellsParents(d.pupil)
+		mayAct, errTells := tx.TellsParents(d.pupil)
 		sees, err := tx.SeesGuardians(d.pupil)
 		if err := errors.Join(errTells, err); err != nil {
 			return nil, err
 		}
-		if !tells && !(sees && isMissing[d]) {
+		// A caller who may only see the guardians, such as the principal, gets only the pupils who are absent now.
+		if !mayAct && !(sees && isMissing[d]) {
 			continue
 		}
 
-		found, err := s.openIndex.judge(v, d, isMissing[d], isKept)
+		found, err := s.openIndex.statusesOf(v, d, isMissing[d], isKept)
 		if err != nil {
 			return nil, err
 		}
 		for _, t := range found {
-			t.IsReadOnly = !tells
+			t.IsReadOnly = !mayAct
 			all = append(all, t)
 		}
 	}
 	return all, nil
 }
 
-// Unattended returns the statuses that no teacher may see in time: all of them on a day without a front desk, and
-// otherwise those of the classes without a homeroom teacher.
+// Unattended returns the statuses that no teacher may see in time: all of them on a day without a teacher on front desk
+// duty, and otherwise those of the classes without a homeroom teacher.
 func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, err error) {
 	if len(all) == 0 {
 		return nil, nil
@@ -188,7 +196,7 @@ func missingIn(rolls []register.Roll) map[pupilDay]bool {
 type openIndex struct {
 	mu     sync.Mutex
 	events store.EventFollower
-	// validUntil has the time until which a day is known to be settled, unless an event affects it; 0 if stale.
+	// validUntil stores the time until which a day is known to be settled, unless an event affects it; 0 if stale.
 	validUntil map[pupilDay]attendance.Millis
 }
 
@@ -259,6 +267,7 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 
 	// One pupil's check-in may decide whether the absences of all others are known.
 	for d := range x.validUntil {
+		// effect.Letters means that attendance codes may have changed.
 		if effect.Days.Has(d.day) && (effect.Letters || effect.Everyone || slices.Contains(pupils, d.pupil)) {
 			x.validUntil[d] = 0
 		}
@@ -283,9 +292,9 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 	return nil
 }
 
-// judge computes the contact statuses of a pupil's day. It returns all of them if the pupil is missing now, and
+// statusesOf computes the contact statuses of a pupil's day. It returns all of them if the pupil is missing now, and
 // otherwise those that a recent notice keeps unsettled. If none is unsettled, it marks the day as settled.
-func (x *openIndex) judge(
+func (x *openIndex) statusesOf(
 	v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool,
 ) (ContactStatuses, error) {
 	if !v.settings.Enabled { // While messages are off, only a day with a stored notice has a status.

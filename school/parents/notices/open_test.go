@@ -19,7 +19,7 @@ func (s *school) itemsOf(x *openIndex) map[PupilSession]Status {
 		days, err := x.stale(v)
 		s.Must(err)
 		for _, d := range days {
-			found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
+			found, err := x.statusesOf(v, d, false, func(store.Notice) bool { return true })
 			s.Must(err)
 			for _, t := range found {
 				items[t.PupilSession] = t.Status

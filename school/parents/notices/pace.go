@@ -12,7 +12,7 @@ import (
 
 // This file decides when the next message may be sent. WhatsApp blocks accounts that send too fast, and a failing
 // gateway needs time to recover. A response is "unclear" if it does not show whether the message was sent, as after a
-// timeout.
+// timeout. A notice is the stored state of one message, and a retraction is a message that corrects an earlier one.
 
 const (
 	maxBackoff = 30 * time.Second
@@ -47,9 +47,11 @@ func (s *Sender) varied(pause time.Duration) time.Duration {
 // pace tracks the leader's attempts: whether the gateway works, and when the next attempt may begin.
 type pace struct {
 	failures int                    // attempts in a row that have failed because of the gateway
-	unclear  attendance.PhoneNumber // of the last attempt, if its response was lost or unclear
-	takenAt  time.Time              // of the last success
+	unclear  attendance.PhoneNumber // the recipient of the last attempt, if its response was lost or unclear
+	takenAt  time.Time              // time of the last success
 
+	// These are the earliest times for the next ordinary message, the next retraction, and the next passage (a message
+	// about an arrival or a departure).
 	notBefore, retractionNotBefore, passageNotBefore time.Time
 }
 
@@ -65,7 +67,7 @@ func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 	switch {
 	case failure == nil:
 		p.failures, p.takenAt = 0, now
-	case errors.Is(failure, gateway.ErrRefused), failure.Fault.IsAccepted():
+	case errors.Is(failure, gateway.ErrRefused), failure.Fault.IsAccepted(): // The gateway itself works.
 		p.failures = 0
 	case errors.Is(failure, gateway.ErrUnknown):
 		p.unclear = n.Phone
@@ -80,8 +82,8 @@ func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 // works reports whether the gateway has lately taken a message, and has not failed since.
 func (p *pace) works(now time.Time) bool { return p.failures == 0 && now.Sub(p.takenAt) < worksFor }
 
-// blame returns the failure of an attempt. It turns the last of maxUnsure unclear responses into WrongNumber if the
-// gateway works for other numbers. The message may still have arrived.
+// blame returns the failure of an attempt. It turns the last permitted unclear response (see maxUnsure) into
+// WrongNumber if the gateway works for other numbers. The message may still have arrived.
 func (p *pace) blame(n store.Notice, failure *gateway.Error, now time.Time) *gateway.Error {
 	if failure == nil || failure.Fault != gateway.Unclear || n.Unsure+1 < maxUnsure || !p.works(now) {
 		return failure

@@ -7,7 +7,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A passage is an arrival or a departure. Its bulletin goes only to the guardians who have chosen it.
+// A passage is an arrival or a departure. This file decides which passages are reported to the guardians who have
+// subscribed to them. The stored message is a bulletin: one that reports no attendance code. A session is a block of
+// school hours, and its mark contains the pupil's code and times. A remote check-in is one that may have been sent from
+// outside the school.
 const (
 	// passageWait is the time in which a pupil can correct a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause
 	// no message. A bulletin about an illness waits as long.
@@ -57,6 +60,7 @@ func passageNumbers(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, e
 // passage returns the next bulletin about an arrival or a departure for a phone; zero for none. An attempt counts as
 // sent unless the gateway has clearly refused it, so nothing is reported twice.
 func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
+	// Find the last passage of this day that was attempted. Passages are numbered from 1.
 	var last store.Notice
 	for _, n := range p.bulletinsTo(phone) {
 		if isPassage(n) && n.Day == p.day && n.State != attendance.NoticeWaiting && n.Number > last.Number {
@@ -102,6 +106,7 @@ func (l letters) lastAttended() (session uint8) {
 func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
 	seen := p.atSchool()
 	m, h := seen.mark(key.Session), p.hours[key.Session-1]
+	// came is the pupil's last entry before leaving and before the session's end, which may be a return.
 	came := m.ArrivedAt
 	for _, r := range seen.facts.Records {
 		if r.Kind == attendance.In && r.At <= p.at(h.End) && (m.LeftAt == 0 || r.At < m.LeftAt) {
@@ -112,15 +117,15 @@ func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (at
 	hasLeft := m.LeftAt >= max(came, p.at(h.Start))+minStay
 	isToldGone := last.Topic == attendance.DepartureTopic
 	switch {
-	case hasLeft && isToldGone && last.Due > came:
+	case hasLeft && isToldGone && last.Due > came: // This departure was reported already.
 		return 0, 0
 	case hasLeft:
 		return attendance.DepartureTopic, m.LeftAt
-	case last.Session != key.Session && last.Due < m.ArrivedAt:
+	case last.Session != key.Session && last.Due < m.ArrivedAt: // The first arrival in this session.
 		if !seen.hasStayed(key.Session) && !p.isToldOtherwise(key) {
 			return attendance.ArrivalTopic, m.ArrivedAt
 		}
-	case isToldGone && last.Due < came && m.LeftAt == 0:
+	case isToldGone && last.Due < came && m.LeftAt == 0: // A return after a reported departure.
 		return attendance.ArrivalTopic, came
 	}
 	return 0, 0
@@ -137,8 +142,8 @@ func (l letters) hasStayed(session uint8) bool {
 }
 
 // isToldOtherwise reports whether another message has reported the arrival for the session of a key, or will report it.
-// That can be a message about lateness, or a retraction, as when an absence was reported at 08:00 and the pupil arrives
-// at 08:20.
+// That can be a message about lateness, or a retraction, which corrects an earlier message, as when an absence was
+// reported at 08:00 and the pupil arrives at 08:20.
 func (p plan) isToldOtherwise(key attendance.NoticeKey) bool {
 	late := attendance.NoticeKey{
 		UserID: p.user.ID, Day: p.day, Session: key.Session, About: attendance.Late, Phone: key.Phone,
@@ -147,6 +152,7 @@ func (p plan) isToldOtherwise(key attendance.NoticeKey) bool {
 	absent.About = attendance.Absent
 
 	retraction := p.find(absent.Retraction())
+	// A retraction names the arrival unless it was sent before the pupil came.
 	isNamed := retraction.State != attendance.NoticeSent || retraction.At >= p.mark(key.Session).ArrivedAt
 	return p.callsFor(late) || p.find(late).MayHaveArrived() || (p.find(absent).MayHaveArrived() && isNamed)
 }

@@ -17,7 +17,7 @@ type phrasebook struct{ texts.Language }
 // phrases returns the words in the language of the settings, or in the default if the binary lacks that language.
 func (s Settings) phrases() phrasebook { return phrasebook{texts.Of(string(s.Language))} }
 
-// standard returns hadir's own text for a kind.
+// standard returns hadir's own text for a kind of message.
 func (p phrasebook) standard(kind gateway.Kind) string {
 	if kind == gateway.AbsenceWithLink {
 		return p.standard(gateway.Absence) + "\n\n" + p.Text("message.page")
@@ -25,7 +25,8 @@ func (p phrasebook) standard(kind gateway.Kind) string {
 	return p.Text("message.kind." + string(kind))
 }
 
-// defaults returns the standard texts that a school may replace.
+// defaults returns the standard texts that a school may replace: for an absence, a lateness, and the correction of
+// either.
 func (p phrasebook) defaults() Texts {
 	return Texts{p.standard(gateway.Absence), p.standard(gateway.Lateness), p.standard(gateway.Retraction)}
 }
@@ -41,6 +42,7 @@ func (p phrasebook) request(n attendance.Note) (leave, days string) {
 	if n.Last != n.First {
 		days += " – " + p.date(n.Last)
 	}
+	// The leave covers only some hours of each day.
 	if n.HasHours() && !n.Continuous {
 		days = p.Text("message.some_hours", days)
 	}
@@ -51,11 +53,12 @@ func (p phrasebook) request(n attendance.Note) (leave, days string) {
 	return p.Text("message.other_leave"), days
 }
 
-// samplePupil returns the name in a trial.
+// samplePupil returns the pupil's name for a test message.
 func (p phrasebook) samplePupil() string { return p.Text("message.sample_pupil") }
 
 func (p phrasebook) date(d attendance.Day) string { return p.LongDate(d.Time()) }
 
+// clock formats a minute of the day, such as 420 as "07:00" or "07.00".
 func (p phrasebook) clock(minute int) string {
 	return fmt.Sprintf("%02d%s%02d", minute/60, p.Text("separator.clock"), minute%60)
 }

@@ -12,6 +12,11 @@ import (
 // with the stored notices, and returns the notices to create or change. For example, a pupil who is absent at 08:00
 // needs a notice for each phone. If the pupil arrives at 08:20, an unsent notice is withdrawn, and a sent one needs a
 // retraction: a second message that corrects it.
+//
+// A notice is the stored state of one message to one phone. A session is a block of school hours, and a mark is a
+// pupil's attendance in one session: a code with its times. Mark.Letter returns the code as people see it, which is
+// Unknown for an absence without evidence. The examples use a session from 07:00 to 14:00 with its cut-off at 08:00,
+// when missing pupils become absent. A remote check-in is one that may have been sent from outside the school.
 
 const (
 	second attendance.Millis = 1_000
@@ -39,10 +44,10 @@ type view struct {
 	settings  Settings
 	now       attendance.Millis
 	today     attendance.Day
-	registers map[attendance.Day]*store.Register
-	turnouts  *store.Turnouts
-	confirmed uint64    // seq at which a restored copy became the school; 0 for none
-	baseline  *baseline // see readBaseline
+	registers map[attendance.Day]*store.Register // caches the readers of each day's attendance data
+	turnouts  *store.Turnouts                    // distinguishes absent from unknown, by the classmates' check-ins
+	confirmed uint64                             // the event by which a restored copy replaced the original; 0 for none
+	baseline  *baseline                          // the decisions of an older release; see readBaseline
 }
 
 // newView returns a view as of now, or of the replicated clock if that is later. So a leader with a slow clock never
@@ -68,14 +73,15 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 	return v.registers[day], nil
 }
 
-// letters contains one person's attendance codes and marks for one day, with the facts and hours that they were
-// computed from.
+// letters contains one person's attendance codes, which pages show as letters, and marks for one day, with the input
+// that they were computed from.
 type letters struct {
 	user  attendance.User
 	day   attendance.Day
-	facts attendance.JudgeInput
-	hours []attendance.Hours
-	attendance.Verdict
+	facts attendance.JudgeInput // the check-ins, leave and timetable from which attendance.Judge computes the marks
+	hours []attendance.Hours    // one for each session
+
+	attendance.Verdict // the marks
 }
 
 func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
@@ -98,6 +104,7 @@ func (v *view) letters(user uint64, day attendance.Day) (l letters, err error) {
 
 func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attendance.Student }
 
+// has reports whether the day has a session, counted from 1.
 func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
 
 // code returns a session's attendance code as a notice stores it. An unknown code is stored as NotYet, because older
@@ -144,10 +151,11 @@ func (l letters) reported(session uint8) attendance.Mark {
 	return m
 }
 
+// at returns the instant of a minute of the day.
 func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
 
 // class returns the pupil's class on the day, and the oldest one if there are several. For a pupil without a class it
-// returns a club or a placement.
+// returns another group, such as a club or a work placement.
 func (l letters) class() (class uint64) {
 	var classes, others []uint64
 	for id := range l.facts.Groups {
@@ -245,16 +253,16 @@ func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNu
 type plan struct {
 	letters
 	now      attendance.Millis
-	lateness bool
+	lateness bool // the school also reports late arrivals
 	phones   []attendance.PhoneNumber
 	notices  []store.Notice
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
-	recent   []recentChange
+	recent   []recentChange    // the events of about the last hour that may have changed the codes
 
-	bulletins []store.Notice // of all days
+	bulletins []store.Notice // the pupil's other messages, such as confirmations of leave, on all days
 	confirmed uint64         // as in view
 	baseline  baseline
-	lost      attendance.LostIntervals
+	lost      attendance.LostIntervals // the intervals whose data a restore has lost
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -308,7 +316,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 
 // needsMessage reports whether an absence or a lateness must be reported to the phone of a key.
 func (p plan) needsMessage(key attendance.NoticeKey) bool {
-	if !p.isPupil() || p.code(key.Session) != key.About { // An unknown absence differs from A.
+	if !p.isPupil() || p.code(key.Session) != key.About { // An unknown absence is not reported.
 		return false
 	}
 	if key.About != attendance.Absent && !p.lateness { // The school reports only absences.
@@ -401,6 +409,8 @@ func (p plan) nextDue() (next attendance.Millis) {
 
 // changes returns the notices that must be created or replaced.
 func (p plan) changes() (changed []store.Notice) {
+	// Besides the stored notices, consider a retraction of each, and a message to each phone about each absence or
+	// lateness. revised decides which of them are needed.
 	all := slices.Clone(p.notices)
 	consider := func(key attendance.NoticeKey) {
 		if p.find(key).ID == 0 {

@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// put proposes a notice in the name of this node.
+// put proposes a notice, the stored state of one message to a guardian, to the cluster in the name of this node. The
+// cluster refuses it if the stored notice has changed since n was read.
 func put(ctx context.Context, c *access.Cluster, n store.Notice) (cluster.Result, error) {
 	key, err := access.NewKey(c.Rand)
 	if err != nil {
@@ -31,7 +32,8 @@ func isRefused(r cluster.Result) bool { return r.Outcome.Status == attendance.Re
 // maxInFlight is the number of commands about notices that wait for a decision together.
 const maxInFlight = 32
 
-// putAll proposes notices until an error, and returns the number of those that were stored.
+// putAll proposes notices in concurrent batches, and returns how many were stored. It stops after a batch with an
+// error. A refusal is not an error.
 func putAll(all []store.Notice, propose func(store.Notice) (cluster.Result, error)) (stored int, failed error) {
 	var mu sync.Mutex
 	for batch := range slices.Chunk(all, maxInFlight) {

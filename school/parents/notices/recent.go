@@ -9,8 +9,8 @@ import (
 // recentChange is an event that may have changed a pupil's attendance codes. Its time decides when a new message is
 // due: if a teacher deletes an excuse at 11:00, the absence is due at 11:00 and not at 08:00.
 type recentChange struct {
-	at          attendance.Millis // of the event
-	from, until attendance.Millis // the time that it is about
+	at          attendance.Millis // when the event was stored
+	from, until attendance.Millis // the interval that the event is about; until is exclusive
 }
 
 // recentChanges contains the changes from about the last hour, by pupil, oldest first.
@@ -46,11 +46,12 @@ func (ts recentChanges) forget(before attendance.Millis) {
 	}
 }
 
-// lastChange returns the time of the last recent event that may have changed a session's attendance code; 0 for none.
+// lastChange returns the time of the last recent event that may have changed the attendance code of a session (a block
+// of school hours, counted from 1); 0 for none.
 //
-// An event counts if it concerns any time from the opening of the day's first session to the end of this session. A
-// check-out of 10:00 can make a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the morning, nor
-// can a note for tomorrow.
+// An event counts if it concerns any time from the first moment at which the day accepts check-ins to the end of this
+// session. A check-out of 10:00 can make a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the
+// morning, nor can a sick note for tomorrow.
 func (p plan) lastChange(session uint8) attendance.Millis {
 	first := p.hours[0]
 	from, until := p.at(first.Start+first.Opens), p.at(p.hours[session-1].End)

@@ -10,16 +10,20 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A notice is the stored state of one message to a guardian, and a hold is a reason to delay it, such as an offline
+// card reader. Only the leader computes holds. This file publishes them, so that a page on any node can show why a
+// message waits.
+
 const questionReport = "notices.report"
 
 // Report contains the holds that the leader found in its last step. Holds are never stored, so other nodes request the
 // report from the leader.
 type Report struct {
-	IsOff     bool
+	IsOff     bool // messages are switched off
 	IsFailing bool // messages wait, and the last attempt has failed because of the gateway
 	Held      []Batch
-	Settling  []uint64 // the notices that wait for the next request of a gate
-	// Counts contains the number of open notices in each displayed state.
+	Settling  []uint64 // ids of the notices that only wait briefly for a check-in device's next request
+	// Counts contains the number of waiting, sending and failed notices in each displayed state.
 	Counts map[State]int
 }
 
@@ -29,6 +33,8 @@ type Batch struct {
 	IDs   []uint64
 }
 
+// newReport groups the open notices by their holds, and counts them. The hold "settling" is a normal wait, so it is
+// listed apart and not shown.
 func newReport(open []store.Notice, holds map[uint64][]Hold, isFailing bool) *Report {
 	r := &Report{Counts: make(map[State]int)}
 	for _, n := range open {
@@ -105,9 +111,9 @@ func (r *Report) holdsLookup() func(store.Notice) []Hold {
 			return nil
 		case r != nil && r.IsOff:
 			return []Hold{{Reason: Off}}
-		case !canBeHeld(n.Notice):
+		case !canBeHeld(n.Notice): // For example, a person has decided to send it.
 			return nil
-		case r == nil:
+		case r == nil: // Without the leader's report, assume that the notice is held.
 			return []Hold{{Reason: NoLeader}}
 		}
 		return byID[n.ID]

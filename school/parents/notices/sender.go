@@ -24,7 +24,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file contains the loop that sends messages to guardians. In each step, the leader stores the notices that the
+// pupils' attendance requires, computes their holds, and sends at most one message.
+//
+// A notice is the stored state of one message to one phone. It is open while it is waiting, sending or failed. A hold
+// is a reason to delay it, such as a gate (a check-in device) that is offline. A retraction is a notice that corrects
+// an earlier message. A bulletin reports something other than an attendance code, such as an illness.
+
 const (
+	// tick is the pause between two steps of an idle sender.
 	tick = 2 * time.Second
 	// grace is how long a message waits after its notice is created, after its last hold ends, and after an election.
 	// During that time, check-ins in transit arrive, and a gate that has reconnected reports its backlog. An absence at
@@ -45,12 +53,12 @@ type Peers interface {
 type Config struct {
 	access.Cluster
 	Peers   Peers
-	Devices *activity.Devices
-	Keys    items.Keys
+	Devices *activity.Devices // records when each device has last called this node
+	Keys    items.Keys        // decrypt the settings
 	Log     *slog.Logger
 	// ChildPath returns the path of the page on which guardians see a pupil.
 	ChildPath func(pupil uint64) string
-	// KeyPath returns the path that a key with a code opens.
+	// KeyPath returns the path of the one-time sign-in link with a code.
 	KeyPath func(code string) string
 	// Send makes one attempt. Optional: gateway.AccountGuard.Send.
 	Send func(context.Context, gateway.Endpoint, gateway.Message) error
@@ -61,25 +69,25 @@ type Sender struct {
 	cfg    Config
 	report atomic.Pointer[Report] // nil unless this node leads
 
-	openIndex   openIndex
-	keyRequests keyRequests
+	openIndex   openIndex   // the pupils and days that staff may have to follow up
+	keyRequests keyRequests // the pending requests for one-time sign-in links
 
 	// Only Run uses these.
-	leading    *leaderState
-	unrecorded *attempt
-	lastError  string
-	outage     logs.Outage // of the gateway
+	leading    *leaderState // nil unless this node leads
+	unrecorded *attempt     // the last attempt, until its result is stored
+	lastError  string       // the error of the last step, so that it is logged once
+	outage     logs.Outage  // limits the logging of the gateway's failures
 }
 
 // leaderState is what the sender keeps in memory while its node leads. A new term or new settings discard it.
 type leaderState struct {
-	term, version uint64
+	term, version uint64 // the Raft term, and the version of the settings
 	restore       backups.Restore
 	settings      Settings
 	adoptionState // survives new settings
 	watcher
-	bundles map[uint64]bundle
-	shifts  incomplete.ShiftIndex
+	bundles map[uint64]bundle     // by machine, its check-ins that await an administrator
+	shifts  incomplete.ShiftIndex // the records that a pending time correction would move
 
 	// lastHeld has the last time at which each open notice had a hold, or else the time at which this leader first saw
 	// the notice.
@@ -151,6 +159,7 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 		return tick, nil
 	}
 
+	// Find the notices to create or change. level is the newest command format that all nodes understand.
 	var changed []store.Notice
 	var level uint32
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -168,14 +177,15 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 		s.leading.wasOff = true
 		s.report.Store(&Report{IsOff: true})
 		return tick, nil
-	case s.leading.adopted != level:
+	case s.leading.adopted != level: // First take over the decisions of an older release; see upgrade.go.
 		return s.adopt(ctx)
 	case len(changed) > 0:
 		return s.store(ctx, changed)
-	case s.leading.isUpgrading && level == attendance.Level:
+	case s.leading.isUpgrading && level == attendance.Level: // All nodes run this release.
 		return 0, s.finishUpgrade(ctx)
 	}
 
+	// The notices are up to date. Send the most urgent one that is ready, once the pause between messages is over.
 	ready, err := s.inspect(ctx)
 	if err == nil {
 		ready, err = s.withBulletins(ctx, ready)
@@ -203,7 +213,7 @@ func (s *Sender) view(tx *store.ReadTx) *view {
 }
 
 // refreshLeaderState replaces the leader's state in a new term, after a change of the settings, and when a restored
-// copy becomes the school. Messages are off in a restored copy, and with unreadable settings.
+// copy is confirmed to replace the original. Messages are off in a restored copy, and with unreadable settings.
 func (s *Sender) refreshLeaderState(tx *store.ReadTx, term uint64) error {
 	version := tx.ItemVersion(SettingsItem(s.cfg.Keys).Name())
 	restore, err := backups.ReadRestore(tx)
@@ -259,6 +269,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 		}
 	}
 
+	// A notice is ready if it has no hold, has waited out its grace time, and is not pausing after a failure.
 	lastHeld := make(map[uint64]time.Time)
 	for _, n := range t.open {
 		lastHeld[n.ID] = t.lastHeld[n.ID]

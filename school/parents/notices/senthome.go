@@ -10,7 +10,9 @@ import (
 )
 
 // This file informs guardians that their child was sent home ill. If the entry was a mistake and is withdrawn, a second
-// message with the topic StayedTopic retracts the first. "Illness" in the names here covers both messages.
+// message with the topic StayedTopic retracts the first. "Illness" in the names here covers both messages. Each is
+// stored as a bulletin: the record of a message that reports no attendance code. A session is a block of school hours,
+// and a note is a stored request for leave.
 
 const (
 	// maxSentHome bounds the bulletins to one phone about the illness of one day: two entries, each with a retraction.
@@ -67,12 +69,14 @@ func (v *view) illnesses(p plan) (all []store.Notice, err error) {
 	return all, nil
 }
 
-// illness returns the bulletin that a phone needs, given the last one that may have reached it; zero for none.
+// illness returns the bulletin that a phone needs, given the last bulletin that may have reached it. It returns zero if
+// no bulletin is needed.
 //
 // A pupil is sent home at 10:15. The message may be sent until the session ends at 14:00, so a teacher who enters
 // this only in the evening causes none. If the entry is withdrawn at 10:30, the message is retracted. If a sick note
 // replaces it, the message stands.
 func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
+	// Find the last message of this day that may have arrived. The messages are numbered from 1.
 	var last store.Notice
 	for _, n := range p.bulletinsTo(phone) {
 		if isAboutIllness(n) && n.Day == p.day && n.MayHaveArrived() && n.Number > last.Number {
@@ -80,6 +84,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 		}
 	}
 
+	// Decide what the phone should know now: that the pupil was sent home, or that the last message was wrong.
 	home := p.facts.SentHomeIll(p.day, p.Marks)
 	next := p.newBulletin(attendance.NoticeKey{Phone: phone, Number: last.Number + 1})
 	switch {
@@ -93,6 +98,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 		return store.Notice{}
 	}
 
+	// If the last message had that topic already, it stays the current bulletin.
 	switch {
 	case next.Topic == last.Topic && last.State == attendance.NoticeSending: // The attempt may still be running.
 		last.Due = last.At + lease

@@ -22,7 +22,7 @@ import (
 
 // Settings configure a school's messages to guardians.
 type Settings struct {
-	// Enabled is false while a school only tries its gateway.
+	// Enabled is false while a school only tries its gateway, the WhatsApp or SMS service that delivers the messages.
 	Enabled bool             `json:"enabled"`
 	Gateway gateway.Endpoint `json:"gateway"`
 	// Pause is the least time between two messages. WhatsApp blocks accounts that send too fast or too evenly, so each
@@ -44,10 +44,12 @@ const (
 	MaxPause     = time.Minute
 )
 
-// SettingsItem returns the item of the settings. Their zero value sends nothing.
+// SettingsItem returns the item, an encrypted value in the replicated state, that stores the settings. Their zero value
+// sends nothing.
 func SettingsItem(keys items.Keys) items.Of[Settings] { return items.Secret[Settings]("gateway", keys) }
 
-// StoredSettings returns the settings, or the defaults. It may return items.ErrSealed, with the defaults.
+// StoredSettings returns the settings, or the defaults. If this node's keys cannot decrypt them, it returns the
+// defaults and items.ErrSealed.
 func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	s, version, err := SettingsItem(keys).Get(tx)
 	if version == 0 || err != nil {
@@ -56,8 +58,8 @@ func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	return s, nil
 }
 
-// settingsInForce returns the stored settings. Messages are off in the result if this is a restored copy, or if the
-// settings cannot be decrypted.
+// settingsInForce returns the stored settings. Messages are off in the result if this is a restored backup that has not
+// been confirmed to replace the original, or if the settings cannot be decrypted.
 func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	s, err := StoredSettings(tx, keys)
 	if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -75,8 +77,8 @@ func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 // IsSet reports whether the school has entered a gateway.
 func (s Settings) IsSet() bool { return s.Gateway.URL != "" }
 
-// endpoint returns the gateway as a node may call it. For a hosted school, the operator decides whether it may be
-// private.
+// endpoint returns the gateway as a node may call it. If an operator hosts the school, that operator decides whether
+// the gateway's address may be private.
 func (s Settings) endpoint(h hosting.Hosting) gateway.Endpoint {
 	e := s.Gateway
 	if h.IsOn() {
@@ -133,7 +135,8 @@ func ReadSettings(in *input.Body) (Settings, error) {
 
 // SetSettings stores the settings. An empty token keeps the stored token only if the gateway's URL, headers and body
 // are unchanged. Otherwise the caller could learn the token, by sending it to another server or putting it into a
-// message. Such a change also discards the response shape that [ConfirmTrial] has stored.
+// message. Such a change also forgets what a successful response looks like, which [ConfirmTrial] has stored after a
+// test message.
 func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
 	old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
 	if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -174,6 +177,7 @@ func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
 	return nil
 }
 
+// requireLevel returns cluster.ErrUpgrading unless all nodes understand the commands of the given level.
 func requireLevel(ctx context.Context, c *access.Caller, level uint32) error {
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
 		if tx.Meta().Level < level {
@@ -190,7 +194,7 @@ func RemoveSettings(ctx context.Context, c *access.Caller, key string, keys item
 	return err
 }
 
-// lines returns a text with the line ends of a message, and without surrounding spaces.
+// lines returns a text with Unix line ends, and without surrounding spaces.
 func lines(text string) string { return strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) }
 
 // checkLines validates a text that may have several lines.

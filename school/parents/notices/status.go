@@ -9,6 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file answers a teacher's question: do the parents know that this pupil is absent? It summarises the notices,
+// which are the stored messages to each phone, as one status for each session (block of school hours). A status that
+// staff must follow up is an open item. A hold is a reason to delay a message, such as an offline card reader, and a
+// retraction is a message that corrects an earlier one.
+
 // Status states whether a pupil's parents were notified. The values appear in the API.
 type Status string
 
@@ -16,20 +21,20 @@ type Status string
 const (
 	StatusSent      Status = "sent"      // handed to the gateway
 	StatusByHand    Status = "told"      // a person has told the parents
-	StatusDiscarded Status = "discarded" // by a person
+	StatusDiscarded Status = "discarded" // a person has decided that no message is sent
 	StatusAsked     Status = "asked"     // a guardian has asked for leave, so the parents know
-	StatusWaiting   Status = "waiting"   // for its turn
+	StatusWaiting   Status = "waiting"   // the message waits for its turn
 	StatusNotTaken  Status = "not_taken" // the absence is unknown; package untaken asks for a roll call
 )
 
 // The statuses of an open item.
 const (
-	StatusHeld      Status = "held"
-	StatusStuck     Status = "stuck" // the gateway fails, and the sender keeps trying
-	StatusFailed    Status = "failed"
+	StatusHeld      Status = "held"      // a hold delays the message
+	StatusStuck     Status = "stuck"     // the gateway fails, and the sender keeps trying
+	StatusFailed    Status = "failed"    // the sender has given up
 	StatusExpired   Status = "expired"   // the session has ended without a message
 	StatusRetracted Status = "retracted" // the last message names another code, and the pupil is absent again
-	StatusNoNumber  Status = "no_number"
+	StatusNoNumber  Status = "no_number" // no guardian has a mobile number
 )
 
 // IsOpen reports whether the status needs a person.
@@ -174,11 +179,12 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 	t := ContactStatus{PupilSession: PupilSession{p.user.ID, p.day, session}, Pupil: p.user.Name, GroupID: p.class()}
 	t.Unsent = p.unsent(session)
 
-	var heard Status
+	var told Status
 	if p.code(session) == attendance.Absent {
-		heard, t.ToldAt = p.lastTold(session)
+		told, t.ToldAt = p.lastTold(session)
 	}
 
+	// The most urgent unsent message decides. Without one, the last message or decision does.
 	switch first := t.Message(); {
 	case first.State == attendance.NoticeFailed:
 		t.Status = StatusFailed
@@ -188,8 +194,8 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 		t.Status = StatusStuck
 	case first.State.IsOpen():
 		t.Status = StatusWaiting
-	case heard != "":
-		t.Status = heard
+	case told != "":
+		t.Status = told
 	case p.mark(session).Code == attendance.Absent && isEnabled:
 		t.Status = p.untold(t.byHand())
 	}
@@ -238,6 +244,8 @@ func (p plan) unsent(session uint8) (all []store.Notice) {
 // The absence is sent at 08:00:30. The teacher marks the pupil sick by mistake at 08:10, and undoes that at 08:11. The
 // retraction has been sent by then, so the status is StatusRetracted until a person decides.
 func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
+	// Find the latest notice of three kinds: a person's decision, a sent message that says "absent" (right), and a
+	// retraction that names another code (wrong).
 	var decided, right, wrong store.Notice
 	keepLater := func(kept *store.Notice, n store.Notice) {
 		if n.Seq > kept.Seq {

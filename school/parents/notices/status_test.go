@@ -57,7 +57,7 @@ func (s *school) wantOpen(want ...uint64) {
 			days, err := x.stale(v)
 			s.Must(err)
 			for _, d := range days {
-				found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
+				found, err := x.statusesOf(v, d, false, func(store.Notice) bool { return true })
 				s.Must(err)
 				if d.day == s.monday && len(found.Open()) > 0 {
 					got = append(got, d.pupil)

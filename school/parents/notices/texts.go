@@ -12,6 +12,9 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
+// This file validates and fills in the templates of messages to guardians. A school may replace the standard texts with
+// its own, such as "{name} of {class} is absent on {date}".
+
 // Language is the language of dates, of a pupil's status, and of the texts that a school has not customized.
 type Language string
 
@@ -25,7 +28,7 @@ const (
 type Texts struct {
 	Absent     string `json:"absent"`
 	Late       string `json:"late"`
-	Retraction string `json:"retraction"`
+	Retraction string `json:"retraction"` // corrects an earlier message
 }
 
 // Placeholders returns the placeholders of a text.
@@ -43,6 +46,7 @@ func (t Texts) has(name string) bool { return strings.Contains(t.Absent+t.Late+t
 
 const maxText = 1000 // bytes
 
+// placeholder matches a placeholder, also one whose closing brace is missing, so that checkText can reject it.
 var placeholder = regexp.MustCompile(`\{[^\s}]*\}?`)
 
 func (t Texts) check() error {
@@ -52,6 +56,7 @@ func (t Texts) check() error {
 	)
 }
 
+// checkText validates a template: it may use only known placeholders, and must use the required ones.
 func checkText(field, text string, required ...string) error {
 	if text == "" {
 		return nil
@@ -96,17 +101,17 @@ func (s Settings) Templates() Texts {
 type Case struct {
 	Name, Class, School string
 	Day                 attendance.Day
-	Session             uint8 // counted from 1; 0 if the day has only one
+	Session             uint8 // the block of school hours, counted from 1; 0 if the day has only one
 	// Mark is the attendance code at the time of sending. It is zero for a day without a code.
 	Mark attendance.Mark
 	Zone attendance.Zone
-	Now  attendance.Millis
+	Now  attendance.Millis // the value of {time}, unless Mark has a time of arrival
 
-	Absences attendance.Halves // the days with an A in the semester
-	// Page is the address of the pupil's page, or the link with a guardian's key; "" if none opens from home.
+	Absences attendance.Halves // the unexcused absences in the semester, in half days
+	// Page is the address of the pupil's page, or a guardian's one-time sign-in link; "" if none opens from home.
 	Page string
-	// Request is the one that a confirmation is about. Its own text is omitted, because the holder of the link could
-	// use that to write in the school's name.
+	// Request is the leave request that the message confirms. Its own text is omitted, because any holder of the
+	// pupil's secret link could use that to write in the school's name.
 	Request attendance.Note
 }
 

@@ -18,9 +18,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A trial is a test message that checks the gateway's settings. Gateways signal success in different ways, and some
-// respond with status 200 even if they fail. So an administrator confirms that the trial has arrived, and the shape of
-// its response then identifies a success.
+// A trial is a test message that checks the settings of the gateway, the service that delivers WhatsApp or SMS
+// messages. Gateways signal success in different ways, and some respond with status 200 even if they fail. So an
+// administrator confirms that the trial has arrived, and the shape of its response then identifies a success.
 
 var (
 	errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
@@ -50,8 +50,9 @@ func TryGateway(
 	var s Settings
 	var sample Case
 	var canConfirm bool
+	// Read the settings and the values for the text. Settings that cannot be decrypted count as no gateway.
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
-		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
+		if err := backups.RefuseCopy(tx.ReadTx); err != nil { // A restored copy sends nothing.
 			return err
 		}
 		way, err := home.Read(tx.ReadTx, tx.Hosting())
@@ -62,6 +63,7 @@ func TryGateway(
 			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
 			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
 		}
+		// A trial can be confirmed only once all nodes are upgraded to a release that uses its shape.
 		canConfirm = tx.Meta().Level >= attendance.GatewayLevel
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
@@ -76,6 +78,7 @@ func TryGateway(
 		return t, err
 	}
 
+	// Send the message. A failure of the gateway is the trial's outcome, and not an error.
 	sample.Name = s.phrases().samplePupil()
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A notice is the stored state of a message to a guardian. A hold is a reason to delay it, and a retraction is a
+// message that corrects an earlier one. The command level is the newest command format that all nodes understand;
+// attendance.Level is the level of this release.
+//
 // A new release may compute other attendance codes and holds from the same records. Such a difference must not cause a
 // message. So a sender that may follow an older release first adopts the decisions of that release:
 //
@@ -38,7 +42,7 @@ type baseline struct {
 
 // standing describes a sent message whose attendance code has changed only through an upgrade.
 type standing struct {
-	Code  attendance.Code `json:"code"`  // under the new rules
+	Code  attendance.Code `json:"code"`  // the attendance code under the new rules
 	Since uint64          `json:"since"` // the first event that the older release may have missed
 }
 
@@ -51,10 +55,10 @@ type adoptionState struct {
 
 // adoption contains what a sender must store before it sends anything.
 type adoption struct {
-	overdue    []store.Notice
+	overdue    []store.Notice // the messages that must wait for a person
 	baseline   baseline
-	version    uint64 // of the stored baseline
-	hasChanged bool
+	version    uint64 // the version of the stored baseline, for a compare-and-set
+	hasChanged bool   // baseline differs from the stored baseline
 }
 
 // adopt does one step of an adoption. It stores the baseline first, because an overdue notice no longer shows that it
@@ -116,6 +120,7 @@ func (s *Sender) storeBaseline(ctx context.Context, a adoption) error {
 	return nil
 }
 
+// planAdoption returns what an adoption still has to store.
 func (t *leaderState) planAdoption(v *view) (adoption, error) {
 	stored, version, err := baselineItem.Get(v.ReadTx)
 	if err != nil {
@@ -123,6 +128,7 @@ func (t *leaderState) planAdoption(v *view) (adoption, error) {
 	}
 	a := adoption{baseline: baseline{Level: v.Meta().Level}, version: version}
 	a.hasChanged = stored.Level != a.baseline.Level
+	// There is nothing to adopt if the upgrade to this release is finished, or if no older release ever ran here.
 	if stored.Level == attendance.Level && !stored.IsUpgrading || version == 0 && !v.hasOlderHistory() {
 		return a, nil
 	}
@@ -160,6 +166,7 @@ func containsID(notices []store.Notice, id uint64) bool {
 }
 
 // hasOlderHistory reports whether an older release may have decided about the messages of a school without a baseline.
+// The signs are a node that is not upgraded, or a stored value that an upgrade or an earlier sender has left.
 func (v *view) hasOlderHistory() bool {
 	return v.Meta().Level < attendance.Level || v.ItemVersion(attendance.NewRulesItem) != 0 ||
 		v.ItemVersion(keptSince.Name()) != 0
@@ -174,12 +181,14 @@ func (t *leaderState) withheld(v *view, stored []store.Notice) (overdue []store.
 	if t.wasOff { // A person has switched messages on, perhaps weeks after the upgrade. That explains the new notices.
 		planned = slices.DeleteFunc(planned, func(n store.Notice) bool { return !containsID(t.open, n.ID) })
 	}
+	// Add the stored unsent notices, except those that merely waited for their turn.
 	for _, n := range t.open {
 		if !containsID(planned, n.ID) && !v.waitsForGateway(n, stored) {
 			planned = append(planned, n)
 		}
 	}
 
+	// The previous sender had time for an old message. If it made no attempt, it had a reason.
 	for _, n := range planned {
 		isOld := n.Due < v.now-handoverTime && v.now < n.Expires
 		if isOld && canBeHeld(n.Notice) && !n.Overdue && n.Fault == "" {
@@ -250,8 +259,9 @@ func (l letters) hasLeaveBefore(seq uint64) bool {
 	})
 }
 
-// stands reports whether only an upgrade has changed the attendance code since a message was sent. A later check-out
-// or claim leaves an absence unknown, but is new evidence that the pupil was at school.
+// stands reports whether only an upgrade has changed the attendance code since a message was sent. A later check-out or
+// claim (a check-in whose time awaits approval) leaves an absence unknown, but is new evidence that the pupil was at
+// school.
 func (p plan) stands(n store.Notice) bool {
 	s, ok := p.baseline.Standing[n.ID]
 	if !ok || s.Code != p.mark(n.Session).Letter() {

@@ -9,23 +9,27 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A gate is a device at which pupils check in: a kiosk, an attendance machine or a card reader. If a gate is offline,
+// the messages about absences must wait, but only for the classes that use that gate. This file learns who uses which
+// gate from the check-in events (attendance.Tap).
+
 // usage follows the events to determine who checks in at which gate. It uses events instead of the gate's requests,
 // because events outlast the node that received them, and include the files imported from machines. The zero value is
 // ready for use.
 type usage struct {
 	events store.EventFollower
 
-	gates   map[uint64]traffic
+	gates   map[uint64]traffic                // by the id of the gate's token
 	first   map[uint64]attendance.Millis      // time of each user's first check-in at any gate
-	reading map[attendance.Principal][]uint64 // the machines whose file an administrator is reading in
+	reading map[attendance.Principal][]uint64 // by administrator, the machines whose USB file is being imported
 }
 
 // traffic summarises the events of one gate.
 type traffic struct {
 	users         map[uint64]attendance.Millis // time of each user's last check-in
-	first, newest attendance.Millis            // times of check-ins
+	first, newest attendance.Millis            // times of the earliest and the latest check-in
 	received      attendance.Millis            // when the last check-in came over the network
-	filed         attendance.Millis            // when the last file was read in
+	filed         attendance.Millis            // when the import of the last USB file began
 }
 
 // follow applies the events that have not been read yet.
@@ -68,6 +72,7 @@ func (u *usage) rewind(v *view) (seq uint64, err error) {
 func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 	switch d := e.Detail.(type) {
 	case attendance.AuditNote:
+		// Any further action on a machine ends the administrator's import.
 		if strings.HasPrefix(d.Action, "machine.") {
 			delete(u.reading, e.Principal)
 		}
@@ -75,15 +80,17 @@ func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 			return u.noteFile(tx, e, d.Subject)
 		}
 	case attendance.Tap:
-		if d.ReviewOf != 0 {
+		if d.ReviewOf != 0 { // This is a person's decision about an earlier check-in.
 			return nil
 		}
 		switch {
+		// d.Claim is the time at which a node received the check-in. If it comes from that node's wall clock, and is
+		// later than the event, that clock was wrong.
 		case e.Principal.Kind == attendance.DevicePrincipal && d.WallClock && d.Claim > e.At:
 			u.noteCheckIn(e.Principal.ID, d, 0)
 		case e.Principal.Kind == attendance.DevicePrincipal:
 			u.noteCheckIn(e.Principal.ID, d, d.Claim)
-		case d.Badge.Kind == attendance.MachinePIN:
+		case d.Badge.Kind == attendance.MachinePIN: // An administrator has accepted a machine's check-in.
 			for _, machine := range u.reading[e.Principal] {
 				u.noteCheckIn(machine, d, 0)
 			}
@@ -123,7 +130,8 @@ func (u *usage) noteFile(tx *store.ReadTx, e attendance.Event, name string) erro
 	return nil
 }
 
-// noteCheckIn records a check-in at a gate. received is 0 for a line of a file, and if a wrong clock has dated it.
+// noteCheckIn records a check-in at a gate. received is 0 if the check-in comes from a file, or if a wrong clock has
+// dated it.
 func (u *usage) noteCheckIn(gate uint64, tap attendance.Tap, received attendance.Millis) {
 	t := u.gates[gate]
 	if t.users == nil {

@@ -12,6 +12,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Evaluating every pupil every two seconds would be too slow. So the leader follows the event log, and evaluates only
+// the pupils whom an event affects. It scans the whole school at each cut-off, the time at which missing pupils become
+// absent.
+//
+// A notice is the stored state of one message to a guardian, and a pupil's plan computes the notices that a day needs.
+// A hold is a reason to delay a notice, and a reservation is the state "sending" before an attempt. A bulletin is a
+// notice that reports no attendance code. A Tap is a check-in, and a Fact is any other stored record, such as a leave
+// note, a roll call or a notice. An absence is unknown if there is too little evidence for it, as when the gate (the
+// check-in device) has failed.
+
 const (
 	// lookBack is the age of the events that a new leader reads. It covers every session that is still running: a
 	// session opens at most 12 hours before its start, and lasts at most 24.
@@ -20,8 +30,8 @@ const (
 	// otherwise cause one at each of its steps.
 	fullScanPause = 5 * second
 	// reserveDelay bounds the time between the examination of a hold and the reservation. So a reservation at 08:00:30
-	// proves that the queues were empty at 08:00:15. The delay is less than the grace, so the proof covers the due time
-	// of that notice.
+	// proves that the queues were empty at 08:00:15. The delay is less than the 30 seconds that every message waits, so
+	// the proof covers the due time of that notice.
 	reserveDelay = 15 * second
 )
 
@@ -30,8 +40,8 @@ const (
 type watcher struct {
 	events store.EventFollower
 
-	dirty     map[uint64]bool // pupils whose plans may have changed
-	allDirty  bool
+	dirty     map[uint64]bool   // pupils whose plans may have changed
+	allDirty  bool              // an event has affected all pupils
 	scannedAt attendance.Millis // time of the last scan of the whole school
 	next      attendance.Millis // time of the next such scan, for a cut-off or a new day
 
@@ -44,10 +54,10 @@ type watcher struct {
 	drained  attendance.Millis            // no node has a check-in from before this time in its queue
 	counts   map[classSession]classCounts // valid as of the last event that was read
 
-	usage     usage
-	open      []store.Notice
+	usage     usage                       // who checks in at which gate
+	open      []store.Notice              // the notices that are waiting, sending or failed
 	bulletins map[pupilDay][]store.Notice // those that are due; see dueBulletins
-	keyDays   map[uint64]attendance.Day   // the day of each recent bulletin with a key, by its id
+	keyDays   map[uint64]attendance.Day   // by notice id, the day of each recent one-time sign-in link
 }
 
 // follow applies the events that the watcher has not read yet.
@@ -112,7 +122,7 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 		if d.Kind == attendance.In || isDelayed(e.At, d) {
 			w.recent.addTap(e.At, d.UserID, d)
 		}
-		if effect.Letters {
+		if effect.Letters { // Attendance codes may have changed.
 			return w.noteClassmates(v, e.At, d)
 		}
 	case attendance.Fact:
@@ -246,6 +256,8 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	if err := w.follow(v); err != nil {
 		return nil, err
 	}
+
+	// Add the pupils for whom time alone may change something: an attempt may time out, or a notice expire.
 	for _, n := range w.open {
 		if n.State == attendance.NoticeSending || v.now >= n.Expires {
 			w.dirty[n.UserID] = true
@@ -255,7 +267,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	if v.now >= w.next || (w.allDirty && !isPausing) {
 		w.beginFullScan(v)
 	}
-	delete(w.dirty, 0)
+	delete(w.dirty, 0) // A fact that is not about a user has the subject 0.
 	if len(w.dirty) == 0 {
 		return nil, nil
 	}
@@ -270,6 +282,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		return nil, err
 	}
 
+	// Plan each day of the dirty pupils again.
 	maps.DeleteFunc(w.bulletins, func(d pupilDay, _ []store.Notice) bool { return w.dirty[d.pupil] })
 	for _, d := range days {
 		p, err := v.plan(d.pupil, d.day)
@@ -305,6 +318,7 @@ func (w *watcher) beginFullScan(v *view) {
 	clear(w.counts)
 	w.recent.forget(v.now - overdueAfter)
 	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
+	// A session that is still running began two days ago at the earliest; see lookBack.
 	isOld := func(d pupilDay, _ bool) bool { return d.day < v.today-2 }
 	maps.DeleteFunc(w.stated, isOld)
 	maps.DeleteFunc(w.unknown, isOld)
@@ -320,7 +334,7 @@ type pupilDay struct {
 //
 // Besides today, yesterday may need a new notice: in a school with night sessions, and in any school until 01:00,
 // because a message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll call
-// from paper turns Monday's unknown absence into A on Thursday.
+// from paper turns Monday's unknown absence into a known one on Thursday.
 func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
 		if w.dirty[n.UserID] {
