@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file adds a new person from one form: the user, the membership in a class or a department (any other group), and
+// a guardian's phone number.
+
 // ReadMove reads the fields class and first_day of a form. The caller ends with in.Done.
 func ReadMove(in *input.Body) (m Move) {
 	m.Class = readChosenID(in, "class")
@@ -60,7 +63,7 @@ func ReadAdmission(in *input.Body, user attendance.PutUser, password string) Adm
 		in.Check(err)
 		a.Guardian.Phone = phone
 	}
-	if user.Role > attendance.Student && (a.Move.Class != 0 || a.Guardian.Phone != "") {
+	if user.Role > attendance.Student && (a.Move.Class != 0 || a.Guardian.Phone != "") { // Staff have neither.
 		in.Wrong("role", invalid.NotPupil)
 	}
 	a.Department = readChosenID(in, "department")
@@ -100,7 +103,7 @@ func (a Admission) Namesake(s *access.Scope) (_ attendance.User, found bool, _ e
 // Admitted describes which parts of an [Admission] were stored.
 type Admitted struct {
 	User       attendance.User // zero if the first step has failed
-	IsReplayed bool            // as in CreateUser
+	IsReplayed bool            // an earlier request with the same idempotency key has created the user
 
 	Group                attendance.Group // the class or the department that was asked for; zero for none
 	Since                attendance.Day   // the first day in Group
@@ -122,6 +125,7 @@ func (a Admission) group(s *access.Scope) (attendance.Group, attendance.Day, err
 	return g, cmp.Or(a.Move.On, s.Today()), nil
 }
 
+// draft describes the new membership in d, so that CheckPast can check whether it would change past days.
 func (a Admission) draft(s *access.Scope, d *classlist.Draft) error {
 	if a.Move.Class == 0 && a.Department == 0 {
 		return nil
@@ -134,8 +138,9 @@ func (a Admission) draft(s *access.Scope, d *classlist.Draft) error {
 	return nil
 }
 
-// Admit checks the group, and then stores the user, the membership and the guardian, each in one decision. After an
-// error, a call with the same key continues with the same user.
+// Admit checks the group, and then stores the user, the membership and the guardian, each with its own command. A first
+// day in the past may need the caller's confirmation. After an error, a call with the same key continues with the same
+// user.
 func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admission) (got Admitted, err error) {
 	if err := CheckPast(ctx, c, key, a); err != nil {
 		return got, err

@@ -14,21 +14,24 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// changeClasses proposes the promotion, or the undo of a promotion, in byClass for each class. Each idempotency key is
-// derived from key. targets contains the next class of each class. A class may have nothing to change, such as no
-// members. That is an error only if it applies to all classes.
+// This file applies one change to many classes or users, several at a time. An example is the promotion at the end of a
+// school year, which moves the pupils of X-1 to XI-1, and those of XI-1 to XII-1.
+
+// changeClasses proposes each class's command in byClass, which is a promotion or the undo of a promotion. Each
+// idempotency key is derived from key. targets contains the next class of each class. A class may have nothing to
+// change, such as no members. That is an error only if it applies to all classes.
 func changeClasses(
 	ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body, targets map[uint64]uint64,
 ) error {
 	var mu sync.Mutex
-	var nothing error = problem.InvalidField("", invalid.NoChange)
+	var errNoChange error = problem.InvalidField("", invalid.NoChange)
 	changed := false
 	change := func(class uint64) error {
 		_, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class])
 		mu.Lock()
 		defer mu.Unlock()
 		if problem.IsCode(err, problem.CodeNoMembers) || problem.IsCode(err, problem.CodeNoPromotion) {
-			nothing = err
+			errNoChange = err
 			return nil
 		}
 		changed = changed || err == nil
@@ -45,7 +48,7 @@ func changeClasses(
 		return nil
 	})
 	if !changed {
-		return cmp.Or(err, nothing)
+		return cmp.Or(err, errNoChange)
 	}
 	if err != nil {
 		return partly(key, err)
@@ -57,6 +60,7 @@ func changeClasses(
 // concurrently. Within a chain the order matters, because a pupil may be in two of its classes. Each chain keeps the
 // order of classes.
 func chainsOf(classes []uint64, targets map[uint64]uint64) [][]uint64 {
+	// A chain is identified by its last class or, if it ends in a cycle, by the lowest id in the cycle.
 	return groupBy(classes, func(class uint64) uint64 {
 		var path []uint64
 		for targets[class] != 0 {
@@ -84,7 +88,8 @@ func groupBy[T any](items []T, keyOf func(T) uint64) (lists [][]T) {
 	return lists
 }
 
-// changeEach runs a step for each user, in batches. If it fails after some steps, the problem says so.
+// changeEach runs a step for each user, in batches. If it fails after some steps, the error reports that the change is
+// partly done.
 func changeEach(ctx context.Context, c *access.Caller, users []uint64, step func(user uint64) error) error {
 	done, err := access.Batch(ctx, c, access.PeopleAtOnce, users, step)
 	if err != nil && done > 0 {

@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file assigns badges to users. A badge is what identifies a person at a check-in: a card, or a PIN on an
+// attendance machine. For example, a pupil taps a new card at 06:50, and the check-in (attendance.Tap) is rejected as
+// unknown. The teacher on duty at the front desk then links that card to the pupil.
+
 // SetBadge sets or replaces a badge of a user, such as a card or a machine PIN. Today's earlier check-ins with that
 // badge then count for the user.
 func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, badge attendance.Identifier) error {
@@ -31,8 +35,9 @@ var (
 		"A printed card or a barcode cannot be linked. Correct the day instead.")
 )
 
-// UnknownBadge returns the check-in with a seq, and the id of the device that sent it. It returns a problem unless the
-// badge was unknown, and the check-in is from today or from a school session that is still running overnight.
+// UnknownBadge returns the check-in with an event sequence number, and the id of the device that sent it. It returns a
+// problem unless the badge was unknown, and the check-in is from today or from a school session that is still running
+// overnight.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
 	e, err := s.Event(seq)
 	if err != nil {
@@ -80,15 +85,17 @@ var errNoTestCard = invalid.New("test_card", invalid.Unknown)
 // LearnFormat determines the format of a card reader from the text that the reader produced for a known card. Readers
 // write the same card in different ways, such as in decimal or hexadecimal, or with the bytes reversed. The error is an
 // invalid.Field unless the text matches exactly one user whom the caller may see, in one byte order. If the text
-// reveals no format, as with a printed card, the result is present, the reader's current format.
-func LearnFormat(s *access.Scope, present attendance.CardFormat, text string) (attendance.CardFormat, error) {
+// reveals no format, as with a printed card, the result is current, the format that the reader is set to.
+func LearnFormat(s *access.Scope, current attendance.CardFormat, text string) (attendance.CardFormat, error) {
 	formats := slices.DeleteFunc(attendance.CardFormats(s.Meta().Level), func(f attendance.CardFormat) bool {
 		return !f.Writes(text)
 	})
 	if len(formats) == 0 {
-		formats = append(formats, present)
+		formats = append(formats, current)
 	}
 
+	// Take the first format in which the text is a known card. A second match makes the result ambiguous if it names
+	// another user, or reverses the bytes.
 	var found attendance.CardFormat
 	var holder uint64
 	for _, format := range formats {

@@ -17,6 +17,7 @@ func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.U
 		return nil, err
 	}
 
+	// isStay is true for a pupil's membership in a class.
 	isPlanned := func(m Membership) bool { return m.isStay() && m.Since > today }
 	for id := uint64(1); id < tx.Meta().NextUser; id++ {
 		if placed[id] {
@@ -52,7 +53,7 @@ func placedUsers(tx *store.ReadTx) ([]bool, error) {
 
 	for _, p := range promotions {
 		for _, id := range p.Users {
-			placed[id] = placed[id] || p.To == 0
+			placed[id] = placed[id] || p.To == 0 // A promotion to no class is a graduation.
 		}
 	}
 	return placed, nil

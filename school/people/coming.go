@@ -8,13 +8,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Before a school year begins, staff print cards and the secret links at which guardians see attendance. They need each
+// class as it will be, and not as it is today. This file computes those lists.
+
 // Coming is a group with its upcoming people: those for whom the school prepares cards, guardians' links and homeroom
 // teachers.
 //
 // These people are the group's current and planned members, except those who move on to another class. If most of the
-// current members leave, the list describes the time after they have left. For example, on 28 June, with a promotion on
-// 12 July, VII A contains the new pupils and those who repeat the year, and the graduates are in no list. A pupil who
-// joins next Monday is already listed today.
+// current members leave, the list describes the time after they have left. For example, on 28 June, with a promotion to
+// the next classes on 12 July, VII A contains the new pupils and those who repeat the year, and the graduates are in no
+// list. A pupil who joins next Monday is already listed today.
 type Coming struct {
 	attendance.Group
 	Since  attendance.Day    // the day by which most current members have left; otherwise today
@@ -73,6 +76,7 @@ func (c *Coming) add(tx *store.ReadTx, m store.Membership) error {
 		return nil
 	}
 
+	// A pupil moves on if this membership ends, and a membership in a class (isStay) begins then or later.
 	end := m.Days[len(m.Days)-1].Until
 	if c.Kind == attendance.Class && end != attendance.Forever {
 		stays, err := Memberships(tx, u.ID)
@@ -105,6 +109,7 @@ func turnover(all []store.Membership, today attendance.Day) attendance.Day {
 	}
 
 	slices.Sort(ends)
+	// By the median of the ends, more than half of the members have left.
 	day := ends[len(ends)/2]
 	if day == attendance.Forever || !hasPlanned && day > today+attendance.NearDays {
 		return today

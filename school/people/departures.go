@@ -11,14 +11,14 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Departures is a [Departure] of several people with the same last day.
+// Departures records that several people leave the school with the same last day; see [Departure].
 type Departures struct {
 	Users   []uint64
 	LastDay attendance.Day
 }
 
-// PickLeavers returns those of some users who can leave the school together: all active ones except the caller. So the
-// school keeps an administrator, and the caller keeps the permission to finish the change.
+// PickLeavers returns the users among the given ids who can leave the school together: all active users except the
+// caller. So the school keeps an administrator, and the caller keeps the permission to finish the change.
 func PickLeavers(s *access.Scope, users []uint64) (Picked, error) {
 	p, err := PickActive(s.ReadTx, users)
 	if err != nil {
@@ -31,6 +31,7 @@ func PickLeavers(s *access.Scope, users []uint64) (Picked, error) {
 	return p, nil
 }
 
+// draft describes the departures in d, so that CheckPast can check whether they would change past days.
 func (all Departures) draft(s *access.Scope, d *classlist.Draft) error {
 	leavers, err := PickLeavers(s, all.Users)
 	if err != nil {

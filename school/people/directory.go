@@ -20,7 +20,7 @@ type Lack string
 const (
 	NoClass Lack = "class"
 	NoPhone Lack = "phone" // no guardian has a number
-	NoCard  Lack = "card"  // only in a school with a gate
+	NoCard  Lack = "card"  // reported only if the school's pupils check in at a device
 )
 
 // AllLacks returns all lacks.
@@ -81,7 +81,7 @@ type DirectoryFilter struct {
 	Class uint64 // keeps the current and planned members and teachers of this class; 0 for all
 	Lack  Lack   // "" for all
 
-	HasID func(user uint64) bool // nil for all
+	HasID func(user uint64) bool // keeps only the users for whom it returns true; nil for all
 }
 
 // ReadDirectoryFilter reads the parameters of [ReadUserFilter], class and lacks. It searches names by words.
@@ -96,15 +96,16 @@ func ReadDirectoryFilter(q *input.Query) DirectoryFilter {
 
 // Directory is a page of the administrator's list of people.
 type Directory struct {
-	Users []attendance.User // as in UsersByName
+	Users []attendance.User // one page, sorted by name
 	Next  uint64            // id after which the list continues; 0 for none
-	Total int               // of all pages
-	Lacks Lacks             // of all users whom the filter keeps, apart from its Lack
+	Total int               // the number of users on all pages
+	Lacks Lacks             // covers all users whom the filter would keep without its field Lack
 }
 
 // ReadDirectory returns a page of up to limit users, which follows the user with the id after. The caller must be an
 // administrator.
 func ReadDirectory(s *access.Scope, f DirectoryFilter, after uint64, limit int) (Directory, error) {
+	// The zero Selection reads all groups, each with its current and planned members.
 	groups, err := Selection{}.Read(s)
 	if err != nil {
 		return Directory{}, err

@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A teacher's permissions normally follow today's class, so a new class would stay hidden until its first day. This
+// file lets the teacher prepare: on 28 June, she sees the pupils who will be in her class from 12 July on. A Coming is
+// a group with its current and planned members.
+
 // ReadBeforeFirstDay lets a teacher see a class's list before its attendance starts. isBefore reports whether the
 // class's first day is yet to come: it has only planned members, or the school's attendance does not count yet. c.First
 // is then that day, or attendance.Undecided. Otherwise c is zero.
@@ -16,6 +20,7 @@ import (
 // The caller must be allowed to see the group, or take charge of it by its first day.
 func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool, _ error) {
 	refusal := s.ToView(s.Today().Only()).NeedGroup(group)
+	// charge contains the days on which the caller is a teacher of the group.
 	charge, err := s.Membership(group, store.Responsible, s.Viewer.ID)
 	if err != nil {
 		return c, false, err
@@ -28,6 +33,7 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	if err != nil {
 		return c, false, err
 	}
+	// CountsFrom is the first day on which the school's attendance counts.
 	if g.Members == 0 || s.Params().CountsFrom > s.Today() {
 		if c, err = ReadComing(s.ReadTx, g, s.Today()); err != nil {
 			return c, false, err
@@ -43,7 +49,7 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	return Coming{}, false, refusal
 }
 
-// OwnBeforeFirstDay returns the present and the planned classes of a teacher whose first day is yet to come.
+// OwnBeforeFirstDay returns the caller's present and planned classes whose first day is yet to come.
 func OwnBeforeFirstDay(s *access.Scope) (classes []Coming, _ error) {
 	all, err := s.MembershipsOf(s.Viewer.ID)
 	if err != nil {

@@ -10,9 +10,9 @@ import (
 
 // Graduates are the active pupils whose class has graduated or is planned to graduate, and who have no later class.
 type Graduates struct {
-	Gone   []uint64       // ids of those whose last day has passed
-	Coming int            // number of those whose last day is still to come
-	From   attendance.Day // the day by which all of the Coming have left
+	Gone   []uint64       // ids of the graduates whose last day has passed
+	Coming int            // number of the graduates whose last day is still to come
+	From   attendance.Day // the day by which all graduates have left; 0 if Coming is 0
 }
 
 // ReadGraduates returns the graduates. It checks no permissions.
@@ -23,6 +23,7 @@ func ReadGraduates(s *access.Scope) (g Graduates, err error) {
 	}
 
 	for _, p := range promotions {
+		// A promotion moves a class up at the end of a school year. Without a next class, it is a graduation.
 		if p.To != 0 {
 			continue
 		}
@@ -32,10 +33,11 @@ func ReadGraduates(s *access.Scope) (g Graduates, err error) {
 			}
 		}
 	}
-	g.Gone = attendance.Union(g.Gone, nil)
+	g.Gone = attendance.Union(g.Gone, nil) // sorted, and without duplicates
 	return g, nil
 }
 
+// add counts a user who graduates on a day, unless the user is not an active pupil, or is in a class after that day.
 func (g *Graduates) add(s *access.Scope, id uint64, on attendance.Day) error {
 	u, err := s.User(id)
 	if err != nil || !u.Active || u.Role != attendance.Student {

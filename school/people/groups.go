@@ -16,6 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lists, creates, changes and deletes groups. A group is a class or a department, and has members and
+// teachers. A Raft command has a limited size, so a change of more than MaxCommandIDs people is split into several
+// commands. Only the last command carries the request's idempotency key, so a retry continues an interrupted change.
+
 // Group is a group with the ids of its people, ascending.
 type Group struct {
 	attendance.Group
@@ -83,7 +87,7 @@ func groupPage(s *access.Scope, after uint64) (page []attendance.Group, err erro
 
 // Edit changes a group's members or its teachers. It either replaces the whole list, or adds and removes people.
 type Edit struct {
-	Whole       *[]uint64
+	Whole       *[]uint64 // the new list; nil to use Add and Remove
 	Add, Remove []uint64
 }
 
@@ -112,12 +116,13 @@ func (e Edit) diff(now []uint64) (add, remove []uint64) {
 	if e.Whole != nil {
 		return attendance.Minus(*e.Whole, now), attendance.Minus(now, *e.Whole)
 	}
+	// The nested Minus is an intersection: only people who are in the list can be removed.
 	return attendance.Minus(e.Add, now), attendance.Minus(e.Remove, attendance.Minus(e.Remove, now))
 }
 
 // allows reports whether this edit could have added and removed these people. It is used to recognize a retry.
 func (e Edit) allows(added, removed []uint64) bool {
-	if e.Whole != nil {
+	if e.Whole != nil { // All added people are in the new list, and all removed people are outside it.
 		return len(attendance.Minus(added, *e.Whole)) == 0 && len(attendance.Minus(removed, *e.Whole)) == len(removed)
 	}
 	return len(attendance.Minus(added, e.Add)) == 0 && len(attendance.Minus(removed, e.Remove)) == 0
@@ -268,6 +273,7 @@ func CreateGroup(ctx context.Context, c *access.Caller, key string, change Group
 func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, change GroupChange) (will Group, err error) {
 	var b attendance.PutGroup
 	replayed := false
+	// Plan the change, unless a command with this key was decided already. That is a retry if it fits the request.
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		g, err := s.Group(id)
 		if err != nil {
@@ -295,6 +301,7 @@ func ChangeGroup(ctx context.Context, c *access.Caller, key string, id uint64, c
 		c.Replayed(key)
 		return will, nil
 	}
+	// Propose the parts. Only the last part uses the request's key.
 	parts := split(b)
 	if err := steps(ctx, c, key, parts[:len(parts)-1]); err != nil {
 		return will, err
@@ -359,10 +366,11 @@ func partly(key string, err error) error {
 // DeleteGroup deletes a group; its people stay. A group with too many people for one
 // command is emptied first.
 func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	var empty []attendance.PutGroup
+	var empty []attendance.PutGroup // the commands that empty a large group
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		g, err := s.Group(id)
 		if errors.Is(err, store.ErrNotFound) {
+			// A retry finds the group deleted. It goes on, and gets the first outcome.
 			if before, known, err := decidedChange(s.ReadTx, c, key); err != nil || (known && before.Group.ID == id) {
 				return err
 			}

@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file changes the teachers who are in charge of groups, such as the homeroom teachers for a new school year.
+
 // ActiveStaff returns the users who can be in charge of a group, by name. It checks no permissions.
 func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, _ error) {
 	for u, err := range tx.Staff() {
@@ -41,9 +43,9 @@ func eachActive(tx *store.ReadTx, visit func(attendance.User)) error {
 type Handover struct{ Group, From, To uint64 }
 
 // HandOver passes groups to other teachers. Each handover takes effect on the day by which most of the group's current
-// members have left, or else today; see [Coming.Since]. On 28 June, with a promotion on 12 July, the old teacher keeps
-// the class until 11 July. If a group or a new teacher is unknown, or the teacher is a pupil, it returns an error and
-// changes nothing.
+// members have left, or else today; see [Coming.Since]. On 28 June, if the pupils move up on 12 July, the old teacher
+// keeps the class until 11 July. If a group or a new teacher is unknown, or the teacher is a pupil, it returns an error
+// and changes nothing.
 func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover) error {
 	var joins []attendance.Join
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -70,6 +72,7 @@ func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover)
 	return err
 }
 
+// plan returns the commands that add the new teacher and remove the old teacher on the same day.
 func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 	if _, err := s.Group(h.Group); err != nil {
 		return nil, err

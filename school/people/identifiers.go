@@ -17,6 +17,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// An identifier is a value that belongs to one user only: an email address, a user name, a card, a PIN on an attendance
+// machine, or an official number such as the NIS, a pupil's number at the school. This file reads identifiers from
+// requests, and explains a conflict with another user.
+
 // SetIdentifier parses an identifier as a person wrote it, and adds it to a command. An empty text removes the
 // identifier. An invalid text is recorded as an error of in. A masked value, such as ******7489, is added as it is, and
 // ChangeUser or CreateUser checks it later.
@@ -109,8 +113,8 @@ func queryIdentifier(q *input.Query) attendance.Identifier {
 
 // TakenError reports that an identifier belongs to another user. It is used as the cause of a problem.
 type TakenError struct {
-	Kind  attendance.IdentifierKind // in the refused command
-	Owner uint64
+	Kind  attendance.IdentifierKind // the kind of the identifier in the refused command
+	Owner uint64                    // the id of the user who has it
 }
 
 // Error implements error.
@@ -123,6 +127,7 @@ func putUser(ctx context.Context, c *access.Caller, key string, b attendance.Put
 		return result, err
 	}
 
+	// The refusal does not name the identifier or its owner. Look them up in a state that includes the refusal.
 	p := problem.Of(err)
 	var taken error
 	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {

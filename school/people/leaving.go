@@ -11,6 +11,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file takes people out of groups or out of the school, and lets them return. Memberships change through the
+// command attendance.Join. A Join with an empty range of days ends the membership from that day on. Each kind of change
+// has a method draft, with which CheckPast finds out whether the change would alter past days.
+
 // Removal takes members out of a group from a day on.
 type Removal struct {
 	Group uint64
@@ -57,6 +61,7 @@ func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 		b := leaving(m.Group, x.User, m.Part, x.LastDay+1)
 		if b.Since == s.Today() && m.Days.Overlaps(x.LastDay.Only()) {
 			b.Since = x.LastDay // A change that starts today would keep the absence that today already has.
+			// Starting a day earlier must not affect the person's other classes. The flag needs all nodes upgraded.
 			b.KeepsClasses = s.Meta().Level >= attendance.SecondClassLevel
 		}
 		joins = append(joins, b)
@@ -138,6 +143,7 @@ func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 	}
 
 	all, _ := attendance.JudgeDays(facts, days, s.Now())
+	// Walk back from today to the last day with attendance or leave. letters has one code for each session of a day.
 	for i, letters := range slices.Backward(all) {
 		if slices.ContainsFunc(letters.Codes(), func(c attendance.Code) bool {
 			return c != attendance.Absent && c != attendance.NoSchool && c != attendance.NotYet
@@ -210,6 +216,7 @@ func FormerGroups(s *access.Scope, user uint64) (groups []attendance.Group, _ er
 	}
 
 	all = slices.DeleteFunc(all, func(m Membership) bool { return m.As != MemberRole })
+	// end is the first day after the user's last membership.
 	var end attendance.Day
 	for _, m := range all {
 		end = max(end, m.Until)

@@ -21,8 +21,8 @@ func HasLink(tx *store.ReadTx, pupil uint64) (bool, error) {
 	return link.IsIssued(), err
 }
 
-// IssueLinks creates a guardians' link for those of some users who are active pupils and have none. The caller must be
-// allowed to change their guardians. After an error, a repeated call creates the rest.
+// IssueLinks creates a guardians' link for each of the given users who is an active pupil without a link. The caller
+// must be allowed to change their guardians. After an error, a repeated call creates the rest.
 func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
 	var lacking []uint64
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {

@@ -16,7 +16,7 @@ type Membership struct {
 	attendance.Group
 	attendance.DayRange
 	As      string // MemberRole or TeacherRole
-	Current bool   // it is in effect
+	Current bool   // the period includes today, and the group still exists
 
 	Archived bool // the group was deleted
 }
@@ -38,6 +38,7 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 	if err != nil {
 		return nil, err
 	}
+	// dated is false until the cluster has stored its first day. All memberships then count as current.
 	today, dated := tx.Day()
 	for _, m := range stored {
 		g, err := tx.AnyGroup(m.Group)
@@ -57,7 +58,8 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 	return all, nil
 }
 
-// ReadGroupOn returns a group with the people that it has on a day, without members whose day the caller may not see.
+// ReadGroupOn returns a group with its members and teachers on a day. It omits a member if the caller may not see that
+// member's attendance on that day.
 func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group, error) {
 	users, err := s.PeopleDuring(g.ID, day.Only())
 	if err != nil {
@@ -98,7 +100,7 @@ func ReadJoin(in *input.Body, group uint64) (attendance.Join, error) {
 	return b, in.Done()
 }
 
-// Join adds users to a group for a period.
+// Join adds users to a group for a period. A period that begins in the past may need the caller's confirmation.
 func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) error {
 	if err := CheckPast(ctx, c, key, Commands{b}); err != nil {
 		return err

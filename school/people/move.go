@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file moves pupils to another class. A move lasts from its day on, so it cancels what was planned for later, such
+// as next year's class or a last day at school. The result names the affected pupils, so that a page can warn about
+// them. A stay is one period as a member of a class.
+
 // Move transfers pupils to a class, starting on a given day.
 type Move struct {
 	Users []uint64 // ascending, and at most MaxCommandIDs
@@ -38,7 +42,8 @@ func (m Move) check(s *access.Scope) (attendance.Group, attendance.Day, error) {
 type Moved struct {
 	Class attendance.Group
 	On    attendance.Day
-	Picked
+
+	Picked                      // the pupils who move (Users), and the skipped people
 	Unplanned []attendance.User // the Users whose planned class or planned last day the move cancels
 }
 
@@ -63,6 +68,7 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 	return will, nil
 }
 
+// draft describes the move in d, so that CheckPast can check whether it would change past days.
 func (m Move) draft(s *access.Scope, d *classlist.Draft) error {
 	moved, err := m.plan(s)
 	if err != nil {
@@ -90,7 +96,8 @@ type Classed struct {
 	Classes []string
 }
 
-// InOtherClasses returns those of some users who are in another class than the given one, on a day or later.
+// InOtherClasses returns each of the users who is in a class other than the given class on a day or later, with the
+// names of those classes.
 func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendance.Day) (all []Classed, _ error) {
 	for _, id := range users {
 		stays, err := staysOf(tx, id)
@@ -118,7 +125,7 @@ func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendan
 
 // Plans contains a pupil's planned changes that a move cancels.
 type Plans struct {
-	Classes []Membership   // that begin after the move
+	Classes []Membership   // the stays in other classes that begin after the move
 	LastDay attendance.Day // the planned last day at school; 0 for none
 }
 
@@ -132,6 +139,7 @@ func plansAfter(stays []Membership, class uint64, day attendance.Day) (p Plans) 
 			p.Classes = append(p.Classes, s)
 		}
 	}
+	// If the latest stay has an end, the pupil is planned to leave the school. Until is exclusive.
 	if len(stays) > 0 && stays[0].Until > day && stays[0].Until != attendance.Forever {
 		p.LastDay = stays[0].Until - 1
 	}
@@ -140,6 +148,7 @@ func plansAfter(stays []Membership, class uint64, day attendance.Day) (p Plans) 
 
 // add records what the move does to a pupil. stays are from staysOf.
 func (m *Moved) add(u attendance.User, stays []Membership, today attendance.Day) {
+	// Skip a pupil who is in the class on the move's day and, for a move in the past, is still in it today.
 	until := max(m.On, today)
 	isThere := func(s Membership) bool { return s.ID == m.Class.ID && s.Has(m.On) && s.Has(until) }
 	if slices.ContainsFunc(stays, isThere) {

@@ -11,8 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file interprets the numbers that people type into forms and files. The API and the state machine take an
-// identifier literally, because a client may look up exactly the value that it has stored.
+// This file interprets the identity numbers of pupils and staff that people type into forms and files. A spreadsheet
+// may turn 00123 into 123, and both mean the same pupil. The API and the state machine take an identifier literally,
+// because a client may look up exactly the value that it has stored.
 
 var (
 	// grouped matches digits with separators between them, such as 2627.009 and 123/045.
@@ -61,6 +62,7 @@ func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
 			continue
 		}
 		for _, id := range b.Identifiers {
+			// Only the identifiers with which a user can sign in are compared.
 			if id.Kind.SignsIn() && !u.Has(id) && SameNumber(u.Identifier(id.Kind), id.Value) {
 				p := problem.New(problem.CodeIdentifierTaken, "")
 				p.Fields = []invalid.Field{invalid.New(id.Kind.String(), invalid.Taken)}

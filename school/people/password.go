@@ -20,7 +20,7 @@ import (
 type PasswordChange struct {
 	User     uint64
 	Password string
-	Current  *string // is checked if it is set
+	Current  *string // the current password, which the caller must verify; nil if the request has none
 }
 
 // ReadPasswordChange reads the password fields of a form or a body. Callers must know
@@ -36,6 +36,7 @@ func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (Password
 	if user == c.User.ID {
 		in.Require("current_password", hasCurrent)
 	}
+	// A temporary password, which another person has set, must be replaced by a different one.
 	if ok && c.HasTemporaryPassword && text == current {
 		in.Wrong("password", invalid.NoChange)
 	}
@@ -58,6 +59,7 @@ func OwnNames(tx *store.ReadTx, u attendance.User) (password.Names, error) {
 		return nil, err
 	}
 
+	// NIS and NISN are a pupil's school and national numbers, and NIP is a civil servant's number.
 	own := password.Names{u.Name, u.Email, u.Login, u.NIS, u.NISN, u.NIP, u.Card, tx.Params().School, l.Phone, l.NIP}
 	lines := strings.Join(slices.Concat(l.Above, l.Address), " ")
 	return append(own, npsnPattern.FindAllString(lines, -1)...), nil

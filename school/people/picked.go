@@ -10,7 +10,7 @@ import (
 
 // Picked are the people whom an administrator has chosen for an action.
 type Picked struct {
-	Users   []attendance.User // to whom it applies, in the order in which they were given
+	Users   []attendance.User // the people to whom the action applies, in the given order
 	Skipped []Skipped
 }
 
@@ -26,10 +26,10 @@ type Skip string
 // The reasons.
 const (
 	IsUnknown Skip = "unknown"
-	HasLeft   Skip = "left"
-	IsStaff   Skip = "staff"
-	IsInClass Skip = "in_class"
-	IsCaller  Skip = "self"
+	HasLeft   Skip = "left"     // the user is deactivated
+	IsStaff   Skip = "staff"    // the action is for pupils only
+	IsInClass Skip = "in_class" // the pupil is in the target class already
+	IsCaller  Skip = "self"     // administrators cannot apply the action to themselves
 )
 
 // PickActive returns those of the given users who are active. It checks no permissions.
@@ -64,7 +64,8 @@ func (p Picked) IDs() (ids []uint64) {
 	return ids
 }
 
-// unlisted returns the active users among users who are not in listed, by name. The result's Group is zero.
+// unlisted returns the active users among users who are not in listed, by name. They are returned as the people of a
+// list without a group.
 func unlisted(tx *store.ReadTx, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
 	active, err := PickActive(tx, users)
 	if err != nil {

@@ -9,9 +9,13 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// A change of memberships may be backdated. Moving a pupil to another class from last Monday on changes the attendance
+// sheets of both classes, perhaps in a month that the school has closed as final. This file computes that impact, so
+// that the user can confirm it first.
+
 // ListChange is a change of memberships that may take effect before today.
 type ListChange interface {
-	// draft adds the change to d.
+	// draft adds the change to d, in which changes to the class lists are tried out without storing them.
 	draft(s *access.Scope, d *classlist.Draft) error
 }
 
@@ -32,7 +36,8 @@ func Preview(ctx context.Context, c *access.Caller, change ListChange) (impact c
 }
 
 // CheckPast returns a [classlist.UnconfirmedError] if a change alters past days or closed months that
-// [access.Caller.Confirmation] does not cover. Other errors name the key.
+// [access.Caller.Confirmation] does not cover. Any other error contains the idempotency key under which to retry. An
+// API request has no Confirmation, and is not checked.
 //
 // The functions that store a change call it themselves. Other packages need it only before they start a job.
 func CheckPast(ctx context.Context, c *access.Caller, key string, change ListChange) error {

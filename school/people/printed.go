@@ -10,7 +10,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// IssueCards issues a printed card to those of some users who are active and have none. The caller must be an
+// A printed card has a random code that hadir generates, and that a kiosk scans. An enrolled card is an existing chip
+// card whose number was assigned to a user. This file issues and replaces printed cards.
+
+// IssueCards issues a printed card to each of the given users who is active and has no such card. The caller must be an
 // administrator. After an error, a repeated call issues the rest.
 func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
 	var active Picked
@@ -52,13 +55,14 @@ func CountCards(tx *store.ReadTx) (printed, enrolled int, err error) {
 
 // ReplaceCard makes the printed card of a user invalid, and issues another. Under the same key it does so once.
 func ReplaceCard(ctx context.Context, c *access.Caller, random io.Reader, key string, user uint64) error {
+	// An identifier without a value removes the card.
 	if err := SetBadge(ctx, c, key, user, attendance.Identifier{Kind: attendance.PrintedCard}); err != nil {
 		return err
 	}
 	return issueCard(ctx, c, random, user)
 }
 
-// issueCard has no effect on a user who has a printed card.
+// issueCard gives a user a printed card with a new code. It has no effect on a user who already has one.
 func issueCard(ctx context.Context, c *access.Caller, random io.Reader, user uint64) error {
 	card, err := attendance.NewPrintedCard(random)
 	if err != nil {
@@ -67,9 +71,11 @@ func issueCard(ctx context.Context, c *access.Caller, random io.Reader, user uin
 	return c.CardStep(ctx, user, card)
 }
 
+// barcodes stores the setting that AdmitsBarcodes reports.
 var barcodes = items.Plain[bool]("barcodes")
 
-// AdmitsBarcodes reports whether kiosks take a NIS or a NISN for a card.
+// AdmitsBarcodes reports whether kiosks accept a barcode with a pupil's school number (NIS) or national number (NISN)
+// as a card.
 func AdmitsBarcodes(tx *store.ReadTx) (bool, error) {
 	admits, _, err := barcodes.Get(tx)
 	return admits, err

@@ -50,6 +50,7 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 		}
 	}
 
+	// List the recent promotions. A class that was promoted needs no suggestion.
 	change := YearChange{Classes: classes, Suggested: suggestTargets(classes)}
 	for _, p := range all {
 		if p.On <= s.Today()-recentDays {
@@ -108,6 +109,7 @@ func suggestTargets(classes []attendance.Group) map[uint64]uint64 {
 	}
 	targets := make(map[uint64]uint64)
 	for class, id := range ids {
+		// next is 0, which means graduation, if the next class does not exist.
 		if next, exists := ids[class.Next()]; exists || (class.MayGraduate() && !years[class.Year+1]) {
 			targets[id] = next
 		}
@@ -123,7 +125,7 @@ type Promotions struct {
 	Targets map[uint64]uint64 // the next class of each class; 0 if it graduates
 	On      attendance.Day
 	Except  []uint64 // pupils who stay, ascending
-	Again   bool
+	Again   bool     // also move the pupils who have already moved up in this transition
 }
 
 // ReadPromote reads the promotion of one class.
@@ -132,6 +134,7 @@ func ReadPromote(in *input.Body) (Promotions, error) {
 	p := Promotions{Targets: map[uint64]uint64{from: to}, On: RequiredDay(in, "on"), Again: in.Flag("again")}
 	p.Except, _ = in.IDs("except", MaxCommandIDs)
 	in.Require("from", from != 0)
+	// The request must have exactly one of the fields to and graduate.
 	if in.Flag("graduate") != (to == 0) {
 		in.Check(invalid.New("to", invalid.OneOf, "to, graduate"))
 	}
@@ -178,11 +181,13 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 	for _, b := range commands {
 		byClass[b.From] = b
 	}
+	// Store the request while it runs, so that it can be finished after an interruption.
 	if err := noteRequest(ctx, c, p); err != nil {
 		return nil, problem.NotDone(key, err)
 	}
 
 	outcome := changeClasses(ctx, c, key, byClass, p.Targets)
+	// After a failure of the cluster, keep the stored request. After a success or a refusal, delete it.
 	if outcome != nil && !problem.Of(outcome).IsRefusal() {
 		return stayed, outcome
 	}
@@ -203,6 +208,7 @@ func (p Promotions) readPlan(
 	return commands, stayed, err
 }
 
+// draft describes the promotions in d, so that CheckPast can check whether they would change past days.
 func (p Promotions) draft(s *access.Scope, d *classlist.Draft) error {
 	commands, _, err := p.plan(s.ReadTx)
 	if err != nil {
@@ -238,6 +244,7 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 				return nil, nil, err
 			}
 			b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
+			// The state machine checks this again, once all nodes are upgraded to support that.
 			b.Once = tx.Meta().Level >= attendance.OnceLevel
 		}
 		commands = append(commands, b)
@@ -316,6 +323,7 @@ func movesOf(all []Membership) (moves []move) {
 // if it leads to a class of a higher year, because an import moves pupils up without storing a promotion.
 func (m move) isOtherPromotion(b attendance.Promote, earlier []attendance.Promotion) bool {
 	isWithin := func(day, days attendance.Day) bool { return m.on.Only().Widen(days).Has(day) }
+	// Ignore a move on b's day, the move that b itself makes, and a move in another school year.
 	if m.on == b.On || m.from.ID == b.From && m.to.ID == b.To || !isWithin(b.On, recentDays) {
 		return false
 	}

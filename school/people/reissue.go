@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// ReissueCard replaces the printed card of a pupil, if [access.Scope.NeedToReissue] permits it.
+// ReissueCard replaces the printed card of a pupil, for example after it was lost. The caller must be an administrator,
+// or a teacher of the pupil's current class.
 func ReissueCard(ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64) error {
 	if err := needToReissue(ctx, c, pupil); err != nil {
 		return problem.NotDone(key, err)

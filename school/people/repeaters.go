@@ -10,12 +10,13 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// repeaters stores the pupils who repeat the year on purpose, each with the day of the promotion that they miss.
-// Without it, they would look like pupils who were forgotten because they joined the class after its promotion was
-// decided; see [Stray].
+// repeaters stores the pupils who repeat the year on purpose, each with the day on which their class moves up (its
+// promotion). Without it, they would look like pupils who were forgotten because they joined the class after its
+// promotion was decided; see [Stray].
 var repeaters = items.Plain[map[uint64]attendance.Day]("repeaters")
 
-// MarkRepeaters records that some users repeat the year. It skips each user who is not a [Stray] that stays behind.
+// MarkRepeaters records that some users repeat the year. It applies only to the pupils whom a recent promotion leaves
+// behind in their class, and skips all other users.
 func MarkRepeaters(ctx context.Context, c *access.Caller, users []uint64) error {
 	marks := make(map[uint64]attendance.Day)
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
@@ -40,6 +41,7 @@ func addRepeaters(ctx context.Context, c *access.Caller, marks map[uint64]attend
 	if len(marks) == 0 {
 		return nil
 	}
+	// Nothing is stored while some node is too old for such values, as the command level shows.
 	var oldest attendance.Day
 	var level uint32
 	if err := c.Find(ctx, func(s *access.Scope) error {

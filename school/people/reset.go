@@ -15,7 +15,7 @@ import (
 )
 
 // MayResetPassword reports whether the caller may generate a user's password. An administrator may do so for every
-// other active user, and a teacher for the pupils of [access.Scope.Reissues]. Changing one's own password requires the
+// other active user, and a teacher for the active pupils of her current class. Changing one's own password requires the
 // current password.
 func MayResetPassword(s *access.Scope, user uint64) (bool, error) {
 	if s.Viewer.Role != attendance.Admin {
@@ -39,6 +39,7 @@ func (p *People) ResetPassword(ctx context.Context, c *access.Caller, user uint6
 		return attendance.User{}, "", err
 	}
 
+	// The password is made to be printed on a slip of paper.
 	random := make([]byte, password.SlipLen)
 	if _, err := io.ReadFull(p.Rand, random); err != nil {
 		return attendance.User{}, "", fmt.Errorf("cannot generate a password: %w", err)
@@ -67,6 +68,7 @@ func prepareReset(ctx context.Context, c *access.Caller, user uint64) (u attenda
 			return s.NeedToReissue(user) // That permission is narrower, so this returns its refusal.
 		}
 		u, err = s.User(user)
+		// A user who already has a usable sign-in name needs no new one.
 		if err != nil || u.WithoutPlaceholders().SignInName() != "" {
 			return err
 		}

@@ -15,6 +15,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file finds people by what a user types: a part of a name, an email address or an identifier such as a pupil's
+// number. [Search] serves a search box, and [Match] resolves a text to one person if it can. The file also returns
+// pages of people and groups in the order of their names. Each function covers only the people whom the caller may see,
+// unless it takes a plain transaction.
+
 // search is a search query for people.
 type search struct {
 	folded string // case-folded query, for email addresses and identifiers
@@ -93,7 +98,7 @@ func (a rank) compare(b rank) int {
 type top struct {
 	limit int
 	ranks []rank // ascending
-	more  bool   // it has dropped some
+	more  bool   // further ranks were dropped because of the limit
 }
 
 func (t *top) add(r rank) {
@@ -185,6 +190,8 @@ func ByName(tx *store.ReadTx, users []uint64, after uint64, limit int) ([]attend
 	})
 }
 
+// pageByName returns up to limit of the users that each visits, in rank order, after the user with the id after. next
+// is the id after which the list continues, or 0.
 func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(attendance.User)) error) (
 	users []attendance.User, next uint64, err error,
 ) {
@@ -225,6 +232,7 @@ func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]at
 	}
 	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return !f.keeps(g, grade.FitsWords) })
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
+	// IndexFunc returns -1 if the group is missing, so the page then starts at 0.
 	groups = groups[1+slices.IndexFunc(groups, func(g attendance.Group) bool { return g.ID == after }):]
 	if len(groups) <= limit {
 		return groups, 0, nil
@@ -270,6 +278,7 @@ func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Foun
 // Match scans the users at most once. It does not match names word by word, because callers act on the result when
 // there is exactly one match.
 func Match(s *access.Scope, texts ...string) ([]Found, error) {
+	// Resolve the ids and sign-in names directly. open contains the texts that need a scan, by index.
 	all, open := make([]Found, len(texts)), make(map[int]*candidates)
 	for i, text := range texts {
 		named, byID, err := mentioned(s, text)
@@ -304,7 +313,7 @@ func Match(s *access.Scope, texts ...string) ([]Found, error) {
 type candidates struct {
 	search
 	leaver     uint64 // id of the deactivated user whose sign-in name is the text; 0 for none
-	exact, all top
+	exact, all top    // the best exact matches, and the best matches of any kind
 }
 
 func (c *candidates) add(u attendance.User, r rank) {

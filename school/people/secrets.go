@@ -41,6 +41,7 @@ func RecordShown(
 		note.Subject, note.Note = attendance.Holders{Group: group}.String(), fmt.Sprint(len(users), " people")
 	}
 
+	// Derive the idempotency key from the day, the session and the secrets, so that a repeated view has the same key.
 	var key string
 	var isRecorded bool
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
@@ -64,12 +65,13 @@ func RecordShown(
 	return err
 }
 
-// ReadHolders returns a group with those of its people who have a link or a printed card, or a problem unless the
-// caller may replace these. An administrator gets the present and the planned members, a teacher the present ones.
+// ReadHolders returns a group with only the people who have a link or a printed card, or a problem unless the caller
+// may replace these. An administrator gets the present and the planned members, a teacher the present ones.
 func ReadHolders(s *access.Scope, kind attendance.PrintedSecret, group uint64) (Coming, error) {
 	if err := s.NeedToReplace(kind, group); err != nil {
 		return Coming{}, err
 	}
+	// With Keeps set, the list also contains the present members who will leave the group.
 	lists, err := Selection{Group: group, Keeps: func(uint64) bool { return true }}.Read(s)
 	if err != nil {
 		return Coming{}, err
@@ -127,7 +129,7 @@ func ReplaceAll(
 }
 
 // ClassesKnownTo returns the classes whose links and cards a user may have seen. For an administrator, these are all
-// classes. For a teacher, they are the current classes of the pupils whom she has had: after VII A has been promoted,
+// classes. For a teacher, they are the current classes of the pupils whom she has had: after VII A has moved up a year,
 // that is VIII A.
 func ClassesKnownTo(s *access.Scope, u attendance.User) ([]attendance.Group, error) {
 	classes, err := Classes(s)

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Selection selects the people for whom cards or links are made and printed.
+// Selection selects the people for whom cards, or the secret links for guardians, are made and printed.
 type Selection struct {
 	Group uint64                 // 0 for all groups
 	User  uint64                 // only this current or planned member of Group; 0 for all members
@@ -25,6 +25,8 @@ type Selection struct {
 // people. If both Group and Keeps are set, an administrator also gets the current members who will leave the group.
 // Other callers get the current members, because their permissions depend on the current class. Read does not check the
 // permission for the group.
+//
+// The coming people are the group as it will be: its current and planned members, without those who move on.
 func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
 	groups, err := sel.groups(s)
 	if err != nil {
@@ -72,6 +74,7 @@ func (sel Selection) groups(s *access.Scope) ([]attendance.Group, error) {
 	return append(classes, others...), nil
 }
 
+// list returns the people of one group whom the caller gets, before Keeps and Picked are applied.
 func (sel Selection) list(s *access.Scope, g attendance.Group) (Coming, error) {
 	today := s.Today()
 	switch {
@@ -107,6 +110,7 @@ func withPresent(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Co
 	return list, nil
 }
 
+// single returns a list with only sel.User, or store.ErrNotFound. Only an administrator gets a planned member.
 func (sel Selection) single(s *access.Scope, g attendance.Group) (Coming, error) {
 	u, err := s.User(sel.User)
 	if err != nil {

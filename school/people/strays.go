@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Stray is a pupil who joined or left a class after its promotion was decided. A promotion moves the members that the
-// class has when it is decided.
+// Stray is a pupil who joined or left a class after its promotion was decided. A promotion takes a class up to the next
+// year on a given day. It moves the members that the class has when it is decided.
 //
 // For example, on 20 June the promotion of VII A is planned for 12 July. A pupil who joins VII A on 25 June stays
 // behind in it, like one who repeats the year. A pupil who is taken out of VII A on 25 June still enters VIII A.
@@ -62,6 +62,7 @@ func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 // RecentStrays returns the strays of the current transition to a new school year.
 func RecentStrays(s *access.Scope) ([]Stray, error) { return Strays(s.ReadTx, s.Today()-recentDays+1) }
 
+// strayOf reports whether a user is a stray of the promotion p, and returns the details.
 func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, is bool, _ error) {
 	u, err := tx.User(id)
 	if err != nil || !u.Active || u.Role != attendance.Student {
@@ -79,9 +80,11 @@ func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, 
 	// A class that is created on the day of its promotion has no members the day before.
 	created, _ := tx.Params().Zone.Day(from.CreatedAt)
 	stays := slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() })
+	// The pupil stays behind if the membership in the old class continues across the day of the promotion.
 	isBehind := slices.ContainsFunc(stays, func(m Membership) bool {
 		return m.ID == p.From && m.Has(p.On-1) && m.Has(p.On)
 	})
+	// The pupil has left if the membership in the next class begins although no class precedes it.
 	enters := slices.ContainsFunc(stays, func(m Membership) bool { return m.ID == p.To && m.Since == p.On })
 	hadClass := slices.ContainsFunc(stays, func(m Membership) bool { return m.Has(p.On - 1) })
 	hasLeft := enters && !hadClass && p.On != created
@@ -101,6 +104,7 @@ func (users Settlement) plan(s *access.Scope) ([]attendance.Body, error) {
 	return settle(s.ReadTx, all)
 }
 
+// draft describes the repairs in d, so that CheckPast can check whether they would change past days.
 func (users Settlement) draft(s *access.Scope, d *classlist.Draft) error {
 	commands, err := users.plan(s)
 	if err != nil {
@@ -136,8 +140,8 @@ func SettleStrays(ctx context.Context, c *access.Caller, key string, users Settl
 	return nil
 }
 
-// settle returns the commands that repair some strays. For those who stay behind, it repeats the promotion rather than
-// moving them, so that an undo of the promotion includes them.
+// settle returns the commands that repair some strays. For the pupils who stay behind, it repeats the promotion rather
+// than moving them, so that an undo of the promotion includes them.
 func settle(tx *store.ReadTx, strays []Stray) (commands []attendance.Body, _ error) {
 	for _, class := range groupBy(strays, func(s Stray) uint64 { return s.Promotion.From }) {
 		p := class[0].Promotion

@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Teaching returns the active users with the role teacher, by name: those who teach, and those who do not.
+// Teaching returns the active users with the role teacher, by name. others are the staff who have that role but do not
+// teach, such as a clerk.
 func Teaching(s *access.Scope) (teachers, others []attendance.User, _ error) {
 	for u, err := range s.Staff() {
 		if err != nil {
@@ -32,7 +33,7 @@ func Teaching(s *access.Scope) (teachers, others []attendance.User, _ error) {
 	return teachers, others, nil
 }
 
-// SetNonTeaching marks users as staff who do not teach, or removes that mark. Each user is one decision, so after an
+// SetNonTeaching marks users as staff who do not teach, or removes that mark. Each user takes one command, so after an
 // error the earlier ones stay changed, and a retry under the same key continues.
 func SetNonTeaching(ctx context.Context, c *access.Caller, key string, users []uint64, nonTeaching bool) error {
 	for _, id := range users {

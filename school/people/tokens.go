@@ -13,7 +13,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// MaxTokenGroups bounds the groups of a device token, so that the command fits.
+// A token is the credential of a device or of an API client. Its scope states what it is for: a kiosk (a browser at
+// which people check in), a card reader (checkin), a wall-mounted attendance machine, a screen (display, gate), or the
+// API. A device may be limited to some groups. Some devices are paired: an administrator types a short code into the
+// device, which exchanges it for its secret.
+
+// MaxTokenGroups bounds the groups of a device token, so that its Raft command stays within the size limit.
 const MaxTokenGroups = 100
 
 // Tokens returns, by id, up to limit tokens that follow the id after. next is the id after which the list continues, or
@@ -142,6 +147,7 @@ func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, 
 	if b.Scope == attendance.APIScope && len(b.Groups) > 0 {
 		return t, "", problem.InvalidBody(invalid.New("scope", invalid.Choice, deviceScopes))
 	}
+	// Check that the groups exist.
 	err = c.Find(ctx, func(s *access.Scope) error {
 		for _, id := range b.Groups {
 			if _, err := s.Group(id); err != nil {
@@ -156,6 +162,7 @@ func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, 
 	if err != nil {
 		return t, "", problem.NotDone(key, err)
 	}
+	// Store the token with only the hash of its secret.
 	secret, hash, err := p.newSecret(b)
 	if err != nil {
 		return t, "", err
@@ -171,6 +178,7 @@ func (p *People) CreateToken(ctx context.Context, c *access.Caller, key string, 
 	if result.Outcome.Replayed {
 		secret = ""
 	}
+	// Build the token as the state machine has stored it.
 	t = b.NewToken(result.Outcome.DecidedAt)
 	t.ID = result.Outcome.ID
 	if b.Scope == attendance.APIScope {

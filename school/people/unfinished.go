@@ -10,18 +10,21 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
+// At the end of a school year, each class is promoted: its pupils move up to the next class. This file stores such a
+// request while it runs, so that an administrator can finish it after an interruption.
+
 // promotionRequest stores what an administrator has asked for while [PromoteClasses] runs. The classes are promoted one
-// by one, and a power cut also loses the form. Without this item, a second form would lack the pupils who repeat the
-// year, and would move them up with the remaining classes.
+// by one, and a power cut also loses the form. Without this stored value, a second form would lack the pupils who
+// repeat the year, and would move them up with the remaining classes.
 var promotionRequest = items.Plain[Promotions]("promotion")
 
-// noteRequest stores a request before its first class is promoted, and marks its exceptions as repeaters. It stores
-// nothing for the repetition of a finished request.
+// noteRequest stores a request before its first class is promoted, and records that the pupils in p.Except repeat the
+// year. It stores nothing for the repetition of a finished request.
 func noteRequest(ctx context.Context, c *access.Caller, p Promotions) error {
 	marks := make(map[uint64]attendance.Day)
 	var needsNote bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if s.Meta().Level < attendance.ItemLevel {
+		if s.Meta().Level < attendance.ItemLevel { // Some node is too old to store such values.
 			return nil
 		}
 		change, err := ReadYearChange(s)

@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file lists, creates and changes users: pupils, teachers and administrators. Lists contain only the users whom
+// the caller may see, and mask the card numbers and PINs that the caller may not read.
+
 // People performs the changes that need further dependencies besides a caller, such as a password hasher.
 type People struct {
 	access.Cluster
@@ -54,8 +57,8 @@ func filtered[T any](
 
 // UserFilter selects users; its zero value selects all.
 type UserFilter struct {
-	Role       attendance.Role // 0 for all
-	Active     *bool
+	Role       attendance.Role       // 0 for all
+	Active     *bool                 // nil for all
 	Identifier attendance.Identifier // zero for all
 	Group      uint64                // 0 for all
 
@@ -225,7 +228,8 @@ func (p *People) CreateUser(ctx context.Context, c *access.Caller, key string, b
 	return b.Apply(attendance.User{ID: result.Outcome.ID, CreatedAt: at, UpdatedAt: at}), result.Outcome.Replayed, nil
 }
 
-// ChangeUser changes a user and returns the user as that decision left them. A masked card or PIN stays as it is.
+// ChangeUser changes a user and returns the user as stored by that change. A card or PIN that is sent back in its
+// masked form, such as ******7489, stays as it is.
 func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (u attendance.User, err error) {
 	if err := c.Need(ctx, b.UserID); err != nil {
 		return u, err
@@ -262,7 +266,8 @@ func DeactivateUser(ctx context.Context, c *access.Caller, key string, id uint64
 
 // EraseUser deletes the personal data of a deactivated user for good.
 func EraseUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	if c.APIToken != 0 { // Below attendance.ReplaceLevel the state machine lacks this check.
+	// An API token must not erase an administrator. The state machine checks that only from attendance.ReplaceLevel on.
+	if c.APIToken != 0 {
 		_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 			u, err := s.User(id)
 			if err == nil && u.Role == attendance.Admin {
@@ -282,6 +287,7 @@ func EndSessions(ctx context.Context, c *access.Caller, key string, id uint64) e
 	return actOnUser(ctx, c, key, id, attendance.BumpSessionEpoch{UserID: id})
 }
 
+// actOnUser proposes a command about a user, if the caller may act for that user.
 func actOnUser(ctx context.Context, c *access.Caller, key string, id uint64, body attendance.Body) error {
 	if err := c.Need(ctx, id); err != nil {
 		return err
