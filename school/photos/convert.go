@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/internal/picture"
 )
 
-// Side is the length of a stored photo's longer side, in pixels. If an A5 letter fills four fifths of that side,
-// ten-point text is 21 pixels high.
+// Side is the length of a stored photo's longer side, in pixels. The photos show papers such as a doctor's certificate.
+// If an A5 page fills four fifths of that side, ten-point text is 21 pixels high.
 const Side = 1600
 
 // maxDecodingBytes limits the memory for decoding one file. It is enough for a camera's JPEG of 12 megapixels at any

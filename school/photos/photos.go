@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A note is a stored sick report or request for leave, and a letter is the paper behind it, such as a doctor's
+// certificate. This file decides who may add, open and remove the photo of that paper. Notes are stored as
+// attendance.Fact. An access.Scope is the state as the caller, s.Viewer, may see it.
+
 var (
 	errPrivate = problem.Forbidden(problem.RulePrivatePhoto,
 		"A pupil's photo is for its sender and the pupil's teachers. "+
@@ -28,7 +32,7 @@ var (
 type Letter struct {
 	Note     attendance.Note
 	State    attendance.PhotoState // PhotoStored, PhotoDeleted, or 0 if the note has no letter
-	DeleteOn attendance.Day        // on which the photo will be deleted, or was deleted
+	DeleteOn attendance.Day        // the day on which the photo will be deleted, or was deleted
 
 	MayOpen, MayRemove bool
 	MayAdd             bool // a limit may still refuse the photo; see [CheckAdd]
@@ -49,7 +53,7 @@ func checkOffered(tx *store.ReadTx) error {
 }
 
 // Of returns the letter of a note that the caller may see. s must be the scope of the request, and not one that
-// [access.Scope.ToView] has widened.
+// [access.Scope.ToView] has widened with further permissions, such as those of the front desk.
 func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 	p, errPhoto := s.Photo(note.ID)
 	may, errRights := rightsTo(s, note)
@@ -64,6 +68,8 @@ func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 		isSender := may.openOwn && s.HasSent(p)
 		l.State, l.DeleteOn = p.State, p.DeleteOn
 		l.MayOpen = isSender || may.openAny
+		// A sender may remove the photo until the note is decided. A caller who may open any photo and add one may
+		// always remove it.
 		l.MayRemove = isSender && l.Note.State == attendance.Requested || may.openAny && may.add
 	case attendance.PhotoDeleted:
 		l.State, l.DeleteOn = p.State, p.DeleteOn
@@ -241,12 +247,13 @@ func takesPhoto(n attendance.Note) bool {
 
 // rights are a caller's permissions for the photo of one note.
 type rights struct {
-	openAny bool // from any sender
-	openOwn bool // if the caller has sent it
+	openAny bool // may open a photo from any sender
+	openOwn bool // may open a photo that the caller has sent
 	add     bool
 }
 
-// rightsTo returns the caller's permissions for the photo of a note. The package comment lists them.
+// rightsTo returns the caller's permissions for the photo of a note. They depend on who calls, and on whether the note
+// is about a pupil.
 func rightsTo(s *access.Scope, note attendance.Fact) (rights, error) {
 	s.MarkChecked()
 	n, _ := note.Content.(attendance.Note)

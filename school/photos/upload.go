@@ -16,16 +16,17 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// An upload passes four stages: admit checks the permissions and limits, the file is read into memory, convert makes a
-// small JPEG of it, and storeImage proposes that image in parts. Each of the last three stages waits for a semaphore of
-// [Uploads], which bounds the load on the node.
+// This file receives the photo for a note, which is a stored sick report or request for leave. An upload passes four
+// stages: admit checks the permissions and limits, the file is read into memory, convert makes a small JPEG of it, and
+// storeImage proposes that image in parts. Each of the last three stages waits for a semaphore of [Uploads], which
+// bounds the load on the node.
 
 // Limits of uploads.
 const (
 	MaxUpload  = 8 << 20         // bytes of one file
-	UploadTime = 2 * time.Minute // in which a file must arrive
+	UploadTime = 2 * time.Minute // the time within which a file must arrive
 
-	maxHeldBytes = 12 << 20         // of all files that are arriving or waiting
+	maxHeldBytes = 12 << 20         // total size of the files that are arriving or waiting
 	maxWait      = 20 * time.Second // for each semaphore; see inTurn
 )
 

@@ -14,27 +14,28 @@ const (
 	RuleStaffOnly     Rule = "staff_only"
 	RulePrincipalOnly Rule = "principal_only"
 	RuleDevicesOnly   Rule = "devices_only"
-	RuleNeedsSession  Rule = "needs_session"
+	RuleNeedsSession  Rule = "needs_session" // an API token cannot do this
 	RuleRoleChanged   Rule = "role_changed"
-	RuleNeedsDuty     Rule = "needs_duty"
+	RuleNeedsDuty     Rule = "needs_duty" // it needs an assignment for today, such as the front desk
 )
 
-// The person, group or day is outside the caller's scope.
+// The person, group or day is outside what the caller may see or change.
 const (
 	RuleOwnAccount   Rule = "own_account"
 	RuleOwnGroups    Rule = "own_groups"
 	RuleOwnMembers   Rule = "own_members"
-	RuleOwnDays      Rule = "own_days"
+	RuleOwnDays      Rule = "own_days" // the person was not in the teacher's groups on that day
 	RuleDeviceScope  Rule = "device_scope"
-	RulePresentClass Rule = "present_class"
-	RuleReissue      Rule = "reissue"
-	RuleGuardians    Rule = "guardians"
-	RuleMessages     Rule = "messages"
+	RulePresentClass Rule = "present_class" // only the teachers of the pupil's present class may do this
+	RuleReissue      Rule = "reissue"       // replacing a pupil's card or password
+	RuleGuardians    Rule = "guardians"     // seeing or changing a pupil's guardians
+	RuleMessages     Rule = "messages"      // handling the messages to guardians
 	RuleOwnLessons   Rule = "own_lessons"
 	RuleWholeReport  Rule = "whole_report"
 )
 
-// A stand-in lacks a permission in the class that she covers.
+// A stand-in, a teacher who covers a colleague's class on some days, lacks a permission there. An acting teacher is a
+// stand-in who also runs the class.
 const (
 	RuleStandIn       Rule = "stand_in"
 	RuleActingTeacher Rule = "acting_teacher"
@@ -42,19 +43,19 @@ const (
 
 // The caller may not make this particular change.
 const (
-	RuleRecentDays      Rule = "recent_days"
+	RuleRecentDays      Rule = "recent_days" // the day is too long ago for a teacher
 	RuleFutureDay       Rule = "future_day"
 	RuleClosedMonth     Rule = "closed_month"
 	RuleOwnRequest      Rule = "own_request"
-	RuleNoRequests      Rule = "no_requests"
-	RuleGuardianRequest Rule = "guardian_request"
+	RuleNoRequests      Rule = "no_requests"      // the school's pupils may not request leave themselves
+	RuleGuardianRequest Rule = "guardian_request" // a pupil may not withdraw a guardian's request
 	RulePrivatePhoto    Rule = "private_photo"
 	RuleSchedules       Rule = "schedules"
 	RuleNonTeaching     Rule = "non_teaching"
 	RuleEnterLesson     Rule = "enter_lesson"
 	RuleCurrentMessages Rule = "current_messages"
-	RuleCardHolder      Rule = "card_holder"
-	RulePrintedCard     Rule = "printed_card"
+	RuleCardHolder      Rule = "card_holder"  // the front desk assigns cards only to active pupils
+	RulePrintedCard     Rule = "printed_card" // an unknown printed card cannot be assigned
 )
 
 // DependsOnInput reports whether the caller may succeed with another value in the same form, such as another date.

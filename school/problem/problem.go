@@ -88,7 +88,7 @@ type meaning struct {
 	retry  time.Duration // for Retry-After; 0 for none
 }
 
-// meanings has the HTTP status and the title of each code.
+// meanings contains the HTTP status and the title of each code.
 var meanings = map[Code]meaning{
 	CodeInvalidBody:     {status: 400, title: "The request body is not valid"},
 	CodeInvalidQuery:    {status: 400, title: "The query is not valid"},
@@ -182,15 +182,16 @@ func Codes() []Code { return slices.Collect(maps.Keys(meanings)) }
 type Problem struct {
 	Code   Code
 	Rule   Rule            // set only for CodeForbidden
-	Detail string          // for people
+	Detail string          // an explanation for people
 	Key    string          // idempotency key under which to retry
-	Fields []invalid.Field // those that are invalid
-	// Became and Seq are the type and the number of the event that resolved a review.
+	Fields []invalid.Field // the invalid fields of the request
+	// Became and Seq are set if staff try to decide about a doubtful check-in that was decided already. They are the
+	// type and the sequence number of the event with that decision.
 	Became string
 	Seq    uint64
 	Lesson uint64        // the id of the lesson that exists already
-	Retry  time.Duration // instead of the usual one of the code
-	Cause  error         // for the log
+	Retry  time.Duration // if positive, overrides the code's default for Retry-After
+	Cause  error         // the underlying error, for the log
 }
 
 // New returns a problem with an explanation for people.

@@ -14,6 +14,15 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file reads and saves a teacher's answers in a roll call. The teacher loads a form with one row for each member
+// of a group, for one session (a block of school hours), and answers for example Present, Late, Sick or Absent.
+// Check-ins and leave may be stored while the form is open, so each answer is compared with what the form showed.
+//
+// Some answers are special. Unknown is no answer. Away means "not in the room", and leaves the attendance code as it
+// is. Never means "did not come", even if the pupil's card was used. Came means "has just arrived". A note is stored
+// leave, a correction is a code that staff have set by hand, and an observation is a teacher's stored statement that a
+// member was present or missing.
+
 // Answers are a teacher's entries for a group in one session.
 type Answers struct {
 	GroupID uint64
@@ -27,10 +36,11 @@ type Answers struct {
 	// sets it to Present.
 	Rest Answer
 
-	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. See [Answers.Read].
+	// TakenAt is when the teacher saved her form, by the cluster's clock; 0 for now. See [Answers.Read].
 	TakenAt attendance.Millis `json:",omitzero"`
 
-	// Reports contains, by user, the seq of each guardian's report ([Row.Report]) that the teacher has accepted.
+	// Reports contains, by user, the event sequence number of each guardian's leave request ([Row.Report]) that the
+	// teacher has accepted.
 	Reports map[uint64]uint64 `json:",omitempty"`
 
 	// Opened contains, by user, the rows as the form first showed them. It is left out of the request's hash, so that a
@@ -71,19 +81,23 @@ func (c Change) isFirstAnswer() bool { return c.Shown && c.Was == Unknown }
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
 func (c Change) answerFor(known Row) Answer {
+	// s is the row without the evidence that the teacher's form did not show. known includes that evidence.
 	s := known.shown
 	if c.Answer == Came {
 		return s.answerOnArrival()
 	}
 
+	// isUnseen means that the row has changed since the form was loaded. hasCome means that a check-in has changed it.
 	isUnseen := c.Shown && c.Was != s.Answer
 	hasCome := isUnseen && s.Arrived() && s.checkedInAt != 0 && !c.Was.isThere() && c.Was != Away
 	applies := true
 	switch {
+	// The form's button "all are present" fills only the rows about which nothing is known.
 	case c.ByAll && c.Shown:
 		applies = s.Expected == attendance.ExpectUnknown && known.checkedInAt == 0
 	case c.ByAll:
 		applies = s.isTickedByAll()
+	// A check-in at school or another teacher shows that the member has come. So the member is only out of the room.
 	case c.Answer == Absent && c.Shown && s.Arrived() && s.IsVouchedFor && !hasCome:
 		return Away
 	case c.Answer == Absent || c.Answer == Never:
@@ -138,8 +152,8 @@ func (t Answers) changeOf(s Row) (c Change, ok bool) {
 
 // Questions are the reasons for which a form asks for confirmation before it saves.
 type Questions struct {
-	MissesMany   bool     // see [attendance.Rows.MissesMany]
-	AgainstLeave []Member // who are marked present although they are sick, excused or on duty
+	MissesMany   bool     // suspiciously many members are marked missing
+	AgainstLeave []Member // the members who are marked present although they are sick, excused or on duty
 }
 
 // Questions returns the reasons to ask the teacher for confirmation before the answers are saved. r must come from
@@ -170,6 +184,7 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Rows {
 		c := t.Changes[s.ID]
+		// The teacher has accepted a guardian's leave request, but the member has no leave.
 		isReportOpen := t.Reports[s.ID] != 0 && !s.Excused()
 		if isReportOpen || (c.Shown && !s.AgreesWith(c.Answer)) {
 			users = append(users, s.ID)
@@ -257,6 +272,7 @@ func ReadAnswers(in *input.Body) (Answers, error) {
 	if marks, ok := in.Raw("marks"); ok {
 		in.Objects("marks", marks, attendance.MaxMissing, t.readMark)
 	}
+	// A user in the list missing is not in the room. A mark, such as sick, may give the reason.
 	missing, _ := in.IDs("missing", attendance.MaxMissing)
 	for _, user := range missing {
 		if t.Changes[user].Answer.isThere() {

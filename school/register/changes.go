@@ -7,17 +7,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The live pages show class lists, with each member's current attendance. Computing them for every request would be
+// slow, so they are cached. This file determines which cached members are outdated. A seq is the sequence number of an
+// event.
+
 // maxLag is the number of new events above which all class lists count as changed, and the events are not read.
 const maxLag = 5_000
 
 // cacheKey contains the parts of the state that class lists depend on, and that change without an event. If it changes,
 // all cached class lists are discarded.
 type cacheKey struct {
-	firstSeq uint64
-	floor    attendance.Millis
-	inEffect attendance.Day // the day whose memberships are in effect
+	firstSeq uint64            // the oldest event that has not been pruned
+	floor    attendance.Millis // check-ins before this time may have been deleted
+	inEffect attendance.Day    // the day whose memberships are in effect
 	today    attendance.Day
-	hasGate  bool
+	hasGate  bool // the school's pupils check in at a device
 }
 
 func cacheKeyOf(tx *store.ReadTx, today attendance.Day) cacheKey {
@@ -42,12 +46,15 @@ type changes struct {
 func (c *changes) add(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
 	note, _ := e.Detail.(attendance.AuditNote)
+	// BellsItem stores the times of the lesson periods, which affect every class.
 	if effect.Everyone || note.Subject == access.BellsItem {
 		c.all = e.Seq
 	}
 
-	tap, _ := e.Detail.(attendance.Tap)
-	if isArrival := tap.Kind == attendance.In && tap.Day == c.today && !tap.Offline; effect.Letters && !isArrival {
+	tap, _ := e.Detail.(attendance.Tap) // zero unless the event is a check-in
+	isArrivalToday := tap.Kind == attendance.In && tap.Day == c.today && !tap.Offline
+	mayChangeCodes := effect.Letters
+	if mayChangeCodes && !isArrivalToday {
 		c.earlier = e.Seq
 	}
 

@@ -5,9 +5,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// NoteCountsFrom detects a note that begins before its user's attendance is counted, so that its first days have no
-// effect. For such a note, it returns the first counted day. It returns attendance.Undecided while the school has not
-// chosen its first counted day, and 0 for any other note.
+// NoteCountsFrom detects a note (a sick report or other leave) that begins before its user's attendance is counted, so
+// that its first days have no effect. For such a note, it returns the first counted day. It returns
+// attendance.Undecided while the school has not chosen its first counted day, and 0 for any other note. For example, if
+// a pupil joins the school on 12 July, a sick note for 10 to 14 July returns 12 July.
 func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error) {
 	if n.State != attendance.Requested && n.State != attendance.Approved {
 		return 0, nil
@@ -28,6 +29,7 @@ func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error)
 			return 0, err
 		}
 		f.Classless = nil // A note also counts on a day that a pupil spends only in clubs.
+		// The coverage is the part of days in which the user's attendance counts.
 		switch c := f.Coverage(days, 0); {
 		case c.Since == n.First:
 			return 0, nil

@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Day computes today's attendance totals.
+// Day computes today's attendance totals for the whole school. It counts in small steps, so that no read transaction
+// stays open for long.
 type Day struct {
 	access.Cluster
 	counter today.Counter
@@ -26,7 +27,8 @@ func (d *Day) Step(tx *store.ReadTx) (totals today.Totals, ok bool, err error) {
 // ByUser returns what each user adds to the totals of the last step.
 func (d *Day) ByUser() map[uint64]today.Count { return d.counter.ByUser() }
 
-// Read runs f with the totals of the day.
+// Read runs f with today's totals. It first counts until they are complete, and fails if that exceeds the time budget
+// of a request.
 func (d *Day) Read(ctx context.Context, c *access.Caller, how cluster.Read, f func(*access.Scope, today.Totals) error) (
 	cluster.Freshness, error,
 ) {

@@ -10,19 +10,24 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
+// This file serves the API's list of attendance codes, with one item for each person and day. A session is a block of
+// school hours, and a person's running session is the one that applies now. For a night from 22:00 to 06:00, its day
+// may be yesterday.
+
 // JudgedDay is one person's computed attendance on one day.
 type JudgedDay struct {
 	UserID uint64
 	Day    attendance.Day
-	attendance.Verdict
+
+	attendance.Verdict // the attendance code and times of each session
 }
 
 // Days selects the people and days whose attendance is listed.
 type Days struct {
 	attendance.Dates
-	GroupID, UserID uint64 // 0 for all
-	AsOf            attendance.Millis
-	Cursor          uint64 // first item of the page: user × attendance.MaxDates + days after First
+	GroupID, UserID uint64            // 0 for all
+	AsOf            attendance.Millis // the time at which the codes are evaluated
+	Cursor          uint64            // first item of the page: user × attendance.MaxDates + days after First
 	Limit           int
 
 	running bool // the query has no dates, so each person is evaluated on the day of their running session
@@ -50,11 +55,14 @@ func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days 
 // Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without
 // an attendance code are included only for a single user.
 func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
+	// Add the permissions that the caller has only for these days, such as those of the front desk.
 	s = s.ToView(d.Days())
 	people, err := d.people(s)
 	if err != nil {
 		return nil, 0, err
 	}
+	// register reads the input of each person's attendance codes. turnouts computes the codes, and distinguishes an
+	// absence from a day on which attendance was not taken.
 	register, err := s.Register(d.Days())
 	if err != nil {
 		return nil, 0, err
@@ -74,6 +82,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 			days.First = facts.Running(s.Now()).Day
 			days.Last = days.First
 		}
+		// The running session belongs to another day, whose input was not read above.
 		if days != d.Dates {
 			night, err := nights.on(id, days.First)
 			if err != nil {
@@ -99,6 +108,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	return page, 0, nil
 }
 
+// lists reports whether the list has an item for the person whom f describes on a day.
 func (d Days) lists(f *attendance.JudgeInput, day attendance.Day) bool {
 	if d.GroupID != 0 {
 		return f.InAny(day, d.GroupID)
@@ -106,11 +116,11 @@ func (d Days) lists(f *attendance.JudgeInput, day attendance.Day) bool {
 	return d.UserID != 0 || f.IsMember(day)
 }
 
-// people returns the users from the cursor on.
+// people returns the ids of the selected users, ascending, from the cursor on.
 func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 	first, days := max(1, d.Cursor/attendance.MaxDates), d.Days()
 	if d.running {
-		days = days.Widen(1)
+		days = days.Widen(1) // A running session may belong to a neighbouring day.
 	}
 
 	switch {
@@ -128,7 +138,7 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 		}), nil
 	case d.UserID != 0:
 		return []uint64{d.UserID}, s.NeedSome(d.UserID, d.Days())
-	case !s.Everyone():
+	case !s.Everyone(): // The caller sees herself and the members of her groups.
 		taught, err := s.TaughtDuring(d.Days())
 		if err != nil {
 			return nil, err
@@ -137,6 +147,7 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), nil
 	}
 
+	// The caller sees all members of all groups.
 	groups, err := s.GroupsDuring(days)
 	if err != nil {
 		return nil, err

@@ -16,9 +16,15 @@ import (
 // This file converts a teacher's answers into one PutRoll command. A stored roll call lists its members as Missing or
 // Present. The command also contains the observations, notes and corrections that give each member the intended
 // attendance code; see enter.go.
+//
+// An observation is a teacher's statement that a member was present (a tick) or missing (a miss). A note is stored
+// leave, and a correction is a code that staff have set by hand. The answer Unknown means no answer, and Away means
+// "not in the room". A time correction may later move a roll call that a wrong clock has dated, but moves only the
+// members whom the teacher has really answered for, or "mentioned".
 
 // Derive returns the command that stores the answers, given the state that s reads.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
+	// Read the roll call as it is, and check that the answers can be stored.
 	isFormerStandIn, err := t.admitStandIn(s)
 	if err != nil {
 		return attendance.PutRoll{}, err
@@ -31,18 +37,21 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		return attendance.PutRoll{}, err
 	}
 
+	// level is the newest command format that all nodes understand. Newer fields are set only from their level on.
 	level := s.Meta().Level
 	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
 	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
 	roll.Call.ByName, roll.Call.IsObserved = true, level >= attendance.ObservationLevel
 	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
 
-	var seated, mentioned []uint64
+	// Convert each row that the answers cover.
+	var handled, mentioned []uint64
 	for _, row := range r.Rows {
 		c, ok := t.changeOf(row)
 		if !ok {
 			continue
 		}
+		// A caller who may not approve a guardian's leave request enters its code as her own answer instead.
 		if isFormerStandIn || !row.shown.mayApprove {
 			c.Answer = cmp.Or(c.Answer, t.acceptedReport(row))
 		}
@@ -55,6 +64,8 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		if !isDecided {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}
+		// The member is mentioned if this save stores the first observation, other than by default, or if the teacher's
+		// answer agrees with what is stored. row.own contains this roll call's earlier observations of the member.
 		isFirstMark := len(row.own) == 0 && len(roll.Observations.Added) > observed
 		isDefaultMark := !r.IsTaken && c == Change{} // The request creates the roll call, and omits the member.
 		if (isFirstMark && !isDefaultMark) || c.says(!isMissing || row.isLeftPresent(c)) {
@@ -65,16 +76,18 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		if isMissing && row.isLeftPresent(c) && level >= attendance.BothListsLevel {
 			listPresent(&roll.Call, row.ID) // A time correction needs to know what the form showed.
 		}
-		seated = append(seated, row.ID)
+		handled = append(handled, row.ID)
 	}
 
-	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
+	// Members whom the answers do not cover stay missing if they were. Then normalize the lists.
+	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, handled))
 	if level >= attendance.MentionLevel {
 		roll.Call.Unmentioned = attendance.Minus(attendance.Union(roll.Call.Missing, roll.Call.Present), mentioned)
 	}
 	slices.Sort(roll.Withdrawn)
 	roll.Observations.Deleted = attendance.Union(roll.Observations.Deleted, nil)
 	roll.Observations = roll.Observations.AtLevel(level)
+	// Taking the roll call also shows that the teacher is at work.
 	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)
 	return roll, err
 }
@@ -106,7 +119,7 @@ func (t Answers) checkMembers(r RollCall) error {
 func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing, isDecided bool) {
 	answer := c.answerFor(s)
 	isMissing = !answer.isThere()
-	if answer == Unknown {
+	if answer == Unknown { // There is no answer to store, but a missing member may still need a miss.
 		if s.lacksWhatWasShown(c) {
 			return false, false
 		}
@@ -117,6 +130,7 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 		answer, c.Answer = Away, Unknown
 	}
 
+	// The form may arrive late. If a later save has replaced its answer, store only what that save leaves valid.
 	if later, isReplaced := s.replacement(t.GroupID, answer); isReplaced {
 		if rest := remainder(answer, later); rest != Unknown {
 			s.shown.enter(roll, rest, c)
@@ -130,7 +144,9 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 
 // isMissing reports whether a member is missing for whom the teacher has given no answer.
 func (t Answers) isMissing(s Row) bool {
-	if t.Shown == nil && s.IsUnconfirmed() { // No form has shown the row without its mark.
+	// Only a check-in from outside the school shows the member. A form would show that row without a present mark, but
+	// this request comes from no form.
+	if t.Shown == nil && s.IsUnconfirmed() {
 		return s.Skipping() || s.Expected == attendance.ExpectAway
 	}
 	return !s.Answer.isThere() || s.Skipping()
@@ -155,12 +171,14 @@ func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
 		return
 	}
 
+	// An older release stored no ticks. Store the tick that its roll call implied.
 	if s.oldTick.IsTick() {
 		roll.Observations.Added = append(roll.Observations.Added, s.oldTick)
 	}
 	listPresent(&roll.Call, s.ID)
 }
 
+// listPresent adds a user to the list Present, unless that list is full.
 func listPresent(call *attendance.RollCall, user uint64) {
 	if len(call.Present) < attendance.MaxMissing {
 		call.Present = append(call.Present, user)

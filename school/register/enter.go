@@ -6,7 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file converts the answer for one row into the facts of a roll call.
+// This file converts a teacher's answer for one member, a row of the roll call's form, into the records that are
+// stored. An observation states that the member was present or late (a tick), or missing (a miss). A note is leave,
+// such as a sick note. A correction sets the attendance code by hand.
+//
+// In a Row, own contains this roll call's earlier observations of the member, and look is the time to which the answers
+// refer. The answer Away means "not in the room", and Never means "did not come, despite any check-in".
 
 // enter adds to roll the smallest change that gives the member the attendance code of an answer. It tries an
 // observation first, then withdrawing a mistaken note, then a new note, and only then a correction. A correction comes
@@ -16,18 +21,21 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	if answer == Never {
 		answer = Absent
 	}
-	want, hasLetter := attendance.ParseCode(string(answer))
+	// First an observation. IsObserved is false while some node is too old for observations.
+	want, hasCode := attendance.ParseCode(string(answer))
 	if roll.Call.IsObserved && answer.isThere() {
 		s.tick(roll, want, c)
 	} else if roll.Call.IsObserved {
 		s.miss(roll, answer == Away, c)
 	}
 
+	// letter collects the note or correction for the member, and is empty so far.
 	letter := attendance.RollLetter{UserID: s.ID}
-	if !hasLetter || s.gets(want, *roll, letter) {
+	if !hasCode || s.gets(want, *roll, letter) {
 		return
 	}
 
+	// Then withdraw the mistaken notes.
 	for _, f := range s.Notes {
 		if s.isMistake(f, want, roll.Call) {
 			roll.Withdrawn = append(roll.Withdrawn, f.ID)
@@ -37,6 +45,7 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 		return
 	}
 
+	// Then revert an earlier correction, add a note, and as the last resort replace both with a new correction.
 	letter.Clears = s.HasCorrectedLetter
 	if (answer == Sick || answer == Excused) && !s.gets(want, *roll, letter) {
 		letter.Note = want
@@ -66,7 +75,10 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 		if o.IsTick() && o.Saw != saw {
 			tick.At, tick.Afterwards = o.At, o.Afterwards
 		}
-		if (o.IsTick() && o.Saw != saw) || (!o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)) {
+		isOtherTick := o.IsTick() && o.Saw != saw
+		// A miss is wrong if the member had no arrival, or if it shows the member as at school but not in class.
+		isWrongMiss := !o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)
+		if isOtherTick || isWrongMiss {
 			x.Deleted = append(x.Deleted, o.ID)
 		}
 	}
@@ -80,6 +92,8 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 	x, miss := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent)
 	miss.Yields = c.yielding()
+	// Store a miss if there is none yet, if the member was marked present, if a new miss adds evidence, or if the row
+	// was blank on the form. The loop cancels that if a miss with the same time exists.
 	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss() || c.isFirstAnswer()
 	for _, o := range s.own {
 		if o.IsTick() && !keepsTick {
@@ -87,6 +101,7 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 		}
 		mustStore = mustStore && (o.IsTick() || o.At != s.look.At)
 	}
+	// An absence from before a restore is in doubt until it is stated again.
 	if mustStore || s.resolvesDoubt() {
 		x.Added = append(x.Added, miss)
 	}
@@ -113,6 +128,7 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 	if n.Session == 0 && len(sessions) > 1 && s.person.now >= s.person.Facts.Zone.At(call.Day, sessions[1].Start) {
 		return false
 	}
+	// The note was not entered for several people at once, and equals the note that this roll call would create.
 	isPlain := n.Batch == 0 && n.Entered() == call.Note(s.ID, n.Code)
 	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
 }
@@ -124,6 +140,7 @@ func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.Ro
 		return false
 	}
 
+	// Apply the command to a copy of the member's data, and compute the code from that.
 	f := s.person.Facts
 	f.Observations = roll.Observations.Apply(s.ID, f.Observations)
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {

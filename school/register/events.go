@@ -12,10 +12,11 @@ import (
 // maxEvents bounds how many events one request reads.
 const maxEvents = 5_000
 
-// Events selects events by seq: in ascending order after a given seq, or in descending order before it.
+// Events selects entries of the event log, which records every decided check-in and change. They are selected by
+// sequence number (seq): in ascending order after a given seq, or in descending order before it.
 type Events struct {
-	After, Before uint64 // Before is 0 for upwards
-	User          uint64 // that the event is about; 0 for all
+	After, Before uint64 // the order is ascending if Before is 0
+	User          uint64 // the user whom the events are about; 0 for all
 	Type          attendance.EventType
 	Node          string
 	Limit         int
@@ -52,8 +53,8 @@ func (q Events) keeps(e attendance.Event) bool {
 	return q.User == 0 || UserOf(e) == q.User
 }
 
-// UserOf returns the user whom an event is about, or 0. That includes the user whose link or card was shown, and the
-// user who has signed in or downloaded a file from outside.
+// UserOf returns the user whom an event is about, or 0. That includes the user whose printed card or guardians' secret
+// link was shown to staff, and the user who has signed in or downloaded a file from outside the school's network.
 func UserOf(e attendance.Event) uint64 {
 	if _, isUse := access.UseFromHome(e); isUse {
 		return e.Principal.ID
@@ -70,7 +71,7 @@ func (q Events) Page(tx *store.ReadTx) (page []attendance.Event, next uint64, er
 	m := tx.Meta()
 	step, at := uint64(1), max(q.After+1, m.FirstSeq)
 	if q.Before != 0 {
-		step, at = ^uint64(0), min(q.Before-1, m.Seq) // -1
+		step, at = ^uint64(0), min(q.Before-1, m.Seq) // Adding this step wraps around, and so subtracts 1.
 	}
 	for read := 0; at >= m.FirstSeq && at <= m.Seq && at != 0; at += step {
 		if read == maxEvents || len(page) == q.Limit {

@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// People may check in with their own phones, and so may cheat by checking in from home. This file lists the check-ins
+// that staff should look at. The evidence of a check-in is how it was made: by whom, where, and with which phone. A
+// session is a block of school hours.
+
 // Sender returns who made the check-in of a record, as the API names it: "self", "device" or the id of another user.
 func Sender(r attendance.Record) any {
 	if other := r.Evidence.OtherUser(r.UserID); other != 0 {
@@ -22,17 +26,17 @@ func Sender(r attendance.Record) any {
 
 // Doubts contains the check-ins that may be fraudulent, newest first.
 type Doubts struct {
-	Flagged []attendance.Record // see attendance.Evidence.IsDoubtful
+	Flagged []attendance.Record // made outside the school's area, or with a new or shared phone
 	Early   []attendance.Record // arrivals long before the session, with nothing to show that the person was there
-	Remote  []attendance.Record // arrivals and departures; see attendance.Evidence.IsRemote
+	Remote  []attendance.Record // arrivals and departures that may have been sent from outside the school
 }
 
 // maxEarly is how long before the start of its session an arrival is plausible without evidence.
 const maxEarly attendance.Minute = 90
 
 // Doubtful returns the doubtful check-ins of today, and of an overnight session that is still running. It includes
-// offline claims and duplicates, because these can also set the time of an arrival. It omits the people whom the caller
-// may not see.
+// check-ins that a phone has stored offline, and rejected duplicates, because these can also set the time of an
+// arrival. It omits the people whom the caller may not see.
 func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	start, err := s.PresentSince(s.Now())
@@ -51,6 +55,7 @@ func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 		if err != nil {
 			return d, err
 		}
+		// Skip a check-in of a future day, and one that a time correction has replaced with another event.
 		if tap, _ := e.Detail.(attendance.Tap); tap.Day > today || s.WasShifted(e) {
 			continue
 		}
@@ -75,7 +80,8 @@ func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 	return d, nil
 }
 
-// isUnproven reports whether a check-in is a person's own arrival without evidence.
+// isUnproven reports whether a check-in is a person's own arrival with neither a position nor the changing code from
+// the screen at the school gate.
 func isUnproven(r attendance.Record) bool {
 	e := r.Evidence
 	isOwn := e.By == attendance.Principal{Kind: attendance.UserPrincipal, ID: r.UserID}

@@ -10,6 +10,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A record is an accepted check-in. A duplicate is a check-in that was rejected because the same person had just
+// checked in. The store indexes only records, so this file keeps today's check-ins of both kinds in memory. A seq is
+// the sequence number of an event, a Tap is the check-in in an event, and an access.Scope is the state as the caller
+// may see it.
+
 // Feed is an index of today's records and duplicates, for the page that shows them live. It holds no names or
 // coordinates, so an erasure leaves nothing in it. The zero value is ready for use, and its methods may be called
 // concurrently.
@@ -26,9 +31,9 @@ type feedEntry struct {
 	at        attendance.Millis
 	day       attendance.Day
 	kind      attendance.Kind
-	node      string
-	place     attendance.Placement
-	isAtGate  bool
+	node      string               // the node that received the check-in
+	place     attendance.Placement // inside or outside the school's area; 0 without a position
+	isAtGate  bool                 // made at one of the school's devices
 }
 
 // read calls f while the index covers the state of s. The index may also have the events of a newer state.
@@ -80,9 +85,9 @@ func (e feedEntry) isIn(m store.Meta, today attendance.Day) bool {
 
 // FeedTotals are the totals of today's records.
 type FeedTotals struct {
-	ByNode map[string]int               // by the node that received them
-	Places map[attendance.Placement]int // of those that came with a position
-	AtGate int                          // from a kiosk or a machine
+	ByNode map[string]int               // the number of records that each node has received
+	Places map[attendance.Placement]int // the records with a position, inside and outside the school's area
+	AtGate int                          // the records from a kiosk or another device of the school
 }
 
 // Totals counts today's records of the people whom s sees.
@@ -132,8 +137,8 @@ func (x *Feed) Positions(s *access.Scope, limit int) ([]Position, error) {
 	return positions, nil
 }
 
-// eachRecord calls f with today's records of the people whom s sees, oldest first. It omits those of a night from
-// before midnight, because the permissions of yesterday may differ.
+// eachRecord calls f with today's records of the people whom s sees, oldest first. It omits an overnight session's
+// records from before midnight, because the permissions of yesterday may differ.
 func (x *Feed) eachRecord(s *access.Scope, f func(feedEntry)) error {
 	var records []feedEntry
 	if err := x.read(s, func() { records = slices.Clone(x.records) }); err != nil {
@@ -180,6 +185,7 @@ func (x *Feed) duplicatesOf(s *access.Scope, l List) (found []feedEntry, err err
 		return nil, err
 	}
 
+	// Drop the duplicates that a time correction has replaced with another event.
 	return slices.DeleteFunc(found, func(e feedEntry) bool {
 		_, wasShifted := s.ResolvedBy(e.seq)
 		return wasShifted
@@ -225,6 +231,7 @@ func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
 		return nil, store.Cursor{}, err
 	}
 
+	// Merge the duplicates into the page of records, newest first.
 	page := Attempts(records)
 	for _, d := range duplicates {
 		e, err := s.Event(d.seq)
@@ -244,6 +251,7 @@ func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
 		return page, next, nil
 	}
 
+	// The duplicates have overfilled the page, so the next page begins earlier in the list.
 	page = page[:l.Limit]
 	next, err = l.cursorAt(s.ReadTx, page[l.Limit-1].Record)
 	if err != nil {
@@ -268,6 +276,7 @@ func (l List) between(s *access.Scope, duplicates []feedEntry, next store.Cursor
 			continue
 		}
 		if l.Name != "" {
+			// keeps returns no days if the user's name does not match.
 			days, err := l.keeps(s, e.user)
 			if err != nil {
 				return nil, err
