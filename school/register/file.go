@@ -16,21 +16,22 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// maxPartRows bounds a part of a teacher's file. Each part reads again which days the teacher may see. The parts of an
-// unfiltered file have store.MaxPage rows.
+// maxPartRows is the maximum number of records in one part of a filtered file, such as a teacher's. Each part reads
+// again which days the teacher may see. The parts of an unfiltered file have store.MaxPage rows.
 const maxPartRows = 2_000
 
-// File writes records with the names of their people.
+// File exports attendance records, the accepted check-ins and check-outs, as CSV or as an Excel workbook. Each row is
+// one record with the name of its person. A file may be large, so it is written in parts, one per call of WritePage.
 type File struct {
 	out    sheet.Writer
-	people map[uint64]*namedPerson // read so far
+	people map[uint64]*namedPerson // the users that have been read so far, by id
 
 	isWorkbook bool // it has the columns class and nis, which the CSV file of the API lacks
 
 	// All parts of the file use the same memory.
 	page []attendance.Record
 	rows []fileRow
-	part sheet.Table // of rows
+	part sheet.Table // the table that writes the field rows
 
 	// Adjacent records usually have the same date, and the timestamps of a record are usually equal.
 	dates      lastCell[attendance.Day]
@@ -43,6 +44,7 @@ type lastCell[T comparable] struct {
 	cell  sheet.Cell
 }
 
+// of returns the cell for value. It calls format only if the remembered cell is empty or is for another value.
 func (l *lastCell[T]) of(value T, format func(T) sheet.Cell) sheet.Cell {
 	if value != l.value || l.cell.Text == "" {
 		l.value, l.cell = value, format(value)
@@ -50,11 +52,12 @@ func (l *lastCell[T]) of(value T, format func(T) sheet.Cell) sheet.Cell {
 	return l.cell
 }
 
+// namedPerson contains what a file shows about the person of a record.
 type namedPerson struct {
 	name, email string
 
 	// Only a workbook has these.
-	nis     string // "" unless the caller may see it
+	nis     string // the pupil's school number; "" unless the caller may see it
 	classes Classes
 }
 
@@ -62,10 +65,11 @@ type namedPerson struct {
 type fileRow struct {
 	*attendance.Record
 	*namedPerson
-	local attendance.Millis // at the site
+	local attendance.Millis // the record's time, shifted into the school's time zone
 }
 
-// NewFile returns an empty file. While check-ins may be missing, the column warning says so.
+// NewFile returns an empty file. missing contains the reasons why check-ins may be missing from the data. If there is
+// such a reason, the file gets the extra column "warning", which names it.
 func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
 	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]*namedPerson), isWorkbook: form == sheet.XLSX}
 	f.page = make([]attendance.Record, store.MaxPage)
@@ -186,6 +190,7 @@ func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
 	return t
 }
 
+// word returns a cell with the API's name for a value, such as "in" for an arrival.
 func word(v fmt.Stringer) sheet.Cell { return sheet.Word(v.String()) }
 
 func flag(b bool) sheet.Cell { return sheet.Word(strconv.FormatBool(b)) }
@@ -196,6 +201,7 @@ func date(d attendance.Day) sheet.Cell {
 
 func timestamp(m attendance.Millis) sheet.Cell { return sheet.Word(input.FormatTime(m.Time())) }
 
+// senderCell returns who made the check-in: "self", "device" or the id of another user.
 func senderCell(r *fileRow) sheet.Cell {
 	sender := Sender(*r.Record)
 	if name, ok := sender.(string); ok {
@@ -204,6 +210,7 @@ func senderCell(r *fileRow) sheet.Cell {
 	return sheet.Word(fmt.Sprint(sender))
 }
 
+// degrees returns the cell for a latitude or longitude that is given in units of 1e-7 degrees.
 func degrees(e7 int32) sheet.Cell {
 	return sheet.Number(input.Decimal(int64(e7), checkin.DegreePlaces))
 }

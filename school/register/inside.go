@@ -10,10 +10,13 @@ import (
 // This file determines who is at school at this moment, regardless of attendance codes. For example, a pupil who
 // arrived at 07:00 and checked out at 10:00 has the code Present, but is not inside. A remote check-in came from the
 // internet, with no evidence that the person was at school; see attendance.Evidence.IsRemote.
+//
+// A queued check-in has been received by a server, and still waits for the cluster's decision. It must count already,
+// because the list of people inside is used in an evacuation.
 
 // OnNoRoll returns the users who are on none of the given class lists, but may be at school: those without a group, or
-// whose group is archived. A user who was deactivated over three days ago is included only with a record, a fact or a
-// queued check-in since then.
+// whose group is archived. A user who was deactivated over three days ago is included only if something since then
+// refers to the user: an attendance record, a queued check-in, or a stored fact such as a sick note.
 func OnNoRoll(
 	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
 ) (users []uint64, _ error) {
@@ -62,6 +65,8 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 		return m.remote
 	}
 
+	// The queued check-in is the newest evidence. m.remote is set only if remote check-ins reverse the stored result,
+	// so this is the result without the queued check-in and without any remote check-in.
 	isInsideOtherwise := m.Inside(attendance.Sighting{}) != (m.remote.At != 0)
 	if queued.Remoteness == 0 || m.Inside(queued) == isInsideOtherwise {
 		return attendance.Sighting{}
@@ -70,7 +75,7 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 }
 
 // decidingRemote returns the last remote check-in up to now, if the remote check-ins decide whether the person is
-// inside.
+// inside. Otherwise it returns zero. f is the person's attendance data, and p the whereabouts that follow from it.
 func decidingRemote(
 	f *attendance.JudgeInput, day attendance.Day, now attendance.Millis, p attendance.Presence,
 ) (last attendance.Sighting) {
@@ -83,6 +88,7 @@ func decidingRemote(
 		return last
 	}
 
+	// The remote check-ins decide nothing if the person is equally inside or outside without them.
 	rest := f.WithoutRemote(attendance.In, attendance.Out)
 	if other := rest.Presence(day, now); (other.AtSchool || other.MayHaveLeft) == (p.AtSchool || p.MayHaveLeft) {
 		return attendance.Sighting{}
@@ -97,8 +103,8 @@ func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
 // IsOnLeave reports whether the person came to school, and is now on leave for part of the day.
 func (m Member) IsOnLeave() bool { return m.presence.OnLeave }
 
-// IsAwaited reports whether the person has left with a permit that has a return time, and has not checked in again. See
-// Inside for queued.
+// IsAwaited reports whether the person has left with a permit, and has not checked in again. Only a permit with a
+// return time counts, such as leave to see the dentist until 11:00. See Inside for queued.
 func (m Member) IsAwaited(queued attendance.Sighting) bool {
 	if !m.Arrived() {
 		return false

@@ -18,18 +18,22 @@ import (
 // A teacher marks Ani absent at 07:19, and her phone sends that at 13:00. If a lesson has marked Ani present at 08:49,
 // Ani is late. If the principal has marked her present in the same roll call, she is present. If he has only pressed
 // "all are present", she is absent.
+//
+// An answer is what the teacher enters for one member of the group, and the server stores it as an observation. The
+// facts are all the data about that member. They include notes (reports of sickness or leave) and corrections (codes or
+// times that staff set by hand). A session is a block of school hours with its own roll call, such as a morning.
 
 // Evidence identifies what shows that a member has come, apart from the roll call itself. The values appear in the
 // form.
 type Evidence string
 
-// The kinds of evidence. A form from 0.5.0 names none of them.
+// The kinds of evidence. A form that hadir 0.5.0 rendered sends none of them.
 const (
 	NoEvidence      Evidence = "none"
 	SeenByTeacher   Evidence = "teacher"
 	CheckedInOnTime Evidence = "on_time"
 	CheckedInLate   Evidence = "late"
-	CheckedInThere  Evidence = "check_in" // on time or late; only in a form from 0.6.0
+	CheckedInThere  Evidence = "check_in" // on time or late; only in a form from hadir 0.6.0
 )
 
 func (e Evidence) isCheckIn() bool {
@@ -72,7 +76,8 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	return r, nil
 }
 
-// evidenceOf returns the evidence that the form has shown in a row, or "" if that is unknown.
+// evidenceOf returns the evidence that the form has shown in a row, or "" if that is unknown. It returns NoEvidence for
+// a row that was blank, and for a row that the teacher changed on her phone later, if no evidence is noted for it.
 func (t Answers) evidenceOf(s Row, c Change) Evidence {
 	shown := t.Opened[s.ID].Evidence
 	if c.isFirstAnswer() || (c.At != 0 && shown == "") {
@@ -108,9 +113,12 @@ func (r RollCall) withEvidence(s *access.Scope, row Row, shown Evidence) (_ Row,
 	}
 
 	p := row.person
-	if row.checkedInAt != 0 || row.Remote.In == 0 { // A teacher overrules a remote check-in, shown or not.
+	// Hide the check-ins, unless the only arrival is remote: sent over the internet, without proof that the member was
+	// at school. A teacher overrules a remote check-in whether or not the form has shown it.
+	if row.checkedInAt != 0 || row.Remote.In == 0 {
 		p.Facts.Records = nil
 	}
+	// If the form has shown no evidence at all, also hide the marks from lessons and from other groups' roll calls.
 	p.Facts.Observations = slices.DeleteFunc(slices.Clone(p.Facts.Observations), func(o attendance.Observed) bool {
 		return shown == NoEvidence && !r.isOwn(o)
 	})
@@ -120,7 +128,7 @@ func (r RollCall) withEvidence(s *access.Scope, row Row, shown Evidence) (_ Row,
 	return r.reread(s, row, p)
 }
 
-// reread returns a row that is computed from other facts, or at another time.
+// reread computes the row old again from p, which has other facts or another time.
 func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
 	a := Attendee{Person: p, Session: old.Session}
 	r.IsOver = r.IsOver && a.isOver()
@@ -137,6 +145,9 @@ func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
 // backup was restored. A row that the teacher left unchanged only repeats that answer, so nothing is stored for it,
 // unless it states or confirms an absence.
 func (s Row) lacksWhatWasShown(c Change) bool {
+	// The form showed an absence. The server lacks it if this roll call has stored no mark about the member, and
+	// nothing else shows where the member is. That does not apply if a new absent mark could state or confirm the
+	// absence.
 	if c.Was == Absent {
 		mayBeNews := s.person.Facts.IsOverdue(s.look) || s.Leave != 0 // See lacksMiss.
 		return len(s.own) == 0 && s.shown.Expected == attendance.ExpectUnknown && !mayBeNews
@@ -144,6 +155,8 @@ func (s Row) lacksWhatWasShown(c Change) bool {
 	if c.Was == Unknown || !s.Missing() {
 		return false
 	}
+	// The server counts the member as missing. It lacks a shown "present" or "late", and it lacks shown leave if it has
+	// no note about the session.
 	return c.Was.isThere() || len(s.Notes)+len(s.laterNotes()) == 0
 }
 
@@ -163,7 +176,8 @@ func (s Row) laterAnswers(group uint64) attendance.Observations {
 }
 
 // replacement returns the latest observation from a later save that would have replaced answer if the saves had arrived
-// in order. It reports whether there is such an observation.
+// in order. It reports whether there is such an observation. Each observation stores which earlier answers it yields
+// to. For example, a mark from "all are present" yields to an answer with a reason, such as Sick or Late.
 func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool) {
 	for _, o := range slices.Backward(s.laterAnswers(group)) {
 		if o.Yields == attendance.YieldsToNothing || (o.Yields == attendance.YieldsToReasons && !answer.hasReason()) {
@@ -176,6 +190,7 @@ func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool
 // yieldingTo returns the ids of the observations from later saves that answer takes precedence over, and that must
 // therefore be deleted. Call it only if replacement finds nothing.
 func (s Row) yieldingTo(group uint64, answer Answer) (ids []uint64) {
+	// A later present or late mark yields only to an answer that counts. An absent mark during leave does not count.
 	counts := answer.isThere() || s.person.Facts.IsMiss(s.Session, s.look.Observation(s.ID, group, attendance.Absent))
 	for _, o := range s.laterAnswers(group) {
 		if o.Yields == attendance.YieldsToReasons || (o.IsTick() && counts) {
@@ -213,14 +228,17 @@ func (s Row) laterNotes() (all []attendance.Note) {
 // later note must be approved, or have the same code and be refused.
 func (s Row) hasLaterDecision(code attendance.Code) bool {
 	return slices.ContainsFunc(s.laterNotes(), func(n attendance.Note) bool {
+		// A note that has hours covers only a part of the session. A note with Yields gives way to other notes.
 		isDecided := n.State == attendance.Approved || (n.State == attendance.Refused && n.Code == code)
 		return isDecided && !n.HasHours() && !n.Yields
 	})
 }
 
-// withoutOutdated returns l without the parts that a later note or correction supersedes. Among several notes or
-// corrections, the one that is stored last wins, so a delayed roll call must not store its own after a newer one.
+// withoutOutdated returns l, the note or correction that the answer would store, without the parts that a later note or
+// correction supersedes. Among several notes or corrections, the one that is stored last wins, so a delayed roll call
+// must not store its own after a newer one.
 func (s Row) withoutOutdated(l attendance.RollLetter) attendance.RollLetter {
+	// A later correction for this session supersedes the answer if it sets the code or the arrival, or clears the code.
 	isCorrected := slices.ContainsFunc(s.later.Entered, func(f attendance.Fact) bool {
 		c, ok := f.Content.(attendance.Correction)
 		return ok && s.Session.Is(c.Day, c.Session) && (c.Code != 0 || c.In.Set || c.Clears&attendance.CodePart != 0)

@@ -8,14 +8,18 @@ import (
 )
 
 const (
+	// A form offers at most this many past absences and coming school days.
 	maxAbsentDays = 5 // They fit side by side on a phone.
 	maxComingDays = 2
 
+	// The search for those days reaches this far into the past and the future.
 	leaveDaysBack  = 183 // This spans a semester.
 	leaveDaysAhead = 45  // This spans the longest holidays.
 )
 
-// LeaveDays are the days that a form offers for a person's sickness or leave. All lists are ascending.
+// LeaveDays are the days that a form offers for a note, which is a report of a person's sickness or leave. On Wednesday
+// morning, for example, it offers Monday, on which the pupil was absent, and also Wednesday and Thursday. All lists are
+// ascending. A session is a block of school hours with its own attendance code, such as a morning.
 type LeaveDays struct {
 	Absent []attendance.Day // the latest absences before Coming that a note would excuse
 	Coming []attendance.Day // the next school days, from the day of the running session on
@@ -26,7 +30,7 @@ type LeaveDays struct {
 
 	person   Person
 	past     attendance.DayRange // ends with today
-	nextSeq  uint64
+	nextSeq  uint64              // the sequence number that a new note would get; see withNote
 	mayEnter func(attendance.Day) bool
 }
 
@@ -41,7 +45,7 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 		return LeaveDays{}, err
 	}
 	first := s.Today()
-	if running.Session.Number != 0 && !running.isOver() { // A night may have begun yesterday.
+	if running.Session.Number != 0 && !running.isOver() { // An overnight session may have begun yesterday.
 		first = min(first, running.Session.Day)
 	}
 	period := attendance.DayRange{Since: first - leaveDaysBack, Until: first + leaveDaysAhead}
@@ -57,6 +61,7 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 	isOwn := user == s.Viewer.ID
 	d.findAbsent(first, isOwn)
 	d.findComing(attendance.DayRange{Since: first, Until: period.Until}, isOwn)
+	// Choose the likely day, as described above.
 	if i := slices.IndexFunc(d.Coming, person.mayMiss); isOwn && i >= 0 {
 		d.Likely = d.Coming[i]
 	} else if !isOwn && slices.Contains(d.Coming, first) && d.person.isMissing(first) {
@@ -82,7 +87,8 @@ func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
 	slices.Reverse(d.Absent)
 }
 
-// findComing sets Coming and Covered from some days.
+// findComing sets Coming to the first school days among days, and Covered to the days that it skips because the caller
+// already has leave. isOwn is whether the person is the caller.
 func (d *LeaveDays) findComing(days attendance.DayRange, isOwn bool) {
 	for day := days.Since; days.Has(day) && len(d.Coming) < maxComingDays; day++ {
 		if len(d.person.Facts.Timetable(day)) == 0 || !d.mayEnter(day) {
@@ -138,6 +144,8 @@ func (p Person) hasWholeDayLeave(day attendance.Day) bool {
 	return slices.ContainsFunc(p.Facts.Entered, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		isLive := n.State == attendance.Requested || n.State == attendance.Approved
+		// A note with the code Late only explains a late arrival. Session is 0 if a note covers all sessions of the
+		// day.
 		return isLive && n.Code != attendance.Late && n.Days().Has(day) && n.Session == 0 && !n.HasHours()
 	})
 }

@@ -9,9 +9,9 @@ import (
 // for a week, and the office may backdate a pupil's move to another class.
 const leftWithin = 31
 
-// NamesOfLeavers returns the names of the users who were skipped when a form was saved, because they were no longer
-// members of the group on that day. It includes only recent members who are not erased. The caller must check the
-// permission to open that form.
+// NamesOfLeavers returns the names of the users who were skipped when an attendance form was saved, because they were
+// no longer members of the group on that day. The page can then explain why a pupil's mark was not stored. It includes
+// only recent members whose personal data is not erased. The caller must check the permission to open that form.
 func NamesOfLeavers(
 	tx *access.Scope, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
 ) (all []string, _ error) {
@@ -19,6 +19,7 @@ func NamesOfLeavers(
 	if err != nil {
 		return nil, err
 	}
+	// The register reads a user together with the attendance data of the day, which includes the memberships.
 	register, err := tx.Register(day.Only())
 	if err != nil {
 		return nil, err

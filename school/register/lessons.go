@@ -9,6 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// Besides the roll call, a school may take attendance in each lesson. This file combines a pupil's marks from those
+// lessons, so that a class list can show, for example, that Ani came at 07:00 and skipped mathematics at 10:00. A
+// session is a block of school hours with one roll call, such as a morning. An observation is a teacher's stored mark
+// about one pupil. Identifiers call a present or late mark a tick, and an absent mark a miss.
+
 // InLesson is a pupil's mark in one entry. An entry is what a teacher has stored about one lesson or activity.
 type InLesson struct {
 	ID     uint64
@@ -91,10 +96,12 @@ func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	if m.Role != attendance.Student || m.Excused() || m.Left() {
 		return false
 	}
+	// A session counts its minutes from the midnight that begins its first day, so 01:00 on the next day is 25:00.
 	at := minute + attendance.Minute(day-m.Session.Day)*attendance.DayMinutes
 	if m.Session.Number == 0 || at < m.Session.Start || at >= m.Session.End {
 		return false
 	}
+	// Look for an approved note whose hours include that minute. A note with the code Late grants no leave.
 	hasLeave := slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		n, _ = n.In(m.Session)
@@ -104,7 +111,8 @@ func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	return !hasLeave
 }
 
-// forgetIfFound clears m.lostSince if a later roll call does not list the member as missing; see [Member.IsDoubtful].
+// forgetIfFound clears m.lostSince, the time at which the member was first missed after being seen, if a later roll
+// call does not list the member as missing; see [Member.IsDoubtful].
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
 		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)
@@ -147,6 +155,8 @@ func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
 		return
 	}
 
+	// Compute lostSince again, without the absent marks from lessons that CountOnce drops or that count as attended.
+	// The codes above Late are those of a pupil who did not attend.
 	counted := CountOnce(marks)
 	f.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o attendance.Observed) bool {
 		isMiss := func(x InLesson) bool { return x.ID == o.LessonID && x.Mark.Code > attendance.Late }
@@ -155,7 +165,8 @@ func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
 	m.lostSince = f.LostSince(m.Session, m.Mark)
 }
 
-// lessonsOf returns the marks of a pupil in the lessons of the session. Those of a night may be on the next day.
+// lessonsOf returns the marks of a pupil in the lessons of the session. The lessons of an overnight session may be on
+// the next day, so it reads two days. It caches the stored lessons for the next pupil.
 func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 	day := a.Session.Day
 	stored, isRead := all.lessons[day]
@@ -171,6 +182,8 @@ func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 		all.lessons[day] = stored
 	}
 
+	// Select the lessons of the session. Evaluating a mark needs all lessons that list the pupil, because the pupil may
+	// have attended another lesson at the same time.
 	var own []attendance.Lesson
 	for _, x := range stored {
 		if x.Lesson.Listed(a.User.ID) == 0 {

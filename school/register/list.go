@@ -14,7 +14,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// List selects records.
+// List selects attendance records, the accepted check-ins and check-outs, for a page or an exported file. For example,
+// it may select the arrivals in January of everyone named Ani.
 type List struct {
 	store.Query
 	Name string // part of a person's name, compared by names.Key; "" for all
@@ -68,25 +69,30 @@ func (l List) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// Page returns the records of a page that the caller may see, and where the next page
-// starts. Only the last page is short.
+// Page returns one page of the records that the caller may see, and where the next page starts. Only the last page has
+// fewer than l.Limit records.
 func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor, err error) {
 	taught, err := s.OwnGroupsDuring(attendance.Always())
 	if err != nil {
 		return nil, store.Cursor{}, err
 	}
+	// A caller who may see no other person, such as a pupil, gets only their own records.
 	seesOnlyOwn := s.Reach() == access.Own || (!s.Everyone() && len(taught) == 0)
 	if l.UserID == 0 && seesOnlyOwn {
 		l.UserID = s.Viewer.ID
 	}
+	// A caller who cannot see the selected user today needs the permission for at least one of the selected days.
 	if l.UserID != 0 && !s.Sees(l.UserID) {
 		if err := s.NeedSome(l.UserID, attendance.DayRange{Since: l.From, Until: l.To + 1}); err != nil {
 			return nil, store.Cursor{}, err
 		}
 	}
+	// The store's page needs no filtering if no name is selected and the caller may see all of its records.
 	if l.Name == "" && (s.Everyone() || (l.UserID != 0 && l.UserID == s.Viewer.ID)) {
 		return s.Attendances(l.Query)
 	}
+
+	// Otherwise read full pages from the store, and filter them until this page is full.
 	if l.Among, err = l.candidates(s, taught); err != nil {
 		return nil, store.Cursor{}, err
 	}
@@ -112,6 +118,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 			if len(page) < limit {
 				continue
 			}
+			// The page is full. The store's cursor is valid only if r is also the last record of the store's page.
 			if i == len(rows)-1 {
 				return page, after, nil
 			}
@@ -125,7 +132,8 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	}
 }
 
-// candidates returns the people whose records the list may contain, ascending, or nil if that could be anyone.
+// candidates returns the people whose records the list may contain, ascending, or nil if that could be anyone. taught
+// contains the groups that have ever been the caller's own.
 func (l List) candidates(s *access.Scope, taught []uint64) ([]uint64, error) {
 	visible, err := peopleOf(s, taught)
 	if err != nil || l.Name == "" || l.UserID != 0 {
@@ -170,7 +178,8 @@ func peopleOf(s *access.Scope, groups []uint64) ([]uint64, error) {
 	return people, nil
 }
 
-// keeps returns the days on which the list contains records of a person.
+// keeps returns the days on which the list contains records of a person: the days on which the caller may see the
+// person, or no days if the name does not match.
 func (l List) keeps(s *access.Scope, user uint64) (attendance.DaySet, error) {
 	days, err := s.DaysOf(user)
 	if err != nil || len(days) == 0 || l.Name == "" {
@@ -196,6 +205,7 @@ func dayOf(s *access.Scope, r attendance.Record) attendance.DayRange {
 // for the last record of a page.
 func (l List) cursorAt(tx *store.ReadTx, r attendance.Record) (store.Cursor, error) {
 	if l.UserID != 0 {
+		// The store lists one user's records by UTC day, and everyone's records by the day in the check-in's event.
 		return store.Cursor{Day: attendance.UTCDay(r.At), At: r.At, Seq: r.ID}, nil
 	}
 	e, err := tx.Event(r.ID)
@@ -215,13 +225,15 @@ func Find(s *access.Scope, id uint64) (attendance.Record, error) {
 	return record, s.NeedSome(record.UserID, dayOf(s, record))
 }
 
-// Trail returns up to limit events about a record after a seq, oldest first, starting with
-// the event that created it. next is the seq after which the trail continues, or 0.
+// Trail returns the history of a record: the event that created it and the later events about it, oldest first. It
+// returns up to limit events whose sequence numbers are above after. next is the value of after for the next page, or 0
+// on the last page.
 func Trail(s *access.Scope, id, after uint64, limit int) (events []attendance.Event, next uint64, err error) {
 	if _, err := Find(s, id); err != nil {
 		return nil, 0, err
 	}
 	var seqs []uint64
+	// A record's id is the sequence number of the event that created it.
 	if after < id {
 		seqs = append(seqs, id)
 	}

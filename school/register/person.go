@@ -7,19 +7,25 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Person is a user with the facts that determine their attendance codes in a period.
+// Person is a user with the facts that determine their attendance codes in a period: schedules, check-ins, teachers'
+// marks, sick notes and corrections. A day has one code for each session, a block of school hours such as a morning.
 type Person struct {
 	User  attendance.User
 	Facts attendance.JudgeInput
 
-	now     attendance.Millis
+	now attendance.Millis // the time as of which the codes are computed
+
+	// letters contains the attendance codes of each day from since on. They were computed with the classmates' data,
+	// so an absence has the code Unknown if attendance was not taken in the class.
+	letters []attendance.Letters
 	since   attendance.Day
-	letters []attendance.Letters // of the days from since on; they show which absences are unknown
-	noGate  bool                 // see AsShown
+
+	noGate bool // see AsShown
 }
 
-// ReadPerson returns a user with the facts of a period. It checks no permissions, because a kiosk shows the result of a
-// card without seeing its holder. Call Scope.Need first for any other use.
+// ReadPerson returns a user with the facts of a period. It checks no permissions, because a kiosk (a card reader with a
+// display) shows the result of a card without the permission to see its holder. Call Scope.Need first for any other
+// use.
 func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person, error) {
 	register, err := s.Register(days)
 	if err != nil {
@@ -51,7 +57,8 @@ func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
 	return p.noGate && !p.Facts.Absence(day, number).IsStated
 }
 
-// Verdict returns the current attendance codes for a day of the period, with the flag NotTaken.
+// Verdict returns the current attendance codes for a day of the period. It sets the flag NotTaken on each session for
+// which neither a check-in nor a teacher has shown whether the person has come.
 func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	v := attendance.Judge(p.Facts, day, p.now)
 	var letters attendance.Letters

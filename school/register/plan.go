@@ -8,11 +8,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A teacher's phone must be able to take a roll call without a connection. This file lists the roll calls of the coming
+// days with their pupils, so that the phone can store them in advance. A session is a block of school hours with one
+// roll call, such as a morning. A stand-in is a teacher who takes over another teacher's class for some days.
+
 // PlannedRoll is a session for which a class takes a roll call, with the members who have that session.
 type PlannedRoll struct {
 	Class    attendance.Group
 	Session  attendance.DatedSession // with the hours of the first member
-	Sessions int                     // of its day
+	Sessions int                     // the number of sessions on that day
 	Members  []attendance.User
 	IsTaken  bool
 }
@@ -68,6 +72,7 @@ func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRo
 			continue
 		}
 		for i, hours := range p.Facts.Sessions(day) {
+			// This is the first member who has that many sessions.
 			if i == len(plan) {
 				session := attendance.DatedSession{Day: day, Number: uint8(i + 1), Hours: hours}
 				plan = append(plan, PlannedRoll{Class: class, Session: session})

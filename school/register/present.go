@@ -5,11 +5,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// presentFollower keeps an index up to date with the current day's events: those since midnight, or since the opening
-// of an overnight session that is still running. The zero value is ready for use. The index's lock must guard it.
+// presentFollower keeps an in-memory index up to date with the current day's events: those since midnight, or since the
+// opening of an overnight session (a night's block of school hours) that is still running. "Present" here means the
+// present day, and is no attendance code. The zero value is ready for use. The index's lock must guard it.
 type presentFollower struct {
 	events store.EventFollower
-	start  attendance.Millis // see store.ReadTx.PresentSince
+	start  attendance.Millis // when the current day began; see store.ReadTx.PresentSince
 }
 
 // follow passes the new events since start to add, oldest first. It calls reset when the index must start again.
@@ -36,7 +37,8 @@ func (f *presentFollower) follow(
 	return f.events.Follow(tx, store.Indexer{Rebuild: rebuild, Apply: apply})
 }
 
-// lastEventBefore returns the seq of the newest event from before a time, or the seq before the oldest event.
+// lastEventBefore returns the sequence number of the newest event from before a time. If there is no such event, it
+// returns the number before that of the oldest stored event.
 func lastEventBefore(tx *store.ReadTx, at attendance.Millis) (uint64, error) {
 	m := tx.Meta()
 	seq := m.Seq

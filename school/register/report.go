@@ -19,9 +19,11 @@ import (
 // JobKind is the kind of the jobs of this package.
 const JobKind = "report"
 
+// maxReportRows limits the size of a file, because the job builds it in memory.
 const maxReportRows = 500_000
 
-// Report selects the records of a CSV file that a job writes. Jobs store it as JSON.
+// Report selects the attendance records of a CSV file that a background job writes, such as all check-ins of January.
+// The job stores it as JSON. MinIndex is the Raft log index that a node must have applied before it writes the file.
 type Report struct {
 	From     string `json:"from,omitempty"`
 	To       string `json:"to,omitempty"`
@@ -30,6 +32,7 @@ type Report struct {
 	MinIndex uint64 `json:"min_index,omitempty"`
 }
 
+// list returns the report's selection as a List. An empty field selects everything.
 func (r Report) list() List {
 	l := NewList()
 	l.UserID = r.UserID
@@ -46,16 +49,18 @@ func (r Report) list() List {
 // Filename returns a name for the file.
 func (r Report) Filename() string { return r.list().Filename(sheet.CSV) }
 
-// ReadReport reads a report. Its file will reflect at least the decisions that this node knows now.
+// ReadReport reads a report from a request body. Its file will reflect at least the decisions that this node knows now.
 func ReadReport(in *input.Body, n *access.Cluster) (Report, error) {
 	r := Report{UserID: in.ID("user_id"), MinIndex: max(n.Node.Applied(), n.Node.Acknowledged())}
 	date := readDay(in, "date")
 	r.From, r.To = readDay(in, "from"), readDay(in, "to")
+	// A request names either a single date, or a first day with an optional last day.
 	switch {
 	case date != "" && (r.From != "" || r.To != ""):
 		in.Wrong("date", invalid.Conflict, "from or to")
 	case date != "":
 		r.From, r.To = date, date
+	// A day is required. If one was sent and is malformed, readDay has already reported that.
 	case r.From == "" && !in.IsWrong("from") && !in.IsWrong("date"):
 		in.Wrong("date", invalid.OneOf, "date, from")
 	case r.To != "" && r.From > r.To: // days sort as text
@@ -74,7 +79,7 @@ func ReadReport(in *input.Body, n *access.Cluster) (Report, error) {
 	return r, in.Done()
 }
 
-// readDay reads a day as text, or "".
+// readDay returns a field's day in the form "2027-01-21", or "" if the field is absent or malformed.
 func readDay(in *input.Body, field string) string {
 	if day, ok := in.Day(field); ok {
 		return day.String()
@@ -87,7 +92,8 @@ func (r Report) Start(ctx context.Context, all admin.Jobs, c *access.Caller) (jo
 	return admin.StartJob(ctx, all, c, JobKind, r, nil)
 }
 
-// RunReport writes the file of a job from a single state. progress receives the number of lines so far.
+// RunReport writes the file of a job in one read transaction, with the permissions of the job's owner. progress
+// receives the number of lines so far, and 0 for the unknown total.
 func RunReport(
 	ctx context.Context, owner *access.Caller, t jobs.Task, progress func(done, of int),
 ) (out jobs.Result, err error) {

@@ -14,6 +14,9 @@ import (
 // reports, and saving it approves those that the teacher has accepted. The teacher may lack that permission: a stand-in
 // for Monday may not approve a report for Monday and Tuesday. The roll call then enters its own note for Monday, and
 // the report waits for the homeroom teacher.
+//
+// A guardian is a pupil's parent or carer, and a stand-in is a teacher who takes over a class for some days. A report
+// is stored as a note in the state Requested. A session is the block of school hours that one roll call covers.
 
 // guardianReport returns a guardian's open request that covers the member's whole session, or zero if there is none or
 // the member has come. It prefers a request that the caller may approve. Any other request is returned without its
@@ -75,6 +78,7 @@ func (t Answers) approveReports(ctx context.Context, c *access.Caller, key strin
 		note, _ := report.Content.(attendance.Note)
 		_, isReplaced := row.replacement(t.GroupID, answer)
 		hasCome := row.checkedInAt != 0 && row.checkedInAt <= row.person.now
+		// The answer is Unknown if the teacher has not accepted the report, or if the report has changed since.
 		if answer == Unknown || !row.shown.mayApprove || hasCome || isReplaced || row.hasLaterDecision(note.Code) {
 			continue
 		}

@@ -2,9 +2,13 @@ package register
 
 // Restoring a backup loses what was recorded after the backup was made. This file contains the rules for a roll call in
 // a session whose check-ins, notes or marks may have been lost in that way.
+//
+// A session is the block of school hours that one roll call covers, and a note is a report of sickness or leave. A
+// teacher's phone keeps the roll call forms that it has sent, and resends them after a restore.
 
-// resolvesDoubt reports whether saving the member as missing confirms an absence from before a restore. A resent form
-// confirms nothing, because its rows are as of the time at which the teacher saved them.
+// resolvesDoubt reports whether saving the member as missing confirms an absence from before a restore. Such an absence
+// is in doubt, because the member may have come in the time that was lost. A resent form confirms nothing, because its
+// rows are as of the time at which the teacher saved them.
 func (s Row) resolvesDoubt() bool {
 	return s.Missing() && !s.onLeave && s.person.Facts.ResolvesDoubt(s.Session, s.person.now)
 }
@@ -29,8 +33,8 @@ func (s Row) Restate(shown OpenedRow) Answer {
 	return Unknown
 }
 
-// restateArrival is Restate for a row with a check-in. A form from 0.6.0 does not say whether the check-in was late, so
-// it proves a punctual arrival only if it was saved before lateness began.
+// restateArrival is Restate for a row with a check-in. A form from hadir 0.6.0 does not record whether the check-in was
+// late, so it proves a punctual arrival only if it was saved before lateness began.
 func (s Row) restateArrival(shown OpenedRow) Answer {
 	if !shown.Answer.isThere() {
 		return Unknown

@@ -9,13 +9,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Roll is a class list: a group with the attendance of its members, each in their running session.
+// Roll is a class list: a group with the current attendance of its members, such as "7A: Ani is present, Budi is sick".
+// A session is a block of school hours with its own attendance code, such as a morning. Each member is shown in their
+// running session, the one that the current time belongs to.
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name; shared with other callers
 
-	CalledAt attendance.Millis // of the roll call in the running session; 0 for none. See also TakenAt
-	NoGate   bool              // only teachers show who has come
+	CalledAt attendance.Millis // when the running session's roll call was saved; 0 for never. See also TakenAt
+	NoGate   bool              // the school has no check-in point, so only teachers show who has come
 }
 
 // Only returns the class list with the members that keep selects.
@@ -47,6 +49,7 @@ func (r Roll) Session() (most attendance.DatedSession) {
 	if len(r.Members) == 0 {
 		return most
 	}
+	// Usually all members are in the same session, and nothing needs to be counted.
 	first, same := &r.Members[0].Session, 0
 	for same < len(r.Members) && r.Members[same].Session.Is(first.Day, first.Number) {
 		same++
@@ -70,7 +73,8 @@ func (r Roll) Session() (most attendance.DatedSession) {
 	return most
 }
 
-// Member is a person with the mark of one session. Without a group, the mark is zero.
+// Member is a person with the mark of one session: the computed attendance code with its times and flags. The mark is
+// zero for a person who is in no group.
 type Member struct {
 	ID   uint64
 	Name string
@@ -78,27 +82,27 @@ type Member struct {
 	attendance.Mark
 	Session attendance.DatedSession
 
-	Arrival    uint64            // event of the check-in at ArrivedAt; 0 for none
+	Arrival    uint64            // sequence number of the check-in event at ArrivedAt; 0 for none
 	SentHomeAt attendance.Millis // when the person was sent home ill on the day of the session; 0 for never
 	NextChange attendance.Millis // when the mark or the presence may change without an event; 0 for never
-	Notes      []attendance.Fact // about the session, ascending by seq
+	Notes      []attendance.Fact // the reports of sickness, leave or lateness for the session, by seq
 	Lessons    InLessons         // zero in a roll call, and while lessons are off
 
-	HasCorrectedLetter bool // a correction sets the attendance code, so a note has no effect
-	IsLater            bool // the session has not opened yet: at 09:00, one from 13:00 that opens at 11:30
+	HasCorrectedLetter bool // staff have set the attendance code by hand, so a note has no effect
+	IsLater            bool // the session does not accept check-ins yet, like an afternoon session at 09:00
 	IsUncounted        bool // the day is before the school counts attendance
 
-	presence attendance.Presence
+	presence attendance.Presence // where the person is now, regardless of the attendance code
 	remote   attendance.Sighting // see RemoteCheckIn
 	steady   attendance.Span     // the period in which only an event can change this value
 
-	lostSince  attendance.Millis   // see attendance.JudgeInput.LostSince
+	lostSince  attendance.Millis   // when the person went missing after being seen; see IsDoubtful
 	absence    *attendance.Absence // nil unless the code is Absent
 	observedAt attendance.Millis   // when a teacher first marked the person in the session; 0 for never
 
 	// These fields refer to the day of the session.
-	groups   []uint64
-	turnouts attendance.OwnTurnouts
+	groups   []uint64               // the groups of which the person is a member
+	turnouts attendance.OwnTurnouts // what the person adds to those groups' counts of who has come
 }
 
 // Arrived reports whether the person is present or late, or has come on a day without school.
@@ -141,7 +145,8 @@ func (r Roll) shownTo(view *access.Scope) Roll {
 	return r.Only(func(m Member) bool { return m.Role == attendance.Student || view.Sees(m.ID) })
 }
 
-// ReadMembers returns the active ones among some users, sorted by name, or a problem unless the caller may see all.
+// ReadMembers returns the attendance of those users who are active, sorted by name. It returns an error unless the
+// caller may see all of the users.
 func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
 	return readMembers(s, users, func(a Attendee) bool { return a.User.Active })
 }
@@ -170,12 +175,14 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 	}
 	days := all.today.Only()
 	if register.HasNights() {
+		// A member's overnight session may belong to yesterday or tomorrow.
 		days = days.Widen(1)
 	}
 	users, err := all.s.MembersDuring(group, days)
 	if err != nil {
 		return j, err
 	}
+	// Add the members according to the memberships that are in effect. Without a quorum, those may lag behind today.
 	users = attendance.Union(users, all.s.PeopleOf(group, store.Member))
 	j.members = make([]Member, 0, len(users))
 	for _, id := range users {
@@ -200,6 +207,9 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 // session decide, even if they change during that day or its overnight session.
 func (all attendees) isOnRoll(a Attendee, group uint64) bool {
 	inEffect, _ := all.s.Day() // Without a quorum, this can lag behind today.
+	// The dated memberships decide for another day's session, for a deactivated user, and for today once its
+	// memberships are in effect. Otherwise, and for a person without any group on that day, the memberships in effect
+	// decide.
 	if day := a.Session.Day; (day != all.today || day == inEffect || !a.User.Active) && a.Facts.IsMember(day) {
 		return a.Facts.InAny(day, group)
 	}
@@ -231,16 +241,20 @@ func (all attendees) members(users []uint64, keep func(Attendee) bool) ([]Member
 	return members, nil
 }
 
+// member computes a person's entry on a class list, without the marks from lessons.
 func (all attendees) member(a Attendee) Member {
 	day := a.Session.Day
 	v := a.Verdict(day)
 	m := Member{ID: a.User.ID, Name: a.User.Name, Role: a.User.Role, Mark: a.markIn(v), NextChange: v.NextChange}
-	if m.Session = a.Session; len(v.Marks) == 0 {
+	m.Session = a.Session
+	if len(v.Marks) == 0 { // A person without a group has no session.
 		m.Session = attendance.DatedSession{Day: day}
 	}
 	m.IsLater = m.Session.Number != 0 && all.at < a.Facts.Zone.At(day, m.Session.Start+m.Session.Opens)
 	m.IsUncounted = !a.Facts.Counts(day)
 	m.steady = a.steady
+
+	// Keep what is needed to decide later whether an absence is certain, and whether the roll call was taken.
 	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
 	if m.Code == attendance.Absent && m.Session.Number != 0 {
@@ -249,6 +263,8 @@ func (all attendees) member(a Attendee) Member {
 	if seen := a.Facts.Observations.In(day, m.Session.Number); len(seen) > 0 {
 		m.observedAt = seen[0].At
 	}
+
+	// Add the details that pages show beside the attendance code.
 	m.SentHomeAt = a.Facts.SentHomeIll(day, v.Marks).At
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {
@@ -258,6 +274,8 @@ func (all attendees) member(a Attendee) Member {
 		}
 	}
 	m.HasCorrectedLetter = a.Facts.Corrections(day, m.Session.Number).Code != 0
+
+	// Determine where the person is now. That may change sooner than the attendance code does.
 	m.presence = a.Facts.Presence(day, all.at)
 	m.remote = decidingRemote(&a.Facts, day, all.at, m.presence)
 	if at := m.presence.NextChange; at != 0 && (m.NextChange == 0 || at < m.NextChange) {

@@ -14,6 +14,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file builds the form of a roll call: one row per member of a group, with the answer that the stored data already
+// implies. For example, the row of a pupil who checked in at 06:50 opens as Present.
+//
+// A session is the block of school hours that one roll call covers, such as a morning. An observation is a teacher's
+// stored mark about one person; identifiers call a present or late mark a tick. A note reports sickness or leave, and a
+// correction sets an attendance code or a time by hand. A remote check-in came over the internet, without proof that
+// the person was at school.
+
 // Answer is the mark that a teacher enters for a member in a roll call. The values appear in forms and in the API.
 type Answer string
 
@@ -41,7 +49,7 @@ func (a Answer) hasReason() bool { return a == Late || a == Sick || a == Excused
 type RollCall struct {
 	Group    attendance.Group
 	Session  attendance.DatedSession // without hours on a day without school
-	Sessions int                     // of its day
+	Sessions int                     // the number of sessions on that day
 	Rows     []Row                   // by name
 	IsTaken  bool
 	IsOver   bool     // the session has ended for all members
@@ -54,7 +62,8 @@ type RollCall struct {
 	stored attendance.RollCall // zero unless IsTaken
 }
 
-// OffersAll reports whether the form has the button "all are present".
+// OffersAll reports whether the form has the button "all are present". It has the button if the whereabouts of most
+// members are unknown.
 func (r RollCall) OffersAll() bool {
 	var rows attendance.Rows
 	for _, s := range r.Rows {
@@ -74,15 +83,15 @@ func isOfRollCall(o attendance.Observed, group uint64) bool {
 type Row struct {
 	Member
 	Answer   Answer
-	Expected attendance.Expectation
-	Seen     Seen            // by another teacher
-	Report   attendance.Fact // a guardian's request that saving can accept; zero for none
+	Expected attendance.Expectation // where the member should be, by what was known beforehand
+	Seen     Seen                   // the latest mark from another roll call or a lesson
+	Report   attendance.Fact        // a guardian's request that saving can accept; zero for none
 
 	IsVouchedFor bool // a check-in at school or another teacher's mark shows that the member has come
 
-	look    attendance.Look
-	own     attendance.Observations // that this roll call has stored
-	onLeave bool                    // for some hours, which are running
+	look    attendance.Look         // the session, and the moment at which the teacher takes attendance
+	own     attendance.Observations // the marks that this roll call has stored about the member
+	onLeave bool                    // the member has leave for a part of the session, which is now
 	person  Person
 
 	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
@@ -149,9 +158,9 @@ var obstacleProblems = map[Obstacle]error{
 	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
 
-// ReadRollCall returns the roll call of a group for one session, or a problem unless the caller may act for the group
-// on that day. If day is 0, it uses the day of the group's running session. If number is 0, it uses the running session
-// on that session's day, and the first session on any other day.
+// ReadRollCall returns the roll call of a group for one session, or an error unless the caller may act for the group on
+// that day. If day is 0, it uses the day of the group's running session. If number is 0, it uses the running session on
+// that session's day, and the first session on any other day.
 //
 // The rows are the members on that day who have the session, and whose attendance the caller may correct. The caller
 // therefore has no row.
@@ -161,6 +170,8 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	if err != nil {
 		return RollCall{}, err
 	}
+
+	// Collect everyone who may have a row, and check the caller's permission for the group.
 	users, err := s.MembersDuring(group, day.Only())
 	if err != nil {
 		return RollCall{}, err
@@ -209,10 +220,12 @@ func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (
 	return day, max(number, 1), nil
 }
 
-// readRows reads the rows of some users. On a day without school all members have one, so that a form that is
-// refused keeps its rows.
+// readRows sets the rows of some users. mine contains the caller's permissions to change their attendance. On a day
+// without school, every member gets a row, so that a form that is refused keeps its rows.
 func (r *RollCall) readRows(all attendees, mine *access.Scope, users []uint64) error {
 	day := r.Session.Day
+	// due are the members who have the session, and free are those who do not. A user gets no row if they are erased,
+	// are not in the group on that day, or are outside the caller's permissions.
 	var due, free []Attendee
 	for _, id := range users {
 		a, err := all.named(id, day, r.Session.Number)
@@ -234,7 +247,8 @@ func (r *RollCall) readRows(all attendees, mine *access.Scope, users []uint64) e
 	}
 
 	r.IsOver = !slices.ContainsFunc(due, func(a Attendee) bool { return !a.isOver() })
-	if !r.IsOver && day < all.today { // At 00:30, the roll call of a night leaves out a member who has school by day.
+	if !r.IsOver && day < all.today {
+		// At 00:30, the roll call of an overnight session leaves out a member whose school was yesterday's daytime.
 		due = slices.DeleteFunc(due, Attendee.isOver)
 	}
 	if len(due) == 0 {
@@ -257,12 +271,14 @@ func (r *RollCall) readRows(all attendees, mine *access.Scope, users []uint64) e
 // isOver reports whether the session has ended. One that lasts until 14:15 is over at 14:16.
 func (a Attendee) isOver() bool { return a.now >= a.Facts.Zone.At(a.Session.Day, a.Session.End+1) }
 
+// readRow computes one member's row.
 func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	s = Row{Member: all.member(a), person: a.Person}
 	if a.Session.Number == 0 {
 		return s, nil
 	}
 
+	// Add the present mark that an old roll call only implies.
 	if r.impliesTick(s.Member) {
 		s.oldTick = a.Facts.LookAtRoll(a.Session, r.stored.At).Observation(s.ID, r.Group.ID, attendance.Present)
 		added := attendance.ObservationChanges{Added: []attendance.Observation{s.oldTick}}
@@ -270,6 +286,7 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 		s.person, s.Remote.IsUnconfirmed = a.Person, false
 	}
 
+	// Collect what check-ins, this roll call and other teachers show about the member.
 	s.look, s.checkedInAt = a.Facts.LookAtRoll(a.Session, a.now), a.checkedInAt(s.Mark)
 	s.Expected, s.IsVouchedFor = a.Facts.Expect(s.look), s.checkedInAt != 0
 	for _, o := range a.Facts.Observations.In(a.Session.Day, a.Session.Number) {
@@ -283,12 +300,13 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	}
 	saved, tookRoll := a.Facts.OwnObservation(a.Session.Day)
 	s.tookRoll = tookRoll
-	if tookRoll && s.Missing() && s.Seen.Code == 0 { // The member has saved it in another session.
+	if tookRoll && s.Missing() && s.Seen.Code == 0 { // The member took a roll call in another session.
 		if s.Seen, err = ReadSeen(all.s.ReadTx, saved); err != nil {
 			return s, err
 		}
 	}
 
+	// Determine whether the member is on leave in this minute, or at the start of the session if that is still to come.
 	if !r.IsOver {
 		today, minute := a.Facts.Zone.Day(a.now)
 		at := attendance.Minute(today-a.Session.Day)*attendance.DayMinutes + attendance.Minute(minute)
@@ -301,9 +319,9 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	return s, nil
 }
 
-// impliesTick reports whether a roll call that was stored below attendance.ObservationLevel has confirmed a member's
-// remote check-in, by not listing the member as missing. Such a roll call stored no present mark, so the next save
-// stores one.
+// impliesTick reports whether an old roll call has confirmed a member's remote check-in, by not listing the member as
+// missing. Before the cluster reached the feature level attendance.ObservationLevel, a roll call stored only the
+// missing members and no present marks, so the next save stores the mark.
 func (r *RollCall) impliesTick(m Member) bool {
 	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At
@@ -328,12 +346,15 @@ func (r *RollCall) answerOf(s Row) Answer {
 	switch {
 	case s.Excused():
 		return Answer(s.Code.String())
+	// A member who has not come is Absent only if a correction or this roll call has stated it.
 	case s.Missing() && (s.HasCorrectedLetter || slices.Contains(r.stored.Missing, s.ID)):
 		return Absent
 	case !s.Arrived():
 		return Unknown
+	// The member counts as arrived, but only by a remote check-in, or is probably not in the room at the moment.
 	case s.IsUnconfirmed(), !r.IsOver && (s.Skipping() || s.Expected != attendance.ExpectInside):
 		return Away
+	// Only lateness that staff have entered shows as Late. After a late check-in, the row shows Present.
 	case s.IsLate() && (s.HasCorrectedLetter || s.hasOwn(attendance.Late)):
 		return Late
 	}
@@ -364,6 +385,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 		return MonthClosed, nil
 	case day < s.EarliestDayOfGroup(r.Group):
 		return TooOld, nil
+	// A roll call for an earlier day needs a feature that some server's version may still lack.
 	case day != s.Today() && !isRunning && s.Meta().Level < attendance.RollLevel:
 		return Upgrading, nil
 	}
@@ -377,6 +399,7 @@ func (r *RollCall) whyNoSession(s *access.Scope) (Obstacle, error) {
 		return "", err
 	}
 
+	// Find the first day on which the group has a member and the school counts attendance.
 	first := attendance.Forever
 	for _, m := range all {
 		if m.Part == store.Member && len(m.Days) > 0 {

@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Rolls reads the class lists of groups, and caches them for all callers. It reevaluates a person only after an event
-// that affects them, or when time reaches a boundary of their day, such as a cut-off. Its results therefore equal those
-// of a new Rolls.
+// Rolls reads class lists (each group's members with their current attendance), and caches them for all callers. It
+// reevaluates a person only after an event that affects them, or when time reaches a boundary of their day, such as the
+// cut-off after which a missing pupil is absent. Its results therefore equal those of a new Rolls.
 //
 // It runs no goroutine: each read first applies the new events in the caller's transaction. The zero value is ready for
 // use, and its methods may be called concurrently. Callers share the members of a class list, and must not change them.
@@ -21,15 +21,15 @@ type Rolls struct {
 	// whole school.
 	mu      sync.Mutex
 	events  store.EventFollower
-	key     cacheKey
-	changes changes
+	key     cacheKey              // if it changes, the whole cache is discarded
+	changes changes               // the newest event that has affected each user, or everyone
 	kept    map[uint64]judged     // by group
-	streaks map[uint64]keptStreak // by user
+	streaks map[uint64]keptStreak // by user: the consecutive days of absence
 
 	groups, inOrder []attendance.Group // the cached argument and result of sorted
 }
 
-// judged is the cached attendance of a group's people, as of the event seq.
+// judged is the computed attendance of a group's people, as of the event with the sequence number seq.
 type judged struct {
 	seq     uint64
 	members []Member // by name
@@ -58,7 +58,7 @@ func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	return rolls, nil
 }
 
-// Of returns a group's class list, or a problem unless the caller may see it.
+// Of returns a group's class list, or an error unless the caller may see it.
 func (r *Rolls) Of(s *access.Scope, group uint64) (Roll, error) {
 	all := newAttendees(s, s.Now())
 	view := s.ToView(all.today.Only())
@@ -100,12 +100,14 @@ func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error
 		return judged{}, err
 	}
 
-	// The transaction of this caller may be older than that of the last one.
+	// This caller's transaction may be older or newer than the cached result. A member is valid for both if no event
+	// after the older of the two affects the member, and the clock has not left the member's period of validity.
 	old, isKept := r.kept[group]
 	seq := all.s.Meta().Seq
 	common := min(old.seq, seq)
 	isOutdated := func(m *Member) bool { return r.changes.users[m.ID] > common || !m.steady.Has(all.at) }
 
+	// Reevaluate only the outdated members if possible, and otherwise the whole group.
 	var j judged
 	var ok bool
 	var err error
@@ -152,7 +154,7 @@ func (all attendees) update(group uint64, j judged, isOutdated func(*Member) boo
 			return j, false, nil
 		}
 	}
-	isShared := true
+	isShared := true // Other callers may be reading j.members, so it is copied before the first change.
 	for i := range j.members {
 		if !isOutdated(&j.members[i]) {
 			continue

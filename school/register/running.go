@@ -6,12 +6,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Attendee is a person in one session. The facts are those of its day.
+// Attendee is a person in one session, a block of school hours with its own attendance code, such as a morning. The
+// person's facts (schedule, check-ins, teachers' marks and sick notes) are those of the session's day. The running
+// session is the one that a given time belongs to: at 02:00, that may be a night that began yesterday.
 type Attendee struct {
 	Person
 	Session attendance.DatedSession
 
-	steady attendance.Span // of a running session; see attendance.JudgeInput.Steady
+	steady attendance.Span // for a running session, the period in which only new data can change the result
 }
 
 // ReadAttendee returns a person in the session that is running at a time. Like ReadPerson, it checks no permissions.
@@ -27,7 +29,7 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 	return a, err
 }
 
-// Mark returns the mark of the session; zero without a group.
+// Mark returns the session's attendance code with its times and flags. It is zero for a person who is in no group.
 func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
 
 // markIn returns the mark of the session from the computed attendance of its day. A person without a schedule is either
@@ -37,6 +39,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 		return attendance.Mark{}
 	}
 	m := v.Marks[min(max(int(a.Session.Number), 1), len(v.Marks))-1]
+	// The computed mark stands, unless it is NoSchool merely because the person has no schedule.
 	if m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil || !a.Facts.Counts(a.Session.Day) {
 		return m
 	}
@@ -44,6 +47,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	switch {
 	case m.ArrivedAt != 0:
 		m.Code = attendance.Present
+	// The school has no check-in point, so nothing is known until a teacher takes the roll call.
 	case a.noGate:
 		m.Code, m.Flags = attendance.NotYet, m.Flags|attendance.NotTaken
 	default:
@@ -52,7 +56,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	return m
 }
 
-// attendees reads people as of one time. It is valid as long as its scope.
+// attendees reads people as of one time. It is valid as long as s, the caller's read transaction with its permissions.
 type attendees struct {
 	s         *access.Scope
 	at        attendance.Millis // decides the running session
@@ -71,6 +75,7 @@ func newAttendees(s *access.Scope, at attendance.Millis) attendees {
 	return all
 }
 
+// register returns the reader of people's facts for a day. It creates only one reader per day.
 func (all attendees) register(day attendance.Day) (g *store.Register, err error) {
 	if g = all.registers[day]; g == nil {
 		if g, err = all.s.Register(day.Only()); err == nil {
@@ -109,7 +114,8 @@ func (all attendees) running(user uint64) (a Attendee, err error) {
 	return a, nil
 }
 
-// named returns a user in a session of a day. Its number is 0 if the user does not have that session.
+// named returns a user in the session with the given day and number. The result's session number is 0 if the user does
+// not have that session.
 func (all attendees) named(user uint64, day attendance.Day, number uint8) (a Attendee, err error) {
 	a.Session.Day = day
 	a.Person, err = all.on(user, day)
@@ -122,7 +128,8 @@ func (all attendees) named(user uint64, day attendance.Day, number uint8) (a Att
 // leavesAfter is the time from an arrival until a departure is likely, on a day without a session.
 const leavesAfter attendance.Millis = 3 * 3_600_000
 
-// NextKind returns what the person probably does next. records are those of today, newest first.
+// NextKind returns whether the person probably arrives (In) or leaves (Out) next. records are the person's check-ins of
+// today, newest first.
 //
 // The hours of the session decide, with two exceptions. Within window after an arrival, the result is still In: for
 // example, at 13:02 after an arrival at 13:00. On a day without a session, the result is Out from three hours after the

@@ -9,11 +9,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Seen is an observation with the names that a page shows for it. The zero value means none.
+// Seen is an observation, a teacher's mark about one person, with the names that a page shows for it. A roll call form
+// uses it for a hint such as "absent in 7A, mathematics, periods 1–2". The zero value means no observation.
 type Seen struct {
 	Code    attendance.Code // the observation's code; Skipped if the lesson was surely skipped
 	At      attendance.Millis
-	IsOwn   bool // see attendance.Observation.IsOwn
+	IsOwn   bool // the person is the teacher who saved the roll call or lesson
 	Group   string
 	Subject string // "" for a roll call
 	Periods string
@@ -25,6 +26,7 @@ func ReadSeen(tx *store.ReadTx, o attendance.Observation) (Seen, error) {
 	return seen, err
 }
 
+// readSource is like ReadSeen, and also returns the lesson of the observation. The lesson is zero for a roll call.
 func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attendance.Lesson, _ error) {
 	if o.Saw == 0 {
 		return seen, l, nil
@@ -57,15 +59,18 @@ func SeenByOthers(
 		if o.At > look.At || o.Saw == 0 || isOwn(o) {
 			continue
 		}
+		// Compute when the person arrived. A remote check-in does not count, because it does not prove being at school.
 		came := attendance.Judge(f.WithoutRemote(attendance.In), o.Day, look.At).Marks[o.Session-1].ArrivedAt
 		if o.At < came && came <= look.At {
 			break
 		}
+		// An observation is shown as it is, unless it is an absent mark from a lesson.
 		seen, l, err := readSource(tx, o.Observation)
 		if err != nil || l.Listed(o.UserID) != attendance.Absent {
 			return seen, err
 		}
 
+		// Evaluate that absent mark against the person's leave and other lessons.
 		others, err := tx.LessonsAttended(l.Day, []uint64{o.UserID})
 		if err != nil {
 			return Seen{}, err

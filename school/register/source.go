@@ -12,22 +12,26 @@ import (
 // A teacher's answer can be overruled by something that was entered while the form was open; see [Change.answerFor].
 // This file finds that entry, so that the page can explain the result: for example, that the front desk entered a sick
 // note at 07:18.
+//
+// An answer is what a teacher enters for one member in a roll call, and an observation is its stored form. A note
+// reports or requests sickness or leave. A correction sets an attendance code by hand. Each of them is stored as a
+// fact.
 
 // SourceKind identifies where a row's stored answer came from.
 type SourceKind string
 
 // The kinds of sources.
 const (
-	Recorded  SourceKind = "recorded" // by a roll call, a lesson, an approved note or a correction
-	Requested SourceKind = "requested"
-	Refused   SourceKind = "refused"
+	Recorded  SourceKind = "recorded"  // by a roll call, a lesson, an approved note or a correction
+	Requested SourceKind = "requested" // a request for leave that is not decided yet
+	Refused   SourceKind = "refused"   // a request for leave that was refused
 	CheckedIn SourceKind = "checked_in"
 )
 
 // Source describes the entry behind a stored answer. The zero value means that the entry is unknown.
 type Source struct {
 	Kind   SourceKind
-	Answer Answer               // of a request, the leave that it asks for
+	Answer Answer               // what the entry states; for a request, the leave that it asks for
 	By     attendance.Principal // zero for a check-in
 	At     attendance.Millis    // when the author saved it, which may be long before it arrived
 }
@@ -53,6 +57,7 @@ func ReadSource(tx *store.ReadTx, f attendance.Fact, answer Answer) (Source, err
 	return source, err
 }
 
+// noteSources maps the state of a note to its kind of source. A withdrawn note is no source.
 var noteSources = map[attendance.NoteState]SourceKind{
 	attendance.Approved: Recorded, attendance.Requested: Requested, attendance.Refused: Refused,
 }
@@ -105,6 +110,7 @@ func (s Row) sourceOfAbsence(tx *store.ReadTx, teacher attendance.Principal) (So
 	return cmp.Or(note, miss), nil
 }
 
+// lastCorrection returns the source of the newest correction that sets the row's current attendance code.
 func (s Row) lastCorrection(tx *store.ReadTx) (Source, error) {
 	for _, f := range slices.Backward(s.person.Facts.Entered) {
 		if c, ok := f.Content.(attendance.Correction); ok && s.Session.Is(c.Day, c.Session) && c.Code == s.Code {
@@ -130,6 +136,7 @@ func (s Row) lastObservation(tx *store.ReadTx, matches func(attendance.Observati
 		}
 		answer := Answer(o.Saw.String())
 		if answer == Absent && s.Arrived() {
+			// The member has come to school, and was only missing from the room.
 			answer = Away
 		}
 		return ReadSource(tx, attendance.Fact{Seq: o.Seq, Content: o.Observation}, answer)

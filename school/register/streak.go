@@ -9,6 +9,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A class list shows for how long each missing pupil has been away, as in "absent for 3 days". This file counts those
+// streaks and caches them. A session is a block of school hours with its own attendance code, and the running session
+// is the current one. Identifiers call attendance codes letters.
+
 // firstBatchDays is the number of days that AbsentDays reads first. Most streaks end within them.
 const firstBatchDays = 7
 
@@ -16,9 +20,9 @@ const firstBatchDays = 7
 type streak struct {
 	floor attendance.Day // the person has no attendance code before it
 	days  int
-	ended bool
+	ended bool // a day with another attendance code was reached
 
-	needsClass bool // an earlier day has an absence, and the classmates decide whether it is known
+	needsClass bool // an earlier day has an absence, which counts only if the class's attendance was taken
 }
 
 // AbsentDays returns, for each missing member, the number of consecutive school days of absence before the day of the
@@ -36,24 +40,27 @@ func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 		return nil, err
 	}
 
+	// Take the streaks that are still valid from the cache, and collect the other members by the day of their session.
 	all, seq := make(map[uint64]int), s.Meta().Seq
-	unknown := make(map[attendance.Day][]Member)
+	uncached := make(map[attendance.Day][]Member)
 	for _, m := range roll.Members {
 		if !m.Missing() || !s.ToView(firstDays(m.Session.Day)).Sees(m.ID) {
 			continue
 		}
 		old, isKept := r.streaks[m.ID]
 		changed := max(r.changes.all, r.changes.users[m.ID])
+		// Such a streak also depends on the classmates' earlier days. In a school with overnight sessions, even today's
+		// arrivals can change those days, so the cache is not used.
 		if old.needsClass {
 			changed, isKept = max(changed, r.changes.earlier), !register.HasNights()
 		}
 		if isKept && old.steady == m.steady && changed <= min(old.seq, seq) {
 			all[m.ID] = old.days
 		} else {
-			unknown[m.Session.Day] = append(unknown[m.Session.Day], m)
+			uncached[m.Session.Day] = append(uncached[m.Session.Day], m)
 		}
 	}
-	for day, members := range unknown {
+	for day, members := range uncached {
 		streaks, err := absentDaysBefore(s, members, day)
 		if err != nil {
 			return nil, err
@@ -78,6 +85,7 @@ func firstDays(day attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: day + 1 - firstBatchDays, Until: day + 1}
 }
 
+// absentDaysBefore counts the streak of each member, going backwards from day. The result is keyed by user id.
 func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]*streak, error) {
 	streaks := make(map[uint64]*streak)
 	for _, m := range members {
@@ -112,6 +120,7 @@ func (k *streak) extend(letters []attendance.Letters, days attendance.DayRange, 
 	for day := days.Until - 1; day >= max(days.Since, k.floor) && !k.ended; day-- {
 		var t attendance.Totals
 		t.Add(letters[day-days.Since])
+		// The streak ends on a day with a session that counts and is not an absence.
 		k.ended = t.SchoolDays() > t[attendance.Absent]
 		if day == today {
 			continue

@@ -66,6 +66,7 @@ func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 func (r Roll) WantedSession() attendance.DatedSession {
 	for i := range r.Members {
 		m := &r.Members[i]
+		// Without a gate, even a member who has checked in needs the teacher's mark. Only leave makes it unnecessary.
 		needsTeacher := m.IsUnknown() || (r.dependsOnRoll() && (m.Arrived() || m.Missing()))
 		if m.Session.Number == 0 || m.IsLater || !needsTeacher {
 			continue

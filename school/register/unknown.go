@@ -9,8 +9,10 @@ import (
 
 // unknowns finds the absences on class lists that are not certain. If too few members of a class have checked in, the
 // card reader may have been off. A missing check-in then proves nothing, and the absence gets the flag NotTaken.
-// unknowns passes the cached members of Rolls to [store.Turnouts], so that one check-in does not make a page reevaluate
-// the whole class.
+//
+// [store.Turnouts] makes that decision from a group's turnout: how many of its members have come to a session, a block
+// of school hours. unknowns passes it the members that Rolls has cached, so that one check-in does not make a page
+// reevaluate the whole class.
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees
@@ -18,6 +20,7 @@ type unknowns struct {
 	turnouts *store.Turnouts
 }
 
+// unknowns returns the finder for one read. all reads the people in that read's transaction.
 func (r *Rolls) unknowns(all attendees) unknowns {
 	u := unknowns{r, all, cacheKeyOf(all.s.ReadTx, all.today), all.s.Turnouts(all.today.Only(), all.now)}
 	u.turnouts.Kept = u.count
@@ -66,8 +69,8 @@ func (u unknowns) members(group uint64) ([]Member, error) {
 	return members, nil
 }
 
-// count adds up the cached members of a group. ok is false unless all are in a session of that day: at 02:00, some may
-// be in the night of Monday, and others in Tuesday.
+// count returns a group's turnouts on a day, by adding up its cached members. ok is false unless all members are in a
+// session of that day: at 02:00, some may be in Monday's overnight session, and others already in Tuesday.
 func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnouts, ok bool, _ error) {
 	j, err := u.rolls.judged(u.all, u.key, group)
 	if err != nil {

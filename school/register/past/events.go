@@ -5,6 +5,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file decides which cached days an event invalidates. For example, a sick note for last Monday invalidates the
+// days from about then on, whereas a user's new name invalidates nothing. A fact is a stored entry that affects
+// attendance, such as that note, a schedule or a holiday.
+
 type factID struct {
 	kind attendance.FactKind
 	id   uint64
@@ -13,12 +17,14 @@ type factID struct {
 // apply discards the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
+	// Letters is whether the event may have changed any attendance code.
 	if !effect.Letters || x.keepsRole(e) {
 		return nil
 	}
 
 	since := effect.Days.Since
 	if f, ok := e.Detail.(attendance.Fact); ok {
+		// A fact cannot change codes more than reach days before its old or new first day.
 		since = max(since, x.noteFirstDay(f)-reach)
 	}
 	x.discard(since)

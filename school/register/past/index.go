@@ -22,11 +22,11 @@ type Index struct {
 	// mu is held while some people are evaluated, so that concurrent callers compute their past days only once.
 	mu      sync.Mutex
 	events  store.EventFollower
-	deleted deletions
-	people  map[uint64]Days
-	until   attendance.Day            // no kept day is on or after it
-	facts   map[factID]attendance.Day // the first day of each fact whose last event the index has read
-	roles   map[uint64]role           // of each user, after the last event that the index has read
+	deleted deletions                 // the progress of retention at the last read
+	people  map[uint64]Days           // the cache, by user id
+	until   attendance.Day            // all cached days are before this day
+	facts   map[factID]attendance.Day // the first day of each stored entry, such as a sick note; see noteFirstDay
+	roles   map[uint64]role           // each user's role after the last event that the index has read
 }
 
 // deletions is the progress of retention, which deletes the attendance codes of old days without an event.
@@ -38,9 +38,10 @@ type deletions struct {
 // Days contains one person's attendance codes on consecutive days.
 type Days struct {
 	Since   attendance.Day
-	Letters []attendance.Letters
+	Letters []attendance.Letters // one element per day from Since on, with the code of each block of school hours
 
-	// These are the fields of attendance.JudgeInput. They are valid only for these days.
+	// Groups contains the days on which the person was a member of each group. Classless contains the days on which a
+	// pupil was only in clubs. Both are copied from attendance.JudgeInput, and are valid only for these days.
 	Groups    map[uint64]attendance.DaySet
 	Classless attendance.DaySet
 }
@@ -93,6 +94,8 @@ func (x *Index) Read(
 		return nil, err
 	}
 
+	// The days before over are final, and may be cached. open contains the days to compute: at least the period's last
+	// day, so that the read returns the current user, and all days from the first that is not final or not cached.
 	today, _ := tx.Params().Zone.Day(min(now, tx.Meta().Clock))
 	over := min(today-reach, days.Until)
 	open := attendance.DayRange{Since: max(days.Since, min(over, days.Until-1)), Until: days.Until}
@@ -104,6 +107,7 @@ func (x *Index) Read(
 		return nil, err
 	}
 
+	// Join the cached and the computed days. A transaction that is older than the index must not add to the cache.
 	all := make([]Person, len(users))
 	mayKeep := over > days.Since && tx.Meta().Seq == x.events.Seq()
 	for i, j := range judged {

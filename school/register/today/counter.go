@@ -10,6 +10,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// The dashboard shows how many people have arrived and left today. Reading all of the day's data for each request would
+// be slow, so a Counter loads it once and then follows new events.
+//
+// A record is an accepted check-in or check-out. A mark is a teacher's answer in a roll call or lesson, and a
+// correction sets an attendance code or a time by hand. A session is a block of school hours. A user's running session
+// is the current one; at 02:00, it may be a night that began yesterday.
+
 // One step reads at most maxEvents events, and the corrections of at most maxUsers users.
 const (
 	maxEvents = 1_000
@@ -44,7 +51,7 @@ type count struct {
 	day     attendance.Day
 	loading bool         // some of the records that the day had at the start are still unread
 	before  store.Cursor // where reading those records continues, newest first
-	checked uint64       // the corrections of the users up to this id are read
+	checked uint64       // the last user whose corrections are read; math.MaxUint64 once all are read
 	people  map[uint64]*person
 	all     Count
 	groups  map[uint64]Count
@@ -56,13 +63,13 @@ type count struct {
 // source contains the data that one step reads.
 type source struct {
 	*store.ReadTx
-	register *store.Register // of the day
+	register *store.Register // reads people's schedules for the day
 	now      attendance.Millis
 }
 
 // person is a user with a record, a present or late mark, or a correction today.
 type person struct {
-	in, out attendance.Millis // time of the last record; 0 for none
+	in, out attendance.Millis // times of the last arrival and the last departure; 0 for none
 	marked  bool              // a teacher's mark or a correction has made the person present
 	groups  []uint64
 }
@@ -78,6 +85,8 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 	if err != nil {
 		return Totals{}, false, err
 	}
+	// Start again on a new day, when the school gains or loses overnight sessions, or when a running session may
+	// change.
 	if c.day != day || c.atNight != register.HasNights() || !c.steady.Has(now) {
 		c.count = count{day: day, atNight: register.HasNights()}
 		c.events.Reset()
@@ -89,6 +98,7 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 		return Totals{}, false, err
 	}
 
+	// Continue to load the records and corrections from before the start. The totals are ready once all are read.
 	seq := c.events.Seq()
 	if c.loading && tx.Meta().Seq >= seq { // An older state may lack records that must be counted.
 		if err := c.readRecords(in, seq); err != nil {
@@ -179,6 +189,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		return err
 	}
 	observed, err := tx.Observations(user, days)
+	// A user without entries needs no work, unless the user is already counted and may just have lost a mark.
 	if err != nil || (len(entered)+len(observed) == 0 && c.people[user] == nil) {
 		return err
 	}
@@ -203,6 +214,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 func isMarkedPresent(f attendance.JudgeInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Corrections(day, session+1)
+		// A corrected code takes precedence over a corrected arrival time and over a teacher's mark.
 		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
 		isTicked := s.Code == 0 && f.IsTicked(day, session+1)
 		if s.Code.IsAttending() || hasArrival || isTicked {
@@ -228,6 +240,7 @@ func (c *count) scheduleOf(tx source, user uint64) (attendance.JudgeInput, error
 // addEvent counts an event. It returns store.ErrRebuild for an event that may change which records count.
 func (c *count) addEvent(tx source, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
+	// Letters is whether the event may have changed any attendance code.
 	if !effect.Letters {
 		return nil
 	}
@@ -236,7 +249,7 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 	}
 
 	switch d := e.Detail.(type) {
-	case attendance.Tap:
+	case attendance.Tap: // a check-in or check-out
 		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
 			return c.addRecord(tx, record)
 		}
@@ -289,7 +302,7 @@ func (c *count) firstDay() attendance.Day {
 	return c.day
 }
 
-// addRecord counts a record if it is of the day of its user's running session.
+// addRecord counts a record if it belongs to the day of its user's running session.
 //
 // The groups in tx may be newer than the record; the event that changed
 // them comes later and makes the counter read them again.

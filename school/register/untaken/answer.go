@@ -11,6 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
+// If no class has any attendance on a school day, that day may have been a holiday that is missing from the calendar.
+// The administrator is then asked "was there school on these days?". This file stores the two possible answers.
+
 // schoolDays stores the days for which an administrator has confirmed that there was school. No attendance code depends
 // on it.
 var schoolDays = items.Plain[attendance.DaySet]("school-days")
@@ -36,18 +39,20 @@ func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates
 	}
 
 	return schoolDays.Update(ctx, items.For(c), func(days *attendance.DaySet) error {
+		// Also drop the days that are too old to be listed, so that the stored set stays small.
 		*days = days.With(dates.Days()).Without(attendance.DayRange{Until: listed.Since})
 		return nil
 	})
 }
 
-// EnterDayOff enters some days of [School.Questions] into the calendar, as days off for the whole school. The caller
-// must be an administrator.
+// EnterDayOff enters some days of [School.Questions] into the calendar, as days off for the whole school. name is the
+// title of the calendar entry, and key is the request's idempotency key. The caller must be an administrator.
 //
 // The page that asked the question may be hours old. If it was opened at 08:05 and a teacher took the roll call at
 // 08:20, an answer at 09:00 is refused with ErrNotAsked.
 func (x *Index) EnterDayOff(ctx context.Context, c *access.Caller, key, name string, dates attendance.Dates) error {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		// A retry skips the check, because its first attempt may already have resolved the question.
 		_, isRetry, err := s.Key(c.Principal(), key)
 		if err != nil || isRetry {
 			return err

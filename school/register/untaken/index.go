@@ -14,15 +14,16 @@ const maxLag = 20_000
 
 const minute attendance.Millis = 60_000
 
-// Index caches for each class and day whether its sessions were taken. It reevaluates a day only after an event that
-// may affect it. The zero value is ready for use, and its methods may be called concurrently.
+// Index caches for each class and day whether attendance was taken in its sessions. A session is a block of school
+// hours with one roll call, such as a morning. The index reevaluates a day only after an event that may affect it. The
+// zero value is ready for use, and its methods may be called concurrently.
 type Index struct {
 	// mu is held while one class is evaluated.
 	mu       sync.Mutex
 	events   store.EventFollower
-	firstSeq uint64 // Retention deletes the attendance codes of old days without an event.
+	firstSeq uint64 // the oldest stored event; it changes when retention deletes old data, which emits no event
 	classes  map[uint64]map[attendance.Day]classDay
-	shared   map[uint64]bool // the classes with a day that isShared
+	shared   map[uint64]bool // the classes that share a pupil with another class on a cached day
 }
 
 // classDay is the state of one class on one day.
@@ -119,6 +120,7 @@ func countDay(judged []store.Judged, class uint64, day attendance.Day, index int
 		if j.User.Role != attendance.Student || !j.Facts.InClass(day, class) {
 			continue
 		}
+		// The length of Groups is checked first only because it is cheaper.
 		state.isShared = state.isShared || (len(j.Facts.Groups) > 1 && len(j.Facts.Classes(day)) > 1)
 
 		for session, code := range j.Letters[index] {
@@ -155,6 +157,7 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 // apply removes from the cache the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
+	// Letters is whether the event may have changed any attendance code.
 	if !effect.Letters {
 		return nil
 	}
@@ -180,6 +183,8 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	for _, class := range classes {
 		x.forget(class, days)
 	}
+	// An event about one class may change a pupil's code in a second class, so classes that share pupils are also
+	// reset.
 	for class := range x.shared {
 		x.forget(class, days)
 	}
@@ -210,7 +215,7 @@ func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 }
 
 // dayOfArrival returns the day of an event if it is an ordinary arrival, which can change no earlier day. That holds
-// for an arrival that is accepted at once, in a school without nights.
+// for an arrival that is accepted within a minute, in a school without overnight sessions.
 func dayOfArrival(tx *store.ReadTx, e attendance.Event) (day attendance.Day, ok bool, err error) {
 	tap, _ := e.Detail.(attendance.Tap)
 	if e.Type != attendance.TapAccepted || tap.Kind != attendance.In || tap.ProposedAt-tap.At >= minute {

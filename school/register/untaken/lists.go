@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Session is a session in which a class's attendance was not taken.
+// Session is a block of school hours, such as a morning, in which a class's attendance was not taken.
 type Session struct {
 	Class  attendance.Group
 	Day    attendance.Day
@@ -19,8 +19,9 @@ type Session struct {
 	HasRoll bool // a roll call exists but lacks a pupil, who may have joined later; only Recent sets it
 }
 
-// Recent returns the sessions of a class that its teacher can still enter, the latest first: those of
-// [access.Scope.RecentDays], unless their month is closed. It checks no permissions.
+// Recent returns the untaken sessions of a class that its teacher can still enter, the latest first. They lie in
+// [access.Scope.RecentDays], and in an open month: one whose report has not been closed for signing. Recent checks no
+// permissions.
 func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, error) {
 	days := s.RecentDays()
 	if class.Kind != attendance.Class {
@@ -120,7 +121,8 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 	// A deleted class has no roll call that the administrator could take.
 	isOfDeletedClass := func(session Session) bool { return s.IsArchived(session.Class.ID) }
 
-	// A day without sessions, such as a Sunday, does not end a run.
+	// Go through the days from the latest. run is the question that is being extended. A day without sessions, such as
+	// a Sunday, does not end it.
 	var run *attendance.Dates
 	for i, state := range slices.Backward(states) {
 		day := days.Since + attendance.Day(i)
@@ -130,11 +132,13 @@ func (x *Index) SchoolDuring(s *access.Scope, days attendance.DayRange) (school 
 		}
 
 		switch {
+		// There was school, so the day's untaken sessions are listed class by class.
 		case state.hadSchool || confirmed.Overlaps(day.Only()):
 			run = nil
 			if sessions := slices.DeleteFunc(state.sessions, isOfDeletedClass); len(sessions) > 0 {
 				school.Days = append(school.Days, sessions)
 			}
+		// Extend the current question backwards, as long as it fits into one calendar entry.
 		case run != nil && run.Last-day < attendance.MaxDates:
 			run.First = day
 		default:

@@ -11,9 +11,10 @@ type Progress struct{ Ready, Classes int }
 // IsDone reports whether [Index.School] has to compute only today and yesterday.
 func (p Progress) IsDone() bool { return p.Ready == p.Classes }
 
-// Prepare caches the past days that [Index.School] needs, class by class. It stops once it has computed maxCodes
-// attendance codes, and a later call continues. After a restart, the open months of a large school take seconds, so a
-// page calls School only when the result is done.
+// Prepare caches the past days that [Index.School] needs to list where attendance was not taken. After a restart,
+// computing them takes seconds in a large school, so Prepare works class by class, and a page calls School only when
+// the result is done. Prepare stops once it has computed maxCodes attendance codes, and a later call continues. It
+// skips the months whose reports are closed.
 func (x *Index) Prepare(s *access.Scope, maxCodes int) (Progress, error) {
 	days := listedDays(s.Today())
 	classes, err := classesDuring(s, days)
@@ -31,6 +32,7 @@ func (x *Index) Prepare(s *access.Scope, maxCodes int) (Progress, error) {
 		if err != nil {
 			return Progress{}, err
 		}
+		// The budget is used up. The loop goes on only to count the classes that are already cached.
 		if missing > 0 && maxCodes <= 0 {
 			continue
 		}
@@ -71,7 +73,8 @@ func (x *Index) countMissing(s *access.Scope, class uint64, days attendance.DayS
 	return codes, nil
 }
 
-// uncached returns those of some days that the cache lacks and can keep.
+// uncached returns the days for which the cache has no result about a class. It omits today and yesterday, whose
+// results expire each minute.
 func (x *Index) uncached(s *access.Scope, class uint64, days attendance.DaySet) (all attendance.DaySet, _ error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
