@@ -52,6 +52,7 @@ func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []
 		return nil, err
 	}
 
+	// A row has no attendance code on the days on which its person was not in the group.
 	isInGroup := func(day attendance.Letters) bool { return day != attendance.Letters{} }
 	for _, f := range stored {
 		n, isNote := f.Content.(attendance.Note)

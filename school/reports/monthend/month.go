@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// Month contains the sheets of a month. A sheet is the attendance report of one group.
+// Month contains the sheets of a month. A sheet is the attendance report of one group. At the end of the month, the
+// school closes it: each sheet is stored as an immutable copy, which is then printed and signed.
 type Month struct {
 	Days   attendance.DayRange
 	Sheets []recap.Sheet // of all groups that had school or are closed, sorted by grade and name
@@ -27,6 +28,7 @@ func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (Month
 	return monthOf(s, days, sheets)
 }
 
+// monthOf returns the Month that consists of sheets, without the blank sheets.
 func monthOf(s *access.Scope, days attendance.DayRange, sheets []recap.Sheet) (Month, error) {
 	m := Month{Days: days, Sheets: slices.DeleteFunc(sheets, recap.Sheet.IsBlank)}
 	departments, err := timesheet.Departments(s, days)

@@ -9,7 +9,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// Open contains the outstanding tasks that should be resolved before a month is closed.
+// Open contains the outstanding tasks that should be resolved before a month is closed, which freezes its attendance
+// reports for signing. An example is a day on which 7A had no roll call. A session is a block of school hours with its
+// own attendance code, such as a morning.
 type Open struct {
 	Rolls    []Roll
 	Requests []attendance.Fact // leave requests that wait for a decision
@@ -24,9 +26,9 @@ type Roll struct {
 	Sessions recap.NotTaken
 }
 
-// Gap lists the sessions in which a staff member is absent (code A), and no correction confirms the absence. If the
-// staff member is the caller, it also lists the sessions in which her attendance was not taken. A roll call cannot
-// resolve those sessions, because it does not list the person who takes it.
+// Gap lists the sessions in which a staff member is absent (code A), and no correction (a code that is set by hand)
+// confirms the absence. If the staff member is the caller, it also lists the sessions in which her attendance was not
+// taken. A roll call cannot resolve those sessions, because it does not list the person who takes it.
 type Gap struct {
 	attendance.User
 	Sessions recap.NotTaken
@@ -49,7 +51,7 @@ func (o Open) Len() int {
 func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 	people := make(map[uint64]bool)
 	for _, group := range slices.Concat(recap.SchoolOf(m.Sheets).Classes, m.Staff) {
-		if len(group.Revisions) > 0 {
+		if len(group.Revisions) > 0 { // The group's month is already closed.
 			continue
 		}
 
@@ -108,6 +110,7 @@ func (m Month) readGap(s *access.Scope, row recap.Row) (Gap, error) {
 
 // readRequests returns the undecided leave requests of the given people that overlap the month.
 func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []attendance.Fact, err error) {
+	// Leave requests are stored as notes. Filter them by their index rows first, so that few must be decoded.
 	for row := range s.FactRows(attendance.NoteFact, 0) {
 		if row.Until <= m.Days.Since || !people[row.Subject] {
 			continue
@@ -130,6 +133,7 @@ func (m Month) countReviews(s *access.Scope, people map[uint64]bool) (n int, err
 		return 0, err
 	}
 	for _, review := range all {
+		// A check-in belongs to the month by the day that the server has assigned, or by the day on the client's clock.
 		claimed, _ := s.Params().Zone.Day(review.Tap.ClientTime)
 		if people[review.Tap.UserID] && (m.Days.Has(review.Tap.Day) || m.Days.Has(claimed)) {
 			n++

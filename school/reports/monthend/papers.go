@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
+// At the end of a month, a school prints and signs its attendance documents: a summary of all classes, a report (a
+// sheet) for each class, and a staff timesheet for each department. This file collects them. A large school reads them
+// in parts of several groups each.
+
 // Contents lists the groups that may have a document to sign for a month.
 type Contents struct {
 	Days   attendance.DayRange

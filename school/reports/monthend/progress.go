@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Progress counts the closed groups of a past month, and those that still need closing.
+// Progress counts the closed groups of a past month, and those that still need closing. Closing stores a group's
+// attendance report as a revision, an immutable copy for signing.
 type Progress struct {
 	Closed  int // groups with a revision of the month
 	Waiting int // groups that had school in the month, and have no revision
@@ -17,7 +18,7 @@ type Progress struct {
 // ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so it is
 // cheap enough for a reminder on a page that is opened often. It checks no permissions.
 func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err error) {
-	if tx.Params().CountsFrom >= month.Until {
+	if tx.Params().CountsFrom >= month.Until { // The school began to count attendance only after this month.
 		return p, nil
 	}
 	groups, err := tx.GroupsDuring(month)
@@ -25,6 +26,7 @@ func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err 
 		return p, err
 	}
 
+	// Each revision is stored as a ClosingFact, whose days end with its month.
 	closed := make(map[uint64]bool)
 	for row := range tx.FactRows(attendance.ClosingFact, 0) {
 		closed[row.Group] = closed[row.Group] || row.Until == month.Until

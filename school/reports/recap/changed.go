@@ -16,6 +16,8 @@ import (
 // This file finds the closed months whose signed reports are out of date. For example, October is closed on 2 November,
 // and on 5 November an administrator adds a holiday on 20 October. October's sheets then differ from their last
 // revisions, and should be closed again.
+//
+// A sheet is one group's attendance report. Closing a month stores each sheet as a revision, an immutable copy.
 
 // Changes lists the closed months that differ from their last revisions, as far as they have been checked.
 type Changes struct {
@@ -37,7 +39,7 @@ type ChangedMonth struct {
 type ChangeIndex struct {
 	mu       sync.Mutex
 	follower store.EventFollower
-	firstSeq uint64 // of the oldest retained event
+	firstSeq uint64 // the sequence number of the oldest retained event
 	checked  map[closedSheet]checkedSheet
 	end      attendance.Day // the day after the latest month in checked
 }
@@ -150,6 +152,7 @@ func (x *ChangeIndex) expire(tx *store.ReadTx, e attendance.Event) error {
 	}
 
 	effect := e.Effect(tx.Params().Zone)
+	// Ignore an event that changes no attendance code, or only days after all checked months.
 	if !effect.Letters || effect.Days.Since >= x.end {
 		return nil
 	}
@@ -158,6 +161,7 @@ func (x *ChangeIndex) expire(tx *store.ReadTx, e attendance.Event) error {
 		return err
 	}
 
+	// Collect the groups that the event names, and those of the people whom it affects.
 	groups := make(map[uint64]bool)
 	for _, group := range effect.Groups {
 		groups[group] = true

@@ -14,8 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file closes months. Closing stores a group's sheet as revision 1. If the results change later, for example
-// because a sick note arrives, an administrator closes the month again with a reason, which stores revision 2.
+// This file closes months. Closing stores a group's sheet (its attendance report) as revision 1, an immutable copy for
+// signing. If the results change later, for example because a sick note arrives, an administrator closes the month
+// again with a reason, which stores revision 2.
 
 var (
 	errUnfinished = problem.New(problem.CodeNotNow, "A month can be closed after its last school day.")
@@ -28,7 +29,7 @@ var (
 	errRevision = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
 )
 
-// ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session.
+// ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session (a block of school hours).
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
 // MaxRows returns the number of rows that a revision can store. It is lower until all nodes are upgraded.
@@ -51,6 +52,7 @@ func (s Sheet) errTooLong() error {
 
 // IsUnfinished reports whether the sheet includes a school day that is today or later.
 func (s Sheet) IsUnfinished() bool {
+	// past is the number of the sheet's days before today.
 	past := min(attendance.DayRange{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
 	return slices.ContainsFunc(s.Rows, func(r Row) bool {
 		return slices.ContainsFunc(r.Days[past:], IsSchoolDay)
@@ -79,6 +81,7 @@ func CloseIfTaken(ctx context.Context, c *access.Caller, sel Selection, reason s
 	return closeMonth(ctx, c, sel, reason, true)
 }
 
+// closeMonth implements Close and CloseIfTaken. It checks all sheets first, so that a refusal stores nothing.
 func closeMonth(
 	ctx context.Context, c *access.Caller, sel Selection, reason string, onlyIfTaken bool,
 ) (last []attendance.Closing, err error) {
@@ -91,6 +94,7 @@ func closeMonth(
 	}
 	mayRevise := c.Kind() == access.Admin
 	for _, s := range sheets {
+		// A principal who closes all groups skips those that would need another revision.
 		if s.HasChanged() && !mayRevise && sel.GroupID == 0 {
 			continue
 		}

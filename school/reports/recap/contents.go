@@ -9,10 +9,11 @@ import (
 )
 
 // Contents lists the groups of a selection without computing attendance codes, so that a caller can read their sheets
-// in parts. It also lists groups whose sheets turn out to be empty.
+// (one attendance report per group) in parts, for example a few classes at a time. It also lists groups whose sheets
+// turn out to be empty.
 type Contents []Entry
 
-// Entry is a group in [Contents]. The zero Kind marks a deleted group that has revisions.
+// Entry is a group in [Contents]. The zero Kind marks a deleted group that is known only from its closed months.
 type Entry struct {
 	attendance.Group
 	People    int  // members on the selected days

@@ -14,6 +14,9 @@ import (
 // This file explains to the reader of a report which days its totals omit. For example, the semester begins on 1
 // January, but the school starts to use hadir on 26 January. The report then covers only the days from 26 January on;
 // see [attendance.Coverage].
+//
+// A sheet is one group's attendance report, with a row for each person. A report card is the view of a sheet that
+// totals each pupil's missed days, including those in earlier classes.
 
 // CoverageNote returns a sentence that says that a report omits the start of its period. It returns "" if the report
 // covers the whole period.
@@ -38,6 +41,7 @@ func CoverageOf(sheets ...Sheet) (c attendance.Coverage) {
 // ReadCoverage returns the combined coverage of some groups. It is for reports that have no sheets, because it computes
 // no attendance codes.
 func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) (c attendance.Coverage, _ error) {
+	// site contains the school's calendar and schedules. It is evaluated with the membership of one person at a time.
 	site, err := tx.SiteFacts(days.Widen(1))
 	if err != nil {
 		return c, err
@@ -54,7 +58,7 @@ func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) 
 			}
 			site.Groups = map[uint64]attendance.DaySet{group: m.Days}
 			c = c.With(site.Coverage(days, group))
-			if c.Since == days.Since {
+			if c.Since == days.Since { // The whole period is covered, so no other member can add anything.
 				return c, nil
 			}
 		}

@@ -13,6 +13,8 @@ import (
 // This file adds earlier totals to report cards. Earlier totals are a pupil's missed days from before hadir counted the
 // pupil's attendance, copied from a paper register: for example, 2 days sick and 1 day absent from 1 July to 30
 // September. They replace the attendance codes of those dates.
+//
+// A sheet is one group's attendance report, and a report card is the view of it that totals each pupil's missed days.
 
 // readEarlierTotals adds a pupil's earlier totals to a row of a report card. Totals cannot be split by day, so it omits
 // totals that extend beyond the selected days. It also omits them if isClosed is set, so that the report card of a
@@ -33,6 +35,8 @@ func (r reader) readEarlierTotals(row *Row, person *store.Judged, isClosed bool)
 			continue
 		}
 		row.Earlier = append(row.Earlier, x)
+		// The row covers the period from its start if the totals begin with it, and no school day is missing after
+		// them.
 		if x.First == r.Days.Since && person.Facts.Lacking(r.Days, x).IsEmpty() {
 			row.Coverage.Since = r.Days.Since
 		}

@@ -5,8 +5,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// This file limits a sheet to what the caller may see. For example, a teacher who took over a class on 15 March may see
-// its March sheet only from that day on. Such a sheet is an extract: it has no revisions and no signatures.
+// This file limits a sheet, one group's attendance report, to what the caller may see. For example, a teacher who took
+// over a class on 15 March may see its March sheet only from that day on. Such a sheet is an extract: it has no
+// signatures, and no revisions (the copies that are stored when a month is closed).
 
 var errPartOnly = problem.Forbidden(problem.RuleWholeReport,
 	"A revision is for those who may see all days of its sheet.")
@@ -44,7 +45,8 @@ func (r reader) hideNumbers(rows []Row) error {
 }
 
 // limit removes the days and the people that the caller may not see from a sheet. If it removes a school day, the sheet
-// becomes an extract. On a report card, a day stays if the caller may see that day or a later day of the period.
+// becomes an extract. A report card includes a pupil's days in earlier classes, so there a day stays if the caller may
+// see that day or a later day of the period.
 func (r reader) limit(s *Sheet) error {
 	var rows []Row
 	for _, row := range s.Rows {
@@ -64,6 +66,7 @@ func (r reader) limit(s *Sheet) error {
 				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
 			}
 		}
+		// Totals that were copied from a paper register stay only if the caller may see their last day or a later one.
 		if n := len(row.Earlier); n > 0 && !visible.Overlaps(row.Earlier[n-1].Last.Onwards()) {
 			row.Earlier = row.Earlier[:n-1]
 			s.IsPartial = s.IsPartial || sees
@@ -73,6 +76,8 @@ func (r reader) limit(s *Sheet) error {
 		}
 	}
 	s.Rows = rows
+
+	// Turn a partial sheet into an extract. A caller who has asked for a specific revision gets an error instead.
 	switch {
 	case !s.IsPartial:
 		return nil

@@ -9,13 +9,15 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Tables returns one table for each sheet, in the form that the report's file needs. If missing is not 0, the tables
-// warn that check-ins may be missing.
+// Tables returns the tables of a downloaded file, one for each sheet (a group's attendance report). If missing is not
+// 0, the tables warn that check-ins may be missing.
 func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Language) []sheet.Table {
 	if len(sheets) == 0 { // a file has at least its header
 		r.Revision = 0
 		sheets = []Sheet{{Selection: r.Selection}}
 	}
+	// A CSV file has one header for all sheets, so an optional column appears if any sheet needs it. Its totals count
+	// only what hadir has recorded. Earlier totals, which were copied from a paper register, get columns of their own.
 	hasUnknown := slices.ContainsFunc(sheets, func(s Sheet) bool { return len(s.Recorded().NotTaken) > 0 })
 	hasEarlier := slices.ContainsFunc(sheets, Sheet.HasEarlierTotals)
 	tables := make([]sheet.Table, len(sheets))
@@ -38,8 +40,8 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 }
 
 // csvColumns returns the columns of t, followed by columns for the information that a page shows above and below the
-// table, such as the group and the revision. hasUnknown reports whether any sheet of the file has a session whose
-// attendance was not taken.
+// table, such as the group and the revision (the number of a closed month's stored copy). hasUnknown reports whether
+// attendance was ever not taken on any sheet of the file.
 //
 // API clients read the file, so the titles and the order of the columns must not change, and a new column comes last.
 // Some columns, such as not_taken and warning, appear only when they apply, so the position of a later column can
@@ -59,6 +61,7 @@ func (s Sheet) csvColumns(t sheet.Table, hasUnknown bool, l sheet.Language) []sh
 		add("revision", sheet.Same(revision))
 		add("fingerprint", sheet.Same(fingerprint))
 	}
+	// The percentage gets a fixed title, and the column "meaning" states from how many days it is computed.
 	if i := slices.IndexFunc(all, func(c sheet.Column) bool { return c.Class == "percent" }); i >= 0 {
 		all[i].Title = "%"
 		add("meaning", func(row int) sheet.Cell {

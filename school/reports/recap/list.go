@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/school/classlist"
 )
 
-// List contains a sheet for every group. In a large school, some sheets are outlines: they have a name, but no rows.
+// List contains a sheet, an attendance report, for every group. Computing all sheets of a large school would take too
+// long for one page, so some sheets may be outlines: they have a name, but no rows.
 type List struct {
 	Sheets []Sheet
 	// IsTooLarge reports whether the selection exceeds MaxLetters, so that some sheets may be outlines. It is always
@@ -20,18 +21,19 @@ type List struct {
 // or from the first group if start is 0, until it has computed MaxLetters attendance codes. The other sheets are
 // outlines.
 func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
-	letters, started := 0, start == 0
+	codes, started := 0, start == 0
 	r := reader{Selection: sel}
+	// The reader calls before once for each person that it evaluates.
 	r.before = func() error {
-		letters += sel.Days.Len()
+		codes += sel.Days.Len()
 		return ctx.Err()
 	}
 	r.skips = func(g attendance.Group) bool {
 		started = started || g.ID == start
-		return !started || letters > MaxLetters
+		return !started || codes > MaxLetters
 	}
 	l.Sheets, err = r.read(s)
-	l.IsTooLarge = letters > MaxLetters || start != 0
+	l.IsTooLarge = codes > MaxLetters || start != 0
 	return l, err
 }
 
@@ -40,5 +42,6 @@ func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, IsOutline: true}
 	s.GroupID = g.ID
 	members, err := classlist.Members(r.ReadTx, g.ID, r.Days)
+	// The zero Kind marks a deleted group with a closed month, which is listed even without members.
 	return s, len(members) > 0 || g.Kind == 0, err
 }

@@ -9,12 +9,15 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// This file adds the working time of staff to a sheet: the minutes worked, late and left early. A department's revision
-// stores these minutes, so that a later change to a signed timesheet is detected.
+// This file adds the working time of staff to a sheet, a group's attendance report: the minutes worked, late and left
+// early. Closing a month stores the sheet as a revision, an immutable copy. A department's revision includes these
+// minutes, so that a later change to a signed timesheet is detected.
 
 // needsMinutes reports whether the minutes of a sheet must be computed: to compare them with its last revision, or to
 // store them for a department with staff. A club of pupils has no timesheet.
 func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
+	// A sheet that is read from a revision has its minutes already. Until all nodes are upgraded, no revision stores
+	// any.
 	if s.isStored || s.level < attendance.MinutesLevel {
 		return false
 	}
@@ -29,7 +32,8 @@ func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
 // addMinutes adds to each row the minutes of its days in the group, as its timesheet has them. The rows must be
 // ascending by id.
 func (r reader) addMinutes(s *Sheet) error {
-	register, err := r.Register(r.Days.Widen(2)) // See attendance.Worked.
+	// A stay at work may cross midnight, so read two more days on each side; see attendance.Worked.
+	register, err := r.Register(r.Days.Widen(2))
 	if err != nil {
 		return err
 	}
@@ -61,8 +65,8 @@ func (r reader) addMinutes(s *Sheet) error {
 	return nil
 }
 
-// editionAt returns the newest edition of the rules that all nodes support. level is the cluster's command level, which
-// rises after an upgrade of all nodes. See [attendance.Edition].
+// editionAt returns the newest edition (version) of the attendance rules that all nodes support. level is the cluster's
+// command level, which rises after an upgrade of all nodes. See [attendance.Edition].
 func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
 
 // HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
@@ -70,7 +74,8 @@ func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
 // several groups, the oldest edition applies.
 func (r *Revisions) HoursEdition(f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
 	edition := editionAt(r.tx.Meta().Level)
-	if _, ok := f.OwnObservation(day); !ok { // All editions agree, so no revision needs to be decoded.
+	// The editions differ only for a teacher who saved a roll call or lesson that day. Other days need no revision.
+	if _, ok := f.OwnObservation(day); !ok {
 		return edition, nil
 	}
 

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// newRules is an item, a named value in the replicated state. It exists while the notice about changed rules is due.
 var newRules = items.Plain[bool](attendance.NewRulesItem)
 
 // HasNewRules reports whether administrators should see a notice that an upgrade has changed the rules for the school's

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Session is one session of a day.
+// Session identifies a block of school hours with its own attendance code, such as the morning of 9 November.
 type Session struct {
 	Day    attendance.Day
 	Number uint8 // counted from 1
@@ -44,6 +44,7 @@ func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
 func (n NotTaken) Dates(l sheet.Language) string {
 	var months, runs []string
 	for i := 0; i < len(n); {
+		// Each round takes one run of consecutive days within a month. The month's name follows its last run.
 		first, last := n[i].Day, n[i].Day
 		month := first.Month()
 		for ; i < len(n) && n[i].Day <= last+1 && month.Has(n[i].Day); i++ {

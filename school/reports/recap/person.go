@@ -5,17 +5,18 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// PersonTotals are the totals of one person in a semester, up to today.
+// PersonTotals counts one person's days with each attendance code in a semester, up to today: for example, 52 days
+// present and 2 days sick. The totals may include earlier days that were copied from the school's paper register.
 type PersonTotals struct {
 	Totals    attendance.Totals
-	Coverage  attendance.Coverage
-	IsExtract bool // the caller may see only some of the person's school days, and Totals omits the others
+	Coverage  attendance.Coverage // the part of the semester in which the person's attendance counts
+	IsExtract bool                // Totals omits school days that the caller may not see
 
 	Parts []PersonPart   // ascending; their sum is Totals
 	Last  attendance.Day // the last school day that is counted from attendance codes; 0 for none
 
 	row       Row    // has the user, the days that were not taken, and the gaps
-	lastClass uint64 // on the day Last; 0 for none
+	lastClass uint64 // the id of the person's class on the day Last; 0 for none
 }
 
 // PersonPart is a month of [PersonTotals], or the days of totals that were copied from a paper register.
@@ -61,6 +62,7 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		return PersonTotals{}, err
 	}
 
+	// Build the person's row of a report card, which loads the totals from the paper register.
 	person := &judged[0]
 	row := Row{User: u, Days: person.Letters, Coverage: person.Facts.Coverage(days, 0)}
 	r := reader{Scope: s, Selection: Selection{Days: days, View: ReportCard}}
@@ -68,6 +70,7 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		return PersonTotals{}, err
 	}
 
+	// Add the copied totals. They cannot be split, so the caller must see all of their days.
 	sum := PersonTotals{Coverage: row.Coverage, row: Row{User: u}}
 	for _, x := range row.Earlier {
 		if seen, _ := visible.Find(x.Days()); x.Days().Within(seen) == x.Days() {
@@ -76,6 +79,7 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 			sum.IsExtract = true
 		}
 	}
+	// Add the school days that those totals do not replace.
 	for i, letters := range row.uncoveredDays(days.Since) {
 		day := days.Since + attendance.Day(i)
 		if day > s.Today() {
@@ -91,6 +95,7 @@ func ReadPersonTotals(s *access.Scope, user uint64, day attendance.Day) (PersonT
 		}
 	}
 
+	// Find the gaps: uncounted days between counted ones, as when a pupil was in no class for two weeks.
 	if sum.Last != 0 && !sum.IsExtract {
 		sum.row.Gaps = person.Facts.Gaps(attendance.DayRange{Since: days.Since, Until: sum.Last + 1}, 0, row.Earlier)
 	}

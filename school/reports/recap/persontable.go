@@ -17,7 +17,8 @@ type PersonSheet struct {
 	class Sheet
 }
 
-// ReadPersonSheet returns a pupil's sheet for the semester of a day. The caller must see a day of that semester.
+// ReadPersonSheet returns a pupil's sheet for the semester of a day. The caller must have permission to see the pupil
+// on at least one day of that semester.
 func ReadPersonSheet(s *access.Scope, user uint64, day attendance.Day) (p PersonSheet, err error) {
 	days := Semester(day)
 	if err := s.ToView(days).NeedSome(user, days); err != nil {
@@ -85,7 +86,8 @@ func (p PersonSheet) Table(l sheet.Language) sheet.Table {
 	return t
 }
 
-// column returns the days with one code. A paper register's totals have only S, I and A.
+// column returns the column that counts the days with one attendance code. A day away on school duty counts as present.
+// The totals from a paper register have only the days sick, excused and absent.
 func (p PersonSheet) column(code attendance.Code, l sheet.Language) sheet.Column {
 	cell := func(t attendance.Totals) sheet.Cell {
 		t[attendance.Present] += t[attendance.OnDuty]
@@ -103,7 +105,7 @@ func (p PersonSheet) column(code attendance.Code, l sheet.Language) sheet.Column
 	}
 }
 
-// about returns the pupil's class and numbers.
+// about returns the line with the pupil's class, school number (NIS) and national number (NISN).
 func (p PersonSheet) about(l sheet.Language) string {
 	pupil := p.class.Rows[0]
 	var all []string

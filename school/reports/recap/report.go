@@ -16,7 +16,8 @@ import (
 // JobKind is the kind of the jobs of this package.
 const JobKind = "recap"
 
-// Report describes a file of sheets. Jobs store it as JSON.
+// Report describes a downloadable file of sheets, the attendance reports of groups. A background job writes a large
+// file, such as a semester of the whole school, and stores the Report as JSON.
 type Report struct {
 	Selection
 	Format      string // "csv", "xlsx", or "" if the caller wants the sheets instead of a file
@@ -58,6 +59,7 @@ func RunReport(
 	switch {
 	case err == nil:
 		out.Body, err = sheet.Encode(r.Form(), r.Tables(sheets, missing, language(r.Lang))...)
+	// The group or the stored copy of the month does not exist, so a retry cannot help.
 	case problem.Of(err).Code == problem.CodeNotFound:
 		err = fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}

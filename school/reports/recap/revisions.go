@@ -5,8 +5,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Revisions reads the closed months of one transaction, and decodes each at most once. A revision contains a whole
-// group, so decoding it for each member would take quadratic time.
+// Revisions reads the closed months of one transaction, and decodes each at most once. Closing a month stores a group's
+// attendance report as a revision: an immutable, numbered copy. A revision contains a whole group, so decoding it for
+// each member would take quadratic time.
 type Revisions struct {
 	tx     *store.ReadTx
 	months map[revisionsKey]Signed
@@ -20,7 +21,7 @@ type revisionsKey struct {
 // Signed contains the oldest and the newest stored revision of a group's month. It is zero for an open month.
 type Signed struct {
 	First, Last attendance.Closing // read only
-	Fingerprint string             // of Last
+	Fingerprint string             // the hash of Last that is printed on the signed paper
 }
 
 // NewRevisions returns a reader that is valid as long as tx.

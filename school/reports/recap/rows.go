@@ -8,6 +8,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file builds the rows of a sheet, a group's attendance report: it decides who is listed, and which of each
+// person's days belong to the group. For example, a pupil who moves from 7A to 7B on 15 March is on both sheets, with
+// empty cells for the days in the other class.
+//
+// Closing a month stores its sheet as a revision, an immutable copy with one line per person. A report card is the view
+// that totals each pupil's missed days. Identifiers call attendance codes letters.
+
 // storedRows returns the rows of a revision.
 func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
 	for _, l := range x.Lines {
@@ -31,12 +38,14 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 	if err != nil {
 		return nil, err
 	}
+	// Let the caller count each person, and stop a report that is too large or is cancelled.
 	for range candidates {
 		if err := r.before(); err != nil {
 			return nil, err
 		}
 	}
 
+	// Compute the attendance codes of all candidates for this group's sheet.
 	r.turnouts.Sheet = group
 	all, err := r.turnouts.Letters(candidates)
 	if err != nil {
@@ -90,8 +99,10 @@ func (r reader) lists(person *store.Judged, group uint64, closed attendance.Clos
 	stay, calendar := person.Facts.Groups[group], classlist.CalendarOf(&person.Facts)
 	line, isSigned := closed.Line(person.User.ID)
 	switch {
+	// The revision lists the person without any school day, so the row stays.
 	case isSigned && !slices.ContainsFunc(line.Days, IsSchoolDay):
 		return true
+	// The month was closed without the person, who is added only for a school day in the group.
 	case !isSigned && closed.Revision != 0:
 		return calendar.HasSchool(stay.Within(r.Days)...)
 	case person.User.Role != attendance.Student: // Staff may have working hours on days off.
@@ -117,6 +128,7 @@ func (r reader) rowOf(person *store.Judged, group uint64) Row {
 		}
 	}
 
+	// Record that the person has left the group, if school days of the period follow.
 	if stays := facts.Groups[group].Within(r.Days); len(stays) > 0 {
 		rest := attendance.DayRange{Since: stays[len(stays)-1].Until, Until: r.Days.Until}
 		if classlist.CalendarOf(facts).HasSchool(rest) {

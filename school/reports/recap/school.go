@@ -9,7 +9,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// School contains the totals of all classes' sheets.
+// School contains the attendance totals of the whole school, with one sheet (attendance report) for each class. It is
+// the summary that the principal signs.
 type School struct {
 	Classes  []Sheet
 	Totals   attendance.Totals
@@ -24,7 +25,7 @@ type School struct {
 // with her own classes.
 func ReadSchool(ctx context.Context, s *access.Scope, days attendance.DayRange) (School, error) {
 	sel := Selection{Days: days, View: Totals}
-	if days == days.Since.Month() { // Only this view has the revisions.
+	if days == days.Since.Month() { // Only this view has the revisions, the stored copies of a closed month.
 		sel.View = Days
 	}
 	sheets, err := ReadEach(s, sel, ctx.Err)
@@ -63,6 +64,7 @@ func SchoolOf(sheets []Sheet) (school School) {
 // Table returns a row for each class with its totals and, for a month, the revision of its sheet. It needs at least one
 // class.
 func (school School) Table(l sheet.Language) sheet.Table {
+	// Lay out a sheet that has a class in each row instead of a person, and adapt its heading.
 	first := school.Classes[0]
 	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Totals: school.Totals, NotTaken: school.NotTaken}
 	for _, class := range school.Classes {
@@ -81,6 +83,7 @@ func (school School) Table(l sheet.Language) sheet.Table {
 		t.Signatures = nil
 	}
 
+	// State from which day on the totals count. A closed class keeps the coverage with which it was signed.
 	var covered attendance.Coverage
 	for _, class := range school.Classes {
 		if x, isClosed := class.Closing(); isClosed {
@@ -90,6 +93,7 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	}
 	t.Coverage = CoverageNote(covered, l)
 
+	// Keep the columns of totals, and replace the personal columns before them by the class and its number of pupils.
 	figures := t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "total" }):]
 	t.Columns = slices.Concat([]sheet.Column{sheet.RowNumbers(l), {
 		Class: "name", Title: l.Text("sheet.column.group"), Width: 20, Foot: sheet.Text(l.Text("sheet.sum")),

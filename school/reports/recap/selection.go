@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// View selects the layout of a sheet.
+// View selects the layout of a sheet, which is the attendance report of one group.
 type View string
 
 // The views.
@@ -26,7 +26,7 @@ type Selection struct {
 	GroupID  uint64 // 0 for all groups that the caller may see
 	Days     attendance.DayRange
 	View     View
-	Revision uint32 // 0 for the current attendance codes
+	Revision uint32 // the number of a closed month's stored copy; 0 for the current attendance codes
 }
 
 // Params returns the names of the query parameters that ReadSelection reads, appended to more.
@@ -40,6 +40,8 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{
 		GroupID: q.ID("group_id"), View: View(q.Text("view")), Revision: uint32(q.Number("revision", 1, math.MaxUint32, 0)),
 	}
+
+	// Determine the days. With explicit dates, the default view is Totals.
 	hasMonth, hasDates := q.Text("month") != "", q.Text("from")+q.Text("to") != ""
 	switch {
 	case hasMonth && hasDates:
@@ -55,6 +57,8 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	default:
 		sel.Days = today.Month()
 	}
+
+	// Check that the view exists, and fits the other parameters.
 	sel.View = cmp.Or(sel.View, Days)
 	switch {
 	case sel.View != Days && sel.View != Totals && sel.View != ReportCard:
@@ -72,7 +76,7 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 // and a missing to is the last day of the semester that contains from. If both are missing, it returns today's
 // semester.
 func ReadDates(q *input.Query, today attendance.Day) attendance.DayRange {
-	from, _ := attendance.ParseDay(q.Text("from")) // Dates reports the errors
+	from, _ := attendance.ParseDay(q.Text("from")) // q.Dates below reports a malformed date.
 	to, _ := attendance.ParseDay(q.Text("to"))
 	semester := Semester(cmp.Or(from, to, today))
 	days := q.Dates(attendance.Dates{First: semester.Since, Last: semester.Until - 1}).Days()

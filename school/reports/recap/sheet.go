@@ -24,7 +24,7 @@ type Sheet struct {
 	Rows      []Row // by name
 	Totals    attendance.Totals
 	NotTaken  NotTaken
-	Coverage  attendance.Coverage // of its rows together
+	Coverage  attendance.Coverage // the part of the period in which any row's attendance counts
 
 	School    string
 	HasRoll   bool // roll calls are possible: the group is a class, and is not deleted
@@ -32,16 +32,16 @@ type Sheet struct {
 	IsPartial bool // the sheet omits school days that the calling teacher may not see
 	IsExtract bool // the sheet is partial, or the caller is a pupil; it has no revisions and no signers
 
-	Revisions           []attendance.Closing // of the month, ascending; only in the view Days
+	Revisions           []attendance.Closing // the month's revisions, ascending; only in the view Days
 	Teachers, Principal []attendance.User    // the signers, as of the last day
-	Acting              []attendance.User    // the stand-ins who run the class on that day, and sign for Teachers
+	Acting              []attendance.User    // substitutes who run the class on that day, and sign for Teachers
 
 	HasMinutes bool // Row.Minutes is set, because the last or the next revision stores minutes
 
 	isClass  bool
 	isStored bool // its rows are read from a revision
 	today    attendance.Day
-	level    uint32 // the cluster's command level, which limits what a revision can store
+	level    uint32 // the feature level that all nodes support; it limits what a revision can store
 }
 
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
@@ -58,7 +58,7 @@ type Row struct {
 	LastDay  attendance.Day // the person's last day in the group, if school days of the period follow it; else 0
 	HasMoved bool           // the person is in another class after LastDay
 
-	// Only a report card sets the following fields.
+	// Only the view ReportCard sets the following fields. Earlier totals are missed days from a paper register.
 	Earlier      []attendance.EarlierTotals // ascending; they replace their days in Totals and NotTaken
 	omitsEarlier bool                       // the period contains days of earlier totals that are not in Earlier
 }
@@ -78,7 +78,7 @@ func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 
 // revision stores Absent instead.
 func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLevel }
 
-// next returns the sheet as the next revision.
+// next returns the sheet as the next revision. It leaves out what some node's version cannot store yet.
 func (s Sheet) next() attendance.Closing {
 	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
 	if s.level >= attendance.MinutesLevel {
@@ -109,8 +109,8 @@ func (s Sheet) differsBeyond(users []uint64) bool {
 	})
 }
 
-// MaxLetters limits the number of people times the number of days in one request. It allows a semester of 1,600 pupils.
-// A job may read more.
+// MaxLetters limits the attendance codes ("letters") in one request: the number of people times the number of days. It
+// allows a semester of 1,600 pupils. A background job may read more.
 const MaxLetters = 300_000
 
 var (
@@ -137,6 +137,7 @@ func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, err
 	return reader{Selection: sel, before: before}.read(s)
 }
 
+// read returns the selected sheets that the caller of s may see.
 func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 	r.Scope = s.ToSeeRecaps(r.Days)
 	groups, err := r.groups()
@@ -182,8 +183,8 @@ type reader struct {
 	includes  func(group uint64) bool     // reports whether to read a group; nil means all groups
 	skips     func(attendance.Group) bool // reports whether a group gets only an outline; nil means none
 	toClose   bool                        // the sheets are read for Close, so departments need their minutes
-	turnouts  *store.Turnouts
-	principal []attendance.User
+	turnouts  *store.Turnouts             // computes the attendance codes
+	principal []attendance.User           // the principals who sign the sheets
 }
 
 func (r reader) isPupil() bool { return r.Reach() == access.Own }
@@ -229,6 +230,7 @@ func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
 	return groups, nil
 }
 
+// allGroups returns the groups of the selected month, and the deleted groups that have a revision of that month.
 func (r reader) allGroups() ([]attendance.Group, error) {
 	groups, err := r.GroupsDuring(r.Days)
 	if err != nil {
@@ -249,6 +251,7 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 	return groups, nil
 }
 
+// sheet returns the sheet of one group, limited to what the caller may see.
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
 	s.GroupID, s.HasRoll = g.ID, g.Kind == attendance.Class && !r.IsArchived(g.ID)
@@ -258,6 +261,8 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 			return s, err
 		}
 	}
+
+	// Read the rows from the selected revision, or compute them. A deleted group defaults to its last revision.
 	if g.Kind == 0 {
 		s.Revision = cmp.Or(s.Revision, uint32(len(s.Revisions)))
 	}
@@ -280,9 +285,13 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 			return s, err
 		}
 	}
+
+	// A computed sheet that equals the last revision is shown as that revision.
 	if s.HasChanged() && !s.differsBeyond(nil) {
 		s.Revision = uint32(len(s.Revisions))
 	}
+
+	// Remove what the caller may not see, and total the rest.
 	if err := r.limit(&s); err != nil {
 		return s, err
 	}
@@ -362,12 +371,13 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 	return nil
 }
 
-// LettersOf returns the attendance codes of a day's verdict. On a future day, every session has the code NotYet, even
-// if leave is already approved.
+// LettersOf returns the attendance codes of a day's computed result, one for each session (block of school hours). On a
+// future day, every session has the code NotYet, even if leave is already approved.
 func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
 	return counted(v.Letters(), future)
 }
 
+// counted returns a day's attendance codes as a report counts them; see LettersOf.
 func counted(l attendance.Letters, future bool) attendance.Letters {
 	for i, code := range l.Codes() {
 		if future && code != attendance.NoSchool {

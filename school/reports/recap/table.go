@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// This file lays out a sheet, a group's attendance report, as the table that pages, prints and files show. A revision
+// is the immutable copy of a sheet that is stored when its month is closed, and an edition is a version of the
+// attendance rules. NIS and NISN are a pupil's school and national numbers, and NIP is a staff number.
+
 // Warning returns a sentence that warns that check-ins may be missing from a report, or "" if missing is 0.
 func Warning(missing incomplete.Reasons, l sheet.Language) string {
 	if missing == 0 {
@@ -87,7 +91,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	if len(s.NotTaken) > 0 {
 		t.Notes = append(t.Notes, s.NotTaken.Note(l))
 	}
-	if s.HasMinutes && s.isStored { // The present minutes are on the timesheets.
+	if s.HasMinutes && s.isStored { // The timesheets show the current minutes, so only stored minutes are listed.
 		t.Notes = append(t.Notes, s.minutesNotes(l)...)
 	}
 	return t
@@ -118,6 +122,7 @@ func (s Sheet) StaffTable(l sheet.Language) sheet.Table {
 // ExactPercent returns the percentage of absences with two decimals.
 func ExactPercent(t attendance.Totals) float64 { return input.Decimal(int64(t.Rate(10_000)), 2) }
 
+// status returns the line that identifies a month's sheet as a revision, as changed since its revision, or as a draft.
 func (s Sheet) status(l sheet.Language) string {
 	if x, ok := s.Closing(); ok {
 		return l.Text("sheet.revision", x.Revision, x.Fingerprint())
@@ -182,7 +187,7 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 	}
 	total := func(code attendance.Code, title string) sheet.Column {
 		return sum("total", title, 8, func(t attendance.Totals) float64 {
-			t[attendance.Present] += t[attendance.OnDuty] // the paper form has no column for it
+			t[attendance.Present] += t[attendance.OnDuty] // The paper form has no column for OnDuty.
 			return t[code].Days()
 		})
 	}
@@ -221,6 +226,7 @@ func (s Sheet) columns(l sheet.Language) []sheet.Column {
 	return append(all, unknown...)
 }
 
+// dayColumns returns a column for each day of the month, and marks the cells that differ from the previous revision.
 func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {
 	earlier := s.earlierLetters()
 	for day := range s.Days.Len() {

@@ -25,8 +25,9 @@ type Trend struct {
 // Points returns the rise of the missed share in percentage points. It is negative for a pupil who improves.
 func (t Trend) Points() int { return t.Recent - t.Earlier }
 
-// figuresOf returns the statistics of consecutive days. A streak follows the rule of register.AbsentDays: it skips days
-// without a decided and known attendance code, and ends at any session with a code other than A.
+// figuresOf returns the statistics of consecutive days. Each day has one attendance code per session, a block of school
+// hours. A streak follows the rule of register.AbsentDays: it skips days without a decided and known attendance code,
+// and ends at any session with a code other than A.
 func (r Rule) figuresOf(days []attendance.Letters) Figures {
 	f := Figures{rule: r}
 	for _, letters := range days {
@@ -49,6 +50,7 @@ func (r Rule) figuresOf(days []attendance.Letters) Figures {
 	return f
 }
 
+// trendOf splits days into the last TrendDays school days and the earlier days, and returns the missed share of each.
 func (r Rule) trendOf(days []attendance.Letters) Trend {
 	const enough = TrendDays * attendance.WholeDay
 	var earlier, recent attendance.Totals
@@ -68,6 +70,7 @@ type Reason Order
 // reasons returns the limits that f has reached. severity orders the pupils by risk. Each statistic that has reached
 // its limit adds its value in thousandths of that limit. For example, 6 days absent with a limit of 3 add 2,000.
 func (l Limits) reasons(f Figures) (all []Reason, severity int) {
+	// Totals count half days, so a limit in days is converted to halves.
 	const day = int(attendance.WholeDay)
 	for _, c := range []struct {
 		by            Order

@@ -9,7 +9,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// Phrase is the key of a text with its values.
+// This file words the reasons why a pupil is at risk, such as "absent on 4 days", and lays out the list of those pupils
+// for a download. A pupil is at risk after reaching one of the school's limits for absence or lateness.
+
+// Phrase is a text to translate: its key, and the values to fill in.
 type Phrase struct {
 	Key    string
 	Values []any
@@ -23,6 +26,7 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 		}
 		return Phrase{key, []any{l.Decimal(n.Days())}}
 	}
+	// SchoolRule does not count sick days as missed, so the texts about the missed share have another wording.
 	var variant string
 	if p.rule == SchoolRule {
 		variant = ".not_sick"
@@ -34,6 +38,7 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 		case ByLate:
 			all = append(all, days(key, p.Totals[attendance.Late]))
 		case ByStreak:
+			// The longest run of absent days is still going on.
 			if p.Running == p.Streak && !p.Left {
 				key = "running"
 			}
@@ -42,7 +47,7 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 			t := p.rule.counted(p.Totals)
 			missed, of := l.Decimal(t.Absences().Days()), l.Decimal(t.SchoolDays().Days())
 			all = append(all, Phrase{key + variant, []any{missed, of, t.Rate(100)}})
-		default:
+		default: // ByTrend
 			all = append(all, Phrase{key + variant, []any{p.Trend.Earlier, p.Trend.Recent, TrendDays}})
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Limits are the thresholds for a semester at which a pupil is at risk. Reaching one is enough. Zero turns a limit off.
+// Limits are the thresholds for a semester at which a pupil is at risk, and appears on the school's warning list.
+// Reaching one limit is enough, such as 3 days absent. Zero turns a limit off.
 type Limits struct {
 	AbsentDays    int `json:"absent_days"`    // days absent without an excuse (code A)
 	MissedPercent int `json:"missed_percent"` // share of the school days that the Rule counts as missed
@@ -76,8 +77,8 @@ func SetLimits(ctx context.Context, c *access.Caller, key string, l Limits) erro
 	return err
 }
 
-// Reached returns the limits that the totals of a semester have reached under SchoolRule. It ignores the limits for
-// streaks and trends, which cannot be computed from totals.
+// Reached returns the limits that the totals of a semester have reached under SchoolRule, which does not count sick
+// days as missed. It ignores the limits for streaks and trends, which cannot be computed from totals.
 func (l Limits) Reached(t attendance.Totals) []Reason {
 	all, _ := l.reasons(Figures{Totals: t, rule: SchoolRule})
 	return all

@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// Outlook is the summary of all classes that the caller may see.
+// Outlook summarises the attendance of all classes that the caller may see: the totals of each week, and how many
+// pupils are at risk because they have reached a limit for absence or lateness.
 type Outlook struct {
 	Weeks      // up to today
 	AtRisk int // number of pupils at risk in the current semester
@@ -22,6 +23,8 @@ type Outlook struct {
 func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outlook, error) {
 	o, l := new(Outlook), &List{rule: r.Rule}
 	semester := recap.Semester(today)
+	// One scan fills both o and the list of pupils at risk. The list shares the scan's classes, but counts only the
+	// semester.
 	prepare := func(s *access.Scope) error {
 		l.Survey = o.Survey
 		l.Days, l.Judged = semester, o.Judged.Within(semester)

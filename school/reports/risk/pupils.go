@@ -14,7 +14,8 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// List contains the pupils at risk.
+// List contains the pupils at risk: those who have reached one of the school's limits, such as 3 days absent in a
+// semester. Its statistics cover the evaluated days, Survey.Judged: the selected days up to today.
 type List struct {
 	Survey
 	Order Order
@@ -36,7 +37,7 @@ type List struct {
 // Pupil is a pupil with the statistics for a period.
 type Pupil struct {
 	ID              uint64
-	Name, NIS, NISN string
+	Name, NIS, NISN string           // NIS is the school's number for the pupil, and NISN the national number
 	Class           attendance.Group // the pupil's class on LastDay
 	LastDay         attendance.Day   // the last evaluated day in a class
 	Left            bool             // the pupil is deactivated, or in no class on the last evaluated day
@@ -45,6 +46,7 @@ type Pupil struct {
 	Reasons  []Reason // none for a pupil below the limits
 	NotTaken recap.NotTaken
 
+	// These are sort keys. severity measures by how much the pupil exceeds the limits; see Limits.reasons.
 	severity, classRank int
 	nameKey             string
 }
@@ -84,15 +86,18 @@ func (l *List) add(m *member) {
 		_, isSelected := l.classRanks[id]
 		return !isSelected
 	})
+	// Skip staff, pupils of other classes, and pupils whose last day in a class the caller may not see.
 	if m.Role != attendance.Student || len(classes) == 0 || !m.visible.Overlaps(last.Only()) {
 		return
 	}
 	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
+	// Skip a pupil who does not belong on a class list of the period.
 	isSchoolDay := func(day attendance.Day) bool { return recap.IsSchoolDay(m.letters(day.Only())[0]) }
 	if !classlist.Belongs(attendance.DaySet{days}, l.Judged, isSchoolDay) {
 		return
 	}
 
+	// Compute the pupil's statistics.
 	rank := l.classRanks[classes[0]]
 	p := &Pupil{
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], LastDay: last, classRank: rank,
@@ -104,6 +109,8 @@ func (l *List) add(m *member) {
 		m.addNotTaken(&p.NotTaken, days)
 		m.addNotTaken(&l.NotTaken, days)
 	}
+
+	// Count the pupil, and add the pupil to the lists that apply.
 	isAtRisk := !p.Left && len(p.Reasons) > 0
 	if !p.Left {
 		l.Enrolled++

@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// Rule determines which days count as missed, and how many days are needed to compute a share.
+// Rule determines which days count as missed when a pupil's missed share of school days is computed, and how many days
+// that share needs. The minimum keeps a pupil who misses one day of the first week from being flagged as at risk.
 type Rule uint8
 
 const (

@@ -17,6 +17,9 @@ import (
 
 // This file contains the scan that all reports of this package share. It reads the members of the selected classes in
 // batches, one read transaction for each batch, and passes each person's attendance codes to the report.
+//
+// Identifiers call attendance codes letters, and computing them judging. A session is a block of school hours with one
+// code, such as a morning.
 
 // lettersPerRead limits the number of people times the number of days in one read transaction. It allows a semester of
 // about 200 pupils. A class is never split, because a missing check-in counts as an absence only if enough classmates
@@ -37,7 +40,7 @@ type Reader struct {
 
 // UnfinishedError reports that a report has reached [Reader.MaxNewCodes]. Its results stay in the cache, so the same
 // report gets further the next time.
-type UnfinishedError struct{ Done, Of int } // batches of pupils
+type UnfinishedError struct{ Done, Of int } // the numbers of computed batches and of all batches
 
 // Error implements error.
 func (e UnfinishedError) Error() string {
@@ -57,7 +60,7 @@ type Survey struct {
 	Classes []attendance.Group
 	// Fresh describes the state that the first transaction read. Fresh.Stale is set if any transaction was stale.
 	Fresh      cluster.Freshness
-	Incomplete incomplete.Reasons
+	Incomplete incomplete.Reasons // why check-ins may be missing; 0 for no reason
 	// NotTaken contains the sessions that the statistics omit, as far as the caller may see them.
 	NotTaken recap.NotTaken
 
@@ -157,6 +160,7 @@ func (v *Survey) run(
 	c := r.Caller
 	missing := c.Incomplete()
 	if v.Fresh, err = c.Read(ctx, r.How, func(s *access.Scope) error {
+		// prepare also runs after an invalid query, so that the result contains the valid part of the selection.
 		errBegin := v.begin(s, q)
 		return cmp.Or(prepare(s), errBegin)
 	}); err != nil {
@@ -195,6 +199,7 @@ func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit
 			return err
 		}
 		v.newCodes += person.Added
+		// site contains the school's calendar and schedules. With the person's memberships, it shows which days count.
 		site.Groups, site.Classless = person.Groups, person.Classless
 		v.Coverage = v.Coverage.With(site.Coverage(v.Judged, 0))
 		visit(&member{person, visible, site.Departments})

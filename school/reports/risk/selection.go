@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file parses which classes and days a report about pupils at risk covers, and in which order it lists the pupils.
+// A pupil is at risk after reaching one of the school's limits, such as 3 days absent in a semester.
+
 // Selection selects classes and days.
 type Selection struct {
 	GroupID uint64 // 0 for all classes that the caller may see
@@ -68,12 +71,12 @@ type Order string
 
 // The orders.
 const (
-	ByRisk   Order = "risk"
-	ByAbsent Order = "absent"
-	ByMissed Order = "missed"
-	ByStreak Order = "streak"
+	ByRisk   Order = "risk"   // by how much the pupil exceeds the limits
+	ByAbsent Order = "absent" // days absent without an excuse
+	ByMissed Order = "missed" // share of school days missed
+	ByStreak Order = "streak" // longest run of absent days
 	ByLate   Order = "late"
-	ByTrend  Order = "trend"
+	ByTrend  Order = "trend" // recent rise of the missed share
 	ByName   Order = "name"
 	ByClass  Order = "class"
 )
@@ -101,7 +104,7 @@ func (o Order) figure(p *Pupil) int {
 	case ByAbsent:
 		return int(p.Totals[attendance.Absent])
 	case ByMissed:
-		return p.rule.counted(p.Totals).Rate(1_000_000)
+		return p.rule.counted(p.Totals).Rate(1_000_000) // Millionths separate shares with the same percentage.
 	case ByStreak:
 		return p.Streak
 	case ByLate:

@@ -24,8 +24,8 @@ type Summons struct {
 	Days   attendance.DayRange // the selected days
 	Judged attendance.DayRange // the part of Days up to today in which the pupil's attendance counts
 	Totals attendance.Totals
-	// NotTaken lists the sessions that Totals omits because attendance was not taken, as far as the caller may see
-	// them.
+	// NotTaken lists the sessions (blocks of school hours) that Totals omits because attendance was not taken, as far
+	// as the caller may see them.
 	NotTaken recap.NotTaken
 
 	// Code is the cause of the letter, and Dates lists the days with that code. Code is A (absent) if the pupil has
@@ -41,7 +41,7 @@ type Summons struct {
 	// These users sign the letter. A field is zero if nobody has that role, or if several users have it and the caller
 	// is not among them.
 	Teacher, Counsellor, Principal attendance.User
-	// IsActing reports whether Teacher is a stand-in who runs the class.
+	// IsActing reports whether Teacher is a substitute who runs the class for its homeroom teacher.
 	IsActing bool
 }
 
@@ -67,6 +67,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 
+	// Compute the pupil's attendance codes, and check the permission for the last day in a class.
 	v := Survey{Judged: out.Judged, now: s.Now()}
 	var m member
 	if err := v.judge(view, new(past.Index), []uint64{pupil}, func(judged *member) { m = *judged }); err != nil {
@@ -80,6 +81,8 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	if err := view.NeedSome(pupil, last.Only()); err != nil {
 		return out, err
 	}
+
+	// Total the days from the first on which attendance counts to that last day.
 	out.Pupil = m.User
 	if !v.Coverage.IsEmpty() {
 		out.Judged.Since = max(out.Judged.Since, v.Coverage.Since)
@@ -93,7 +96,8 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
 }
 
-// count totals the attendance codes from the first evaluated day on, and finds the dates.
+// count totals the attendance codes from the first evaluated day on, chooses Code, and finds its dates. visible
+// contains the days that the caller may see.
 func (out *Summons) count(letters []attendance.Letters, visible attendance.DaySet) {
 	out.Totals.Add(letters...)
 	out.Code = attendance.Absent

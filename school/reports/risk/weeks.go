@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// Weeks contains the attendance of classes by week.
+// Weeks contains the attendance totals of classes by week, which show whether attendance rises or falls.
 type Weeks struct {
 	Survey
 	// Total counts each day of a person once, also if they are in two of the classes.
@@ -54,6 +54,8 @@ func (w *Weeks) add(m *member) {
 			continue
 		}
 
+		// Start with all evaluated days in this class. Count the visible days and remove them, so that the hidden days
+		// remain.
 		hidden := stays.Within(w.Judged)
 		for _, visible := range m.visible {
 			for _, days := range hidden.Within(visible) {

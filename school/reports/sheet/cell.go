@@ -11,8 +11,8 @@ import (
 type kind uint8
 
 const (
-	textKind kind = iota
-	wordKind
+	textKind kind = iota // any text, which may come from a user
+	wordKind             // a text that hadir generates; see Word
 	numberKind
 	dateKind
 	timeKind
@@ -27,7 +27,7 @@ type Cell struct {
 
 	Class   string // CSS class on a page, such as an attendance code; "" for the column's class
 	Href    string // link target on a page; "" for no link
-	Changed bool   // a page marks the cell as different from the report's previous revision
+	Changed bool   // a page marks the cell as different from the previous stored copy of the report
 	Hatched bool   // a workbook with the layout Paper fills the cell with diagonal lines
 
 	kind   kind
@@ -49,6 +49,7 @@ func Number(n float64) Cell {
 
 // appendNumber appends n without an exponent. Most numbers are counts and ids, which are faster to format as integers.
 func appendNumber(b []byte, n float64) []byte {
+	// A float64 represents every integer below 1e15 exactly.
 	if 0 < n && n < 1e15 && n == math.Trunc(n) {
 		return strconv.AppendInt(b, int64(n), 10)
 	}
@@ -82,6 +83,7 @@ func Time(hour, minute, second int) Cell {
 // twoDigits formats n like %02d.
 func twoDigits(n int) string {
 	if 0 <= n && n < 10 {
+		// Slicing a constant avoids an allocation.
 		return "00010203040506070809"[2*n:][:2]
 	}
 	return strconv.Itoa(n)

@@ -6,11 +6,15 @@ import (
 	"strings"
 )
 
+// This file writes tables as CSV. A spreadsheet that opens such a file would run a name like "=1+1" as a formula, and
+// would turn the class "7-1" into a date. The writer therefore "disarms" formulas with an apostrophe, and in a file for
+// spreadsheets it writes ="7-1".
+
 const (
 	byteOrderMark = "\ufeff" // Excel reads a file without it as Windows-1252
 	separators    = ",;\t\r\n"
 	formulaStarts = "=+-@"
-	maxLiteral    = 255 // characters of a string in a formula
+	maxLiteral    = 255 // the longest string that Excel allows in a formula
 )
 
 var (
@@ -20,10 +24,10 @@ var (
 
 type csvWriter struct {
 	to          io.Writer
-	spreadsheet bool
+	spreadsheet bool // the form is SpreadsheetCSV
 	separator   byte
-	hasHead     bool
-	line        []byte
+	hasHead     bool   // the row of titles is written
+	line        []byte // the buffer for one row; it begins with any byte order mark
 }
 
 func newCSV(to io.Writer, f Form) *csvWriter {
@@ -67,6 +71,7 @@ func (w *csvWriter) writeRow(row []Cell) error {
 
 func (*csvWriter) Close() error { return nil }
 
+// field returns the text of a cell in the file, before any quoting.
 func (w *csvWriter) field(c *Cell) string {
 	switch {
 	case c.kind == numberKind && w.spreadsheet:
@@ -85,12 +90,14 @@ func (w *csvWriter) field(c *Cell) string {
 
 func quote(s string) string { return `"` + strings.ReplaceAll(s, `"`, `""`) + `"` }
 
-// resemblesValue matches the texts that a spreadsheet may convert, such as 0042, 7-1, (5), Rp5, Mei 1 and BENAR.
+// resemblesValue matches the texts that a spreadsheet may convert, such as 0042, 7-1, (5), Rp5 (rupiah), Mei 1 (a date)
+// and BENAR (TRUE). It knows English and Indonesian month names and truth values.
 var resemblesValue = regexp.MustCompile(`(?i)^([ (.,$€]*|rp[ .]*|` +
 	`(jan|feb|mar|apr|ma?[ey]i?|jun|jul|a[gu]|sep|o[ck]t|nov|de[cs])[a-z]*[ ./-]*)\d|^(true|false|benar|salah)$`)
 
 // disarm puts an apostrophe wherever a spreadsheet could start a formula. That includes the place after a separator
-// other than the file's own: a spreadsheet that splits there ignores quotation marks in the middle of its field.
+// other than own, the file's separator: a spreadsheet that splits there ignores quotation marks in the middle of its
+// field. For example, "a;=1" becomes "a;'=1" in a file with commas.
 func disarm(text string, own byte) string {
 	if !needsDisarming.occursIn(text) {
 		return text

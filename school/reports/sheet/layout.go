@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// Layout selects how a table is arranged on a worksheet.
+// Layout selects how a table is arranged on a worksheet of an Excel file.
 type Layout uint8
 
 // The layouts.
@@ -32,6 +32,7 @@ func textLine(text string, s style) line {
 	return line{[]Cell{Text(text)}, always(s)}
 }
 
+// always returns a style function that uses s for every cell.
 func always(s style) func(int, *Cell) style {
 	return func(int, *Cell) style { return s }
 }
@@ -132,19 +133,21 @@ func withoutEmpty(texts []string) []string {
 // reservedNames are the name of Excel's own worksheet of tracked changes, and its Indonesian translation.
 var reservedNames = []string{"History", "Riwayat"}
 
-// worksheetName returns a name that Excel permits, and that differs from the names before it.
+// worksheetName returns a name that Excel permits, and that differs from the names before it. Forbidden characters
+// become hyphens. A name that is empty, too long or taken is shortened and gets the table's id, as in "7A#12".
 func (t Table) worksheetName(before []string) string {
 	if t.Layout != Paper {
 		return fmt.Sprint("Sheet", len(before)+1)
 	}
 
-	const maxBytes, maxStart = 31, 20 // The rest after the start is for the id.
+	const maxBytes, maxStart = 31, 20 // Excel's limit, and the part of a name that stays before the id
 	name := strings.Map(func(r rune) rune {
 		if strings.ContainsRune(`:\/?*[]'#`, r) || unicode.IsControl(r) {
 			return '-'
 		}
 		return r
 	}, t.Name)
+	// Excel would decode a text such as _x0041_ as a character, so its first underscore is replaced, too.
 	name = strings.TrimSpace(escapeLike.ReplaceAllStringFunc(name, func(code string) string { return "-" + code[1:] }))
 	isSame := func(other string) bool { return strings.EqualFold(other, name) }
 	isTaken := slices.ContainsFunc(before, isSame) || slices.ContainsFunc(reservedNames, isSame)

@@ -6,11 +6,14 @@ import (
 	"strings"
 )
 
+// A cell of an Excel file refers to its formatting by a number, an index into the file's styles.xml. This file collects
+// the styles that a workbook uses, and writes that part of it.
+
 // The number formats. Those below 164 are built in, and sharedStyles defines the others.
 const (
 	generalFormat  = 0
 	timeFormat     = 21
-	textFormat     = 49 // keeps the zeros of a number that is edited
+	textFormat     = 49 // keeps the leading zeros of a text such as 0042 when it is edited
 	dateFormat     = 164
 	durationFormat = 165
 )
@@ -53,7 +56,7 @@ const (
 // styles lists the styles that a workbook uses. The first one is the default.
 type styles []style
 
-// id returns the place of a style in the list, to which it adds a new one.
+// id returns the index of a style in the list. It appends a style that is not listed yet.
 func (all *styles) id(s style) int {
 	if i := slices.Index(*all, s); i >= 0 {
 		return i

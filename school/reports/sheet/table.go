@@ -24,9 +24,9 @@ type Table struct {
 
 	About    string // a line below the heading of a page, such as a person's staff number (NIP)
 	Coverage string // a notice that the totals omit the start of the period
-	Status   string // the revision and fingerprint of a closed month, or a notice that the report is a draft
+	Status   string // the number and hash of a closed month's stored copy, or a notice that it is a draft
 	Warning  string // a notice that check-ins may be missing
-	Rules    string // names the edition of the rules under which the month was closed; "" for the current edition
+	Rules    string // names the version of the attendance rules that closed the month; "" for the current version
 
 	Columns []Column
 	Len     int // the number of rows
@@ -80,7 +80,7 @@ type Signature struct {
 	Role, Name string
 }
 
-// NameOnLines returns the name with each NIP on a line of its own.
+// NameOnLines returns the name with each staff number (NIP) on a line of its own.
 func (s Signature) NameOnLines() string { return strings.ReplaceAll(s.Name, ", NIP ", "\nNIP ") }
 
 // Rows returns the rows. It reuses the slice, so a row is valid until the next one.

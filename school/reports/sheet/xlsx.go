@@ -46,17 +46,17 @@ var needsEscaping = func() *byteSet {
 	return set
 }()
 
-// workbook writes an XLSX file. It streams each row as it arrives.
+// workbook writes an XLSX file, which is a ZIP archive of XML files called parts. It streams each row as it arrives.
 type workbook struct {
 	archive *zip.Writer
 	maxRows int
-	names   []string // of the worksheets so far
+	names   []string // the names of the worksheets so far
 	styles  styles
 
 	sheet  io.Writer // the open worksheet, or nil
-	layout Layout    // of sheet
-	rows   int       // of sheet
-	row    []byte
+	layout Layout    // the layout of the open worksheet
+	rows   int       // the number of rows in the open worksheet
+	row    []byte    // the buffer for one row's XML
 	tags   []cellTag // the last tag in each column
 }
 
@@ -163,8 +163,8 @@ func (w *workbook) writeLines(t Table, lines ...line) error {
 	return nil
 }
 
-// appendRow appends the XML of the current row. An empty cell is left out, unless it has rules to show. Package fmt
-// would take most of the time of a large file.
+// appendRow appends the XML of the current row. An empty cell is left out, unless it has borders to show. It avoids
+// package fmt, which would take most of the time of a large file.
 func (w *workbook) appendRow(b []byte, l line) []byte {
 	number := strconv.Itoa(w.rows)
 	b = append(append(append(b, `<row r="`...), number...), `">`...)
@@ -186,7 +186,8 @@ type cellTag struct {
 	beforeRow, afterRow string
 }
 
-// tagOf returns the tag of a cell. It is usually that of the cell above.
+// tagOf returns the start tag of a cell. It caches one tag per column, because a cell usually has the style of the cell
+// above.
 func (w *workbook) tagOf(column int, s style) *cellTag {
 	for len(w.tags) <= column {
 		w.tags = append(w.tags, cellTag{beforeRow: `<c r="` + columnName(len(w.tags))})
@@ -209,6 +210,7 @@ func appendContent(b []byte, c *Cell) []byte {
 		return append(appendNumber(append(b, `><v>`...), c.number), `</v></c>`...)
 	case needsEscaping.occursIn(c.Text):
 		b = append(b, ` t="inlineStr"><is><t xml:space="preserve">`...)
+		// _x005F_ encodes an underscore, so that Excel does not decode a user's _x0041_ as a character.
 		b = append(b, escapeXML(escapeLike.ReplaceAllString(c.Text, "_x005F${0}"))...)
 	case strings.Contains(c.Text, " "):
 		b = append(append(b, ` t="inlineStr"><is><t xml:space="preserve">`...), c.Text...)
@@ -270,6 +272,7 @@ func (w *workbook) Close() error {
 	return errors.Join(err, w.archive.Close())
 }
 
+// link returns the XML element by which one part of the archive refers to another.
 func link(id int, kind, target string) string {
 	return fmt.Sprintf(`<Relationship Id="rId%d" Type="%s/%s" Target="%s"/>`, id, relations, kind, target)
 }

@@ -69,14 +69,15 @@ func (sel Selection) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// Journal contains the lessons of a selection.
+// Journal is a teaching journal: the list of recorded lessons of a teacher or a class, which is printed and signed. A
+// period is a numbered teaching hour of the day, and a mark is one pupil's attendance code in one lesson.
 type Journal struct {
 	Selection
 	Entries   []Entry // by day and start
 	Covered   []Entry // lessons that substitutes held for the selected teacher; with ByPupil, they are in Entries
 	IsPartial bool    // the caller lacks permission for some lessons that the selection may match
 
-	Coverage attendance.Coverage // of its groups
+	Coverage attendance.Coverage // the part of the selected days in which the groups' attendance counts
 
 	School string
 	Users  map[uint64]attendance.User // the teachers, and the pupils whom the view names
@@ -118,6 +119,8 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 		return j, err
 	}
 
+	// Separate the lessons that substitutes held for the selected teacher. The view by pupil keeps them with the
+	// others.
 	var own, covered []lessons.Marked
 	for _, m := range all {
 		if sel.ByPupil || cmp.Or(sel.TeacherID, m.TeacherID) == m.TeacherID {
@@ -129,6 +132,7 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	zone, isOfPupils := s.Params().Zone, sel.GroupID != 0 || sel.UserID != 0
 	j.Entries, j.Covered = entriesOf(own, zone, isOfPupils), entriesOf(covered, zone, isOfPupils)
 
+	// Check the caller's permission on the first and the last day so far. If either is missing, lessons may be missing.
 	last := max(sel.Days.Since, min(sel.Days.Until-1, s.Today()))
 	needOn := func(day attendance.Day) error {
 		slot := attendance.Slot{GroupID: sel.GroupID, TeacherID: sel.TeacherID, Day: day}
@@ -179,6 +183,7 @@ func entriesOf(all []lessons.Marked, zone attendance.Zone, isOfPupils bool) []En
 		}
 
 		for period := m.First; period <= m.Last; period++ {
+			// A period counts for this entry unless an earlier entry of the day has counted the same period.
 			holds := func(x lessons.Marked) bool {
 				return x.State == attendance.LessonHeld && x.HasPeriod(period) &&
 					(isOfPupils || x.TeacherID == m.TeacherID) && x.Overlaps(m.Slot)
@@ -244,6 +249,7 @@ func (j *Journal) readLeave(s *access.Scope) error {
 
 		session, _ := f.SessionOf(e.Slot)
 		leave := f.Leave(session)
+		// The teacher is away if she has leave for the whole block of school hours, or for every minute of the lesson.
 		isAway := leave.Excuse.Code != 0 || leave.Between(e.From, e.Until) == e.Until-e.From
 		j.Entries[i].IsInLeave = isAway && e.State == attendance.LessonHeld
 	}

@@ -15,6 +15,10 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// This file lays out a teaching journal, the list of a teacher's or a class's recorded lessons, as a table. An entry is
+// one recorded lesson, a period is a numbered teaching hour of the day, and a mark is one pupil's attendance code in
+// one lesson. Printed codes include S (sick) and B (skipped the lesson).
+
 // codes lists the attendance codes that get a column of totals. The column for Unknown counts the uncertain marks.
 var codes = []attendance.Code{
 	attendance.Present, attendance.Late, attendance.Sick, attendance.Excused, attendance.OnDuty, attendance.Skipped,
@@ -127,6 +131,7 @@ func (l layout) addLessons(t *sheet.Table) {
 	t.Notes = append([]string{l.Text("teachingsheet.sum", l.Held(), t.Len)}, l.legend(rows)...)
 }
 
+// date returns the date of a row. A page shows it briefly, as in "Mon 4/1".
 func (l layout) date(row int) sheet.Cell {
 	day := l.Entries[row].Day
 	c := sheet.Date(day.Time())
@@ -173,6 +178,7 @@ func (j Journal) Remarks(e Entry, l sheet.Language) string {
 		}
 	}
 
+	// A lesson spans Last-First+1 periods. If it counts fewer, a simultaneous entry has counted the others.
 	isShared := e.State == attendance.LessonHeld && e.HasPeriods && e.Held <= int(e.Last-e.First)
 	add(e.State == attendance.LessonTask, l.Text("teachingsheet.task"))
 	add(e.State == attendance.LessonCancelled, l.Text("teachingsheet.cancelled"))

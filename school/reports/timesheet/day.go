@@ -8,6 +8,11 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
+// This file computes one day of a staff timesheet (a sheet): when the person arrived and left, how long she worked, and
+// why she was away. A session is a scheduled block of working hours. A mark is a session's computed attendance code
+// with its times, and a note is a report of sickness or leave. The recap is the monthly attendance report of package
+// recap.
+
 // Kind is the category in which a timesheet counts a session. It is the session's attendance code, except that the
 // reason of a leave note separates annual leave from Excused, and official travel from OnDuty.
 type Kind uint8
@@ -18,9 +23,9 @@ const (
 	Present
 	Late
 	Sick
-	Excused        // izin
-	AnnualLeave    // cuti; its code is I
-	OfficialTravel // dinas luar; its code is D
+	Excused        // away with permission (izin)
+	AnnualLeave    // cuti; its attendance code is I (excused)
+	OfficialTravel // dinas luar; its attendance code is D (on duty)
 	OnDuty
 	Absent
 	NotTaken // attendance was not taken; counts neither as a work day nor as an absence
@@ -36,6 +41,7 @@ func (k Kind) String() string { return kindNames[k] }
 // KindOf returns the kind for an attendance code and the reason of the note that caused it.
 func KindOf(code attendance.Code, reason attendance.NoteReason) Kind {
 	name := code.String()
+	// Codes, reasons and kinds share their API names. A name that is no kind yields Uncounted.
 	if reason.Code() == code && !reason.IsDeparture() {
 		name = reason.String()
 	}
@@ -47,14 +53,16 @@ func KindOf(code attendance.Code, reason attendance.NoteReason) Kind {
 type Session struct {
 	attendance.Mark // its code is 0 on a day in no group
 	Kind            Kind
-	Stays           []attendance.Span
+	Stays           []attendance.Span // the times from an arrival to a departure
 	Worked, Break   attendance.Minute // Worked is without Break
 
 	// Saved is what a roll call or lesson that the person has saved says about her own attendance. It is Present if it
 	// proves that she was at work, Unknown if it does not, and 0 if none is relevant.
 	Saved attendance.Code
 
-	Running, NoCheckOut bool
+	Running    bool // the person has not checked out yet, and the session is still open
+	NoCheckOut bool // the session has closed without a check-out
+
 	// Inferred and Uncounted are the doubtful check-ins; see [attendance.Work]. Uncounted omits the check-ins that the
 	// sheet already shows as the arrival or the departure.
 	Inferred, Uncounted []attendance.Sighting
@@ -70,9 +78,9 @@ func (s Session) IsDoubtful() bool { return len(s.Inferred)+len(s.Uncounted) > 0
 // Day is one date of a sheet. It has no sessions if it belongs to another sheet, or the caller may not see it.
 type Day struct {
 	Date     attendance.Day
-	Groups   []uint64 // of the person on that date
+	Groups   []uint64 // the ids of the person's groups on that date
 	Sessions []Session
-	InDoubt  bool // the day counts as absent, although so few people checked in that the gate may have failed
+	InDoubt  bool // the day counts as absent, but so few people checked in that the card reader may have failed
 }
 
 // Letters returns the day's attendance codes as the recap shows them.
@@ -146,12 +154,13 @@ func (t *Totals) add(other Totals) {
 	t.Remote += other.Remote
 }
 
-// minutes returns the sums of minutes that a revision stores.
+// minutes returns the sums of minutes that are stored when a month is closed.
 func (t Totals) minutes() attendance.WorkMinutes {
 	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
 }
 
-// dayOf returns a day of a person as it stands at a time. edition is the result of [recap.Revisions.HoursEdition].
+// dayOf returns a day of a person as of now. f is the person's attendance data, and verdict the day's computed marks.
+// edition is the version of the working-time rules; see [recap.Revisions.HoursEdition].
 func dayOf(
 	f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis, edition uint32,
 ) Day {
@@ -163,6 +172,7 @@ func dayOf(
 		if i < len(verdict.Marks) && date <= today {
 			s.Mark = verdict.Marks[i]
 			s.Saved = f.SeenAtWork(date, uint8(i+1), s.Mark).Saw
+			// A saved roll call or lesson may also serve as the teacher's arrival.
 			if o := f.ArrivalByRoll(date, uint8(i+1), s.Mark); o.IsTick() && o.At == work.In {
 				s.Saved = o.Saw
 			}
@@ -180,7 +190,7 @@ func dayOf(
 	return d
 }
 
-// explain sets the kind and the leave from the result of attendance.JudgeInput.NotesOn.
+// explain sets Kind and Leave from the session's approved notes; see attendance.JudgeInput.NotesOn.
 func (s *Session) explain(notes []attendance.Note) {
 	s.Kind = KindOf(s.Letter(), 0)
 	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {

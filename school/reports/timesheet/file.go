@@ -9,10 +9,12 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// FileTable returns the report as one table for a download. Each row names its person, and every total has a column. A
-// workbook also contains the heading, notes and signatures. A CSV file cannot, so it has extra columns for the warning
-// about missing check-ins, and for the remark that the minutes are not those of a revision.
+// FileTable returns the staff timesheets as one table for a download. Each row names its person, and every total has a
+// column. A workbook also contains the heading, notes and signatures. A CSV file cannot, so it has extra columns for
+// the warning about missing check-ins, and for the remark that the minutes are computed now, and were not stored when
+// the month was closed.
 func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang sheet.Language) sheet.Table {
+	// Take the heading and the signatures from the printed table, and replace its notes and columns.
 	t := r.Summary(lang)
 	if r.UserID != 0 {
 		t = r.Table(r.Sheets[0], lang)
@@ -41,6 +43,7 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 		l.column("date", l.label("from"), func(row) sheet.Cell { return sheet.Date(r.Days.Since.Time()) }),
 		l.column("date", l.label("to"), func(row) sheet.Cell { return sheet.Date((r.Days.Until - 1).Time()) }),
 	)
+	// The remaining columns appear only when they apply.
 	if form != sheet.XLSX && t.Warning != "" {
 		add(sheet.Column{Title: l.Text("sheet.column.warning"), Cell: sheet.Same(t.Warning)})
 	}

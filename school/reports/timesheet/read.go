@@ -16,15 +16,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Report contains the sheets of a selection.
+// Report contains the staff timesheets of a selection, such as those of one department in March. A timesheet lists a
+// person's arrivals, departures and hours worked by day. Closing a month stores its results as a revision, an immutable
+// copy for signing.
 type Report struct {
 	Selection
-	Name   string  // of the selected department
+	Name   string  // the name of the selected department
 	Sheets []Sheet // by name
 	Totals Totals
-	Status // of the selected department's month
+	Status // whether the selected department's month is closed
 
-	Coverage attendance.Coverage // of its sheets together
+	Coverage attendance.Coverage // the part of the period in which any sheet's attendance counts
 
 	School           string
 	Zone             attendance.Zone
@@ -46,15 +48,15 @@ type Sheet struct {
 // month can have a revision.
 type Status struct {
 	Revision    uint32 // number of the month's last revision; 0 if the month is open
-	Fingerprint string // of that revision; "" if the results have changed since
-	Edition     uint32 // of that revision; see attendance.Closing
+	Fingerprint string // the printed hash of that revision; "" if the results have changed since
+	Edition     uint32 // the version of the attendance rules under which that revision was stored
 	IsPartial   bool   // the sheet lacks days that the caller may not see
 
 	stated attendance.Coverage // the coverage that the revision stores
 
 	// The following fields are set only in the sheet of a person, not in a Report.
 	IsComputed bool                    // the revision has no minutes, so it covers only the attendance codes
-	Signed     *attendance.WorkMinutes // of the person in that revision; nil for none
+	Signed     *attendance.WorkMinutes // the person's minutes in that revision; nil for none
 }
 
 // HasChanged reports whether the month is closed, and the results differ from its last revision.
@@ -102,7 +104,8 @@ func ReadPart(
 	if err != nil {
 		return report, err
 	}
-	if r.register, err = s.Register(sel.Days.Widen(2)); err != nil { // See attendance.Worked.
+	// A stay at work may cross midnight, so read two more days on each side; see attendance.Worked.
+	if r.register, err = s.Register(sel.Days.Widen(2)); err != nil {
 		return report, err
 	}
 
@@ -132,8 +135,8 @@ func ReadPart(
 type reader struct {
 	*access.Scope
 	Selection
-	register  *store.Register
-	turnouts  *store.Turnouts
+	register  *store.Register // reads each person's attendance data
+	turnouts  *store.Turnouts // computes the attendance codes
 	revisions *recap.Revisions
 }
 
@@ -186,8 +189,8 @@ func (r reader) staff() (ids []uint64, err error) {
 	return staffAmong(r.ReadTx, ids)
 }
 
-// HasUnknown reports whether a member of the staff in some departments has the attendance code "?" on some days. It is
-// much cheaper than Read, and checks no permissions.
+// HasUnknown reports whether a member of the staff in some departments has the attendance code Unknown on some days,
+// because attendance was not taken. It is much cheaper than Read, and checks no permissions.
 func HasUnknown(s *access.Scope, departments []attendance.Group, days attendance.DayRange) (bool, error) {
 	var members []uint64
 	for _, g := range departments {
@@ -239,6 +242,7 @@ func (r reader) lists(s Sheet) bool {
 	return r.UserID != 0 || isOwn || slices.ContainsFunc(s.Days, came)
 }
 
+// sheet returns one person's timesheet, with the days that the caller may see.
 func (r reader) sheet(user uint64) (s Sheet, err error) {
 	u, facts, errFacts := r.register.Read(user)
 	visible, err := r.DaysOf(user)
@@ -256,6 +260,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 			if err != nil {
 				return s, err
 			}
+		// This is a work day that the caller may not see.
 		case belongs && facts.IsMember(date) && len(facts.Sessions(date)) > 0:
 			s.IsPartial = true
 		}
@@ -285,7 +290,7 @@ func (r reader) day(
 }
 
 // isInDoubt reports whether a day counts as absent only because a check-in is missing, although so few people checked
-// in that the gate may have failed. An older release may have stored such an absence in a revision.
+// in that the card reader at the gate may have failed. An older release may have stored such an absence in a revision.
 func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
 	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
@@ -364,7 +369,7 @@ func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status 
 	return status
 }
 
-// describeDepartment takes the name, the heads and the status from the recap of the department.
+// describeDepartment takes the name, the heads and the status from the department's attendance report in package recap.
 func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 	sel := recap.Selection{GroupID: r.GroupID, Days: r.Days, View: recap.Days}
 	if !r.IsMonth() {

@@ -20,7 +20,8 @@ const (
 	TotalsView View = "totals" // a row for each person
 )
 
-// Selection selects sheets. Without a user and a group, it selects all of the staff that the caller may see.
+// Selection selects staff timesheets: those of one user, or of one department. Without a user and a group, it selects
+// all of the staff that the caller may see.
 type Selection struct {
 	UserID, GroupID uint64
 	Days            attendance.DayRange
@@ -87,9 +88,12 @@ func (sel Selection) MonthName() string {
 func (sel Selection) Adjacent() (previous, next Selection) {
 	previous, next = sel, sel
 	since, until := sel.Days.Since.Time(), sel.Days.Until.Time()
+	// Move by the period's length in days.
 	previous.Days = attendance.DayRange{Since: 2*sel.Days.Since - sel.Days.Until, Until: sel.Days.Since}
 	next.Days = attendance.DayRange{Since: sel.Days.Until, Until: 2*sel.Days.Until - sel.Days.Since}
 
+	// A period of whole months starts on the same day of the month as the next period. That day must exist in every
+	// month.
 	const shortestMonth = 28
 	if since.Day() == until.Day() && since.Day() <= shortestMonth {
 		months := 12*(until.Year()-since.Year()) + int(until.Month()-since.Month())

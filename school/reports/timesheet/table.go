@@ -10,6 +10,12 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// This file lays out staff timesheets as tables: one person's days, or a summary with a row for each person.
+//
+// A session is a scheduled block of working hours. A remote check-in may have been made away from school, and a
+// doubtful check-in is one whose direction was inferred or that adds no time. A revision is the immutable copy of the
+// results that is stored when a month is closed. NIP is the staff number.
+
 // layout lays out the rows of a table in a language.
 type layout struct {
 	sheet.Language
@@ -174,13 +180,14 @@ func (l layout) remarks() sheet.Column {
 	})
 }
 
+// remarksOn returns the remarks about one session.
 func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	add := func(applies bool, remark string) {
 		if applies {
 			all = append(all, remark)
 		}
 	}
-	add(s.Kind > Late, l.kind(s.Kind))
+	add(s.Kind > Late, l.kind(s.Kind)) // The kinds after Late are leave, absence and NotTaken.
 	add(s.Code == attendance.NoSchool, l.Text("sheet.staff.day_off"))
 	for _, n := range s.Leave {
 		all = append(all, l.leave(n))
@@ -188,6 +195,7 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	all = append(all, l.remarksOnTimes(date, s)...)
 	add(s.Break > 0, l.Text("sheet.staff.break", duration(s.Break).Text))
 	add(s.NoCheckOut, l.Text("flag.no_check_out"))
+	// Without a check-in, a person counts as present by a colleague's mark, or by saving a roll call herself.
 	isTicked := (s.Kind == Present || s.Kind == Late) && s.Flags&attendance.Corrected == 0
 	isByRoll := s.Saved == attendance.Present
 	add(isByRoll, l.Text("sheet.staff.by_roll"))
@@ -202,6 +210,7 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 // remarksOnTimes names the remote check-ins, and those that the arrival and the departure leave unexplained.
 func (l layout) remarksOnTimes(date attendance.Day, s Session) (all []string) {
 	text := func(at attendance.Millis) string { return l.time(date, at).Text }
+	// Name each absence between two stays. If the last departure is missing, name the time up to which hours count.
 	for i, stay := range s.Stays {
 		if i+1 < len(s.Stays) {
 			all = append(all, l.Text("sheet.staff.out", text(stay.Until), text(s.Stays[i+1].From)))
@@ -228,6 +237,7 @@ func (l layout) remarksOnTimes(date attendance.Day, s Session) (all []string) {
 	return all
 }
 
+// leave returns the remark about approved leave: its kind, with its hours if it has any.
 func (l layout) leave(n attendance.Note) string {
 	kind := l.kind(KindOf(n.Code, n.Reason))
 	switch {
@@ -346,6 +356,7 @@ func (r Report) signaturesOf(s Sheet, l layout) []sheet.Signature {
 		return nil
 	}
 	others := slices.DeleteFunc(slices.Clone(r.Principal), func(u attendance.User) bool {
+		// A principal who is named only on the letterhead has the id 0, and is recognised by name.
 		return u.ID == s.ID || (u.ID == 0 && u.Name == s.Name)
 	})
 	if len(others) == 0 && len(r.Principal) > 0 {
