@@ -5,9 +5,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// FindDecision returns the seq of the event that has stored the form with an idempotency key, or 0 if the state lacks
-// the form. receipt is the seq that the phone got when it first sent the form, or 0. It may be from before a restore.
-// With it, FindDecision finds the event even after the state has forgotten the key.
+// Restoring a backup loses the roll calls and lessons that were saved after it, so teachers' phones resend their forms.
+// This file detects a resent form that the restored state already contains, so that it is not stored twice.
+
+// FindDecision returns the sequence number of the event that has stored the form with an idempotency key, or 0 if the
+// state lacks the form. receipt is the sequence number that the phone got when it first sent the form, or 0. It may be
+// from before a restore. With it, FindDecision finds the event even after the state has forgotten the key.
 func FindDecision(tx *store.ReadTx, sender attendance.Principal, key string, receipt uint64) (uint64, error) {
 	row, isKnown, err := tx.Key(sender, key)
 	if err != nil {
@@ -25,6 +28,7 @@ func FindDecision(tx *store.ReadTx, sender attendance.Principal, key string, rec
 	if err != nil {
 		return 0, ignoreNotFound(err)
 	}
+	// A restored cluster reuses the lost sequence numbers, so the event may be another request's.
 	if e.Principal != sender || e.Key != key || e.Type == attendance.CommandRefused {
 		return 0, nil
 	}

@@ -9,7 +9,7 @@
 // the restore. A user or group is considered the same only if it is older than the form; see [Origin]. A lesson is
 // the same only if the same request stored it; see [LessonVersion].
 //
-// [Kiosks] reports how far the kiosks have resent their cards.
+// [Kiosks] reports how far the kiosks, the card readers at the entrance, have resent their card scans.
 //
 // The package only reads, and checks no permissions. The caller then saves the form as usual.
 package resend

@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Progress states how far a kiosk has resent the card scans that a restore lost.
+// Progress states how far a kiosk has resent the card scans that were lost when a backup was restored. A kiosk is a
+// card reader at the school's entrance. It keeps its recent scans, and resends them when it notices the restore.
 type Progress string
 
 // Progress values.
@@ -20,7 +21,7 @@ const (
 type Kiosk struct {
 	Name     string
 	Progress Progress
-	Backlog  activity.Backlog // zero if NotSeen
+	Backlog  activity.Backlog // the kiosk's last report of its unsent and refused scans; zero if NotSeen
 }
 
 // Kiosks returns the kiosks that are not revoked, by id. It includes those that the backup has as unpaired, because
@@ -38,6 +39,7 @@ func Kiosks(tx *store.ReadTx, reports map[uint64]activity.Backlog) (all []Kiosk,
 	return all, nil
 }
 
+// kioskOf returns a kiosk's progress. history is the id of the current event history, which changes with each restore.
 func kioskOf(name string, report activity.Backlog, history string) Kiosk {
 	if report.History != history {
 		return Kiosk{Name: name, Progress: NotSeen}

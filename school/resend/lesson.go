@@ -8,9 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// LessonVersion returns a name for the version of a lesson that the event with a seq has stored. The name is derived
-// from the sender and the idempotency key. So it stays the same if a restore loses the event, and the resent form
-// stores that version under another id and seq.
+// LessonVersion returns a name for the version of a lesson that the event with a sequence number has stored. A form
+// that edits a lesson must find that lesson again after a backup is restored, when ids and sequence numbers may differ.
+// The name is therefore derived from the sender and the idempotency key. It stays the same if a restore loses the
+// event, and the phone's resent form stores that version again.
 func LessonVersion(tx *store.ReadTx, seq uint64) (string, error) {
 	e, err := tx.Event(seq)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {

@@ -10,6 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// After a backup is restored, teachers' phones resend their saved forms. The restored cluster reuses the ids that were
+// lost, so an id in such a form may now mean another user or group. This file checks whether it still means the same.
+
 // ErrLost means that the restored state lacks the group, the teacher or the version of a lesson that a form is about.
 var ErrLost = problem.New(problem.CodeNotNow, "The form is about something that was lost or changed since a restore.")
 
@@ -24,8 +27,8 @@ func digest(text string) string {
 
 // Origin describes the page on which a form was filled in.
 type Origin struct {
-	User   uint64
-	Epoch  string
+	User   uint64            // the id of the user who was signed in
+	Epoch  string            // the result of the function Epoch when the page was read
 	ReadAt attendance.Millis // when the page was read, by the cluster's clock
 }
 

@@ -5,8 +5,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// School returns the identity of a school for browsers, or "" before its cluster is founded. former lists the clusters
-// from whose backups it was restored, newest first.
+// School returns the identity of a school for browsers, or "" before its cluster is founded. With it, a phone that has
+// stored forms can distinguish its restored school from another school. former lists the clusters from whose backups it
+// was restored, newest first.
 //
 // The identity is a hash of the school's first cluster id. So every backup yields the same identity, whichever release
 // has written it, and a new school at the same address gets a different one. Browsers store it, so it must never

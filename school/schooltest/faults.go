@@ -23,8 +23,9 @@ const (
 	outage       faultKind = "outage"        // All later calls fail, too.
 )
 
-// EachFault runs a test once for each way in which each call of an operation can fail, and without a failure. The
-// calls are the reads and proposals of s.Cluster.Node, and the writes to the outbox of [School.Queue].
+// EachFault runs a test once for each way in which each call of an operation can fail, and without a failure. The calls
+// are the reads and proposals of s.Cluster.Node, and the writes to the outbox of [School.Queue], the file of undecided
+// check-ins.
 //
 // Each run gets a new school. The test prepares that school, passes the operation to inject, and checks the result.
 // Calls fail only during inject. Each run shows whether another call follows, so -run cannot select a later run alone.
@@ -41,6 +42,7 @@ func EachFault(t *testing.T, test func(s *School, inject func(operation func()))
 					t.Fatal("the operation does not use s.Cluster.Node")
 				}
 			})
+			// If the operation made fewer calls than failAt, this run had no failure, and every call has been tried.
 			if !passed || node.calls.Load() < call {
 				break
 			}
@@ -77,6 +79,7 @@ func (n *faultyNode) fails() bool {
 func (n *faultyNode) Read(
 	ctx context.Context, how cluster.Read, f func(*store.ReadTx) error,
 ) (cluster.Freshness, error) {
+	// Only a proposal can lose its response, so that kind of fault neither counts nor fails a read.
 	if n.kind == lostResponse || !n.fails() {
 		return n.School.Read(ctx, how, f)
 	}

@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
+// This file makes a School act as a node: it implements access.Node by applying each command directly to the real state
+// machine, without Raft.
+
 // open creates an empty state for the school.
 func (s *School) open() {
 	s.T.Helper()
@@ -62,12 +65,14 @@ func (s *School) Entries() int {
 	return len(s.log)
 }
 
-// Restore goes back to the state after a number of entries and begins a new epoch, as the restore of a backup does.
-// It replaces State, so no other method may run meanwhile.
+// Restore simulates the restore of a backup that was taken after the given number of log entries; see Entries. It goes
+// back to that state and begins a new epoch, a new history of events. It replaces State, so no other method may run
+// meanwhile.
 func (s *School) Restore(entries int) {
 	s.T.Helper()
 	epoch := s.Meta().Epoch + 1
-	var earlier []store.Loss // No entry contains them.
+	// A Loss records where a restore has cut off the history. The log lacks the losses, so they are copied.
+	var earlier []store.Loss
 	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
 		earlier, err = tx.Losses()
 		return err
@@ -83,6 +88,7 @@ func (s *School) Restore(entries int) {
 				s.Must(tx.AddLoss(loss))
 			}
 		}
+		// Record this restore's loss under the epoch that it ends, and then begin the new epoch.
 		tx.SetMeta(func(m *store.Meta) { m.Epoch = epoch - 1 })
 		loss := store.LossAfter(tx.Meta(), s.Now())
 		tx.SetMeta(func(m *store.Meta) { m.Epoch = epoch })

@@ -15,7 +15,8 @@ import (
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
-// Queue is the real queue of a school, with an outbox in a file. Its entries wait until the test calls Drain.
+// Queue is the real queue in which a node keeps the check-ins that the cluster has not decided yet. It stores them in a
+// file, the outbox. Its entries wait until the test calls Drain.
 type Queue struct {
 	*queue.Queue
 	school  *School
@@ -43,6 +44,7 @@ func (s *School) Queue() *Queue {
 	return q
 }
 
+// notify wakes Drain after an entry has changed.
 func (q *Queue) notify(store.OutboxEntry) {
 	select {
 	case q.changed <- struct{}{}:
@@ -98,6 +100,7 @@ func (*School) Ask(context.Context, string, string, []byte) ([]byte, error) {
 // Answer implements queue.Peers.
 func (*School) Answer(string, cluster.Answerer) {}
 
+// queueNode adapts the school's node to queue.Node.
 type queueNode struct {
 	access.Node
 	school *School
@@ -113,6 +116,7 @@ func (queueNode) Answered(attendance.Command) (out attendance.Outcome, known boo
 	return out, false, nil
 }
 
+// bootClock is the clock of a machine that started at booted, and never restarts.
 type bootClock struct {
 	clock.Clock
 	booted time.Time
@@ -121,6 +125,7 @@ type bootClock struct {
 // Boot implements queue.Clock.
 func (c bootClock) Boot() (id string, since time.Duration) { return "boot", c.Now().Sub(c.booted) }
 
+// faultyOutbox is an outbox whose writes fail when EachFault injects a fault.
 type faultyOutbox struct {
 	*store.Outbox
 	node *faultyNode

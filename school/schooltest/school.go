@@ -53,9 +53,9 @@ type School struct {
 	// Cluster is how callers reach the school. A test may replace its Node or Incomplete.
 	Cluster access.Cluster
 
-	secret   []byte // of sessions
-	commands atomic.Uint64
-	applied  atomic.Uint64
+	secret   []byte        // signs the tokens of login sessions
+	commands atomic.Uint64 // counts the commands, for unique idempotency keys
+	applied  atomic.Uint64 // the index of the last applied log entry
 
 	mu      sync.Mutex
 	machine *fsm.Machine
@@ -68,7 +68,7 @@ func New(t testing.TB) *School {
 	return NewAt(t, attendance.DefaultParams().Zone.At(Monday, 6*60).Time())
 }
 
-// NewAt returns such a school at another time.
+// NewAt is like New, but starts the clock at now.
 func NewAt(t testing.TB, now time.Time) *School {
 	t.Helper()
 	s := &School{T: t, Clock: clocktest.New()}
@@ -134,6 +134,7 @@ func (s *School) Meta() (m store.Meta) {
 // system is the principal of a school's own commands.
 var system = attendance.Principal{Kind: attendance.SystemPrincipal}
 
+// command wraps a body in a command. It adds a new idempotency key, except to a background ("quiet") operation.
 func (s *School) command(by attendance.Principal, body attendance.Body) attendance.Command {
 	c := attendance.Command{Principal: by, Node: s.Name(), Body: body}
 	if !body.Op().Quiet() {
@@ -169,7 +170,7 @@ func (s *School) DoAs(by attendance.Principal, bodies ...attendance.Body) (last 
 	return last
 }
 
-// Try decides a generated command of the system, which may be invalid or refused. It reports whether it was neither.
+// Try decides a generated command of the system, which may be invalid or refused. It reports whether it was accepted.
 func (s *School) Try(body attendance.Body) bool {
 	s.T.Helper()
 	c := s.command(system, body)
@@ -181,7 +182,7 @@ func (s *School) Try(body attendance.Body) bool {
 	return outcomes[0].Status != attendance.RejectedStatus
 }
 
-// Put enters facts, and returns the outcome of the last one.
+// Put stores facts, such as schedules, holidays or sick notes, and returns the outcome of the last one.
 func (s *School) Put(contents ...attendance.Content) (last attendance.Outcome) {
 	s.T.Helper()
 	for _, c := range contents {
@@ -225,7 +226,7 @@ func (s *School) Token(user uint64) string {
 	return access.Claims{User: user, ID: 1, Issued: s.Now(), Expires: attendance.MaxMillis}.Sign(s.secret)
 }
 
-// Caller returns a user who has signed in, on a route about people.
+// Caller returns a user who has signed in, with the permissions that the user has on an API route about people.
 func (s *School) Caller(user uint64) *access.Caller {
 	s.T.Helper()
 	callers := access.Callers{Cluster: s.Cluster}
@@ -236,7 +237,7 @@ func (s *School) Caller(user uint64) *access.Caller {
 	return c
 }
 
-// Read returns what f returns for the scope of a user.
+// Read calls f in a read transaction with the permissions of a user, and returns its result.
 func Read[T any](s *School, user uint64, f func(*access.Scope) (T, error)) (result T, err error) {
 	s.T.Helper()
 	_, err = s.Caller(user).Read(s.T.Context(), cluster.Read{}, func(scope *access.Scope) (err error) {
@@ -246,7 +247,7 @@ func Read[T any](s *School, user uint64, f func(*access.Scope) (T, error)) (resu
 	return result, err
 }
 
-// Keys are the keys with which a school seals its secret items.
+// Keys are the keys with which a school encrypts its secret items. An item is a named value in the replicated state.
 var Keys = items.Keys{bytes.Repeat([]byte{1}, 32)}
 
 // Items returns the node's writer of items.

@@ -9,8 +9,8 @@ import (
 // All has one row for each setting, in the order of the page. The form, its errors and the list of changes follow from
 // the rows. A new row needs only the texts param.NAME and explain.NAME.
 //
-// A value that a decision reads is a field of [attendance.Params]. Any other is a [Switch], which needs no new command
-// level.
+// A value that the state machine reads in a decision is a field of [attendance.Params]. Any other is a [Switch]. Adding
+// a switch needs no new command level, the feature version that all nodes must support before a command is allowed.
 var All = []Setting{
 	{Name: "school_name", Section: General, Kind: Text, get: getSchool, set: setSchool},
 	{Name: "time_zone", Section: General, Kind: Zone, get: getZone, set: setZone},
@@ -47,17 +47,17 @@ var All = []Setting{
 	},
 }
 
-// Offered has the switches that a new school starts with, and that an existing one is asked about.
+// Offered contains the switches that are on in a new school. An existing school is asked whether it wants them.
 var Offered = []Switch{WiderRights, GuardPasswords, GuardianKeys}
 
 // Setting describes one school-wide setting. [All] lists them.
 type Setting struct {
-	Name     string // of its field in a form, and in the keys of its texts
+	Name     string // names its field in a form, and is part of the keys of its translations
 	Section  Section
 	Kind     Kind
-	Min, Max uint64 // of a Number
+	Min, Max uint64 // the valid range, if Kind is Number
 	Level    uint32 // the lowest command level at which it can change
-	Switch   Switch // zero for a parameter
+	Switch   Switch // zero if the setting is a field of attendance.Params
 
 	get func(*Values) Value
 	set func(*Values, Value) bool // reports whether the value is valid
@@ -82,7 +82,7 @@ const (
 	Text     Kind = "text"
 	Zone     Kind = "zone"
 	Date     Kind = "date"
-	Box      Kind = "box" // see [YesOrNo]
+	Box      Kind = "box" // a checkbox; see [YesOrNo]
 	Number   Kind = "number"
 	Duration Kind = "duration" // an integer with one of the [Units]
 )
@@ -90,6 +90,7 @@ const (
 // IsSwitch reports whether the setting is stored as a [Switch].
 func (s Setting) IsSwitch() bool { return s.Switch != Switch{} }
 
+// row returns the switch as an element of All.
 func (s Switch) row() Setting {
 	return Setting{
 		Name: s.Name, Section: Rules, Kind: Box, Switch: s,

@@ -34,6 +34,7 @@ func setZone(v *Values, to Value) bool {
 	return err == nil
 }
 
+// getCountsFrom returns the first day on which attendance counts, or the word "always" or "undecided" as the unit.
 func getCountsFrom(v *Values) Value {
 	text := attendance.FormatCountsFrom(v.CountsFrom)
 	if v.CountsFrom == 0 || v.CountsFrom == attendance.Undecided {
@@ -59,6 +60,7 @@ func setCountsFrom(v *Values, to Value) bool {
 	return attendance.CheckDay("", day) == nil
 }
 
+// getNoRequests returns whether pupils are barred from requesting leave themselves.
 func getNoRequests(v *Values) Value { return YesOrNo(v.NoRequests) }
 
 func setNoRequests(v *Values, to Value) bool {
@@ -66,18 +68,20 @@ func setNoRequests(v *Values, to Value) bool {
 	return true
 }
 
+// getYears returns the number of finished school years whose data is kept.
 func getYears(v *Values) Value { return v.limit(v.Years()) }
 
 func setYears(v *Values, to Value) bool { return setLimit(&v.KeepYears, to, attendance.MaxKeepYears) }
 
+// getCoordinateDays returns for how many days the coordinates of a check-in are kept.
 func getCoordinateDays(v *Values) Value { return v.limit(v.LocationDays()) }
 
 func setCoordinateDays(v *Values, to Value) bool {
 	return setLimit(&v.CoordinateDays, to, attendance.MaxCoordinateDays)
 }
 
-// limit returns the value of a retention limit. While old data is held (see IsHeld), the field is empty, so that only a
-// number that the administrator has typed counts as a choice.
+// limit returns the value of a retention limit. While the deletion of old data is suspended (see [Values.IsHeld]), the
+// field is empty, so that only a number that the administrator has typed counts as a choice.
 func (v *Values) limit(n uint32) Value {
 	if v.IsHeld {
 		return Value{Unit: "unlimited"}
@@ -94,6 +98,7 @@ func setLimit(limit *uint32, to Value, maxValue uint64) bool {
 	return true
 }
 
+// getMargin returns the number of events that are kept after every export target has received them.
 func getMargin(v *Values) Value { return Value{Text: fmt.Sprint(v.ExportMargin)} }
 
 func setMargin(v *Values, to Value) bool {
@@ -111,7 +116,7 @@ type Unit struct {
 	size attendance.Millis
 }
 
-// Units start with the largest.
+// Units lists the units in which a duration can be entered, the largest first.
 var Units = []Unit{{"day", attendance.DayMillis}, {"hour", 3_600_000}, {"minute", 60_000}, seconds, {"ms", 1}}
 
 var seconds = Unit{"second", 1_000}

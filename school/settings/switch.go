@@ -18,25 +18,28 @@ var (
 	// StaffAttendance is on if the school wants the attendance of its staff. See [store.ReadTx.StaffPauses].
 	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: attendance.NoStaffItem}
 
-	// WiderRights lets the principal take any roll call, name stand-ins and close a month. It also lets homeroom
-	// teachers correct days of this month and the previous one. A new school starts with it.
+	// WiderRights lets the principal take any roll call, name substitute teachers, and close a month's reports for
+	// signing. It also lets homeroom teachers correct days of this month and the previous one. A new school starts with
+	// it.
 	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
 
 	// GuardPasswords refuses a sign-in from the internet if the password consists of the person's or the school's
 	// names, and so is easy to guess. It is turned on when a school enables remote access.
 	GuardPasswords = Switch{Name: "guard_passwords", item: "guard-passwords"}
 
-	// GuardianKeys lets guardians request a link by message, so that they need no slip. A new school starts with it.
+	// GuardianKeys lets a pupil's guardians request their sign-in link by message, so that they need no printed slip
+	// from the school. A new school starts with it.
 	GuardianKeys = Switch{Name: "guardian_keys", item: "guardian-keys"}
 
-	// Photos is on if a note may have the photo of a letter. Turning it off keeps the stored photos until they expire.
+	// Photos is on if a report of sickness or leave may include a photo, such as of a doctor's letter. Turning it off
+	// keeps the stored photos until they expire.
 	Photos = Switch{Name: "photos", Default: true, item: "no-photos"}
 )
 
-// Switch is a setting that is on or off. It is stored as a replicated item, which exists only while the setting
-// differs from its default.
+// Switch is a setting that is on or off. It is stored as an item, a named value in the replicated state. The item
+// exists only while the setting differs from its default.
 type Switch struct {
-	Name    string // of its field in a form, and in the keys of its texts
+	Name    string // names its field in a form, and is part of the keys of its translations
 	Default bool   // the behaviour of a school that has never chosen
 
 	item string

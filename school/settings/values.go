@@ -12,7 +12,7 @@ import (
 // Value is a setting as a person types and reads it. A value without a text has a word as its unit, such as "always".
 type Value struct{ Text, Unit string }
 
-// YesOrNo returns the value of a Box.
+// YesOrNo returns the value of a checkbox, a setting of the kind Box.
 func YesOrNo(yes bool) Value {
 	if yes {
 		return Value{Unit: "yes"}
@@ -32,8 +32,8 @@ type Values struct {
 	// change must fill in either all of them or none.
 	IsHeld bool
 
-	on  []Switch
-	now attendance.Millis
+	on  []Switch          // the switches that are on
+	now attendance.Millis // see Read
 }
 
 // Read returns the stored settings. now matters only if [Values.With] later changes the time zone: the new zone stores
@@ -70,6 +70,7 @@ func (v Values) Of(s Setting) Value { return s.get(&v) }
 // by the setting's name. A value that equals the current one is skipped. So a default stays unset in the parameters,
 // and older nodes can still decode the command.
 func (v Values) With(typed map[string]Value) (Values, error) {
+	// Typing any retention limit ends the suspension of deletion. All retention limits are then required.
 	isChoice := func(s Setting) bool { return s.Section == Retention && typed[s.Name].Text != "" }
 	next := v
 	next.IsHeld = v.IsHeld && !slices.ContainsFunc(All, isChoice)
