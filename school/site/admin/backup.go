@@ -23,8 +23,8 @@ type Archive interface {
 	Restore(ctx context.Context, backup io.Reader, by string) (cluster.Restored, error)
 }
 
-// CheckBackup returns an error unless the caller may take a backup. An unencrypted one needs a session, because it has
-// the secret that signs sessions.
+// CheckBackup returns an error unless the caller may take a backup. plain means an unencrypted backup. It contains the
+// secret that signs login sessions, so it needs a signed-in user; an API token is not enough.
 func CheckBackup(c *access.Caller, plain bool) error {
 	if plain && !c.HasSession() {
 		return access.ErrNeedsSession
@@ -33,7 +33,8 @@ func CheckBackup(c *access.Caller, plain bool) error {
 }
 
 // Backup calls send with a checked snapshot of this node, which is valid until send returns. plain means that it will
-// leave the node unencrypted. The backup is recorded first, so that it contains all earlier decisions.
+// leave the node unencrypted. The backup is first recorded in the audit log. The snapshot waits for that entry, and so
+// contains all earlier decisions.
 func (o *Operator) Backup(ctx context.Context, c *access.Caller, plain bool, send func(*store.Snapshot)) error {
 	if err := CheckBackup(c, plain); err != nil {
 		return err
@@ -98,8 +99,8 @@ func (o *Operator) Restore(ctx context.Context, c *access.Caller, backup io.Read
 	return done, nil
 }
 
-// restoreProblem returns the problem of a restore. Unless the outcome is unknown, nothing has
-// changed.
+// restoreProblem converts the error of a restore into an API error with advice. Unless the outcome is unknown, nothing
+// has changed.
 func restoreProblem(err error) error {
 	const unchanged = ". Nothing has changed."
 	const again = "Nothing has changed. Check the cluster and restore again."

@@ -48,7 +48,8 @@ type Given struct {
 	IsConfirmed bool // the person has confirmed the time after ErrFarOff
 }
 
-// isFarOff reports whether the time may have a wrong date, or contradicts a time source.
+// isFarOff reports whether the time may have a wrong date, or contradicts a trusted time source that the cluster
+// follows. site is the state of the cluster's clock.
 func (g Given) isFarOff(site siteclock.Status) bool {
 	off := (g.Time - site.Time).Abs()
 	if site.Trust == siteclock.BySource {
@@ -77,7 +78,7 @@ func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g 
 	return unrecorded, nil
 }
 
-// TimeNote returns the entry of the audit trail for a time that a person has given.
+// TimeNote returns the entry of the audit log for a time that a person has given.
 func TimeNote(t attendance.Millis) attendance.Audit {
 	return attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
 }
@@ -89,6 +90,8 @@ func checkUpgrade(ctx context.Context, c *access.Caller, s cluster.Status, t att
 	if !slices.ContainsFunc(s.Nodes, func(n cluster.NodeStatus) bool { return n.Level < attendance.ClockLevel }) {
 		return nil
 	}
+	// A jump is large if it exceeds a week. While the cluster's time is unknown (Doubt is set), the servers may have
+	// been off for a whole holiday, and the limit is MaxGap.
 	ahead := t - s.Time.Time
 	leaps := ahead > siteclock.MaxGap || s.Time.Doubt == "" && ahead > 7*attendance.DayMillis
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {

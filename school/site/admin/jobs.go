@@ -19,7 +19,7 @@ type Jobs interface {
 	List(ctx context.Context) (all []jobs.Job, away []string)
 }
 
-// JobProblem returns the problem of an error of Jobs, and nil for nil.
+// JobProblem converts an error of Jobs into an API error with advice. It returns nil for nil.
 func JobProblem(err error) error {
 	return problem.Explain(err, []problem.Known{
 		{Err: jobs.ErrUnknown, Code: problem.CodeNotFound, Detail: "The job does not exist, or was deleted."},
@@ -37,8 +37,8 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 		return jobs.Job{}, err
 	}
 
-	// An API client may start a job and sign out. So the job depends on the user's role and epochs, and on no single
-	// session.
+	// An API client may start a job and sign out. So the job depends on no single login session. It still depends on
+	// the user's role, and on the counters (epochs) that are raised to end all sessions at once.
 	sender := c.Sender()
 	sender.Session = 0
 	job, err := all.Start(ctx, jobs.Task{
@@ -52,6 +52,7 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 func ErasedSince(ctx context.Context, c *access.Caller, index uint64) (erased bool, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		retention := s.Retention()
+		// A deletion is running if a user is being erased, or if pruned events have not all been removed yet.
 		isDeleting := len(retention.Erasing) > 0 || s.Meta().FirstSeq-1 > retention.Dropped
 		erased = isDeleting || retention.PurgeIndex > index
 		return nil

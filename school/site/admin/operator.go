@@ -72,7 +72,8 @@ var (
 	ErrNotNow      = errors.New("node is not in a state for this")
 )
 
-// Operator performs the actions. Its methods may be called concurrently.
+// Operator performs an administrator's actions on the cluster. Its methods may be called concurrently. An export target
+// is a SQL database or a webhook to which the cluster copies its events.
 type Operator struct {
 	access.Cluster
 	Log     *slog.Logger
@@ -102,6 +103,7 @@ func (o *Operator) Transfer(ctx context.Context, c *access.Caller) error {
 	ctx, cancel := context.WithTimeout(ctx, o.Budget)
 	defer cancel()
 	err := o.Members.TransferLeadership(ctx)
+	// These errors already have their own API responses. Any other means that the transfer itself has failed.
 	if err == nil || errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrClosing) || errors.Is(err, cluster.ErrNotLeader) {
 		return err
 	}
@@ -113,7 +115,7 @@ func (o *Operator) Remove(ctx context.Context, c *access.Caller, server string) 
 	nodes := o.Node.Status().Nodes
 	i := slices.IndexFunc(nodes, func(n cluster.NodeStatus) bool { return n.ID == server || n.Name == server })
 	if i < 0 {
-		return "", cluster.ErrUnknownServer // before it is recorded
+		return "", cluster.ErrUnknownServer // An unknown name must not reach the audit log.
 	}
 	id = nodes[i].ID
 	if err := audit(ctx, c, "", "cluster.remove", id, ""); err != nil {
@@ -127,7 +129,7 @@ func (o *Operator) Remove(ctx context.Context, c *access.Caller, server string) 
 // compareTimeout is longer than the budget of other requests: every node reads its whole state.
 const compareTimeout = 30 * time.Second
 
-// Compare returns the hashes of the state of all nodes, and reports whether all have responded with the same.
+// Compare returns the hashes of the state of all nodes, and reports whether all have responded with the same hashes.
 func (o *Operator) Compare(ctx context.Context, c *access.Caller) (all []cluster.Comparison, equal bool, err error) {
 	if err := c.ConfirmIfLed(ctx); err != nil {
 		return nil, false, err
@@ -162,7 +164,8 @@ func (o *Operator) ActOnDemo(ctx context.Context, c *access.Caller, node, act st
 // exportTimeout is longer than the budget of other requests: a database must respond.
 const exportTimeout = 20 * time.Second
 
-// ReadTarget reads the last field of a request, an export target that must exist.
+// ReadTarget reads the field "target" of a request, the name of an export target that must exist. It calls in.Done, so
+// the caller must read all other fields first.
 func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, error) {
 	name := in.RequiredText("target", attendance.MaxTarget)
 	if err := in.Done(); err != nil {

@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 )
 
+// This file changes the school's settings. Two of them can change the attendance of past days: the time zone, and
+// CountsFrom, the first day on which attendance counts. For example, moving that day back by a week adds that week's
+// absences to the reports. The administrator must see and confirm such an effect first.
+
 // SettingsToChange returns the current settings, read with strong consistency, as the basis of a change. Its errors
 // include key, the idempotency key of that change.
 func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v settings.Values, _ error) {
@@ -32,6 +36,7 @@ func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, a
 	}
 
 	for _, command := range before.Commands(after) {
+		// The request's idempotency key can identify only one command. Step gives each other command a new key.
 		if command.Op() == attendance.OpSetParams {
 			_, err = c.Change(ctx, key, command)
 		} else {
@@ -53,6 +58,8 @@ func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (
 	}}
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		old := s.Params()
+		// A new first day affects the days between the old and the new one. A new time zone also affects all later
+		// days.
 		edit.Days.Since, edit.Days.Until = min(old.CountsFrom, p.CountsFrom), max(old.CountsFrom, p.CountsFrom)
 		if old.Zone.Name != p.Zone.Name {
 			edit.Days.Until = attendance.Forever

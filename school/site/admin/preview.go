@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// A time correction (a "shift") moves the check-ins that a wrong server clock has misdated. Before an administrator
+// accepts a proposed correction (an "offer"), this file counts its effects, such as "212 change from late to present".
+
 const (
 	// maxQuickBytes is the size of a state that an SSD copies in about a second.
 	maxQuickBytes = 256 << 20
@@ -24,8 +27,8 @@ const (
 	previewTimeout     = 15 * time.Second
 )
 
-// CodeChange counts the sessions whose attendance code would change in the same way. The code 0 means that the person
-// has no such session.
+// CodeChange counts the sessions whose attendance code would change in the same way. A session is one person's block of
+// school hours, such as a morning. The code 0 means that the person has no such session.
 type CodeChange struct {
 	From, To attendance.Code
 	Count    int
@@ -79,6 +82,7 @@ func countChanges(ctx context.Context, s *access.Scope, scratch *store.State, o 
 	if o.CheckIns > maxPreviewCheckIns {
 		return nil, fmt.Errorf("correction has more than %d check-ins", maxPreviewCheckIns)
 	}
+	// Apply the correction in a transaction on the copy, which is rolled back.
 	affected, err := incomplete.DaysOf(s.ReadTx, o.Shift)
 	if err != nil {
 		return nil, err
@@ -92,6 +96,7 @@ func countChanges(ctx context.Context, s *access.Scope, scratch *store.State, o 
 		return nil, err
 	}
 
+	// Compare everyone's codes on the affected days, from the first day on which attendance counts up to today.
 	diff := codeDiff{before: s.ReadTx, after: tx.ReadTx, now: s.Now()}
 	for id := uint64(1); id < s.Meta().NextUser; id++ {
 		diff.users = append(diff.users, id)
@@ -115,6 +120,7 @@ type codeDiff struct {
 	changes       []CodeChange
 }
 
+// addDay counts the codes of one day that differ between the two states.
 func (d *codeDiff) addDay(ctx context.Context, day attendance.Day) error {
 	if err := ctx.Err(); err != nil {
 		return err

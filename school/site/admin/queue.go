@@ -19,11 +19,12 @@ import (
 )
 
 // This file lets an administrator retry or dismiss failures: queued check-ins, jobs and messages that could not be
-// processed. Each failure is stored at a place, which is the name of a node, backlog.Redis or backlog.Notices.
+// processed. Each failure is stored at a place: the name of a node, backlog.Redis for the shared Redis server, or
+// backlog.Notices for the messages to guardians.
 
 const (
-	maxQueueIDs = 1_000
-	maxQueueID  = 128
+	maxQueueIDs = 1_000 // the number of ids in one request
+	maxQueueID  = 128   // the length of an id, in bytes
 )
 
 // QueueID returns the id of a failure, which is unique in the cluster.
@@ -34,17 +35,19 @@ type QueueAction struct {
 	Dismiss bool
 	Note    string
 	Subject string // for the audit log
-	// By place; "" stands for all places.
+	// acts contains the action for each place. The key "" stands for all places.
 	acts map[string]backlog.Action
 }
 
-// ReadQueueAction reads an action on failures that are named by ids, by a reason, or all.
+// ReadQueueAction reads an action from a request body. The body selects failures by their ids, by their reason, or all.
 func ReadQueueAction(in *input.Body, dismiss bool) (QueueAction, error) {
 	a := QueueAction{Dismiss: dismiss, acts: make(map[string]backlog.Action)}
 	ids, byID := in.Texts("ids", maxQueueIDs)
 	reason, byReason := in.Text("reason", attendance.MaxNote)
 	all := in.Flag("all")
 	a.Note, _ = in.Text("note", attendance.MaxNote)
+
+	// Group the ids by place. An id has the form "place/entry", and the entry is a number except in Redis.
 	for _, id := range ids {
 		place, entry, ok := strings.Cut(id, "/")
 		_, err := strconv.ParseUint(entry, 10, 64)
@@ -57,6 +60,8 @@ func ReadQueueAction(in *input.Body, dismiss bool) (QueueAction, error) {
 		act.IDs = append(act.IDs, entry)
 		a.acts[place] = act
 	}
+
+	// The request must use exactly one of the three ways to select.
 	selections := 0
 	for _, given := range []bool{byID, byReason && reason != "", all} {
 		if given {
@@ -69,6 +74,8 @@ func ReadQueueAction(in *input.Body, dismiss bool) (QueueAction, error) {
 	if dismiss {
 		in.Require("note", a.Note != "")
 	}
+
+	// Describe the selection for the audit log. A selection without ids applies to all places.
 	switch {
 	case len(ids) == 1:
 		a.Subject = ids[0]
@@ -101,6 +108,8 @@ func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string,
 	if err := audit(ctx, c, key, action, a.Subject, a.Note); err != nil {
 		return 0, nil, err
 	}
+
+	// Expand an action for all places into one action per place.
 	if everywhere, ok := a.acts[""]; ok {
 		delete(a.acts, "")
 		view, err := o.Backlog.View(ctx)
@@ -123,6 +132,8 @@ func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string,
 			a.acts[place] = everywhere
 		}
 	}
+
+	// Act on each place. A place that fails does not stop the others.
 	missing = []string{}
 	for place, act := range a.acts {
 		// Valid with an error: n counts the entries that were changed before it.
@@ -152,7 +163,7 @@ func ReadQueueImport(in *input.Body) ([]string, error) {
 
 // QueueImport is the result of ImportQueue.
 type QueueImport struct {
-	Taken, Known int
+	Taken, Known int // the numbers of newly queued entries, and of entries that were already known
 	Refused      []RefusedEntry
 }
 
@@ -162,8 +173,9 @@ type RefusedEntry struct {
 	Reason string
 }
 
-// ImportQueue adds check-ins that were rescued from a dead node's disk to this node's queue. Each entry is sealed, and
-// encoded in base64. After an error, some entries may be queued; a repeated request counts those as known.
+// ImportQueue adds check-ins that were rescued from a dead node's disk to this node's queue. Each entry is sealed, so
+// that this node can authenticate it, and encoded in base64. After an error, some entries may be queued; a repeated
+// request counts those as known.
 func (o *Operator) ImportQueue(
 	ctx context.Context, c *access.Caller, key string, entries []string,
 ) (done QueueImport, err error) {

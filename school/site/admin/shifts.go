@@ -18,19 +18,21 @@ import (
 // This file lets an administrator answer proposed time corrections; see attendance.Shift. For example, a server's clock
 // was seven hours ahead, and the first check-in is dated 13:42. The administrator states when that check-in really
 // happened, say at 06:42. All affected data then moves by the same amount.
+//
+// Identifiers call a time correction a shift, and a proposed one an offer. Its field By is the amount to move by.
 
 // ShiftOffer is a proposed time correction that awaits a person's decision, with the data that it would move.
 type ShiftOffer struct {
 	attendance.Shift
 	CheckIns         int
 	Rolls, Lessons   []string          // the group of each roll call; the group and subject of each lesson
-	Changes          int               // number of changed class lists, notes and corrections
+	Changes          int               // number of other entries, such as class lists and sick notes
 	Earliest, Latest attendance.Millis // the range of the wrong times; the correction's span if there are none
 	BeforeRestart    bool              // the servers have started again since
 
 	// earliestOfServer is the earliest time that came from the server's clock, or agrees with it; 0 for none. It
-	// replaces Earliest, about which the person is asked, because an attendance machine's own clock may have been
-	// right.
+	// replaces Earliest, about which the person is asked, because a device such as a fingerprint terminal dates
+	// check-ins by its own clock, which may have been right.
 	earliestOfServer attendance.Millis
 }
 
@@ -66,6 +68,7 @@ func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error
 	return offers, running, nil
 }
 
+// readOffer returns a proposed correction with a summary of the data that it would move.
 func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	o := ShiftOffer{Shift: s, Earliest: s.Until}
 	for e, err := range tx.Shifted(s) {
@@ -83,6 +86,7 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	slices.Sort(o.Rolls)
 	o.Rolls = slices.Compact(o.Rolls)
 
+	// A run is a stretch of time without a jump of the clock. Check whether the next run began with a restart.
 	runs, err := tx.ClockRuns()
 	if err != nil {
 		return o, err
@@ -96,11 +100,15 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
 	tap, isTap := e.Detail.(attendance.Tap)
 	at := cmp.Or(tap.At, e.At)
-	if tap.Reason == attendance.TooOld && (at < o.From || at >= o.Until) { // Only its receipt was misdated.
+	// A check-in that was found too old may have a correct time of its own. Then only Claim, the time at which the
+	// server received it, was misdated.
+	if tap.Reason == attendance.TooOld && (at < o.From || at >= o.Until) {
 		at = tap.Claim
 	}
+	// A check-in that awaits a review because a restart has lost its age has no reliable time, and widens no range.
 	if hasLostTime := tap.WallClock && e.Type == attendance.TapReview; !hasLostTime {
 		o.Earliest, o.Latest = min(o.Earliest, at), max(o.Latest, at)
+		// The time came from the server's clock, or the device's own time is less than a minute behind it.
 		if !tap.OwnTime || at > tap.Claim-minute {
 			o.earliestOfServer = min(cmp.Or(o.earliestOfServer, at), at)
 		}
@@ -194,6 +202,7 @@ func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, erro
 	}
 	s.By += first - o.Suggested()
 	s.State = attendance.ShiftRunning
+	// Refuse an implausibly early date, and a correction that would move data into the future.
 	if first < earliest || o.Latest+s.By > now+minute {
 		return s, problem.InvalidField("really", invalid.Malformed)
 	}

@@ -41,7 +41,8 @@ type Key struct {
 }
 
 var (
-	// nightly is absent until an administrator chooses.
+	// nightly stores whether nightly backups are on. The item, a named value in the replicated state, is absent until
+	// an administrator chooses.
 	nightly = items.Plain[bool]("backups.nightly")
 	// sheet has the ids of the keys on the last recovery sheet.
 	sheet = items.Plain[[]store.Fingerprint]("backups.sheet")
@@ -97,6 +98,7 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 	}
 	results := b.Keeper.Results()
 	for _, r := range fresh {
+		// Keep the published result of a node that has not answered.
 		if r.Unlisted != backup.ErrNoAnswer {
 			results[r.Node] = r.Result
 		}
@@ -109,8 +111,11 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 		} else if s.Nightly && r.Fault != "" {
 			s.Failed = append(s.Failed, node)
 		}
+		// Good is the time of the node's last successful backup. An older backup also counts while the next one is
+		// pending.
 		if now.Sub(r.Good) < backup.MaxAge || pending && !r.Good.IsZero() {
 			s.Recent++
+			// A backup survives the loss of the data's disk if it is on another disk, or if two nodes have one.
 			s.Apart = s.Apart || !r.SameDisk || s.Recent > 1
 		}
 	}
@@ -228,7 +233,7 @@ func (b *Backups) Sheet(ctx context.Context, c *access.Caller) ([]Key, error) {
 	if err == nil {
 		_, err = c.Step(ctx, put)
 	}
-	// A cluster that is being upgraded has no items yet, and needs its sheet all the same.
+	// A cluster that is being upgraded may be unable to store the ids yet, and needs its sheet all the same.
 	if err != nil && !errors.Is(err, cluster.ErrUpgrading) {
 		return nil, err
 	}

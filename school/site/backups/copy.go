@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ConfirmedItem is the name of the item that records an administrator's confirmation that a restored copy replaces the
-// school's old server.
+// ConfirmedItem is the name of the item, a named value in the replicated state, that records an administrator's
+// confirmation that a restored copy replaces the school's old server. See [Restore].
 const ConfirmedItem = "restore.confirmed"
 
 var (
@@ -35,11 +35,11 @@ type copyMark struct {
 type Restore struct {
 	IsCopy    bool
 	Until     attendance.Millis // time of the backup's last change
-	Confirmed uint64            // seq of the confirmation; 0 before it
+	Confirmed uint64            // sequence number of the confirmation's event; 0 before it
 }
 
-// MarkCopy makes a restored state a copy, before any node uses it. It writes the items itself, because the command
-// level of an old backup has no command for them.
+// MarkCopy makes a restored state a copy, before any node uses it. It writes the items directly, because a backup from
+// an old release may not yet allow the command that writes items.
 func MarkCopy(tx *store.Tx) error {
 	m := tx.Meta()
 	put, err := copied.Put(copyMark{Cluster: m.Cluster.String(), Until: m.Clock})

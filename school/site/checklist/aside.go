@@ -9,6 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// aside stores the names of the setup checklist's steps that the school has dismissed. For example, a school that wants
+// no messages to guardians dismisses the step that asks for their phone numbers.
 var aside = items.Plain[[]string]("checklist")
 
 // Aside returns the names of the steps that the school has put aside, which means dismissed.

@@ -32,11 +32,11 @@ type Progress struct {
 type School struct {
 	*access.Scope
 	Year      Year
-	Vacancies []Vacancy
+	Vacancies []Vacancy       // the jobs, such as principal, that need a teacher
 	Groups    []people.Coming // all of them, the classes first
 
 	classes []people.Coming
-	ready   people.Readiness
+	ready   people.Readiness // counts the pupils, and those with a card or a guardian
 }
 
 // Read reads what several steps need. The caller must be an administrator.
@@ -60,6 +60,7 @@ func Hours(s School) (Progress, error) {
 		return Progress{}, err
 	}
 	schedule, err := s.Fact(attendance.ScheduleFact, id)
+	// If the event that saved the hours is pruned, the school has used them for long, and the step counts as done.
 	if err != nil || schedule.Seq < s.Meta().FirstSeq {
 		return Progress{Done: err == nil}, err
 	}
@@ -79,15 +80,15 @@ func Calendar(s School) (Progress, error) {
 	return counted(n), nil
 }
 
-// Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. It reports the number of such
-// devices.
+// Kiosk is done when a device takes check-ins: a paired kiosk (a browser that scans cards), a card reader or a
+// fingerprint terminal. It reports the number of such devices.
 func Kiosk(s School) (Progress, error) {
 	tokens, err := people.ActiveTokens(s.ReadTx)
 	if err != nil {
 		return Progress{}, err
 	}
 	tokens = slices.DeleteFunc(tokens, func(t attendance.Token) bool {
-		return !people.TakesCheckIns(t) || t.PairBy != 0
+		return !people.TakesCheckIns(t) || t.PairBy != 0 // PairBy is set until the device is paired.
 	})
 	return counted(len(tokens)), nil
 }
@@ -102,6 +103,7 @@ func Counting(s School) (Progress, error) {
 	return Progress{Done: true, Figures: []any{from.Time()}}, nil
 }
 
+// counted returns the progress of a step that is done as soon as one thing exists.
 func counted(n int) Progress {
 	if n == 0 {
 		return Progress{}

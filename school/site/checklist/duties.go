@@ -41,6 +41,7 @@ func RecentDuties(s *access.Scope) (all []Duty, err error) {
 			return nil, err
 		}
 		duty, _ := f.Content.(attendance.Duty)
+		// A substitute's duty shrinks with the leave that it covers, and may have no days left.
 		if duty, err = access.Remaining(s.ReadTx, duty); err != nil {
 			return nil, err
 		}
@@ -61,7 +62,8 @@ type Vacancy struct {
 	Weekday uint8          // 1 for Monday … 7 for Sunday; 0 for every day
 	From    attendance.Day // today or later
 
-	// The rest describes the duty that lapses. It is zero if the post has had no teacher lately.
+	// The remaining fields describe the duty that lapses: it ends without a successor. They are zero if the post has
+	// had no teacher lately.
 	Duty    uint64
 	Holder  attendance.User
 	Last    attendance.Day
@@ -101,10 +103,11 @@ var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.Counsello
 // roster contains a school's recent duties and its calendar.
 type roster struct {
 	duties []Duty
-	site   *attendance.JudgeInput
+	site   *attendance.JudgeInput // the school's hours and holidays
 	today  attendance.Day
 }
 
+// lapses returns a Vacancy for each duty that has ended or ends soon, and has no successor; see Vacancies.
 func (r roster) lapses() (all []Vacancy) {
 	for _, d := range r.duties {
 		v := Vacancy{Post: d.Post, Weekday: d.Weekday, Duty: d.ID, Holder: d.Holder, Last: d.Last, HasLeft: d.isVoid()}
@@ -130,6 +133,7 @@ func (r roster) lapses() (all []Vacancy) {
 func (r roster) nextSchoolDay(from attendance.Day, weekday uint8) attendance.Day {
 	step := attendance.Day(1)
 	if weekday != 0 {
+		// Advance to that weekday. A duty counts Monday as 1, and Day.Weekday counts it as 0.
 		from += attendance.Day((int(weekday) - 1 - from.Weekday() + 7) % 7)
 		step = 7
 	}
@@ -145,6 +149,7 @@ func (r roster) nextSchoolDay(from attendance.Day, weekday uint8) attendance.Day
 // openPosts returns the posts that have neither a duty from today on, nor one that lapses.
 func (r roster) openPosts(lapses []Vacancy) []Vacancy {
 	all := []Vacancy{{Post: attendance.PrincipalDuty, From: r.today}, {Post: attendance.CounsellorDuty, From: r.today}}
+	// The front desk needs a teacher on each weekday that has school hours in today's schedule.
 	for i, sessions := range cmp.Or(r.site.Version(r.today), new(attendance.Version)).Week {
 		if len(sessions) > 0 {
 			all = append(all, Vacancy{Post: attendance.FrontDeskDuty, Weekday: uint8(i + 1), From: r.today})

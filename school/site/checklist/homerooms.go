@@ -11,8 +11,9 @@ import (
 // homeroomsYear stores [Year.Begins] of the last school year whose homeroom teachers are confirmed.
 var homeroomsYear = items.Plain[attendance.Day]("homerooms")
 
-// NewHomerooms is like [Homerooms], but stays open until [ConfirmHomerooms]. A class keeps its teacher across the
-// promotion, so having a teacher does not show that the school has chosen one for the new year.
+// NewHomerooms is the checklist step that assigns homeroom teachers for a new school year. It is like [Homerooms], but
+// stays open until [ConfirmHomerooms]. A class keeps its teacher when its pupils move up a grade, so having a teacher
+// does not show that the school has chosen one for the new year.
 func NewHomerooms(s School) (Progress, error) {
 	confirmed, _, err := homeroomsYear.Get(s.ReadTx)
 	if err != nil || confirmed != s.Year.Begins {

@@ -7,6 +7,9 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 )
 
+// This file contains the steps of a school's setup checklist that concern people, such as "add pupils" and "give each
+// pupil a card". Each function returns one step's progress. The numbers that it "reports" are in Progress.Figures.
+
 // Pupils is done when a class has a pupil, today or later. It reports the numbers of pupils and of their classes.
 func Pupils(s School) (Progress, error) {
 	if s.ready.Pupils > 0 {
@@ -38,7 +41,7 @@ func Homerooms(s School) (Progress, error) {
 	return share(with, len(classes)), nil
 }
 
-// Principal is done when a teacher has that duty, and it does not lapse.
+// Principal is done when a teacher is assigned as principal, and that assignment does not end soon without a successor.
 func Principal(s School) (Progress, error) {
 	return Progress{Done: !s.isVacant(attendance.PrincipalDuty)}, nil
 }
@@ -64,11 +67,12 @@ func Guardians(s School) (Progress, error) {
 	return p, nil
 }
 
-// Cards is done when each pupil has a card of either kind, or a PIN of a machine. It reports how many pupils have one,
-// and the total.
+// Cards is done when each pupil has a card of any kind, or a PIN on a fingerprint terminal. It reports how many pupils
+// have one, and the total.
 func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pupils), nil }
 
-// WithoutCard returns how many pupils lack a card. It returns 0 unless more than half of the pupils have one.
+// WithoutCard returns how many pupils lack a card. It returns 0 unless more than half of the pupils have one, because
+// until then a missing card is the rule.
 func (s School) WithoutCard() (int, error) {
 	if 2*s.ready.Cards <= s.ready.Pupils {
 		return 0, nil

@@ -25,7 +25,7 @@ const (
 // the promotion.
 type Year struct {
 	Begins   attendance.Day // 1 July; 0 if the school is in no such change
-	FirstDay attendance.Day // on which the first class moves on; 0 if none does
+	FirstDay attendance.Day // the day on which the first class moves on; 0 if none does
 
 	before  attendance.Day // a day of the old year
 	classes int            // number of classes that had pupils on that day
@@ -36,6 +36,7 @@ type Year struct {
 // for a school that is being set up: one that counts no day of the old year, or had no pupils in it.
 func ReadYear(s *access.Scope) (Year, error) {
 	today := s.Today()
+	// From 1 May on, Begins is the coming 1 July. before is 1 June, or today in May, but not before attendance counts.
 	y := Year{Begins: (today + earlyDays).FirstOfSchoolYear()}
 	june := y.Begins - daysBeforeYear
 	y.before = max(min(today, june), s.Params().CountsFrom)
@@ -54,6 +55,7 @@ func ReadYear(s *access.Scope) (Year, error) {
 		}
 		y.add(members)
 	}
+	// In May, the change has begun only if a promotion is planned.
 	if y.classes == 0 || today < june && y.moved == 0 {
 		return Year{}, nil
 	}
@@ -75,6 +77,7 @@ func (y *Year) add(members []store.Membership) {
 
 	y.classes++
 	slices.Sort(ends)
+	// The median is the day by which most pupils have left the class.
 	end := ends[len(ends)/2]
 	if end <= y.Begins+daysIntoYear {
 		y.moved++
@@ -134,7 +137,8 @@ func Holidays(s School) (Progress, error) {
 	return counted(n), nil
 }
 
-// Duties is done when the school has a principal, and no duty lapses.
+// Duties is done when the school has a principal, and no teacher's assignment as principal, as counsellor or to the
+// front desk ends without a successor.
 func Duties(s School) (Progress, error) {
 	isOpen := func(v Vacancy) bool { return v.Duty != 0 || v.Post == attendance.PrincipalDuty }
 	return Progress{Done: !slices.ContainsFunc(s.Vacancies, isOpen)}, nil

@@ -15,14 +15,16 @@ import (
 var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()),
 	"The certificate authority has just been replaced.")
 
-// ReplaceAuthority replaces the school's certificate authority (CA), provided that it still has the given version. A
-// repeated request therefore replaces it only once. The caller has just confirmed their password.
+// ReplaceAuthority replaces the school's own certificate authority (CA), which signs the HTTPS certificates of its
+// nodes. It does so only if the stored CA still has the given version, so a repeated request replaces it only once. The
+// caller has just confirmed their password.
 func (s Service) ReplaceAuthority(ctx context.Context, c *access.Caller, version uint64) error {
 	if !s.Served().Managed {
 		return errNotManaged
 	}
 	w := items.For(c)
 	err := w.View(ctx, func(tx *store.ReadTx) error {
+		// All nodes must run a release that supports the replacement.
 		if tx.Meta().Level < attendance.AuthorityLevel {
 			return cluster.ErrUpgrading
 		}

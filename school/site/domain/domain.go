@@ -1,5 +1,5 @@
-// Package domain stores the school's domain settings and certificate status as replicated items. Administrators
-// change the settings through this package, and node/certs/https applies them.
+// Package domain stores the school's domain settings and certificate status as items, which are named values in the
+// replicated state. Administrators change the settings through this package, and node/certs/https applies them.
 package domain
 
 import (
@@ -30,9 +30,9 @@ type Order struct {
 	Running  bool      `json:"running,omitempty"`
 	// Next is the earliest time of another attempt. While the order runs, it is the end of the lock.
 	Next     time.Time `json:"next"`
-	Failures int       `json:"failures,omitempty"` // in a row
-	Fault    Fault     `json:"fault,omitempty"`    // of the last finished attempt
-	Detail   string    `json:"detail,omitempty"`   // its error, without secrets
+	Failures int       `json:"failures,omitempty"` // the number of consecutive failed attempts
+	Fault    Fault     `json:"fault,omitempty"`    // why the last finished attempt failed
+	Detail   string    `json:"detail,omitempty"`   // that attempt's error text, without secrets
 }
 
 // Fault is an error code that identifies why a certificate order failed. Each code has its own remedy.
@@ -40,14 +40,14 @@ type Fault string
 
 // These are the error codes of certificate orders.
 const (
-	AuthorityUnreachable Fault = "authority"
-	AuthorityUntrusted   Fault = "untrusted"
-	ProviderUnreachable  Fault = "provider"
-	WrongSecret          Fault = "secret"
-	UnknownName          Fault = "name"
-	PointsElsewhere      Fault = "elsewhere"
-	PortClosed           Fault = "port"
-	RecordUnseen         Fault = "record"
+	AuthorityUnreachable Fault = "authority" // the certificate authority (CA) cannot be reached
+	AuthorityUntrusted   Fault = "untrusted" // the CA's own TLS certificate cannot be verified
+	ProviderUnreachable  Fault = "provider"  // the DNS provider cannot be reached
+	WrongSecret          Fault = "secret"    // the DNS provider refuses the token or key
+	UnknownName          Fault = "name"      // the domain's name is not found
+	PointsElsewhere      Fault = "elsewhere" // the domain leads to another server
+	PortClosed           Fault = "port"      // the CA cannot connect to the domain
+	RecordUnseen         Fault = "record"    // the CA does not see the DNS record that proves control
 	RateLimited          Fault = "limit"
 	OtherFault           Fault = "other"
 )
@@ -73,7 +73,7 @@ func (v Validity) EndsSoon(now time.Time) bool {
 // Served describes the certificates and addresses that one node currently serves. The zero value is a node with plain
 // HTTP.
 type Served struct {
-	File Validity // of the certificate in --tls-cert
+	File Validity // the validity of the certificate in --tls-cert
 	// Proxy is the origin of a reverse proxy that terminates the school's TLS, such as https://absen.sman1.sch.id, or
 	// "".
 	Proxy string
@@ -82,15 +82,15 @@ type Served struct {
 	Managed     bool
 	URL         string // the address that uses the school's own certificate authority (CA)
 	Authority   []byte // the CA's root certificate in PEM; nil until this node has it
-	Fingerprint string // of Authority
+	Fingerprint string // the fingerprint of Authority
 	Name        string // the CA's name in a phone's list of certificates
-	Version     uint64 // of the CA's item
+	Version     uint64 // the version of the item that stores the CA
 	HasRootKey  bool   // the CA signs with its root key, which Android trusts for any site
 
-	Domain    string // of the ordered certificate; "" without one
+	Domain    string // the name in the certificate from a public CA; "" without such a certificate
 	DomainURL string
-	Ordered   Validity
-	Ports     []PortFault // of the ports 80 and 443, which a domain needs
+	Ordered   Validity    // the validity of that certificate
+	Ports     []PortFault // the failures to open the ports 80 and 443, which a domain needs
 	Astray    *Astray     // nil unless the domain leads to no server
 }
 
@@ -120,7 +120,7 @@ const (
 
 // Astray describes a domain whose DNS records point to none of the school's running servers.
 type Astray struct {
-	Found []string // its addresses; empty if the name is unknown
+	Found []string // the domain's addresses; empty if the name is unknown
 	Want  string   // the address of this node
 	// IsDeliberate means that a person has pointed the name there, such as at the school's public address.
 	IsDeliberate bool
@@ -175,6 +175,7 @@ func (s Service) Set(ctx context.Context, c *access.Caller, key string, next Set
 	next = next.normalized()
 	if next.Secret == "" && next.Method != HTTP {
 		old, _, err := item.Read(ctx, items.For(c))
+		// Settings that this node cannot decrypt count as absent, so that they can be replaced.
 		if err != nil && !errors.Is(err, items.ErrSealed) {
 			return err
 		}

@@ -21,7 +21,7 @@ type Method string
 const (
 	DuckDNS    Method = "duckdns"
 	Cloudflare Method = "cloudflare"
-	RFC2136    Method = "rfc2136"
+	RFC2136    Method = "rfc2136" // dynamic updates to any DNS server
 	HTTP       Method = "http"
 )
 
@@ -32,7 +32,7 @@ const DuckDNSZone = "duckdns.org"
 type Settings struct {
 	Domain string `json:"domain"`
 	Method Method `json:"method"`
-	Secret string `json:"secret,omitempty"` // the provider's token, or the TSIG secret in base64
+	Secret string `json:"secret,omitempty"` // the provider's token, or for RFC2136 the key (TSIG) in base64
 
 	// These belong to RFC2136.
 	Server    string `json:"server,omitempty"` // host:port
@@ -89,7 +89,8 @@ func (s Settings) normalized() Settings {
 	return s
 }
 
-// check returns an error that names the first invalid field.
+// check returns an error that names the first invalid field. A reserved domain, such as school.lan, is valid only with
+// a private certificate authority in Directory, and never with Cloudflare.
 func (s Settings) check() error {
 	wrong := func(field string) error { return invalid.New(field, invalid.Malformed) }
 	switch {
@@ -127,6 +128,7 @@ func (s Settings) Roots() (pool *x509.CertPool, err error) {
 	return pool, nil
 }
 
+// isServer reports whether addr is a valid host:port. The host is an IP address or a DNS name.
 func isServer(addr string) bool {
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil {
@@ -137,6 +139,7 @@ func isServer(addr string) bool {
 	return errPort == nil && (errIP == nil || keyName.MatchString(host) || domainName.MatchString(host))
 }
 
+// isToken reports whether s is a plausible secret: 8 to 512 printable ASCII characters without spaces.
 func isToken(s string) bool {
 	return len(s) >= 8 && len(s) <= 512 && !strings.ContainsFunc(s, func(r rune) bool { return r < '!' || r > '~' })
 }
