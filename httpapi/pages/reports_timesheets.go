@@ -18,8 +18,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A timesheet lists a staff member's attendance and working hours for each day of a period. A summary has one row of
-// totals per person.
+// This file serves the Timesheets page. A timesheet lists a staff member's attendance and working hours for each day of
+// a period. A summary has one row of totals per person. A recap is another report, which contains a group's attendance
+// codes (also called letters), such as present or sick. Long reports are printed in parts of at most maxPerPart people.
 
 func (s *Site) timesheetRoutes() []auth.Route {
 	p := newPage(s, "staff", s.readTimesheets, timesheet.Params(withParts()...)...)
@@ -36,6 +37,7 @@ func timesheetParams(sel timesheet.Selection, more ...string) []string {
 	return append(more, "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
 }
 
+// timesheetsOf returns the URL of the Timesheets page for sel.
 func timesheetsOf(sel timesheet.Selection, more ...string) string {
 	return address(timesheetsPath, timesheetParams(sel, more...)...)
 }
@@ -44,9 +46,11 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 // own timesheet.
 func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	q, lang := r.query, langOf(r.Request)
-	missing, choice := r.Incomplete(), r.readPartChoice()
+	missing := r.Incomplete() // Reasons why check-ins may be missing from the report.
+	choice := r.readPartChoice()
 	var report timesheet.Report
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		// Read the query. The form shows the dates as they were typed, even if they are invalid.
 		sel := timesheet.ReadSelection(q, tx.Today())
 		d.Values = url.Values{
 			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())},
@@ -58,6 +62,7 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 			return err
 		}
 
+		// Read the report. Only a caller who oversees other staff gets tabs for the departments.
 		departments, err := timesheet.Departments(tx, sel.Days)
 		if err != nil {
 			return err
@@ -71,6 +76,8 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		if err != nil {
 			return err
 		}
+
+		// Add the roll calls that are still missing, whether staff attendance was switched off, and today's attendance.
 		if d.Untaken, err = readUntakenStaff(tx, report, departments); err != nil {
 			return err
 		}
@@ -101,8 +108,9 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	return nil
 }
 
-// daysPerSlip scales timesheets to the unit of maxPerPart, which is one slip per person. A timesheet counts as one
-// slip, plus one for every daysPerSlip days. A month therefore counts as 3, and a part contains 133 people.
+// daysPerSlip determines how many timesheets fit in one part. A part has room for maxPerPart (400) slips, which are
+// small printouts for one person. A timesheet counts as one slip, plus one for every daysPerSlip days. A month
+// therefore counts as 3 slips, and a part contains 133 people.
 const daysPerSlip = 11
 
 // readTimesheetPart reads the whole summary, or one part of the sheets of the selected people.
@@ -121,7 +129,7 @@ func readTimesheetPart(
 
 // readStaffToday reads today's attendance in the department with the id selected, or in all of groups if selected is 0.
 func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selected uint64) (ui.StaffToday, error) {
-	rolls, err := s.Rolls.All(tx)
+	rolls, err := s.Rolls.All(tx) // A roll is a group's member list, with each member's current attendance.
 	if err != nil {
 		return ui.StaffToday{}, err
 	}
@@ -130,6 +138,7 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 		return !isListed || (selected != 0 && selected != roll.Group.ID)
 	}))
 
+	// Count all members, but name only the notable members: those who are expected by now and not simply present.
 	today := staffToday(rolls)
 	for m := range everyone(rolls) {
 		if code := partOf(*m); code != ui.Present && code != ui.NoSchool && code != ui.Later {
@@ -145,11 +154,12 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 	return today, nil
 }
 
-// leaveReason returns the reason of the approved note behind a member's attendance code, such as annual leave or
+// leaveReason returns the reason of the approved leave note behind a member's attendance code, such as annual leave or
 // official travel. It returns 0 if there is no such reason.
 func leaveReason(m register.Member) attendance.NoteReason {
 	for _, f := range slices.Backward(m.Notes) {
 		n, _ := f.Content.(attendance.Note)
+		// A departure, such as being sent home, is not a kind of leave.
 		if n.State != attendance.Approved || n.Code != m.Code || n.Reason.IsDeparture() {
 			continue
 		}
@@ -158,6 +168,7 @@ func leaveReason(m register.Member) attendance.NoteReason {
 	return 0
 }
 
+// timesheetTabs returns the tabs of the page: all staff, each department, and the viewer's own timesheet.
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {
 	tab := func(name string, user, group uint64) ui.TimesheetTab {
 		to := timesheet.Selection{UserID: user, GroupID: group, Days: sel.Days}
@@ -188,6 +199,7 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 // fillTimesheets sets the tables. A name links to the person's sheet, and a date to the person's day.
 func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
+		// A summary is one table with a row for each person.
 		t := report.Summary(lang.OnPaper())
 		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang)}
 		summary.Doubts = timesheet.Reservations(lang, report.Sheets...)
@@ -198,6 +210,7 @@ func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d 
 		list := summary.List
 		summary.Link("name", func(row int) string { return list[row].Href })
 
+		// Keep only the rows of the chosen part.
 		describe := func(row ui.TimesheetRow) section { return section{row.Name, 1} }
 		summary.List, d.Parts = choosePart(choice, list, describe, timesheetsPath, timesheetParams(report.Selection)...)
 		first := (d.Parts.Number - 1) * maxPerPart
@@ -208,6 +221,8 @@ func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d 
 		d.Sheets = []ui.Timesheet{summary}
 		return
 	}
+
+	// Otherwise each person has a table with a row for each day.
 	for _, s := range report.Sheets {
 		t := report.Table(s, lang.OnPaper())
 		t.Link("date", func(row int) string {
@@ -295,7 +310,11 @@ func dayRows(t sheet.Table) (rows []ui.TimesheetRow) {
 // timesheetInstead returns the URL of the timesheet to show instead of a recap, or "" to show the recap. The timesheet
 // replaces the monthly recap of a single staff department, if the caller may see it.
 func timesheetInstead(tx *access.Scope, sel recap.Selection, l recap.List, params ...string) (string, error) {
-	if sel.View != recap.Days || sel.Revision != 0 || l.IsTooLarge || len(l.Sheets) != 1 || !l.Sheets[0].IsOfStaff() {
+	isLiveByDay := sel.View == recap.Days && sel.Revision == 0 // A revision is the stored result of a closed month.
+	if !isLiveByDay || l.IsTooLarge {
+		return "", nil
+	}
+	if len(l.Sheets) != 1 || !l.Sheets[0].IsOfStaff() {
 		return "", nil
 	}
 	id := l.Sheets[0].GroupID

@@ -19,9 +19,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// In a roll call, a teacher records who is present in one session of a group. The form has a row (a ui.Seat) for each
-// member, prefilled from evidence such as check-ins and leave notes. Other users may change the same data while the
-// form is open, so each row also sends what it showed, and the server can tell which rows the teacher has changed.
+// In a roll call, a teacher records who is present in one session of a group. A session is a part of the school day
+// with its own attendance, such as the morning. The form has a row (a ui.Seat) for each member, prefilled from evidence
+// such as check-ins and leave notes. Other users may change the same data while the form is open, so each row also
+// sends what it showed, and the server can tell which rows the teacher has changed.
+//
+// A row is "ticked" if it is marked present. Besides present, late, sick, excused and absent, there are two answers for
+// a member who was seen earlier: Away (not in the room, but the attendance stays) and Never (did not come after all).
 //
 // The row of the member with id 42 has these fields. was.42 is the answer that the row showed. pick.42 is the checkbox
 // for "present". why.42 is the answer that applies if that box is unchecked. all.42 means that the button "all are
@@ -55,7 +59,8 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	}
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
-	ticksAll := r.query.Flag("all") || d.Values.Has("all")
+	ticksAll := r.query.Flag("all") || d.Values.Has("all") // The teacher has pressed "all are present".
+	// After a save, the URL names the rows that were not stored: another entry overruled them, or the member has left.
 	overruled, left := r.readOverruled(), r.readRanges("left")
 	part := r.readPartChoice()
 
@@ -86,21 +91,26 @@ func fillRollCall(
 ) (err error) {
 	describeRollCall(tx, call, d)
 	if call.Obstacle != "" && len(sent.Changes) == 0 {
-		return nil
+		return nil // The roll call cannot be saved, and there is no input to keep.
 	}
 
 	d.OffersAll = call.OffersAll()
 	for _, seat := range call.Rows {
+		// A row that the submitted form lacks is new to the teacher, and may open with a suggested answer.
 		change := sent.Changes[seat.ID]
 		if _, isSent := sent.Opened[seat.ID]; !isSent && change.Answer == register.Unknown {
 			change = seat.Suggestion()
 		}
 		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, call.IsOver)
+
+		// A changed row keeps the evidence that the teacher saw when she changed it.
 		if sent.Changes[seat.ID].Shown {
 			row.Evidence = string(sent.Opened[seat.ID].Evidence)
 		} else if row.Was != "" {
 			row.Evidence = string(seat.Evidence())
 		}
+
+		// A new form preselects a guardian's report. A submitted form keeps the report only if it has accepted it.
 		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
 			row.Report = new(plainNote(seat.Report))
 			row.Why = string(row.Report.Code)
@@ -125,7 +135,7 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	if call.Obstacle == register.BeforeFirstDay && call.FirstDay != attendance.Undecided {
 		d.FirstDay, d.IsSchoolsFirstDay = call.FirstDay.Time(), call.FirstDay == tx.Params().CountsFrom
 	}
-	if !call.IsOver && session.Day < tx.Today() {
+	if !call.IsOver && session.Day < tx.Today() { // A night session has run past midnight.
 		d.Nights = []ui.Night{{Day: d.Day, Start: wallTime(session.Start), End: wallTime(session.End)}}
 	}
 	for number := uint8(1); call.Sessions > 1 && int(number) <= call.Sessions; number++ {
@@ -133,20 +143,26 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	}
 }
 
-// uiSeat returns the row of a member. c is what the teacher has changed; zero for nothing.
+// uiSeat returns the row of a member. c is the teacher's change of the row, or zero. ticksAll applies the button "all
+// are present". isOver means that the session has ended.
 func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, isOver bool) ui.Seat {
 	if !c.Shown {
 		c.Was = seat.Answer
 	}
 	answer, isUnknown := cmp.Or(c.Answer, seat.Answer), seat.Expected == attendance.ExpectUnknown
+
+	// "All are present" ticks only members whose whereabouts are unknown, and keeps answers such as sick. It also ticks
+	// a member whose only check-ins may have been made away from school.
 	isRemote := answer == register.Away && seat.IsUnconfirmed()
-	if ticksAll && isUnknown && (answer == register.Unknown || answer == register.Absent || isRemote) {
+	isOpen := answer == register.Unknown || answer == register.Absent || isRemote
+	if ticksAll && isUnknown && isOpen {
 		c = register.Change{Was: seat.Answer, ByAll: true}
 		answer = register.Present
 	}
 
-	// The first answer is preselected when the box is unchecked. After the session, a teacher unchecks a box to fix her
-	// own mistake.
+	// missed contains the answers for a member who is missing without a reason. Its first answer is preselected when
+	// the box is unchecked. After the session, a teacher unchecks a box to fix her own mistake, so Never comes first,
+	// unless a check-in at school or another teacher confirms that the member came.
 	missed := []string{string(register.Absent)}
 	if seat.Arrived() || answer == register.Away {
 		missed = []string{string(register.Away), string(register.Never)}
@@ -162,8 +178,10 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
 	}
 	if c.At != 0 {
-		row.Was = fmt.Sprintf("%s@%d", c.Was, c.At)
+		row.Was = fmt.Sprintf("%s@%d", c.Was, c.At) // See sentChange.
 	}
+
+	// Whys are the answers that the row offers while its box is unchecked.
 	row.Whys = slices.Concat([]string{string(register.Sick), string(register.Excused)}, missed)
 	row.Whys = append(row.Whys, string(register.Late))
 	if c.Was == register.OnDuty {
@@ -196,10 +214,12 @@ func isStarted(roll ui.RollForm) bool {
 	return 2*ticked >= len(roll.Seats)
 }
 
+// seenKinds maps the attendance code that another teacher has recorded to the key of its text on the page.
 var seenKinds = map[attendance.Code]string{
 	attendance.Present: "ticked", attendance.Late: "ticked", attendance.Absent: "missed", attendance.Skipped: "skipped",
 }
 
+// uiSeen describes where and when another roll call or lesson has recorded a member.
 func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 	kind := seenKinds[seen.Code]
 	if seen.IsOwn {
@@ -233,6 +253,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		Rest: register.Away, Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
 		Opened: make(map[uint64]register.OpenedRow),
 	}
+	// Each field of a row, such as was.42 or pick.42, decodes the whole row. Decoding it again has the same result.
 	for name := range v {
 		field, id, isOfRow := strings.Cut(name, ".")
 		if !isOfRow {
@@ -242,7 +263,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		if err != nil {
 			return register.Answers{}, invalid.New("marks", invalid.BadItem)
 		}
-		if field == "was" {
+		if field == "was" { // The form is newer than 0.3.0, so members without a row keep their attendance.
 			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
 			t.Opened[user] = openedRow(v, id)
 		}
@@ -321,7 +342,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	}
 
 	t.GroupID = group
-	if !in.values.Has("anyway") {
+	if !in.values.Has("anyway") { // The field anyway is the teacher's confirmation.
 		if err := readQuestions(r, in, t, &d.RollForm); err != nil || d.Asks() {
 			return stay(http.StatusOK), err
 		}
@@ -329,8 +350,8 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
 	if problem.IsCode(err, problem.CodeForbidden) {
-		// If the day is too old, the form keeps its input. The reader refuses a caller without permission for the
-		// group.
+		// The day may be too old for this teacher, so show the form again with its input. If she lacks the permission
+		// for the group itself, readRollCall refuses that page.
 		d.Form.Problem = problemKey(problem.Of(err))
 		return stay(http.StatusForbidden), nil
 	}
@@ -345,14 +366,14 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := t.Read(tx)
-		if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
-			return nil
+		if problem.IsCode(err, problem.CodeForbidden) {
+			return nil // A former substitute teacher may save a roll call that she can no longer read.
 		}
 		if err != nil || call.Obstacle != "" {
 			return err
 		}
 		if _, isRetry, err := tx.Key(r.Principal(), in.key); err != nil || isRetry {
-			return err
+			return err // The idempotency key of a retry is already stored, and so is its form.
 		}
 
 		q := t.Questions(call)

@@ -26,7 +26,7 @@ func (s *Site) readClassList(r *request, d *ui.ClassLists) (err error) {
 		return err
 	}
 	return r.readState(func(tx *access.Scope) error {
-		roll, err := s.Rolls.Of(tx, d.ID)
+		roll, err := s.Rolls.Of(tx, d.ID) // A roll is the group with its current members.
 		if err != nil {
 			return err
 		}
@@ -41,7 +41,8 @@ func (s *Site) readClassList(r *request, d *ui.ClassLists) (err error) {
 	})
 }
 
-// readClassLists reads one part of the blank lists of all classes that have members.
+// readClassLists reads the blank lists of all classes that have pupils. A large school prints them in several parts,
+// and the query chooses the part.
 func (s *Site) readClassLists(r *request, d *ui.ClassLists) error {
 	choice := r.readPartChoice()
 	return r.readState(func(tx *access.Scope) error {

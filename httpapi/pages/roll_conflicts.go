@@ -23,7 +23,7 @@ func readConflicts(
 	action := address(path, overruled.params(call.Session, nil)...)
 	for _, row := range call.Rows {
 		own, ok := overruled[row.ID]
-		if !ok || row.Session.Number == 0 {
+		if !ok || row.Session.Number == 0 { // The number 0 means that the member has no school at that time.
 			continue
 		}
 		c, err := readConflict(r, tx, row, own)
@@ -31,6 +31,8 @@ func readConflicts(
 			return nil, err
 		}
 
+		// The teacher has two choices. The link KeepHref keeps the stored answer: it only reloads the page without this
+		// conflict. The form at Action saves her own answer again, unless an obstacle prevents saving.
 		rest := maps.Clone(overruled)
 		delete(rest, row.ID)
 		c.KeepHref = address(path, append(rest.params(call.Session, nil), "did", "called")...)
@@ -42,6 +44,7 @@ func readConflicts(
 	return all, nil
 }
 
+// readConflict describes both sides of one conflict: who entered the stored answer, and the teacher's own answer.
 func readConflict(r *request, tx *access.Scope, row register.Row, own overruledAnswer) (ui.Conflict, error) {
 	c := ui.Conflict{
 		ID: row.ID, Name: tx.NameInClass(row.ID, row.Name), Stored: string(row.StoredAnswer()),
@@ -61,7 +64,8 @@ func readConflict(r *request, tx *access.Scope, row register.Row, own overruledA
 			return c, err
 		}
 	}
-	c.Key, err = r.NewKey() // A draft of the whole roll call may keep the key of the page.
+	// The conflict's form needs its own idempotency key, because a draft of the whole roll call may use the page's key.
+	c.Key, err = r.NewKey()
 	return c, err
 }
 

@@ -13,10 +13,12 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// overruledAnswer is a teacher's answer that another entry has overruled. It is zero if the answer is unknown.
+// overruledAnswer is a teacher's answer in a roll call that another entry has overruled. For example, she marked a
+// pupil absent on an offline phone, and the office entered a sick note before the phone sent the form. It is zero if
+// her answer is unknown.
 type overruledAnswer struct {
 	answer register.Answer
-	at     attendance.Millis
+	at     attendance.Millis // when the teacher answered
 }
 
 // overruledAnswers contains the overruled answers of a roll call, by user; see roll_conflicts.go.
@@ -38,6 +40,7 @@ var urlAnswers = []register.Answer{
 // all users in the parameter kept.
 type overruledParams map[overruledAnswer]idRanges
 
+// readOverruled decodes the parameters answers and kept.
 func (r *request) readOverruled() overruledParams {
 	all := make(overruledParams)
 	for text := range strings.FieldsSeq(r.longParam("answers")) {
@@ -58,7 +61,7 @@ func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
 	for _, row := range call.Rows {
 		for own, users := range p {
 			if users.has(row.ID) {
-				open[row.ID] = cmp.Or(open[row.ID], own)
+				open[row.ID] = cmp.Or(open[row.ID], own) // A known answer wins over the zero answer of kept.
 			}
 		}
 		if own := open[row.ID]; own.answer != register.Unknown && row.AgreesWith(own.answer) {
@@ -68,6 +71,7 @@ func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
 	return open
 }
 
+// parseOverruled parses one ANSWER_TIME_USERS.
 func parseOverruled(text string) (users idRanges, own overruledAnswer, ok bool) {
 	parts := strings.Split(text, "_")
 	if len(parts) != 3 {
@@ -85,15 +89,18 @@ func parseOverruled(text string) (users idRanges, own overruledAnswer, ok bool) 
 // addForm adds the overruled answers of a form that was saved. call is the roll call after that save.
 func (all overruledAnswers) addForm(v url.Values, t register.Answers, call register.RollCall, now attendance.Millis) {
 	for _, user := range t.Overruled(call) {
-		answer, ok := register.ParseAnswer(sentAnswer(v, fmt.Sprint(user))) // An accepted report is not in t.Changes.
+		// Read the answer from the form, because t.Changes lacks the rows that accept a guardian's leave request.
+		answer, ok := register.ParseAnswer(sentAnswer(v, fmt.Sprint(user)))
 		if !ok {
 			answer = register.Unknown
 		}
+		// The time is when the row was changed, or else when the form was saved. It is never in the future.
 		all[user] = overruledAnswer{answer, min(cmp.Or(t.Changes[user].At, t.TakenAt, now), now)}
 	}
 }
 
-// params returns the query parameters of the roll call page that shows these answers, and names the skipped users.
+// params returns the query parameters of the roll call page that shows these answers. The page also names the skipped
+// users, whose rows were not stored because they have left the group.
 func (all overruledAnswers) params(session attendance.DatedSession, skipped []uint64) []string {
 	var users []uint64
 	byAnswer := make(map[overruledAnswer][]uint64)

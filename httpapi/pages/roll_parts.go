@@ -45,7 +45,7 @@ func nextRollPart(call register.RollCall, saved register.Answers) int {
 		return 0
 	}
 
-	hasBegun := false
+	hasBegun := false // Whether an earlier row was on the saved form.
 	for i, row := range call.Rows {
 		_, isShown := saved.Opened[row.ID]
 		if hasBegun && !isShown {

@@ -29,7 +29,7 @@ func (s *Site) practiceRoutes() []auth.Route {
 // practise processes a practice roll call. It shows the form again, with the answers that a real roll call would have
 // stored.
 func practise(_ *request, in *form, d *ui.Practice) (next, error) {
-	d.IsSaved = !in.values.Has("all")
+	d.IsSaved = !in.values.Has("all") // The button "all are present" only checks the boxes.
 	return stay(http.StatusOK), nil
 }
 
@@ -53,6 +53,8 @@ func readPractice(r *request, d *ui.Practice) error {
 			return problem.Forbidden(problem.RuleOwnGroups, "Only users who take roll calls can practise one.")
 		}
 
+		// Build a row (a seat) for each pupil from the submitted form. The field pick.ID is the checkbox for "present",
+		// and why.ID is the answer if that box is unchecked. "All are present" keeps answers such as sick.
 		d.Class, d.OffersAll = uiComing(tx, class), true
 		d.Class.ID = id
 		whys := []string{string(ui.Sick), string(ui.Excused), string(ui.Absent), string(ui.Late)}

@@ -7,9 +7,13 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// keptParams returns the query parameters that name the rows which a saved form has not stored. The parameter left
-// lists the skipped rows, whose members have left the group. The parameter kept lists those and the overruled rows. If
-// a response has kept, the phone continues to list the form until the teacher has opened that page.
+// A phone may send a roll call long after the teacher has filled it in, so some of its rows may no longer be stored. A
+// row is skipped if the pupil has left the group meanwhile, and overruled if another entry, such as a sick note, wins
+// over it. The server then redirects to a page that names these rows.
+
+// keptParams returns the query parameters of that page. The parameter left lists the users of the skipped rows. The
+// parameter kept lists the users of both the skipped and the overruled rows. If the redirect contains the parameter
+// kept, the phone continues to list the form until the teacher has opened the page.
 func keptParams(overruled, skipped []uint64) []string {
 	return []string{"kept", rangesOf(attendance.Union(overruled, skipped)).String(), "left", rangesOf(skipped).String()}
 }

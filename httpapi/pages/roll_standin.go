@@ -21,7 +21,8 @@ import (
 
 // A stand-in is a teacher who takes the roll calls of a class while its own teacher is away. On this page, the
 // principal chooses a stand-in, and can approve the absent teacher's leave in the same step. A stand-in who "runs the
-// class" has further permissions; see the field RunsClass of attendance.Duty.
+// class" acts as its homeroom teacher, and also reads its reports and its list of guardians. The assignment of a
+// stand-in is stored as a duty, and a teacher's leave as a note.
 
 const standInRoute = "/groups/{id}/stand-in"
 
@@ -49,13 +50,14 @@ func (s *Site) standInRoutes() []auth.Route {
 func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, error) {
 	n, _ := f.Content.(attendance.Note)
 	classes, err := facts.ClassesToCover(tx, n)
+	// The page needs a class to cover, and the setting that lets the principal name stand-ins.
 	if err != nil || len(classes) == 0 || !settings.WiderRights.IsOn(tx.ReadTx) {
 		return "", err
 	}
 	return standInPathOf(classes[0], max(n.First, tx.Today()), "note", fmt.Sprint(f.ID), "return", back), nil
 }
 
-// offersRunning reports whether all nodes can store a stand-in who runs her class.
+// offersRunning reports whether all nodes run a version that can store a stand-in who runs her class.
 func offersRunning(tx *access.Scope) bool { return tx.Meta().Level >= attendance.RunsClassLevel }
 
 // readGap reads the gap that the URL selects: the days on which a class lacks its teacher.
@@ -72,6 +74,8 @@ func readGap(r *request, tx *access.Scope) (facts.Gap, error) {
 	return facts.ReadGap(tx, class, day, note)
 }
 
+// readStandIn reads the page: the stand-ins who are already named, the absent teacher's leave, and the candidates for
+// the days that remain open.
 func readStandIn(r *request, d *ui.StandIn) error {
 	return r.readState(func(tx *access.Scope) error {
 		gap, err := readGap(r, tx)
@@ -94,6 +98,7 @@ func readStandIn(r *request, d *ui.StandIn) error {
 			if err != nil {
 				return err
 			}
+			// The form also approves the leave, if it is not approved yet and the caller may approve it.
 			approved := n
 			approved.State = attendance.Approved
 			d.Away, d.Kind = away.Name, timesheet.KindOf(n.Code, n.Reason).String()
@@ -103,7 +108,7 @@ func readStandIn(r *request, d *ui.StandIn) error {
 			}
 		}
 		d.Back = pageBeforeStandIn(r, gap, d)
-		if gap.Open.First == 0 {
+		if gap.Open.First == 0 { // Every day has a stand-in.
 			return nil
 		}
 
@@ -112,6 +117,7 @@ func readStandIn(r *request, d *ui.StandIn) error {
 		if err != nil || len(all) == 0 {
 			return err
 		}
+		// Preselect the best candidate, unless she is on leave herself. Letter is her attendance code, if it is known.
 		all[0].Picked = all[0].Letter == "" || all[0].IsThere
 		keepCandidate(all, d.Values.Get("user_id"))
 		d.Candidates, d.Others = all[:min(len(all), maxCandidates)], all[min(len(all), maxCandidates):]
@@ -119,7 +125,8 @@ func readStandIn(r *request, d *ui.StandIn) error {
 	})
 }
 
-// pageBeforeStandIn returns the link back to the page that has led here. Without a known one, it leads to the class.
+// pageBeforeStandIn returns the link back to the page that has led here: the absent teacher's page, the start page or a
+// page of the menu. For any other page, the link leads to the class.
 func pageBeforeStandIn(r *request, gap facts.Gap, d *ui.StandIn) ui.Link {
 	path, _, _ := strings.Cut(d.Return, "?")
 	if isBelow(path, "/people") && d.Away != "" {
@@ -134,7 +141,7 @@ func pageBeforeStandIn(r *request, gap facts.Gap, d *ui.StandIn) ui.Link {
 	return ui.Link{Name: d.Class, Href: classPath(gap.Class.ID)}
 }
 
-// keepCandidate selects the teacher whom a refused form has named, if any.
+// keepCandidate keeps the teacher with this id selected when a refused form is shown again. id is "" for a new form.
 func keepCandidate(all []ui.Candidate, id string) {
 	if id == "" {
 		return
@@ -157,6 +164,7 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []u
 	}
 
 	for _, u := range teachers {
+		// Omit non-teaching staff, the caller, and the class's own teachers.
 		if u.NonTeaching || u.ID == tx.Viewer.ID || tx.Belongs(class, store.Responsible, u.ID) {
 			continue
 		}
@@ -173,12 +181,15 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []u
 	}
 
 	rank := func(c ui.Candidate) int {
-		return 4*oneIf(c.Letter != "" && !c.IsThere) + 2*oneIf(!c.IsThere) + oneIf(len(c.Classes)+len(c.Covered) > 0)
+		isOnLeave := c.Letter != "" && !c.IsThere
+		hasClass := len(c.Classes)+len(c.Covered) > 0
+		return 4*oneIf(isOnLeave) + 2*oneIf(!c.IsThere) + oneIf(hasClass) // Each weight exceeds the sum of the rest.
 	}
 	slices.SortStableFunc(all, func(a, b ui.Candidate) int { return rank(a) - rank(b) })
 	return all, nil
 }
 
+// readCandidate returns a teacher with her own classes, and with her attendance in the first session of the day.
 func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.Candidate, error) {
 	c := ui.Candidate{Choice: ui.Choice{ID: u.ID, Name: u.Name}}
 	for _, id := range tx.GroupsOf(u.ID, store.Responsible) {
@@ -195,7 +206,7 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 	if err != nil {
 		return c, err
 	}
-	marks := person.Verdict(day).Marks
+	marks := person.Verdict(day).Marks // Her attendance, with one element for each session.
 	if len(marks) == 0 {
 		return c, nil
 	}
@@ -220,6 +231,7 @@ func nameStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	if err := cmp.Or(errClass, errNote, errSeq); err != nil {
 		return nil, err
 	}
+	// seq is the version of the leave note that the form has shown, or 0 if the form approves no leave.
 	isAlone := in.values.Has("alone") && seq != 0
 	if !isAlone && in.text("user_id") == "" {
 		return nil, invalid.New("user_id", invalid.Missing)

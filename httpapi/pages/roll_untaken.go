@@ -19,9 +19,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// A session is untaken if neither a gate nor a teacher has recorded who was present. This file asks staff to enter such
-// sessions. If no class at all was taken on a day, it asks the administrator a question instead: was there school, or
-// was it a day off?
+// A session is a part of a class's school day, such as the morning. It is untaken if neither the check-ins at a gate
+// nor a teacher's roll call have recorded who was present. This file asks staff to enter such sessions. If no class at
+// all was taken on a day, it asks the administrator a question instead: was there school, or was it a day off? Such
+// tasks on the administrator's start page are called asks.
 
 func (s *Site) untakenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readUntakenDays, "before")
@@ -46,8 +47,9 @@ const maxUntakenDays = 20
 // readUntakenDays reads the questions, and the latest days with untaken sessions. The parameter before selects older
 // days; such a page has no questions.
 func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
-	before, isLater := r.query.Day("before")
+	before, isOlderPage := r.query.Day("before")
 	return r.readState(func(tx *access.Scope) error {
+		// Compute the next batch of attendance codes. Until all classes are done, the page reloads every second.
 		progress, err := s.Untaken.Prepare(tx, codesPerStep)
 		if err != nil {
 			return err
@@ -62,8 +64,8 @@ func (s *Site) readUntakenDays(r *request, d *ui.UntakenDays) error {
 			return err
 		}
 
-		days := school.Days
-		if isLater {
+		days := school.Days // Each element contains the untaken sessions of one day.
+		if isOlderPage {
 			days = slices.DeleteFunc(days, func(day []untaken.Session) bool { return day[0].Day >= before })
 			d.Newest, school.Questions = untakenPath, nil
 		}
@@ -97,7 +99,9 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 		err := untaken.ConfirmSchool(r.Context(), r.Caller, dates)
 		return in.orReturn("school_confirmed", done(untakenPath, "school_confirmed")).naming(saved), err
 	case "no":
-		r.Confirmation.Since = first.String() // The form has spelled out the dates, so only a closed month asks again.
+		// A change of past days normally needs a confirmation. This form has spelled out the dates, so it counts as
+		// confirmed, unless the days are in a month whose report is closed.
+		r.Confirmation.Since = first.String()
 		err := s.Untaken.EnterDayOff(r.Context(), r.Caller, in.key, in.text("name"), dates)
 		return in.orReturn("day_off_entered", done(untakenPath, "day_off_entered")).naming(saved), err
 	}
@@ -205,8 +209,8 @@ func withoutRunning(all []ui.Untaken, roll register.Roll) []ui.Untaken {
 }
 
 // untakenNow returns the classes whose running session is not taken. Each links to its roll call, or to the class page
-// if the caller may not take the roll call. It computes no attendance codes, because the class lists already contain
-// the flag.
+// if the caller may not take the roll call. It computes no attendance codes, because each register.Roll (a class with
+// its current attendance) already knows whether a roll call is due, which it calls wanted.
 func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error) {
 	var sessions []untaken.Session
 	for _, roll := range classes {
@@ -239,6 +243,7 @@ func uiUntaken(tx *access.Scope, sessions []untaken.Session) (rows []ui.Untaken)
 	return rows
 }
 
+// uiQuestions returns the question "was there school?" for each run of days. Each form gets its own idempotency key.
 func uiQuestions(r *request, runs []attendance.Dates) (questions []ui.SchoolQuestion, err error) {
 	for _, dates := range runs {
 		key, err := r.NewKey()
@@ -284,6 +289,7 @@ func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err err
 func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []attendance.Group) ([]ui.Untaken, error) {
 	var open []untaken.Session
 	for _, g := range departments {
+		// Collect the sessions in which a member of the department has an unknown attendance code (letter).
 		var unknown recap.NotTaken
 		for _, s := range report.Sheets {
 			for _, d := range s.Days {

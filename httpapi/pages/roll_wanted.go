@@ -11,7 +11,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file reads the dashboard's rows for the classes whose roll call is due.
+// This file reads the dashboard's rows for the classes whose roll call is due ("wanted") in a session, which is a part
+// of the school day such as the morning. A row names the teachers who should take the roll call. If they are on leave,
+// the principal can name a stand-in: a substitute teacher.
 
 // maxWantedRows is the number of rows that the dashboard normally shows. Further rows are folded: hidden until the user
 // expands them. A class whose teacher is on leave is never folded.
@@ -24,7 +26,7 @@ func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClass
 	standIns := make(map[attendance.Day][]access.StandIn)
 	for _, class := range classes {
 		session := class.WantedSession()
-		if session.Number == 0 {
+		if session.Number == 0 { // No roll call is due.
 			continue
 		}
 		if _, isRead := standIns[session.Day]; !isRead {
@@ -46,6 +48,7 @@ func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClass
 		}
 	}
 
+	// Decide how many of the other classes are shown unfolded.
 	shown := len(others)
 	if !hasNoGate(classes) && shown > 2 {
 		shown = 0
@@ -90,12 +93,13 @@ func uiWantedRoll(
 	if class.Kind == attendance.Class && tx.MayNameStandIns() {
 		row.StandInHref = returning(standInPathOf(class.ID, session.Day), dashboardTab.Href)
 	}
+	// The caller may send a reminder if some teacher is expected, unless she is expected herself.
 	row.MayRemind = len(expected) > 0 && !slices.Contains(expected, tx.Viewer.ID)
 	return row, nil
 }
 
-// readInCharge reads who is in charge of a class, and returns those who are not on leave. The leave of one teacher
-// matters only if the class has no other.
+// readInCharge adds the teachers of a class to its row, and returns the ids of the teachers who are not on leave. The
+// row shows a leave only if all of the teachers are on leave.
 func readInCharge(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenClass) (expected []uint64, _ error) {
 	for _, id := range tx.PeopleOf(row.ID, store.Responsible) {
 		teacher, err := tx.User(id)
@@ -128,6 +132,7 @@ func readInCharge(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenCl
 // see it. For example, at 07:12 it ignores leave that begins at 10:00. Before the session begins, it uses the session's
 // start as the current time.
 func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedSession) (ui.TeacherLeave, error) {
+	// Facts are entries such as leave notes. A night session spans two dates, so read the adjacent days too.
 	entered, err := tx.FactsBySeq(teacher.ID, s.Day.Only().Widen(1))
 	if err != nil {
 		return ui.TeacherLeave{}, err
@@ -137,11 +142,12 @@ func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedS
 	now := max(tx.Now(), zone.At(s.Day, s.Start))
 	for _, f := range slices.Backward(entered) {
 		n, isNote := f.Content.(attendance.Note)
-		isLeave := isNote && n.Code != attendance.Late
+		isLeave := isNote && n.Code != attendance.Late // A note about arriving late is not leave.
 		if !isLeave || (n.State != attendance.Requested && n.State != attendance.Approved) {
 			continue
 		}
 
+		// Leave may cover only some hours of the session. A bound that is not set is the session's start or end.
 		part, covers := n.In(s)
 		hasBegun := !part.From.Set || zone.At(s.Day, part.From.At) <= now
 		hasEnded := part.Until.Set && zone.At(s.Day, part.Until.At) <= now

@@ -97,7 +97,7 @@ func (s *Site) Routes() []auth.Route {
 		s.auditRoutes(),
 		s.queueRoutes(),
 
-		// These are about the servers.
+		// These are about the servers. A school that an operator hosts does not have them.
 		auth.AboutMachine(
 			s.clusterRoutes(),
 			s.replicaRoutes(),
@@ -117,6 +117,9 @@ func (s *Site) Routes() []auth.Route {
 		s.docsRoutes(),
 		s.fileRoutes(),
 	)
+
+	// Pages first make a user replace a temporary password. Forms are refused if another user has signed in since they
+	// were opened. The first check applies only to GET, so no route gets both.
 	for i, route := range table {
 		if needsOwnPassword(route) {
 			table[i].Do = s.withOwnPassword(route.Do)
@@ -128,6 +131,8 @@ func (s *Site) Routes() []auth.Route {
 	return table
 }
 
+// fileRoutes returns the routes of static files, and of the pages that a phone keeps for offline use. From outside the
+// school's network, FromHome admits teachers and pupils, and FromAnywhere every visitor.
 func (s *Site) fileRoutes() []auth.Route {
 	return []auth.Route{
 		get("/offline", access.Browsers, s.offline).FromHome(),

@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// On these pages, an administrator adds servers to the cluster and removes them. To add a server, she creates a join
+// token here, and enters it on the new server.
+
 func (s *Site) serverRoutes() []auth.Route {
 	add, remove := newPage(s, "admin", s.readAddServer), newPage(s, "admin", s.readRemoveServer)
 	return []auth.Route{
@@ -51,6 +54,8 @@ func (s *Site) servers(r *request) ui.Servers {
 		}
 		if servers.ClockDiffers(n, skew.Duration()) {
 			row.ClockAhead = n.ClockAhead.Round(time.Second)
+			// A paired node becomes a voter only together with another node, and only if its clock is nearly right.
+			// Otherwise two wrong clocks could outvote a correct clock.
 			row.HeldByClock = n.Paired && !n.Voter && n.ClockAhead.Abs() > cluster.MaxPairClockOff
 		}
 		d.Rows = append(d.Rows, row)
@@ -99,6 +104,7 @@ func (s *Site) createServerToken(r *request, _ *form, d *ui.AddServer) (next, er
 	if err != nil {
 		return errorPage(err), nil
 	}
+	// Local means that the token contains only loopback addresses, which another machine cannot use.
 	d.Expires, d.Local = zone.local(expires), !slices.ContainsFunc(token.Addrs, isRemote)
 	d.Token, err = token.Reveal()
 	return stay(http.StatusCreated), err

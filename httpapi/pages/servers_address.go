@@ -32,6 +32,7 @@ func (s *Site) readAddress(r *request, d *ui.Address) error {
 	return r.readState(func(tx *access.Scope) error { return s.readDomain(r.Request, tx, d) })
 }
 
+// readDomain fills d with what this node serves now, and with the stored settings and their certificate order.
 func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) error {
 	served, zone := s.Address.Served(), siteZone(tx.Params().Zone)
 	d.Managed, d.Secure = served.Managed, r.Secure()
@@ -40,6 +41,7 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 	if !served.OffersAuthority() {
 		d.URL = s.printedURL(r)
 	}
+	// The validity of an ordered certificate replaces the validity of a certificate from a file.
 	for _, valid := range []domain.Validity{served.File, served.Ordered} {
 		if !valid.Until.IsZero() {
 			d.Until = zone.local(attendance.MillisOf(valid.Until))
@@ -49,25 +51,28 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 	for _, p := range served.Ports {
 		d.Ports = append(d.Ports, ui.PortFault{Port: p.Port, Denied: p.Denied, Grave: p.Harm == domain.NoAddress})
 	}
-	d.Astray = (*ui.Astray)(served.Astray)
+	d.Astray = (*ui.Astray)(served.Astray) // It is set if the domain resolves to none of the school's servers.
 
 	settings, order, err := s.Address.Read(tx.ReadTx)
-	d.Sealed = errors.Is(err, items.ErrSealed)
+	d.Sealed = errors.Is(err, items.ErrSealed) // The settings are encrypted with another cluster key.
 	if err != nil && !d.Sealed {
 		return err
 	}
+	// A copy is a cluster that was restored from a backup, and is not yet confirmed to replace the original.
 	if d.IsCopy, err = backups.IsCopy(tx.ReadTx); err != nil {
 		return err
 	}
 	d.Domain = settings.Domain
-	d.Ordering = order.Running || settings.Domain != "" && settings.Domain != served.Domain && order.Fault == ""
+	// A new domain counts as being ordered even before the order starts, unless the last order has failed.
+	isNewDomain := settings.Domain != "" && settings.Domain != served.Domain
+	d.Ordering = order.Running || (isNewDomain && order.Fault == "")
 	if order.Fault != "" && !order.Running {
 		d.Failure = &ui.OrderFailure{
 			Key: string(order.Fault), Detail: order.Detail, Node: order.Node,
 			Next: zone.local(attendance.MillisOf(order.Next)),
 		}
 	}
-	if d.Values == nil {
+	if d.Values == nil { // No form was submitted, so the form shows the stored settings.
 		d.Values = url.Values{
 			"domain": {settings.Domain}, "method": {string(settings.Method)}, "dns_server": {settings.Server},
 			"key_name": {settings.KeyName}, "algorithm": {settings.Algorithm},
@@ -92,7 +97,7 @@ func (s *Site) removeDomain(r *request, in *form, _ *ui.Address) (next, error) {
 	return done(addressPath, "domain_deleted"), s.Address.Remove(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
-// printedURL returns the school's URL for slips and instructions. It avoids a domain that currently leads to no server.
+// printedURL returns the school's URL for printouts. It avoids a domain that currently leads to no server.
 func (s *Site) printedURL(r *auth.Request) string {
 	served := s.Address.Served()
 	if served.Astray != nil { // The printed URL must work at once.

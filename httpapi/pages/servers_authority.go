@@ -19,7 +19,9 @@ func (s *Site) authorityRoutes() []auth.Route {
 func (s *Site) readAuthority(r *request, d *ui.Authority) error {
 	return r.readState(func(*access.Scope) error {
 		served := s.Address.Served()
-		if !served.OffersAuthority() && !served.HasRootKey { // Even an unused root key endangers phones that trust it.
+		// There is nothing to replace if the CA is unused. The exception is a CA that signs with its root key: a thief
+		// of that key could impersonate any site to the Android phones that have installed the CA.
+		if !served.OffersAuthority() && !served.HasRootKey {
 			return nil
 		}
 		d.Name, d.Version = served.Name, served.Version

@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// On the Backups page, an administrator sees each server's backups, starts or downloads a backup, and chooses their
+// folder. A second page shows the recovery sheet, a printout of the keys that decrypt the backups. A hosted school runs
+// on an operator's servers, so its pages omit everything about the machines.
+
 func (s *Site) backupsRoutes() []auth.Route {
 	p, sheet := newPage(s, "admin", s.readBackups), newPage(s, "admin", s.readSheet)
 	return []auth.Route{
@@ -38,7 +42,7 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 		}
 		d.Nightly, d.Overdue = sum.Nightly, sum.Overdue
 		d.Sheet, d.OldSheet = sum.Sheet, sum.OldSheet
-		d.OneDisk = sum.Recent > 0 && !sum.Apart
+		d.OneDisk = sum.Recent > 0 && !sum.Apart // The loss of one disk would destroy the data and all recent backups.
 		for _, report := range reports {
 			d.Servers = append(d.Servers, uiBackupServer(report, siteZone(tx.Params().Zone)))
 		}
@@ -61,6 +65,8 @@ func dropMachine(d *ui.Backups) {
 	}
 }
 
+// uiBackupServer converts a server's report for the page. Good is the time of its last successful backup. Unlisted is
+// the reason why its backup files cannot be listed.
 func uiBackupServer(r backup.Report, zone siteZone) ui.BackupServer {
 	server := ui.BackupServer{
 		Name: r.Node, Silent: r.Unlisted == backup.ErrNoAnswer, Running: r.Running, Dir: r.Dir, Default: r.Default,
@@ -73,7 +79,7 @@ func uiBackupServer(r backup.Report, zone siteZone) ui.BackupServer {
 		server.Fault, server.Detail = string(r.Unlisted), ""
 	}
 	if server.Fault == "" && len(r.Files) > 0 && r.Files[0].Damaged {
-		server.Fault = "newest"
+		server.Fault = "newest" // The last backup succeeded, but the newest file is damaged.
 	}
 	for _, f := range r.Files {
 		file := ui.BackupFile{
@@ -147,6 +153,8 @@ func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error)
 	return attachment{name, "application/octet-stream", size, content}.send, nil
 }
 
+// backupProgress reports a step of the setup checklist. It is done if nightly backups are on, and a recent backup would
+// survive the loss of any one disk.
 func (s *Site) backupProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
 	if err != nil {
@@ -155,6 +163,8 @@ func (s *Site) backupProgress(tx checklist.School) (checklist.Progress, error) {
 	return checklist.Progress{Done: sum.Nightly && sum.Apart}, nil
 }
 
+// sheetProgress reports a step of the setup checklist. It is done if a recovery sheet with the current key was shown,
+// or if there are no keys.
 func (s *Site) sheetProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
 	if err != nil {
@@ -163,8 +173,7 @@ func (s *Site) sheetProgress(tx checklist.School) (checklist.Progress, error) {
 	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, nil
 }
 
-// readSheet reads the page of the recovery sheet, a printout of the keys that decrypt the backups. The page only asks
-// for the password; revealSheet adds the keys.
+// readSheet reads the page of the recovery sheet. The page only asks for the password; revealSheet adds the keys.
 func (s *Site) readSheet(r *request, d *ui.RecoverySheet) error {
 	d.Keyless = len(s.Backups.Keys) == 0
 	return r.readState(func(*access.Scope) error { return nil })

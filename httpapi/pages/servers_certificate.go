@@ -46,7 +46,7 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		return nil
 	}
 
-	// The usual frame polls a fragment that is not served over plain HTTP.
+	// Over plain HTTP, send the page in a minimal layout (ui.Frame). The usual layout polls a URL that needs HTTPS.
 	f := ui.Frame{Lang: langOf(r.Request), Here: certificatePath}
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School = tx.Params().School
@@ -71,7 +71,8 @@ func systemOf(agent string) string {
 	return ""
 }
 
-// ownHost returns the host at which phones get a certificate from the school's own CA.
+// ownHost returns a host at which this node presents a certificate from the school's own CA. It avoids the school's
+// domain name, which has an ordered certificate.
 func ownHost(r *auth.Request, served domain.Served) string {
 	host := reachableHost(r, served)
 	if served.Domain != "" && strings.HasPrefix(host, served.Domain) {

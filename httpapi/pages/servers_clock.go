@@ -36,9 +36,11 @@ func (s *Site) clockRoutes() []auth.Route {
 func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	status := s.Node.Status()
 	state := status.Time
-	d.Doubt = string(state.Doubt)
+	d.Doubt = string(state.Doubt) // Why the cluster's time is unknown; "" while it is known.
 	differ := state.Doubt == siteclock.Split || status.ClocksDiffer()
 	return r.readState(func(tx *access.Scope) error {
+		// If the servers' clocks differ, show each clock. Otherwise show this machine's clock only if it is more than a
+		// minute away from the cluster's time.
 		zone := siteZone(tx.Params().Zone)
 		d.Now, d.Stored = zone.local(state.Time), zone.local(tx.Meta().Clock)
 		if !differ && (state.Machine-state.Time).Duration().Abs() > time.Minute {
@@ -51,6 +53,7 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 			}
 		}
 
+		// List the proposed corrections. By is the amount of a correction, or 0 if the amount is unknown.
 		offers, running, err := admin.ShiftOffers(tx.ReadTx)
 		if err != nil {
 			return err
@@ -64,6 +67,7 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 			})
 		}
 
+		// Preview the corrections of a known amount, unless the submitted form has a preview or it would take too long.
 		proposed := slices.DeleteFunc(offers, func(o admin.ShiftOffer) bool { return o.By == 0 })
 		if len(proposed) > 0 && d.Previews == nil && admin.IsPreviewQuick(tx.ReadTx) {
 			d.Previews = s.previewShifts(r, tx, proposed...)
@@ -138,6 +142,7 @@ func (s *Site) setClock(r *request, in *form, d *ui.ClockPage) (next, error) {
 	return done(clockPath, "clock_set").naming(details{at: given.Time}), err
 }
 
+// readGivenTime reads the browser's time from the field device, in Unix milliseconds, or else the typed time.
 func readGivenTime(r *request, in *form) (admin.Given, error) {
 	given := admin.Given{IsConfirmed: in.text("confirmed") != ""}
 	if device, err := strconv.ParseInt(in.text("device"), 10, 64); err == nil {
@@ -183,7 +188,7 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	if err := cmp.Or(errFrom, err); err != nil {
 		return nil, err
 	}
-	dated := attendance.Span{From: from, Until: until + 60_000}
+	dated := attendance.Span{From: from, Until: until + 60_000} // One minute, in milliseconds.
 	then := done(clockPath, "shift_suggested").naming(details{at: from})
 	return then, admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
 }

@@ -14,6 +14,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The Cluster page shows the Raft state of each node and the latest elections. An administrator can transfer the
+// leadership there, and in a demo also stop and start nodes. A school with a single PC gets a simpler page at the same
+// path.
+
 func (s *Site) clusterRoutes() []auth.Route {
 	p, pc := newPage(s, "cluster", s.readCluster), newPage(s, "cluster", s.readSinglePC)
 	show := func(r *auth.Request) error {
@@ -54,6 +58,7 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil, IsProxied: r.IsProxied(),
 	}
 	if v := s.Health.OfServers(); v.Level() == health.Stopping {
+		// The first finding explains why the cluster has stopped.
 		d.Stop = &s.warnings(r.Context(), v[:1])[0]
 	}
 	local := func(t time.Time) time.Time {
@@ -80,7 +85,8 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 	for _, e := range status.Elections[:min(len(status.Elections), elections)] {
 		d.Elections = append(d.Elections, ui.Election{Term: e.Term, Leader: e.Leader, At: local(e.At), Leaderless: e.Leaderless})
 	}
-	if d.Transfer && !d.Demo && !r.Route.Part {
+	// Administrators also get the list for managing servers, except in a demo and in the polled fragment of the page.
+	if isAdmin && !d.Demo && !r.Route.Part {
 		d.Servers = new(s.servers(r))
 	}
 	return nil

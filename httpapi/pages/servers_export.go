@@ -59,8 +59,8 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 	return nil
 }
 
-// isWorkingCopy reports whether events reach an export target. The result does not depend on which node writes to the
-// target.
+// isWorkingCopy reports whether events reach an export target. In the state Running, this node writes to the target. In
+// the state Standby, another node does, so this node must be able to read the target and find its lag small.
 func isWorkingCopy(t report.Status) bool {
 	return t.State == report.Running || (t.State == report.Standby && !isUnseenCopy(t) && t.Lag < maxCopyLag)
 }
@@ -76,17 +76,17 @@ var exportActs = map[string]struct {
 // actOnExport verifies a target against the events, or resets it as exportActs specifies.
 func (s *Site) actOnExport(r *request, in *form, d *ui.Export) (next, error) {
 	act, _ := in.Text("act", 16)
-	decision, decides := exportActs[act]
-	if act != "verify" && !decides {
+	reset, isReset := exportActs[act]
+	if act != "verify" && !isReset {
 		return errorPage(problem.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")), nil
 	}
 	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
 	if err != nil {
 		return nil, err
 	}
-	if decides {
-		_, err := s.Operator.ResetExport(r.Context(), r.Caller, in.key, target, decision.how)
-		return done(exportPath, decision.done), err
+	if isReset {
+		_, err := s.Operator.ResetExport(r.Context(), r.Caller, in.key, target, reset.how)
+		return done(exportPath, reset.done), err
 	}
 
 	r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)

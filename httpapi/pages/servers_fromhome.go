@@ -24,7 +24,7 @@ func (s *Site) fromHomeRoutes() []auth.Route {
 }
 
 func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
-	listener := s.Outside.State(r.Context())
+	listener := s.Outside.State(r.Context()) // Requests from home arrive at a separate port.
 	d.Local, d.IsPortTaken = "http://"+listener.Addr, listener.Err != nil
 
 	return r.readState(func(tx *access.Scope) error {
@@ -32,7 +32,7 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		if err != nil {
 			return err
 		}
-		fault, err := way.ReadFault(tx.ReadTx)
+		fault, err := way.ReadFault(tx.ReadTx) // Why the public address does not lead to the school; "" if it does.
 		if err != nil {
 			return err
 		}
@@ -47,6 +47,7 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		d.Origin, d.Last = way.Origin(), way.Address
 		d.Fault = string(fault)
 
+		// A submitted address replaces the stored address in the form.
 		values := url.Values{"public_address": {way.Address}}
 		maps.Copy(values, d.Values)
 		d.Values = values
@@ -72,6 +73,7 @@ func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
 	return nil
 }
 
+// setPublicAddress checks whether the typed address leads to this school. If it does not, the page names the reason.
 func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, error) {
 	// Valid with an error: the page names the problem even if it could not be stored.
 	fault, err := s.Home.SetAddress(r.Context(), r.Caller, in.text("public_address"))

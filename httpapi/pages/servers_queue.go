@@ -41,6 +41,8 @@ func (s *Site) queueRoutes() []auth.Route {
 
 // readQueue reads the waiting and the failed work of all nodes.
 func (s *Site) readQueue(r *request, d *ui.Queue) error {
+	// The parameters reason and where filter the failures by their cause and by the place that stores them. The
+	// parameter missing names the places that the previous action could not reach.
 	reason, missing := r.longParam("reason"), r.longParam("missing")
 	if err := r.query.Done(); err != nil {
 		return err
@@ -52,6 +54,7 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 		d.Reason, d.Where = reason, r.query.Text("where")
 	}
 
+	// Read the queued check-ins and the jobs.
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
 	defer cancel()
 	view, err := s.Operator.Backlog.View(ctx)
@@ -74,6 +77,7 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 		return setFailures(r, d, view.Failed, nil)
 	}
 
+	// Add the parked events and the webhooks.
 	targets, err := s.Operator.Exports.Status(ctx)
 	if err != nil {
 		return err
@@ -96,7 +100,7 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 
 // setQueueNodes sets the numbers of each node and the totals.
 func setQueueNodes(d *ui.Queue, view backlog.View) {
-	const minute = 60
+	const minute = 60 // seconds
 	perSecond := 0.0
 	d.Totals.Failed = view.FailedTotal
 	byName := func(a, b queue.View) int { return strings.Compare(a.Node, b.Node) }
@@ -108,7 +112,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 				Waiting: n.Waiting, Failed: n.Failed, PerMinute: int(math.Round(n.PerSecond * minute)), Oldest: n.OldestAge, EmptyIn: n.EmptyIn,
 			},
 		}
-		if m := n.Mirror; m != nil {
+		if m := n.Mirror; m != nil { // The node also copies its queue to Redis.
 			node.Mirror, node.RedisUp, node.RedisSafe, node.RedisWhy = true, m.Up, m.Fsync, m.Why
 		}
 		d.Nodes = append(d.Nodes, node)
@@ -119,6 +123,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 		t.Waiting += n.Waiting
 		t.Oldest = max(t.Oldest, n.OldestAge)
 		perSecond += n.PerSecond
+		// EmptyIn estimates how long a queue needs to drain. The slowest node determines the total.
 		if n.EmptyIn < 0 || t.EmptyIn < 0 {
 			t.EmptyIn = -1 // unknown
 		} else {
@@ -144,6 +149,7 @@ func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webho
 		}
 		for _, f := range failed {
 			reason, place := failureReason(lang, f), failurePlace(lang, f)
+			// The filters offer all values, including the values of failures that are hidden now.
 			reasons.add(f.Reason, reason)
 			places.add(f.Place, place)
 			if (d.Reason != "" && f.Reason != d.Reason) || (d.Where != "" && f.Place != d.Where) {
@@ -177,7 +183,7 @@ func failureReason(lang ui.Lang, f backlog.Failed) string {
 	return strings.TrimPrefix(reason, jobs.ErrPermanent.Error()+": ")
 }
 
-// failurePlace names the place that stores a failure.
+// failurePlace names the place that stores a failure: a node, Redis, or the messages to guardians (notices).
 func failurePlace(lang ui.Lang, f backlog.Failed) string {
 	switch f.Place {
 	case backlog.Redis:
@@ -205,6 +211,8 @@ var queueActs = map[string]string{"retry": "retried", "dismiss": "dismissed"}
 // actOnQueue retries or dismisses failures: one with its own button, those that are checked, or
 // all that pass the filter.
 func (s *Site) actOnQueue(r *request, in *form, d *ui.Queue) (next, error) {
+	// The field act is retry or dismiss, with the suffix _all for all filtered failures. A row's button sends the field
+	// "one" with the row's id.
 	picked, act := in.picked(), in.text("act")
 	if one := in.text("one"); one != "" {
 		picked, act = []string{one}, "retry"

@@ -13,6 +13,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// The Replicas page shows the latest check-ins of all nodes side by side, so that a visitor can watch the replication.
+// It also compares chain hashes: the hash at an event covers all events up to it, so equal hashes mean equal histories.
+
 // replicaRoutes returns the routes of the Replicas page, which exists only in a demo.
 func (s *Site) replicaRoutes() []auth.Route {
 	if s.Operator.Demo == nil {
@@ -36,6 +39,7 @@ func (s *Site) readReplicas(r *request, d *ui.Replicas) error {
 				return err
 			}
 			d.Names[u.ID] = u.Name
+			// The visitor is the pupil among the demo accounts, which the sign-in page offers with one click.
 			isOneClick := slices.ContainsFunc(s.Accounts, func(a admin.Account) bool { return a.Email == u.Email })
 			if isOneClick && u.Role == attendance.Student {
 				d.Visitor = u.ID
@@ -106,6 +110,7 @@ func (s *Site) sendReplica(r *auth.Request) error {
 func latestHashes(tx *store.ReadTx) map[uint64]string {
 	m := tx.Meta()
 	hashes := map[uint64]string{m.Seq: m.Chain.String()}
+	// The newest hash is known already. Add the hashedEvents-1 hashes before it, or fewer in a short history.
 	for seq := m.Seq - min(m.Seq, hashedEvents-1); seq < m.Seq; seq++ {
 		if hash, ok := tx.ChainAt(seq); ok {
 			hashes[seq] = hash.String()
@@ -114,7 +119,8 @@ func latestHashes(tx *store.ReadTx) map[uint64]string {
 	return hashes
 }
 
-// seqBeforeCheckIns returns the number of the event that precedes the latest n check-ins.
+// seqBeforeCheckIns returns the number of the event that precedes the latest n check-ins. The search ends early at the
+// oldest stored event, or after searchedEvents events.
 func seqBeforeCheckIns(tx *store.ReadTx, n uint64) (uint64, error) {
 	m := tx.Meta()
 	seq := m.Seq
@@ -130,7 +136,7 @@ func seqBeforeCheckIns(tx *store.ReadTx, n uint64) (uint64, error) {
 	return seq, nil
 }
 
-// checkInEvents are the events that the page shows as rows.
+// checkInEvents are the events that the page shows as rows: the possible decisions about a check-in (a tap).
 var checkInEvents = []attendance.EventType{
 	attendance.TapAccepted, attendance.TapDuplicate, attendance.TapReview, attendance.TapRejected,
 }

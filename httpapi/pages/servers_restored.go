@@ -45,6 +45,8 @@ func (s *Site) readRestored(r *request, d *ui.Restored) error {
 	})
 }
 
+// readRestoredKiosks lists the kiosks (the check-in devices at the gate), which send their check-ins since the backup
+// again. backlogs contains what each kiosk has last reported about its unsent check-ins.
 func readRestoredKiosks(tx *access.Scope, backlogs map[uint64]activity.Backlog) (rows []ui.RestoredKiosk, _ error) {
 	kiosks, err := resend.Kiosks(tx.ReadTx, backlogs)
 	if err != nil {

@@ -18,6 +18,10 @@ import (
 	"github.com/hadir-school/hadir/ui/guide"
 )
 
+// A school that runs hadir on a single PC has no use for Raft terms and elections. Its status page shows four plain
+// checks instead: whether check-ins are saved, the disk, the clock and the backups. It also lists the findings, which
+// are the problems that package health has detected. A health.Verdict is a list of findings.
+
 // pcFindings maps the key of a health finding to its variant for a school with a single PC. The usual texts name a
 // server, or refer to the Servers page.
 var pcFindings = map[string]string{
@@ -60,13 +64,14 @@ func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	return nil
 }
 
-// readPCState reads the last check-in, and whether nightly backups are on. It returns the time zone of the site, or UTC
+// readPCState reads the last check-in, and whether nightly backups are on. It returns the school's time zone, or UTC
 // if that cannot be read.
 func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 	zone := utc
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		zone = siteZone(tx.Params().Zone)
 		d.NoGate = !settings.Gate.IsOn(tx)
+		// The newest record of any day.
 		last, _, err := tx.Attendances(store.Query{To: math.MaxInt32, Limit: 1})
 		if err != nil {
 			return err
@@ -93,7 +98,8 @@ func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
 
 	all := s.warnings(r.Context(), renamed)
 	for i, w := range all {
-		if w.Href == clusterPath || r.Kind() != access.Admin && !strings.HasPrefix(w.Href, guide.Path) {
+		mayOpen := r.Kind() == access.Admin || strings.HasPrefix(w.Href, guide.Path) // Anyone may read the guide.
+		if w.Href == clusterPath || !mayOpen {
 			all[i].Href = ""
 		}
 	}
@@ -122,13 +128,13 @@ func checkOfDisk(v health.Verdict, n cluster.NodeStatus) ui.Check {
 // checkOfClock evaluates the clock. It reports "right" only while a time source confirms the time.
 func checkOfClock(t siteclock.Status) ui.Check {
 	switch {
-	case t.Doubt != "":
+	case t.Doubt != "": // The time is unknown.
 		return ui.Check{State: "doubtful", Tone: "bad"}
 	case t.Jumped:
 		return ui.Check{State: "changing", Tone: "warn"}
 	case t.Trust == siteclock.BySource:
 		return ui.Check{State: "right", Tone: "good"}
-	case t.Trust == siteclock.ByPerson:
+	case t.Trust == siteclock.ByPerson: // A person has entered the time.
 		return ui.Check{State: "given", Tone: "plain"}
 	}
 	return ui.Check{State: "unchecked", Tone: "plain"}
@@ -136,10 +142,11 @@ func checkOfClock(t siteclock.Status) ui.Check {
 
 // fillBackup describes the backups. They are good if the last one is recent and on another disk, and more will follow.
 func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
+	// If the first finding is about backups, add the cause.
 	if len(d.Findings) > 0 && (d.Findings[0].Key == "pc_backup" || d.Findings[0].Key == "pc_backup_failed") {
 		d.Fault = b.Fault
 	}
-	if b.Silent {
+	if b.Silent { // The server has not responded, so the state stays unknown.
 		return
 	}
 
@@ -150,7 +157,7 @@ func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
 	}
 }
 
-// checkOfBackup evaluates the last backup of a server that responds.
+// checkOfBackup evaluates the last backup of a server that responds. b.Good is the time of its last successful backup.
 func checkOfBackup(b ui.BackupServer, now time.Time, isTimeKnown bool) ui.Check {
 	switch age := now.Sub(b.Good); {
 	case b.Fault != "":
@@ -159,7 +166,7 @@ func checkOfBackup(b ui.BackupServer, now time.Time, isTimeKnown bool) ui.Check 
 		return ui.Check{State: "none", Tone: "warn"}
 	case len(b.Files) == 0:
 		return ui.Check{State: "gone", Tone: "warn"}
-	case !isTimeKnown || age < -time.Minute: // One may have begun during this request.
+	case !isTimeKnown || age < -time.Minute: // The minute allows for a backup that began during this request.
 		return ui.Check{State: "undated", Tone: "plain"}
 	case age >= backup.MaxAge:
 		return ui.Check{State: "old", Tone: "warn"}
