@@ -14,6 +14,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file serves GET /backup, which downloads a snapshot of the whole state, and POST /restore, which replaces the
+// state with such a file. Both can take long, so the deadlines apply to each read or write and not to the request.
+
 const (
 	mediaBackup = "application/octet-stream"
 	// progressTimeout is how long a backup may make no progress, in either direction.
@@ -36,7 +39,7 @@ func (a *API) getBackup(r *auth.Request) error {
 		return r.Send(http.StatusOK, mediaBackup, nil)
 	}
 
-	r.WriteWithin(0) // the check of the snapshot takes as long as the disk needs
+	r.WriteWithin(0) // Remove the deadline, because verifying the snapshot takes as long as the disk needs.
 	err := a.Operator.Backup(r.Context(), r.Caller, plain, func(s *store.Snapshot) { a.sendBackup(r, s, plain) })
 	if err != nil {
 		r.WriteWithin(web.ResponseTimeout)
@@ -85,6 +88,7 @@ func (r steadyReader) Read(b []byte) (int, error) {
 	return r.HTTP.Body.Read(b)
 }
 
+// restoredJSON is the response to a restore. A restore begins a new history of events, which Epoch names.
 type restoredJSON struct {
 	Epoch   string     `json:"epoch"`
 	Seq     uint64     `json:"seq"`
@@ -109,7 +113,7 @@ func (a *API) postRestore(r *auth.Request) error {
 	if media, _, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type")); err != nil || media != mediaBackup {
 		return problem.New(problem.CodeUnsupportedType, "Send the backup as "+mediaBackup+".")
 	}
-	r.WriteWithin(0) // after the body the restore takes as long as the disks need
+	r.WriteWithin(0) // Remove the deadline, because the restore takes as long as the disks need.
 	done, err := a.Operator.Restore(r.Context(), r.Caller, steadyReader{r.Request})
 	r.WriteWithin(web.ResponseTimeout)
 	if err != nil {

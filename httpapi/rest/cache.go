@@ -15,12 +15,15 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
+// This file caches downloaded files of attendance records, which it calls results. A node looks first in its own LRU
+// cache, and then in the optional Cache that all nodes share.
+
 // Cache shares results between nodes. A result never becomes stale: its key contains
 // everything that it depends on.
 type Cache interface {
 	// Get takes 100 ms at most.
 	Get(ctx context.Context, key [sha256.Size]byte) ([]byte, bool)
-	// Put does not block, and may do nothing. value must not change any more.
+	// Put does not block, and may do nothing. The caller must not change value afterwards.
 	Put(key [sha256.Size]byte, value []byte)
 }
 
@@ -42,7 +45,7 @@ type results struct {
 
 	mu    sync.Mutex
 	byKey map[resultKey]*list.Element
-	order list.List // of *result, the latest used in front
+	order list.List // contains *result values, the most recently used first
 	bytes int
 }
 
@@ -93,6 +96,7 @@ func (r *results) put(key resultKey, body []byte) {
 	}
 }
 
+// add stores a result in this node's memory, and evicts the least recently used results above maxResults.
 func (r *results) add(key resultKey, body []byte) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -109,7 +113,8 @@ func (r *results) add(key resultKey, body []byte) {
 }
 
 // keyOf returns the cache key of a file of records. It covers the query, the caller's permissions and the version of
-// the state. The file must depend on nothing else, such as the node, the clock or earlier requests.
+// the state. It also covers missing: the reasons why check-ins may be missing, which the file prints. The file must
+// depend on nothing else, such as the node, the clock or earlier requests.
 func keyOf(s *access.Scope, l register.List, form sheet.Form, missing incomplete.Reasons) resultKey {
 	m := s.Meta()
 	viewer := uint64(0) // Callers who may see everyone get the same file, and share a key.

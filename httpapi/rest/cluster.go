@@ -16,6 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file serves the endpoints about the cluster itself: its status, leadership transfer, removal of a node,
+// comparison of the replicas, the controls of a demo, and the probes /healthz, /readyz and /metrics.
+
 func (a *API) getCluster(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, a.Live.ClusterView())
 }
@@ -98,6 +101,7 @@ type comparisonJSON struct {
 	Items []hashesJSON `json:"items"`
 }
 
+// postVerify compares the replicas. Each node reports a hash of its events (chain) and a hash of its state.
 func (a *API) postVerify(r *auth.Request) error {
 	found, equal, err := a.Operator.Compare(r.Context(), r.Caller)
 	if err != nil {
@@ -114,6 +118,7 @@ func (a *API) postVerify(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, out)
 }
 
+// getPresence lists the users who are connected now. It is unrelated to attendance.
 func (a *API) getPresence(r *auth.Request) error {
 	q := r.FreshQuery("limit", "cursor")
 	limit, after, how := q.Limit(), q.ID("cursor"), q.Fresh()
@@ -155,6 +160,7 @@ func (a *API) getMetrics(r *auth.Request) error {
 	return nil
 }
 
+// description returns the OpenAPI description as JSON.
 var description = sync.OnceValues(openapi.JSON)
 
 func getDescription(r *auth.Request) error {
@@ -176,6 +182,8 @@ type check struct {
 // it for later. If decide is set, queueing is not enough: the node also needs a leader, a quorum and a fresh state.
 func (a *API) readiness(ctx context.Context, decide bool) []check {
 	s := a.Node.Status()
+
+	// Find this node's state, count the working voters, and list the nodes that are stalled: running without progress.
 	state, diskFree := cluster.Joining, true
 	reachable := 0
 	var stalls []check
@@ -194,6 +202,8 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			stalls = append(stalls, check{name: n.Name + " has damaged data", optional: true})
 		}
 	}
+
+	// Either a leader or a usable queue is enough by default, so each of the two is optional while the other exists.
 	_, err := a.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		_, err := tx.Secret(access.SecretName)
 		return err
@@ -218,6 +228,7 @@ func (a *API) readiness(ctx context.Context, decide bool) []check {
 			// A node with a stale state queues check-ins.
 			check{name: "state is fresh", ok: !s.Fresh.Stale})
 	}
+	// The remaining checks are listed only while they fail.
 	if s.Time.Doubt != "" {
 		checks = append(checks, check{name: "time is known", optional: !decide && canQueue})
 	}
@@ -244,7 +255,7 @@ func (a *API) getReady(r *auth.Request) error {
 	if status != http.StatusOK {
 		r.Header().Set("Retry-After", "1")
 	}
-	if a.Hosting.IsOn() { // The reasons are for the operator.
+	if a.Hosting.IsOn() { // If an operator hosts the school, only the operator may see the reasons.
 		return r.SendText(status, http.StatusText(status)+"\n")
 	}
 	return r.SendText(status, lines.String())

@@ -12,8 +12,11 @@ import (
 )
 
 // This file serves GET /days: the attendance code of each person for each session of a day, such as present, late or
-// sick.
+// sick. A session is a part of the school day, such as the morning. The codes are computed ("judged") on each request,
+// and can change with time alone: a pupil who has not come yet becomes absent.
 
+// daysJSON is a page of days. NextChangeAt is the earliest such change on the page, so that a client knows when to ask
+// again. Incomplete lists the reasons why check-ins may be missing.
 type daysJSON struct {
 	web.List[dayJSON]
 	NextChangeAt web.Time           `json:"next_change_at"`
@@ -28,6 +31,7 @@ type dayJSON struct {
 	Pending      []uint64   `json:"pending_claims,omitempty"`
 }
 
+// markJSON is one person's attendance in one session.
 type markJSON struct {
 	Code         string            `json:"code"`
 	Late         attendance.Minute `json:"late_minutes"`

@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// postFailingJob starts a report of today's records that fails until an administrator retries it.
+// postFailingJob starts a report of today's records that fails until an administrator retries it. It exists only in a
+// demo, to show how failed jobs are handled.
 func (a *API) postFailingJob(r *auth.Request) error {
 	var report register.Report
 	if _, err := r.Read(cluster.Read{}, func(s *access.Scope) error {

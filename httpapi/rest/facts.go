@@ -36,6 +36,7 @@ func factRoutes() (table []auth.Route) {
 			del(one, k.Rights.Delete, c.delete),
 		)
 	}
+	// A kind omits an operation by declaring no permissions for it.
 	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.Access == access.Access{} })
 }
 
@@ -94,6 +95,8 @@ func (c collection) patch(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, jsonFact(f))
 }
 
+// put changes the fact with this id, or creates a fact if id is 0. A roll call whose body contains attendance codes is
+// saved like a teacher's form.
 func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 	in := r.ReadJSON()
 	key, err := r.IdempotencyKey()
@@ -112,6 +115,8 @@ func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 
 func (c collection) delete(r *auth.Request) error { return deleteFact(r, c.kind.Of, 0) }
 
+// deleteFact deletes the fact whose id is in the path. If since is not 0, it deletes only the version of a schedule
+// that begins on that day.
 func deleteFact(r *auth.Request, kind attendance.FactKind, since attendance.Day) error {
 	return actByID(r, func(ctx context.Context, caller *access.Caller, key string, id uint64) error {
 		return facts.Delete(ctx, caller, key, facts.Ref{Kind: kind, ID: id}, since)
@@ -137,7 +142,7 @@ type ownHoursJSON struct {
 }
 
 // getOwnHours serves GET /special-days/{id}/own-hours: the groups and people that keep their own hours on that special
-// day.
+// day. A special day is a calendar entry that overrides the weekly schedule, such as a holiday or a short day.
 func getOwnHours(r *auth.Request) error {
 	var owners []facts.ScheduleOwner
 	if _, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {

@@ -22,6 +22,9 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
+// Lists and reports can be downloaded as CSV or Excel files instead of JSON, as in GET /attendances?format=csv. This
+// file chooses the format and sends the download.
+
 // fileFormats are the values of the parameter format that ask for a file.
 var fileFormats = []string{"csv", "xlsx"}
 
@@ -97,13 +100,14 @@ func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Fre
 func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
 	var whole cachedFile
 	var b bytes.Buffer
-	missing := r.Incomplete().On(l.Days())
+	missing := r.Incomplete().On(l.Days()) // Reasons why check-ins may be missing on these days.
 	out := register.NewFile(&b, form, missing)
 	for first := true; ; first = false {
+		// Encode the next page into b.
 		var next store.Cursor
 		var key resultKey // under which the whole file may be cached
 		fresh, err := r.Read(how, func(s *access.Scope) (err error) {
-			all := l
+			all := l // The cache key describes the whole list, so it omits the cursor.
 			all.Before = store.Cursor{}
 			key = keyOf(s, all, form, missing)
 			next, _, err = out.WritePage(s, l)
@@ -116,6 +120,8 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 			a.Log.Warn("download of records failed", "request", r.ID, "error", err)
 			panic(http.ErrAbortHandler)
 		}
+
+		// The first page sets the headers. If more pages follow, the cache may have the whole file.
 		if first {
 			if err := r.Attach(l.Filename(form)); err != nil {
 				return err
@@ -134,6 +140,8 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 				return nil
 			}
 		}
+
+		// Send the page, and collect it for the cache.
 		writePart(r, b.Bytes())
 		whole.add(key, b.Bytes())
 		b.Reset()
@@ -144,6 +152,7 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 			return nil
 		}
 		_ = http.NewResponseController(r.Writer()).Flush()
+		// The next page must come from a state that is at least as new.
 		l.Before, how = next, cluster.Read{MinIndex: fresh.Index}
 	}
 }

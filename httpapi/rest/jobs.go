@@ -21,6 +21,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// Long work, such as an import or a large report, runs as a background job. The request that starts it gets 202
+// Accepted and the URL of the job. The client polls that URL until the job is done, and then fetches its result.
+
 const jobsURL = web.Prefix + "/jobs/"
 
 type jobJSON struct {
@@ -46,11 +49,14 @@ type jobProgressJSON struct {
 	Of   int `json:"of"`
 }
 
+// jobsJSON lists the jobs. Away names the nodes or stores that did not respond, whose jobs are missing from the list.
 type jobsJSON struct {
 	Items []jobJSON `json:"items"`
 	Away  []string  `json:"not_asked"`
 }
 
+// jsonJob returns a job with what the client needs next: the URL of its result, the id with which an administrator
+// retries it after a failure, or its progress. The API offers no result for webhook deliveries and bulk actions.
 func (a *API) jsonJob(j jobs.Job) jobJSON {
 	out := jobJSON{
 		ID: j.ID, Kind: j.Kind, State: string(j.State), Owner: j.Owner, Tries: j.Tries, Reason: j.Reason, CreatedAt: web.TimeOf(j.CreatedAt),
@@ -90,6 +96,7 @@ func (a *API) postReport(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
+// postImport starts a job that imports people and their classes from a spreadsheet.
 func (a *API) postImport(r *auth.Request) error {
 	q := r.Query("dry_run", "on", "deactivate_missing", "generate_passwords", "replace_passwords",
 		"columns", "sheets", "role", "ignore_headings", "phone_owner")
@@ -113,6 +120,7 @@ func (a *API) postImport(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
+// postBasicImport imports users from a small CSV file during the request, without a job.
 func (a *API) postBasicImport(r *auth.Request) error {
 	q := r.Query("dry_run")
 	dryRun := q.Flag("dry_run")
@@ -147,6 +155,8 @@ func (a *API) getJob(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, a.jsonJob(job))
 }
 
+// getJobResult sends the result of a job. Imports and the jobs of attendance machines (such as fingerprint readers)
+// have a JSON result. Reports have a file.
 func (a *API) getJobResult(r *auth.Request) error {
 	id := r.Var("job")
 	job, err := a.Jobs.Find(r.Context(), id)
@@ -181,8 +191,9 @@ func (a *API) getJobResult(r *auth.Request) error {
 	return a.sendJobFile(r, job, body)
 }
 
-// sendJobFile sends the file of a report or a recap. It writes the file again if personal data or old events were
-// deleted after the raft index at which the job was started.
+// sendJobFile sends the file of a report: a list of records, or a recap (the attendance totals of a month or semester).
+// It writes the file again if personal data or old events were deleted after the raft index at which the job was
+// started, so that the download contains no erased data.
 func (a *API) sendJobFile(r *auth.Request, job jobs.Job, body []byte) error {
 	spec, err := fileOf(job)
 	if err != nil {

@@ -18,7 +18,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/teaching"
 )
 
-// This file serves the lessons that teachers record, and the bell times, which divide a day into numbered periods.
+// This file serves the lessons that teachers record, and the bell times, which divide a day into numbered periods. A
+// lesson's marks are the attendance codes of its pupils. The field incomplete, called missing in the code, lists the
+// reasons why check-ins may be missing.
 
 func (a *API) lessonRoutes() []auth.Route {
 	one := access.Staff.About(access.OneGroup)
@@ -36,7 +38,7 @@ func (a *API) lessonRoutes() []auth.Route {
 
 // lessonJSON is a lesson in the form that events use, followed by the fields that only a response contains.
 type lessonJSON struct {
-	fact  json.RawMessage
+	fact  json.RawMessage // the stored lesson, as a JSON object
 	added struct {
 		First      *uint8              `json:"first,omitempty"`
 		Last       *uint8              `json:"last,omitempty"`
@@ -58,6 +60,7 @@ func (l lessonJSON) MarshalJSON() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Merge the two objects: {"a":1} and {"b":2} become {"a":1,"b":2}.
 	return slices.Concat(l.fact[:len(l.fact)-1], []byte(","), added[1:]), nil
 }
 
@@ -160,6 +163,7 @@ func patchLesson(r *auth.Request) error {
 	return putLesson(r, id)
 }
 
+// putLesson changes the lesson with this id, or creates a lesson if id is 0.
 func putLesson(r *auth.Request, id uint64) error {
 	in := r.ReadJSON()
 	key, err := r.IdempotencyKey()
@@ -182,6 +186,8 @@ func putLesson(r *auth.Request, id uint64) error {
 	return r.SendJSON(http.StatusCreated, out)
 }
 
+// bellsJSON contains the periods of each weekday. Special contains the periods of days on which the calendar sets other
+// hours.
 type bellsJSON struct {
 	Week    [][]periodJSON `json:"week"`
 	Special []periodJSON   `json:"special"`

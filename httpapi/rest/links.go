@@ -43,7 +43,7 @@ type linkJSON struct {
 // addressedSlip is the slip of a guardian's link, with the settings that determine the link's URL.
 type addressedSlip struct {
 	link.Slip
-	way home.Settings
+	way home.Settings // how the school is reached from home
 }
 
 func readSlip(s *access.Scope, pupil uint64) (slip addressedSlip, err error) {
@@ -90,12 +90,13 @@ func (a *API) postLink(r *auth.Request) error {
 	if err == nil {
 		err = link.RecordShown(r.Context(), r.Caller, 0, slip.Slip)
 	}
-	if err != nil { // the link is replaced, and a request under the same key returns it
+	if err != nil { // The link is already replaced. Ask for a retry under the same key, which returns the new link.
 		return problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
 	return a.sendLink(r, slip, web.FreshnessOf(fresh))
 }
 
+// deleteLinkLock unlocks a link. A guardian opens it with the last digits of her phone number, and wrong tries lock it.
 func deleteLinkLock(r *auth.Request) error { return actByID(r, link.Unlock) }
 
 func (a *API) sendLink(r *auth.Request, slip addressedSlip, fresh web.Freshness) error {
@@ -112,7 +113,7 @@ type replacedJSON struct {
 	UserIDs []uint64 `json:"user_ids"`
 }
 
-// replaceAll returns the handler that replaces one kind of secret for a whole group.
+// replaceAll returns the handler that replaces the guardians' links or the printed cards of a whole group.
 func (a *API) replaceAll(kind attendance.PrintedSecret) handler {
 	return func(r *auth.Request) error {
 		group, errID := r.PathID()

@@ -16,12 +16,15 @@ import (
 // This file serves the management of attendance machines, such as fingerprint readers. The machines themselves upload
 // to package zkteco.
 
+// machinesJSON lists the registered machines. Unknown lists unregistered machines that have contacted a node.
 type machinesJSON struct {
 	Items   []machineJSON `json:"items"`
 	Unknown []contactJSON `json:"unknown"`
 	web.Freshness
 }
 
+// machineJSON is a registered machine. Stamp is its upload cursor, and Waiting counts the uploaded lines that await an
+// administrator's decision. Memory is the status of the request that it send its whole log.
 type machineJSON struct {
 	Token   tokenJSON    `json:"token"`
 	Stamp   string       `json:"stamp"`
@@ -33,6 +36,7 @@ type machineJSON struct {
 	Address       string           `json:"address,omitempty"`
 }
 
+// contactJSON describes a machine's last request.
 type contactJSON struct {
 	Serial  string   `json:"serial"`
 	Address string   `json:"address"`
@@ -97,6 +101,7 @@ func (a *API) postBundle(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
+// putMachineAddress sets the network address from which a machine may upload.
 func putMachineAddress(r *auth.Request) error {
 	id, errID := r.PathID()
 	network, err := machines.ReadAddress(r.ReadJSON())
@@ -109,6 +114,8 @@ func putMachineAddress(r *auth.Request) error {
 // postReadAgain asks a machine to send its whole log again.
 func postReadAgain(r *auth.Request) error { return actByID(r, machines.ReadAgain) }
 
+// postMachineFile starts a job that imports a machine's log from a file, as the machine saves it on a USB stick. The
+// parameter shift_minutes corrects a wrong clock. The parameter order says whether dates begin with the day or month.
 func (a *API) postMachineFile(r *auth.Request) (err error) {
 	q := r.Query("dry_run", "since", "shift_minutes", "order")
 	o := machines.FileOptions{DryRun: q.Flag("dry_run")}

@@ -10,6 +10,10 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file serves dated changes of group memberships: a user joins a group, or a class is promoted to the next school
+// year. A promotion can be undone.
+
+// membershipJSON is a period during which a user belongs to a group. As is the role: member or teacher.
 type membershipJSON struct {
 	ID    uint64 `json:"id"`
 	Name  string `json:"name"`

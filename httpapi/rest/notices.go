@@ -13,7 +13,8 @@ import (
 
 // A notice is a message to a guardian, for example that a pupil is absent. A hold is a reason why a notice is not sent
 // yet, and staff may then send or discard it. A contact status says whether the guardians of one pupil have been told
-// about one session.
+// about the pupil's attendance in one session, which is a part of the school day such as the morning. Only the Raft
+// leader sends notices, so the current holds come from the leader's report.
 
 func (a *API) noticeRoutes() []auth.Route {
 	list, pupil := access.Staff.About(access.People), access.Staff.About(access.Person)
@@ -101,6 +102,7 @@ type noticesDecidedJSON struct {
 	Changed int `json:"changed"`
 }
 
+// decideNotices returns the handler that releases held notices for sending, or discards them.
 func decideNotices(discard bool) handler {
 	read := func(in *input.Body) (notices.Decision, error) { return notices.ReadDecision(in, discard) }
 	return func(r *auth.Request) error {

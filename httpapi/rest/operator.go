@@ -15,6 +15,10 @@ import (
 )
 
 // This file serves the endpoints for operating a cluster: queued check-ins, webhooks and exports to SQL databases.
+//
+// A node queues a check-in that it cannot get decided at once. An administrator retries or dismisses the entries that
+// have failed. An export copies all events to a target database. Its watermark is the last event up to which the target
+// is complete. An event that the target refuses is parked until an administrator retries it.
 
 type queueJSON struct {
 	Nodes  []live.QueueNode  `json:"nodes"`
@@ -56,6 +60,7 @@ func (a *API) getQueue(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, out)
 }
 
+// queueActJSON counts the retried or dismissed entries. Missing names the nodes or stores that did not respond.
 type queueActJSON struct {
 	Done    int      `json:"done"`
 	Missing []string `json:"not_asked"`
@@ -87,6 +92,7 @@ type queueRowError struct {
 	Reason string `json:"reason"`
 }
 
+// postQueueImport adds check-ins that were rescued from a dead node's disk to this node's queue.
 func (a *API) postQueueImport(r *auth.Request) error {
 	entries, key, err := readBody(r, admin.ReadQueueImport)
 	if err != nil {
@@ -144,7 +150,7 @@ type exportTargetJSON struct {
 	Connected bool               `json:"connected"`
 	LastError *exportFailureJSON `json:"last_error"`
 	Events    []exportParkedJSON `json:"parked_events"`
-	Mark      uint64             `json:"mark"`
+	Mark      uint64             `json:"mark"` // the replicated copy of the watermark, which may lag
 }
 
 type exportFailureJSON struct {
@@ -268,6 +274,7 @@ type exportDifferenceJSON struct {
 	Got    string `json:"got"`
 }
 
+// postExportVerify compares a target with the events. "Want" is hadir's value, and "got" is the target's value.
 func (a *API) postExportVerify(r *auth.Request) error {
 	in := r.ReadJSON()
 	target, err := a.Operator.ReadTarget(r.Context(), in)

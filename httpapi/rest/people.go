@@ -17,6 +17,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// This file serves users, groups (such as classes) and the tokens of devices and API clients. An access.Scope is a read
+// transaction with the caller's permissions. Its Need methods return an error unless the caller may see the object.
+
 func (a *API) getUsers(r *auth.Request) error {
 	q := r.FreshQuery("q", "role", "active", "group", "identifier", "limit", "cursor")
 	limit, after, filter := q.Limit(), q.ID("cursor"), people.ReadUserFilter(q)
@@ -35,6 +38,7 @@ func (a *API) getUsers(r *auth.Request) error {
 	})
 }
 
+// userDetailJSON is a user with her groups. Groups contains the current memberships, and Memberships all of them.
 type userDetailJSON struct {
 	userJSON
 	Groups      []membershipJSON `json:"groups"`
@@ -53,7 +57,7 @@ func (a *API) getUser(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
-		if u, err = s.Shown(u); err != nil {
+		if u, err = s.Shown(u); err != nil { // Shown masks card numbers and PINs for most callers.
 			return err
 		}
 
@@ -66,7 +70,7 @@ func (a *API) getUser(r *auth.Request) error {
 			return err
 		}
 		for _, g := range groups {
-			if g.Archived { // GET /groups/{id} does not have it
+			if g.Archived { // The group was deleted, so the client could not fetch it.
 				continue
 			}
 			out.Memberships = append(out.Memberships, jsonMembership(g))
@@ -104,7 +108,7 @@ func (a *API) postUser(r *auth.Request) error {
 
 func (a *API) patchUser(r *auth.Request) error { return changeUser(r, people.ReadUser) }
 
-// identifierKind returns the kind of identifier that the path names.
+// identifierKind returns the kind of identifier that the path names, such as a card or a student number.
 func identifierKind(r *auth.Request) (attendance.IdentifierKind, error) {
 	kind, known := attendance.ParseIdentifierKind(r.Var("kind"))
 	if !known {
@@ -189,7 +193,7 @@ func (a *API) postUserPassword(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	if s.Token == "" {
+	if s.Token == "" { // Only users who change their own password get a new session.
 		return r.SendNothing()
 	}
 	return r.SendJSON(http.StatusOK, jsonSession(s))
@@ -321,6 +325,8 @@ type tokenJSON struct {
 	Owner     uint64   `json:"owner_id,omitempty"`
 }
 
+// jsonToken converts a token. secret is "" except in the response that creates the token. For a device that must be
+// paired, the secret is the pairing code.
 func jsonToken(t attendance.Token, secret string) tokenJSON {
 	out := tokenJSON{
 		ID: t.ID, Name: t.Name, Groups: append([]uint64{}, t.Groups...), Revoked: t.Revoked,

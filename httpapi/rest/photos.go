@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/photos"
 )
 
+// photoRoutes returns the routes for the photo that is attached to a leave note, such as a doctor's letter.
 func (a *API) photoRoutes() []auth.Route {
 	const path = "/notes/{id}/photo"
 	people := access.SignedIn.About(access.Person)

@@ -17,7 +17,8 @@ import (
 
 // A recap is the attendance report for a month or a semester, with one sheet for each group and one row for each
 // person. Closing a month stores its results as a numbered revision. A session is "not taken" if its attendance is
-// unknown.
+// unknown. (A session is a part of the school day, such as the morning.) The field incomplete lists the reasons why
+// check-ins may be missing.
 
 type recapJSON struct {
 	Items []sheetJSON `json:"items"`
@@ -52,6 +53,7 @@ func jsonNotTaken(all recap.NotTaken) []notTakenJSON {
 	return out
 }
 
+// closingJSON is one revision of a closed month. Its fingerprint identifies the stored results.
 type closingJSON struct {
 	GroupID     uint64   `json:"group_id"`
 	Month       string   `json:"month"`
@@ -61,6 +63,7 @@ type closingJSON struct {
 	Reason      string   `json:"reason"`
 }
 
+// rowJSON is one person's row. NIS is the school's own student number, and NISN the national student number.
 type rowJSON struct {
 	UserID   uint64         `json:"user_id"`
 	NIS      string         `json:"nis"`
@@ -141,7 +144,7 @@ func jsonClosings(all []attendance.Closing) []closingJSON {
 }
 
 func jsonSheet(printed recap.Sheet) sheetJSON {
-	s := printed.Recorded()
+	s := printed.Recorded() // The API's totals omit the earlier totals from paper. Only the report card includes them.
 	out := sheetJSON{
 		GroupID: s.GroupID, Name: s.Name, From: s.Days.Since.String(), To: (s.Days.Until - 1).String(), Revision: s.Revision,
 		Revisions: jsonClosings(s.Revisions), Rows: make([]rowJSON, len(s.Rows)), Totals: jsonTotals(s.Totals),
@@ -168,6 +171,7 @@ func jsonSheet(printed recap.Sheet) sheetJSON {
 	return out
 }
 
+// jsonLetters returns the attendance codes (letters) of each day's sessions. An unknown code is reported as absent.
 func jsonLetters(days []attendance.Letters) [][]string {
 	out := make([][]string, len(days))
 	for i, day := range days {
@@ -179,7 +183,7 @@ func jsonLetters(days []attendance.Letters) [][]string {
 	return out
 }
 
-// readRecap reads which sheets a request asks for, and in which form. It needs the scope for the present day.
+// readRecap reads which sheets a request asks for, and in which form. It uses s only for today's date.
 func readRecap(r *auth.Request, q *input.Query, s *access.Scope) (recap.Report, error) {
 	report := recap.Report{Selection: recap.ReadSelection(q, s.Today()), Lang: fileLanguage(q)}
 	if form, isFile := fileForm(r, q); isFile {
@@ -213,6 +217,7 @@ func (a *API) getRecap(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, out)
 }
 
+// postClosing closes a month.
 func postClosing(r *auth.Request) error {
 	in := r.ReadJSON()
 	group, month := in.ID("group_id"), in.RequiredText("month", attendance.MaxName)
@@ -232,6 +237,7 @@ func postClosing(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, map[string]any{"items": jsonClosings(last), "incomplete": missing})
 }
 
+// postRecapReport starts a background job that writes a recap to a file.
 func (a *API) postRecapReport(r *auth.Request) error {
 	q := r.FreshQuery(recap.Params("format", "lang", "spreadsheet")...)
 	var spec recap.Report
@@ -246,6 +252,7 @@ func (a *API) postRecapReport(r *auth.Request) error {
 		return err
 	}
 	spec.Format = cmp.Or(spec.Format, sheet.XLSX.Extension())
+	// The job may run on another node, which must first apply everything that this node has read or acknowledged.
 	spec.MinIndex = max(fresh.Index, a.Node.Acknowledged())
 	job, err := spec.Start(r.Context(), a.Jobs, r.Caller)
 	if err != nil {

@@ -20,6 +20,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+// This file serves what check-ins leave behind:
+//
+//   - A record (an "attendance") is an accepted check-in or check-out.
+//   - The logs are the stored events, which form the audit trail.
+//   - A review is a check-in that waits for a person's decision. For example, a phone that was offline claims at 09:00
+//     that its owner arrived at 06:55.
+//   - The journal lists the requests that this node has refused.
+
+// getAttendances lists records, as a page of JSON or as a whole file.
 func (a *API) getAttendances(r *auth.Request) error {
 	q := r.FreshQuery(append(register.ListParams, "by_words", "format", "spreadsheet")...)
 	l, how := register.ReadList(q), q.Fresh()
@@ -141,10 +150,10 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		return err
 	}
 	var out statsJSON
-	missing := r.Incomplete().Today()
+	missing := r.Incomplete().Today() // Reasons why check-ins may be missing.
 	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) (err error) {
 		var stats store.DayStats
-		if s.Reach() > access.Own {
+		if s.Reach() > access.Own { // The caller may see other people.
 			stats = s.Stats(totals.Day)
 		} else {
 			stats, totals.People, err = today.OfUser(s.ReadTx, totals.Day, s.Viewer.ID, s.Now())
@@ -225,7 +234,8 @@ func (a *API) getReviews(r *auth.Request) error {
 		}
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
-			// A card or a PIN is shown only if the check-in belongs to no user.
+			// Tap is the check-in, and Badge its card or PIN. The badge is shown only if it belongs to no user. Only
+			// administrators see such check-ins.
 			switch {
 			case v.Tap.UserID != 0: // only administrators see the others
 			case v.Tap.Badge.Kind == attendance.MachinePIN:
@@ -236,7 +246,7 @@ func (a *API) getReviews(r *auth.Request) error {
 			if v.Record != nil {
 				item.Attendance = new(jsonAttendance(*v.Record))
 			}
-			if v.IsPhoneClaim() {
+			if v.IsPhoneClaim() { // Many online check-ins of other users at that time suggest that the network worked.
 				others, err := checkin.Others(s.ReadTx, v)
 				if err != nil {
 					return "", err
@@ -258,6 +268,7 @@ type resolvedJSON struct {
 	DeltaMS    *int64          `json:"delta_ms,omitempty"`
 }
 
+// postReview stores the decision about one review.
 func (a *API) postReview(r *auth.Request) error {
 	seq, err := r.PathNumber("seq")
 	if err != nil {
@@ -308,6 +319,7 @@ type resolvedAllJSON struct {
 	Missed []uint64 `json:"missed"`
 }
 
+// postReviews applies one decision to several reviews.
 func (a *API) postReviews(r *auth.Request) error {
 	var seqs []uint64
 	body, key, err := readBody(r, func(in *input.Body) (attendance.Resolve, error) {

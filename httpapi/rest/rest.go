@@ -43,25 +43,25 @@ type Config struct {
 	Notices  *notices.Sender
 	Photos   *photos.Uploads
 	CheckIns *checkin.Service
-	Day      *register.Day
-	Rolls    *register.Rolls
-	Past     *past.Index
+	Day      *register.Day   // computes today's totals
+	Rolls    *register.Rolls // caches the class lists with their current attendance
+	Past     *past.Index     // caches the attendance codes of past days
 	Operator *admin.Operator
 	Live     *live.Live
-	Journal  *journal.Journal
+	Journal  *journal.Journal // records refused requests
 	Metrics  *metrics.Metrics
 	Jobs     admin.Jobs
-	Runner   jobs.Runner                      // writes the file of a job again
-	Language func(name string) sheet.Language // of files
+	Runner   jobs.Runner                      // rewrites a job's file after personal data was erased
+	Language func(name string) sheet.Language // returns the texts for downloaded files
 	Cache    Cache                            // nil if nodes share no results
-	Accounts []admin.Account                  // of a demo
+	Accounts []admin.Account                  // the public accounts of a demo; otherwise empty
 
 	// LinkAddress returns the address of a guardian's link.
 	LinkAddress func(*auth.Request, home.Settings, attendance.Link) string
 
-	BackupKey    []byte
-	ItemKeys     items.Keys
-	MetricsAllow []netip.Prefix
+	BackupKey    []byte         // encrypts downloaded backups
+	ItemKeys     items.Keys     // encrypt stored secrets, such as the settings of the message gateway
+	MetricsAllow []netip.Prefix // networks that may read /metrics without credentials
 }
 
 // API serves the routes. Its methods may be called concurrently.
@@ -159,10 +159,15 @@ func del(path string, access access.Access, do handler) auth.Route {
 }
 
 // Routes returns the route table of the API: who may use each route, and whose data it handles. Package facts declares
-// the permissions for facts.
+// the permissions for facts, which are entities such as schedules and leave notes. The modifiers mean:
+//
+//   - FromHome: teachers and pupils may also use the route from outside the school's network.
+//   - AboutMachine: the route is about the servers, so a school that an operator hosts does not have it.
+//   - ForRescue: the route can end sessions, so it works even if a thief has used up the user's rate limit.
+//   - ForSessions: the route needs a user's session, and refuses an API token.
 func (a *API) Routes() []auth.Route {
 	subscribe := get("/stream", access.SignedIn, a.Live.Subscribe)
-	subscribe.Ticket = true
+	subscribe.Ticket = true // A ticket in the query may replace the session.
 
 	table := []auth.Route{
 		post("/session", access.Anyone, a.postSession).FromHome(),

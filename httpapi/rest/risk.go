@@ -29,7 +29,7 @@ func (a *API) reports(r *auth.Request, q *input.Query) risk.Reader {
 	return risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}
 }
 
-// surveyJSON contains the fields that the responses about pupils at risk and about weekly attendance share.
+// surveyJSON contains the fields that both reports share: the period, and the reasons why check-ins may be missing.
 type surveyJSON struct {
 	From       string             `json:"from"`
 	To         string             `json:"to"`
@@ -48,6 +48,8 @@ type atRiskJSON struct {
 	Limits   risk.Limits `json:"limits"`
 }
 
+// riskPupilJSON is one pupil. Streak is her longest run of absent school days, and RunningStreak the run that still
+// goes on, or 0.
 type riskPupilJSON struct {
 	UserID        uint64        `json:"user_id"`
 	Name          string        `json:"name"`

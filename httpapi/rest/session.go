@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 )
 
+// This file serves sign-in sessions: signing in and out, listing and ending a user's sessions, and stream tickets.
+
 type sessionJSON struct {
 	Token     string   `json:"token,omitempty"`
 	ExpiresAt web.Time `json:"expires_at"`
@@ -27,7 +29,7 @@ func (a *API) postSession(r *auth.Request) error {
 	in := r.ReadJSON()
 	login, hasLogin := in.Text("login", auth.MaxLogin)
 	email, hasEmail := in.Text("email", auth.MaxLogin)
-	if hasLogin == hasEmail {
+	if hasLogin == hasEmail { // Exactly one of the two is required.
 		in.Check(invalid.New("login", invalid.OneOf, "login, email"))
 	}
 	secret := in.RequiredText("password", password.MaxLen)
@@ -58,6 +60,7 @@ func (a *API) deleteSession(r *auth.Request) error {
 	return act(r, r.SignOut)
 }
 
+// deleteSessions signs out all users. It requires the parameter everybody=true as a confirmation.
 func (a *API) deleteSessions(r *auth.Request) error {
 	q := r.Query("everybody")
 	if !q.Flag("everybody") {
@@ -76,7 +79,7 @@ type listedSessionJSON struct {
 	ExpiresAt web.Time `json:"expires_at"`
 	Current   bool     `json:"current"`
 
-	FromOutside bool `json:"from_outside,omitempty"`
+	FromOutside bool `json:"from_outside,omitempty"` // The user signed in from outside the school's network.
 }
 
 func (a *API) getUserSessions(r *auth.Request) error {
@@ -113,6 +116,8 @@ type ticketJSON struct {
 	NodeID    string   `json:"node_id"`
 }
 
+// postTicket returns a short-lived ticket, which a client puts in the URL of the WebSocket instead of its session
+// token.
 func (a *API) postTicket(r *auth.Request) error {
 	name, until, err := a.Auth.NewTicket(r)
 	if err != nil {

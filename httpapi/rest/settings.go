@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
+// settingsJSON contains the only setting that /settings offers: the first day on which attendance counts.
 type settingsJSON struct {
 	CountsFrom string `json:"counts_from"`
 }

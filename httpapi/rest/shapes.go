@@ -63,6 +63,9 @@ func jsonLocation(l attendance.Location) locationJSON {
 	}
 }
 
+// evidenceJSON contains the data that supports a person's presence at a check-in. GateCode means that the phone has
+// scanned the code at the school's gate. By is the sender: "self", "device" or the id of another user. FromOutside
+// means that the request came from outside the school's network.
 type evidenceJSON struct {
 	Place    string `json:"place"`
 	GateCode bool   `json:"gate_code"`
@@ -72,6 +75,8 @@ type evidenceJSON struct {
 	FromOutside bool `json:"from_outside,omitempty"`
 }
 
+// attendanceJSON is a record: an accepted check-in or check-out. If it was made offline, ClaimedAt is the time that the
+// client has claimed, and ClaimTrusted reports whether the receiving node trusted that time.
 type attendanceJSON struct {
 	ID          uint64   `json:"id"`
 	UserID      uint64   `json:"user_id"`

@@ -11,7 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// This file serves GET /timesheets: the working time of each member of staff, by day and in total.
+// This file serves GET /timesheets: the working time of each member of staff, by day and in total. A day consists of
+// sessions, such as a morning and an evening shift. The field incomplete lists the reasons why check-ins may be
+// missing.
 
 type timesheetsJSON struct {
 	Month  string          `json:"month"`
@@ -23,6 +25,11 @@ type timesheetsJSON struct {
 	Incomplete incomplete.Reasons `json:"incomplete"`
 }
 
+// timesheetJSON is one person's timesheet. NIP is the Indonesian civil servant number.
+//
+// Closing a month stores its results as a numbered revision, which Fingerprint identifies. Changed means that the
+// results differ from the last revision. Signed contains the minutes in that revision. IsComputed means that the
+// revision has no minutes, so it covers only the attendance codes.
 type timesheetJSON struct {
 	UserID      uint64         `json:"user_id"`
 	Name        string         `json:"name"`
@@ -50,6 +57,8 @@ type workDayJSON struct {
 	Sessions []workJSON        `json:"sessions"`
 }
 
+// workJSON is one session of a day. NotTaken means that its attendance is unknown. Stays are the spans between a
+// check-in and a check-out.
 type workJSON struct {
 	Code       string            `json:"code"`
 	Kind       string            `json:"kind"`
@@ -68,6 +77,7 @@ type workJSON struct {
 	Remote     []remoteJSON      `json:"remote,omitempty"`
 }
 
+// remoteJSON is a check-in that may have been made away from school.
 type remoteJSON struct {
 	At  web.Time `json:"at"`
 	Why string   `json:"why"`
@@ -78,6 +88,8 @@ type stayJSON struct {
 	Until web.Time `json:"until"`
 }
 
+// doubtfulJSON is a check-in that does not fit the others. TakenAs is the direction, in or out, that was inferred for
+// it, or "" if it was not counted.
 type doubtfulJSON struct {
 	At      web.Time `json:"at"`
 	TakenAs string   `json:"taken_as"`
