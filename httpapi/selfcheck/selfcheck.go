@@ -1,5 +1,8 @@
 // Package selfcheck tests a school's public URL by sending a request to it. It implements both the client and the
 // handler of that request. Package home evaluates the response.
+//
+// A school is reached from the internet through a tunnel or a reverse proxy. That must forward to the node's outside
+// listener, which serves fewer routes than the ordinary listener for the school's own network.
 package selfcheck
 
 import (
@@ -101,6 +104,8 @@ func fetch(ctx context.Context, client *http.Client, address string) (status int
 	return resp.StatusCode, string(content), errors.Join(err, resp.Body.Close())
 }
 
+// faultOfError classifies a failed request. isConnected means that the TCP connection was established. Without any sign
+// of the other side, the result is Unchecked, because the school's own internet link may be down.
 func faultOfError(err error, isConnected bool) home.Fault {
 	lookup, _ := errors.AsType[*net.DNSError](err)
 	_, isUntrusted := errors.AsType[*tls.CertificateVerificationError](err)
@@ -119,6 +124,8 @@ func faultOfError(err error, isConnected bool) home.Fault {
 	return home.Unchecked
 }
 
+// faultOfStatus classifies a response. A 5xx comes from a proxy that cannot reach hadir. A 4xx other than 429, or a 2xx
+// other than 200, comes from another site.
 func faultOfStatus(status int) home.Fault {
 	switch {
 	case status == http.StatusOK:

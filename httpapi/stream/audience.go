@@ -15,19 +15,19 @@ type Topic uint8
 const (
 	Attendance Topic = iota // numbered events
 	Totals                  // counts of all events, for subscribers that get only some of them
-	Cluster
-	Presence
-	Queue
-	Pending
-	Progress
-	Facts // the raft index of the latest change of a fact, without its content
-	topics
+	Cluster                 // the status of the nodes
+	Presence                // the users who are connected
+	Queue                   // the numbers of queued check-ins and jobs
+	Pending                 // the status of the user's own queued check-ins
+	Progress                // the progress of the user's own jobs, and of the replication of her own events
+	Facts                   // signals a change of a fact, such as a schedule or a leave note, without its content
+	topics                  // the number of topics
 )
 
 var topicNames = [topics]string{"attendance", "totals", "cluster", "presence", "queue", "pending", "progress", "facts"}
 
-// String returns the name of the topic, which is also the t of its frames. The frames of
-// Attendance are called event and mark.
+// String returns the name of the topic, which is also the field "t" in the JSON of its frames. The exception is
+// Attendance, whose frames have the types "event" and "mark" (a new position without an event).
 func (t Topic) String() string {
 	if t >= topics {
 		return fmt.Sprintf("unknown(%d)", uint8(t))
@@ -57,7 +57,8 @@ func (s Topics) Without(t Topic) Topics { return s &^ (1 << t) }
 // Has reports whether a topic is in the set.
 func (s Topics) Has(t Topic) bool { return s&(1<<t) != 0 }
 
-// Audience describes what a user may see at one moment. It is immutable.
+// Audience describes whose events a user may see at one moment. It is immutable. For example, an administrator sees all
+// events, a teacher sees events about herself and her classes' pupils, and a pupil sees only her own events.
 type Audience struct {
 	All  bool   // sees everything
 	Self uint64 // the user
@@ -66,7 +67,7 @@ type Audience struct {
 	People map[uint64]struct{}
 	// Days contains, for each current or former member of those groups, the days on which the user may see that member.
 	Days  map[uint64]attendance.DaySet
-	Epoch string // history that the permissions were read from
+	Epoch string // history of events that the permissions were read from; a restore begins a new history
 	AsOf  uint64 // newest event that they reflect
 }
 

@@ -33,6 +33,9 @@ const closeTimeout = time.Second
 //
 // One goroutine reads (readLoop), and another writes (flush). The comments call that writer "the flush". wake starts
 // the writer unless it is running, and the writer exits when it has nothing left to write.
+//
+// The first frame is the hello, which contains the client's starting position. A mark is a frame that advances that
+// position without an event, so that a client which may see only some events can resume after the hidden events.
 type client struct {
 	hub         *Hub
 	user        uint64
@@ -43,17 +46,17 @@ type client struct {
 	connectedAt time.Duration
 	done        chan struct{} // closed when nothing more will be written
 
-	audience atomic.Pointer[Audience]
-	recheck  atomic.Uint64 // newest event that may have changed its permissions
+	audience atomic.Pointer[Audience] // what the user may see
+	recheck  atomic.Uint64            // newest event that may have changed its permissions
 
 	// Written by the flush. Times are those of Hub.now.
 	position atomic.Uint64 // newest event that was sent or filtered out
 	lastSent atomic.Uint64 // seq of the last event or mark
-	markedAt atomic.Int64
-	pingedAt atomic.Int64
-	started  atomic.Bool // hello was sent
-	caughtUp atomic.Bool // it once was within MaxBehind of the newest event
-	writing  atomic.Bool
+	markedAt atomic.Int64  // time of the last mark, or of the hello
+	pingedAt atomic.Int64  // time of the last ping
+	started  atomic.Bool   // hello was sent
+	caughtUp atomic.Bool   // it once was within MaxBehind of the newest event
+	writing  atomic.Bool   // a blocking write is in progress
 
 	pongAt atomic.Int64 // written by readLoop
 
@@ -64,9 +67,9 @@ type client struct {
 	todo  todo
 
 	// For the flush only.
-	epoch    string         // history of next
+	epoch    string         // history of events that next refers to; a restore begins a new history
 	next     uint64         // next event to send; 0 before hello
-	versions [topics]uint64 // of the states that were sent
+	versions [topics]uint64 // for each topic, the version of the state that was last sent
 
 	// For readLoop only.
 	quota time.Duration // when the rate limit for received frames is fully restored; see countFrame
@@ -120,8 +123,8 @@ func (c *client) wakeInline() {
 	}
 }
 
-// inMemory reports whether the next write needs nothing from the store. Only the flush may call
-// it.
+// inMemory reports whether the next write needs nothing from the store: the hello was sent, the permissions are up to
+// date, and the next events are in memory. Only the flush may call it.
 func (c *client) inMemory() bool {
 	return c.next != 0 && c.recheck.Load() <= c.audience.Load().AsOf && c.hub.log.covers(c.epoch, c.next)
 }
@@ -170,15 +173,20 @@ func (c *client) check(now time.Duration, wall time.Time, head uint64) {
 		c.close(Forbidden, "the session has expired")
 		return
 	}
+	// A client that does not answer a ping is gone.
 	if c.pingedAt.Load() > c.pongAt.Load() && since(&c.pingedAt) > l.PongWithin {
 		c.abort()
 		return
 	}
+	// A client that had caught up is now too far behind in a blocked write. A deadline in the past interrupts that
+	// write, and the flush then closes the connection with the code Slow.
 	if c.writing.Load() && c.caughtUp.Load() && head > c.position.Load()+l.MaxBehind {
 		c.wire.SetWriteDeadline(time.Unix(1, 0)) //nolint:errcheck // fails only if it is closed already
 		return
 	}
-	due := !c.started.Load() // it waits for this node to catch up
+
+	// Wake the flush to retry the hello, to send a ping, or to send a mark after events that were filtered out.
+	due := !c.started.Load() // Without a hello, the client waits for this node to catch up.
 	if since(&c.pingedAt) >= l.PingEvery && now-c.connectedAt >= l.PingEvery {
 		c.enqueue(func(t *todo) { t.ping = true })
 		due = true
@@ -200,6 +208,7 @@ func (c *client) flush() {
 // step does one write and reports whether to continue. If quick is set, step never blocks: it hands whatever the socket
 // does not accept immediately to a new goroutine.
 func (c *client) step(quick bool) bool {
+	// Take the pending output, or end the flush if there is none.
 	c.mu.Lock()
 	if !c.again || c.ended {
 		c.busy = false
@@ -213,6 +222,8 @@ func (c *client) step(quick bool) bool {
 	if t.abort {
 		return c.closeBroken()
 	}
+
+	// Compose the frames. Closing and blocking writes must not run in a quick step.
 	out := outputs.Get().(*output)
 	if t.close == nil {
 		t.close = c.compose(out, &t)
@@ -228,6 +239,8 @@ func (c *client) step(quick bool) bool {
 	case !quick:
 		return c.write(out, 0)
 	}
+
+	// Write what the socket accepts at once. A new goroutine writes the rest, and continues as the flush.
 	n := c.tryWrite(out.bufs)
 	if n < out.bytes {
 		c.hub.spawn(func() {
@@ -321,7 +334,7 @@ func (c *client) advance(out *output) {
 	c.position.Store(out.next - 1)
 	c.lastSent.Store(max(c.lastSent.Load(), out.last))
 	if out.events > 0 {
-		age := time.Duration(-1)
+		age := time.Duration(-1) // Events from before the connection have no meaningful delivery delay.
 		if out.at >= c.connectedAt {
 			age = c.hub.now() - out.at
 		}

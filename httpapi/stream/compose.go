@@ -10,6 +10,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file composes the content of one write to a client: events, topic states, messages and control frames.
+//
+// A connection begins with a hello frame, which contains the position after which events follow. A position is an event
+// number (seq) in an epoch. An epoch names one history of events, and restoring a backup begins a new history. A mark
+// frame advances the position without an event, for a client whose permissions hide some events.
+
 const (
 	maxWrite  = 256 << 10 // bytes from memory in one write, approximately
 	maxStored = 128       // events from the store in one write
@@ -42,7 +48,7 @@ func (c *client) compose(out *output, t *todo) *closeStatus {
 		if status != nil {
 			return status
 		}
-		if !started {
+		if !started { // Only control frames may precede the hello, so put the rest back.
 			c.enqueue(func(later *todo) {
 				later.messages = append(t.messages, later.messages...)
 				later.mark = later.mark || t.mark
@@ -87,7 +93,7 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 	case p == nil:
 	case !attendance.NamesHistory(p.Epoch, epoch):
 		reset = "epoch"
-	case p.After <= head:
+	case p.After <= head: // This node has reached the position, but may have deleted the events after it.
 		now, err := h.readStore(h.ctx, p.After, 0, nil)
 		switch {
 		case err != nil:
@@ -99,7 +105,7 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 		default:
 			seq = p.After
 		}
-	case h.now()-c.connectedAt < h.cfg.Limits.Wait:
+	case h.now()-c.connectedAt < h.cfg.Limits.Wait: // The client is ahead, and this node may still catch up.
 		return false, nil
 	case h.cfg.Source.Current(h.began.Add(c.connectedAt + leaderLag)):
 		// The state has every event that any node sent before this connection. The log in memory
@@ -116,6 +122,8 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 		h.cfg.Observe.Resumed("behind")
 		return false, &closeStatus{Lost, "this node has not caught up"}
 	}
+
+	// The position is decided. Count the result, and start the client there.
 	if p != nil {
 		result := reset
 		if reset == "" {
@@ -179,6 +187,7 @@ func (c *client) refreshRights(out *output) *closeStatus {
 	if fresh.sameAs(have) {
 		return nil
 	}
+	// The user sees other people now. Send all topic states again, and announce the change with a "scope" frame.
 	c.versions = [topics]uint64{}
 	if c.sub.Topics.Has(Attendance) {
 		out.addText(numbered("scope", c.next-1))
@@ -209,6 +218,8 @@ func (c *client) addEvents(out *output) *closeStatus {
 		}
 		return nil
 	}
+
+	// The events are no longer in memory. dense stays true while the store returns them without a gap.
 	begin, from, dense := len(out.buf), out.next, true
 	now, err := h.readStore(h.ctx, from-1, h.maxStored, func(e Event) {
 		dense = dense && e.Seq == out.next
@@ -218,7 +229,7 @@ func (c *client) addEvents(out *output) *closeStatus {
 		out.next++
 		if a.seesOn(e.User, e.Days) {
 			out.buf = appendFrame(out.buf, textFrame, e.Text)
-			out.countEvent(e.Seq, -1)
+			out.countEvent(e.Seq, -1) // The store does not know when the event was applied.
 		}
 	})
 	switch {

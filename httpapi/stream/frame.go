@@ -20,6 +20,8 @@ func appendFrame(dst []byte, kind byte, payload []byte) []byte {
 	return append(appendHeader(dst, kind, len(payload)), payload...)
 }
 
+// appendHeader appends the header for a payload of n bytes (RFC 6455, section 5.2). The second byte is the length, or
+// 126 if a 16-bit length follows, or 127 if a 64-bit length follows.
 func appendHeader(dst []byte, kind byte, n int) []byte {
 	switch {
 	case n < 126:

@@ -19,23 +19,24 @@ const (
 // never changed.
 type frameLog struct {
 	mu     sync.RWMutex
-	epoch  string   // of the history
+	epoch  string   // names the history of events; a restore begins a new history
 	chunks []*chunk // oldest first; each has an event
 	next   uint64   // seq of the next event
-	size   int      // of a chunk, in bytes
-	limit  int      // of chunks
+	size   int      // capacity of a chunk, in bytes
+	limit  int      // maximum number of chunks
 }
 
 // chunk holds consecutive events. data and entries are appended to within their capacity, so that
 // returned slices stay valid.
 type chunk struct {
-	first   uint64
-	data    []byte
+	first   uint64 // seq of the first event
+	data    []byte // the WebSocket frames of the events
 	entries []entry
 }
 
+// entry describes one event of a chunk. user and days determine who may see it.
 type entry struct {
-	end  int    // of its frame in data
+	end  int    // offset in chunk.data at which the event's frame ends
 	user uint64 // see Event.User
 	days attendance.DayRange
 	at   time.Duration // when it was applied; see Hub.now
@@ -49,7 +50,7 @@ func (c *chunk) start(i int) int {
 	return c.entries[i-1].end
 }
 
-// reset empties the log. The next event has seq next of the history epoch.
+// reset empties the log, which then continues in the given epoch with the event number next.
 func (l *frameLog) reset(epoch string, next uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -60,7 +61,7 @@ func (l *frameLog) reset(epoch string, next uint64) {
 func (l *frameLog) append(e Event, at time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if e.Erases {
+	if e.Erases { // Earlier frames may contain personal data that is now erased.
 		l.chunks = nil
 	}
 	need := len(e.Text) + maxHeader
@@ -70,7 +71,7 @@ func (l *frameLog) append(e Event, at time.Duration) {
 	}
 	if c == nil || cap(c.data)-len(c.data) < need {
 		c = &chunk{first: l.next, data: make([]byte, 0, max(l.size, need))}
-		if len(l.chunks) >= l.limit {
+		if len(l.chunks) >= l.limit { // Drop the oldest chunk. Copying the slice lets the collector free that chunk.
 			l.chunks = append(l.chunks[:0:0], l.chunks[1:]...)
 		}
 		l.chunks = append(l.chunks, c)
@@ -107,7 +108,7 @@ type output struct {
 	events int
 	epoch  string        // history of the events
 	next   uint64        // seq of the event after this write
-	last   uint64        // seq of the last event or mark in it; 0 for none
+	last   uint64        // seq of its last event or mark (a frame with only a position); 0 for none
 	at     time.Duration // when its oldest event was applied
 }
 
@@ -157,7 +158,7 @@ func (l *frameLog) gather(o *output, a *Audience, maxBytes int) bool {
 
 // gather appends the frames of a chunk that the audience may see, from the i-th on. Adjacent frames become one buffer.
 func (c *chunk) gather(o *output, i int, a *Audience, maxBytes int) {
-	from, to := 0, 0 // of the buffer so far
+	from, to := 0, 0 // c.data[from:to] contains the adjacent frames that are not added yet.
 	for ; i < len(c.entries) && o.bytes+to-from < maxBytes; i++ {
 		e := c.entries[i]
 		o.next = c.first + uint64(i) + 1
@@ -166,7 +167,7 @@ func (c *chunk) gather(o *output, i int, a *Audience, maxBytes int) {
 		}
 		o.countEvent(o.next-1, e.at)
 		begin := c.start(i)
-		if begin != to {
+		if begin != to { // Frames were skipped, so a new buffer begins.
 			o.add(c.data[from:to])
 			from = begin
 		}

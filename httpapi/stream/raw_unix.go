@@ -11,9 +11,9 @@ import (
 // rawWriter writes to a TCP connection without blocking. It must not be used concurrently.
 type rawWriter struct {
 	conn syscall.RawConn
-	step func(fd uintptr) bool // once; kept to avoid an allocation for each write
-	b    []byte
-	n    int
+	step func(fd uintptr) bool // the method once, stored to avoid an allocation for each write
+	b    []byte                // the argument of once: the bytes to write
+	n    int                   // the result of once: the number of bytes written
 }
 
 // newRawWriter returns nil unless the connection is plain TCP: other layers may buffer bytes.

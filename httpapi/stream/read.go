@@ -11,7 +11,11 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// What a client may send: messages of 8 KiB, and 20 frames of any kind in ten seconds.
+// This file reads what a WebSocket client sends: control frames, and small JSON messages whose field "t" is the type,
+// as in {"t":"ping"}. The reader never writes a response itself. It enqueues the response for the client's writer,
+// which is called the flush.
+
+// A client may send messages of up to 8 KiB, and 20 frames of any kind in ten seconds.
 const (
 	maxMessage   = 8 << 10
 	maxFrames    = 20
@@ -72,7 +76,9 @@ func (c *client) readLoop(conn *websocket.Conn) {
 		c.pongAt.Store(int64(c.hub.now()))
 		return nil
 	})
-	conn.SetCloseHandler(func(int, string) error { return nil })
+	conn.SetCloseHandler(func(int, string) error { return nil }) // The flush sends the close frame, not the library.
+
+	// Answer the client's close frame with a close frame. After any other error, drop the connection.
 	err := c.readMessages(conn)
 	if closed, is := errors.AsType[*websocket.CloseError](err); is && closed.Code != websocket.CloseAbnormalClosure {
 		c.close(Normal, "")
@@ -113,7 +119,7 @@ func (c *client) readMessages(conn *websocket.Conn) error {
 			return nil
 		}
 		switch t { // Other messages are ignored, because a newer node may know them.
-		case "ping":
+		case "ping": // The response is a mark: a frame with the client's position in the events.
 			c.enqueue(func(t *todo) { t.mark = true })
 			c.wake()
 		case "status":
@@ -135,7 +141,8 @@ func (c *client) sendStatus() {
 	c.wake()
 }
 
-// countFrame counts a received frame. After too many it closes the connection and returns false.
+// countFrame counts a received frame. After too many it closes the connection and returns false. The limit is a token
+// bucket: each frame moves c.quota half a second further, and c.quota may be at most ten seconds in the future.
 func (c *client) countFrame() bool {
 	now := c.hub.now()
 	c.quota = max(c.quota, now) + framesWindow/maxFrames

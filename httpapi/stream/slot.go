@@ -9,7 +9,8 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// Slot is a reserved connection. The caller must call Serve or Release.
+// Slot is a reserved connection. The caller reserves it before the WebSocket upgrade, so that it can still refuse too
+// many connections with an HTTP status. The caller must then call Serve or Release.
 type Slot struct {
 	hub  *Hub
 	user uint64
@@ -64,9 +65,10 @@ type Subscriber struct {
 	Topics Topics
 	// Position is where to resume; nil starts at the newest event.
 	Position *Position
+	// Audience describes whose events the user may see when the connection starts.
 	Audience Audience
-	// Recheck returns the present audience, as of every event that the source has returned or
-	// newer. ErrForbidden closes the connection with 4003.
+	// Recheck reads the audience again. The result must reflect at least every event that the Source has returned so
+	// far. ErrForbidden closes the connection with the code Forbidden.
 	Recheck func(ctx context.Context) (Audience, error)
 	// Until is when the session expires; zero for never.
 	Until time.Time
@@ -74,7 +76,8 @@ type Subscriber struct {
 	Ended func()
 }
 
-// Position is a client's position in the event history of one epoch.
+// Position is where a client resumes: after the event with the number After. Epoch names the history of events to which
+// that number belongs. Restoring a backup begins a new history.
 type Position struct {
 	Epoch string
 	After uint64
@@ -108,7 +111,7 @@ func (h *Hub) attach(user uint64, wire net.Conn, sub Subscriber) *client {
 	if a.All && sub.Topics.Has(Attendance) {
 		h.unfiltered = append(h.unfiltered, c)
 	}
-	if !a.All && a.People != nil {
+	if !a.All && a.People != nil { // The user sees the members of some groups, as a teacher does.
 		h.groups = append(h.groups, c)
 	}
 	h.waiting[c] = struct{}{}
@@ -147,7 +150,7 @@ func (h *Hub) detach(c *client) {
 	}
 }
 
-// started notes that a client has received its hello.
+// started records that a client has its hello, the first frame, which contains its starting position.
 func (h *Hub) started(c *client) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

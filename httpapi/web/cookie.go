@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// Hosted schools share a domain, as in smp1.example.org and smp2.example.org. A browser lets such sites set cookies for
-// each other, unless the cookie's name begins with hostPrefix. But a cookie with that prefix must have the path "/".
-// Its intended path is therefore appended to its name, and WithOwnCookies enforces it. For example, hadir_display for
-// /kiosk is stored as __Host-hadir_display.kiosk.
+// Schools that one operator hosts share a domain, as in smp1.example.org and smp2.example.org. A browser lets such
+// sites set cookies for each other, unless the cookie's name begins with hostPrefix. But a cookie with that prefix must
+// have the path "/". Its intended path is therefore appended to its name, and WithOwnCookies enforces it. For example,
+// hadir_display for /kiosk is stored as __Host-hadir_display.kiosk.
 const (
 	hostPrefix = "__Host-"
 	pathMark   = "."

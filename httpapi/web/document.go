@@ -5,12 +5,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
+// fieldJSON describes one invalid field of a request.
 type fieldJSON struct {
 	Field  string       `json:"field"` // "" for the whole body or query
 	Code   invalid.Code `json:"code"`
 	Reason string       `json:"reason"`
 }
 
+// problemJSON is the body of every API error: a problem document (RFC 9457). The fields from Code on are hadir's
+// extensions; see [problem.Problem].
 type problemJSON struct {
 	Type     string       `json:"type"`
 	Title    string       `json:"title"`
@@ -25,7 +28,7 @@ type problemJSON struct {
 	Lesson   uint64       `json:"lesson_id,omitempty"`
 }
 
-// document returns the problem document for a request.
+// document returns the problem document for the request with the given id.
 func document(p *problem.Problem, request string) problemJSON {
 	out := problemJSON{
 		Type: "urn:hadir:problem:" + string(p.Code), Title: p.Title(), Status: p.Status(), Detail: p.Detail,

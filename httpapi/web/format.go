@@ -33,7 +33,8 @@ func Milliseconds(d time.Duration) float64 {
 	return input.Decimal(d.Round(100*time.Microsecond).Microseconds()/100, 1)
 }
 
-// Freshness reports how recent the data in a response is.
+// Freshness reports how recent the data in a response is. Any node responds from its own replica, which may lag behind
+// the leader. Index is the Raft index of that replica; see [cluster.Freshness].
 type Freshness struct {
 	Index uint64 `json:"index"`
 	AsOf  Time   `json:"as_of"`
@@ -50,7 +51,7 @@ type List[T any] struct {
 	Items      []T     `json:"items"`
 	NextCursor *string `json:"next_cursor"`
 	Freshness
-	Total *uint64 `json:"total,omitempty"` // of all pages, if it is known
+	Total *uint64 `json:"total,omitempty"` // the number of items on all pages; nil if it is unknown
 }
 
 // NewList returns a page; next is the cursor of the following one, or "".

@@ -8,6 +8,12 @@ import (
 	"strings"
 )
 
+// This file determines a client's real address, scheme and host when a proxy stands in between. There are two cases:
+//
+//   - A trusted proxy, such as a load balancer, connects to the ordinary listener from a configured network.
+//   - A tunnel, such as Cloudflare's, brings visitors from the internet to a separate port, the outside listener.
+//     Request.IsOutside is then set, and Request.Home.Address is the school's public URL.
+
 // Proxies lists the networks of the proxies whose X-Forwarded headers are trusted.
 type Proxies []netip.Prefix
 
@@ -42,11 +48,14 @@ func (r *Request) Address() netip.Addr {
 	return r.config.Client(r.HTTP)
 }
 
+// hopsOf returns the entries of X-Forwarded-For, with the nearest hop last. Without that header, it returns one empty
+// entry.
 func hopsOf(r *http.Request) []string {
 	return strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
 }
 
-// Client returns the nearest address of a request that is not one of the proxies; invalid if the connection has none.
+// Client returns the client's address. It starts at the connection's peer, and follows X-Forwarded-For backwards while
+// the address belongs to a trusted proxy. The result is invalid if the connection has no IP address.
 func (p Proxies) Client(r *http.Request) netip.Addr {
 	peer, _ := netip.ParseAddrPort(r.RemoteAddr)
 	at, hops := peer.Addr().Unmap().WithZone(""), hopsOf(r)

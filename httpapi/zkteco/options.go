@@ -12,6 +12,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file contains the texts with which hadir configures and commands a ZKTeco attendance machine. After a start, the
+// machine requests its options in a handshake. It runs in one of two modes, each with its own protocol: attendance, or
+// access control, in which it also opens a door.
+
 // isAccessControl reports whether a handshake comes from a machine in access-control mode. Door controllers send no
 // DeviceType, and are recognised by their protocol version.
 func isAccessControl(query url.Values) bool {
@@ -71,7 +75,7 @@ TimeoutSec=10
 }
 
 // command returns the response to a machine that polls for commands. The only command that hadir sends makes the
-// machine upload its whole log again.
+// machine upload its whole log (its memory) again. request.Request is the id of that command, or 0 if none is due.
 func command(request attendance.Memory) string {
 	switch {
 	case request.Request == 0:
@@ -106,13 +110,15 @@ func clockText(now time.Time, offset time.Duration) string {
 // local times or Unix times. With a future stamp, it would withhold all check-ins until that time.
 func usableStamp(stamp string, now time.Time, offset time.Duration) string {
 	const slack, maxAge = 10 * time.Minute, 90 * 24 * time.Hour
-	if strings.Trim(stamp, "0123456789") != "" {
+	if strings.Trim(stamp, "0123456789") != "" { // A stamp that is not a number is not a time either.
 		return stamp
 	}
 	n, err := strconv.ParseInt(stamp, 10, 64)
 	if err != nil {
 		return ""
 	}
+	// A packed time counts from 2000, so a current Unix time would look like a packed time in the future. A number in
+	// the range of the last 90 days' Unix times is therefore accepted too.
 	isPacked := n <= pack(now.Add(offset+slack))
 	isUnix := now.Add(-maxAge).Unix() <= n && n <= now.Add(offset+slack).Unix()
 	if !isPacked && !isUnix {

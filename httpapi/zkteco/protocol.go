@@ -13,6 +13,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// This file parses the uploads of ZKTeco attendance machines. An upload contains lines of one named table. Machines in
+// attendance mode send check-ins in the table ATTLOG. Machines in access-control mode send them among the events of
+// their door. A PIN is a person's number in the machine, and is not a secret.
+
 // content is the kind of rows that an uploaded table contains.
 type content uint8
 
@@ -39,7 +43,7 @@ var anyTime = regexp.MustCompile(`(?i)\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d|time_se
 type table struct {
 	name    string
 	content content
-	isNamed bool // by the parameter tablename
+	isNamed bool // the name came in the parameter tablename, which needs another receipt
 }
 
 // tableOf returns the table that a POST uploads. Old firmware sends no table name, so the name of its stamp parameter
@@ -116,6 +120,7 @@ var denials = []int{21, 22, 23, 24, 29, 33, 35, 49, 53, 67}
 // isExtended reports whether an event code is in the range that newer firmware may use for more kinds of normal events.
 func isExtended(event int) bool { return 4000 <= event && event < 5000 }
 
+// directions maps the direction in a door event to an arrival or a departure.
 var directions = map[string]attendance.Kind{"0": attendance.In, "1": attendance.Out}
 
 // parseEvents returns the lines of the tables rtlog and transaction: "time=…⇥pin=…⇥event=…". An event that may be a
@@ -134,6 +139,7 @@ func parseEvents(body string) (lines []attendance.MachineLine, denied string) {
 
 		switch isVerified := slices.Contains(verified, event); {
 		case isVerified && !hasPIN && hasCard, isExtended(event) && hasPIN:
+			// This may be a check-in, but either the person or the meaning of the event is unknown.
 			lines = append(lines, attendance.UnreadableLine(gist(f)+text))
 		case isVerified && hasPIN:
 			wall, ok := timeOf(f)

@@ -9,6 +9,8 @@
 //	check-ins         table ATTLOG                    tables rtlog and transaction, among other events
 //	the whole memory  command CHECK, then stamp 0     command DATA QUERY, answered at querydata
 //
+// A machine's memory is its log of check-ins. A stamp is a position in that log, from which the machine resumes.
+//
 // Fingerprints, faces and photos are discarded. The protocols are unauthenticated and unencrypted, so the network must
 // keep untrusted clients away from the listener.
 package zkteco
@@ -67,7 +69,7 @@ func (h Handlers) serve(r *auth.Request) error {
 	if err := h.identify(r); err != nil {
 		return err
 	}
-	h.Devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
+	h.Devices.Note(r.Device.ID, attendance.MillisOf(r.Began)) // Record that the machine is online.
 
 	body, err := readBody(r)
 	if err != nil {
@@ -145,7 +147,8 @@ func readBody(r *auth.Request) (string, error) {
 	return body.String(), nil
 }
 
-// maxClockLag is how far this node's clock may lag behind the replicated clock and still set a machine's clock.
+// maxClockLag is how far this node's clock may lag behind the latest time in the replicated state, and still set a
+// machine's clock.
 const maxClockLag attendance.Millis = 60_000
 
 var errClockBehind = problem.New(problem.CodeNotReady,
@@ -240,7 +243,7 @@ func (h Handlers) refuseTable(r *auth.Request, name string) error {
 // uploadEvents stores the check-ins among the events of an access-control machine, and notes any denied access.
 func (h Handlers) uploadEvents(r *auth.Request, body string) error {
 	lines, denied := parseEvents(body)
-	if len(lines) > 0 || denied != "" {
+	if len(lines) > 0 || denied != "" { // A finding is shown to administrators. An empty text clears the last denial.
 		finding := machines.Finding{At: attendance.MillisOf(r.Began), Text: denied}
 		h.Machines.AddFindings(machines.Contact{Serial: r.Device.Serial, Denied: finding})
 	}

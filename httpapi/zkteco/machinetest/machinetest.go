@@ -53,6 +53,8 @@ type Machine struct {
 	sent   int // records that need no upload
 }
 
+// record is one line in the machine's memory. status is 0 for an arrival and 1 for a departure. event is the code of a
+// door event, and 0 for a check-in.
 type record struct {
 	pin           string
 	at            time.Time
@@ -111,6 +113,8 @@ func (m *Machine) Handshake(ctx context.Context) error {
 		return fmt.Errorf("malformed options: %q", text)
 	}
 
+	// Set the clock, and resume after the server's stamp. Current ignores every stamp but 0. An unknown stamp makes the
+	// other firmwares send everything again.
 	m.Wall = now.Add(time.Duration(hours) * time.Hour)
 	switch n, err := strconv.Atoi(told); {
 	case m.Firmware == Current && told != "0":
@@ -122,6 +126,7 @@ func (m *Machine) Handshake(ctx context.Context) error {
 	return nil
 }
 
+// register performs the three requests with which an AccessControl machine starts.
 func (m *Machine) register(ctx context.Context) error {
 	for _, step := range []struct{ method, target, body, want string }{
 		{http.MethodGet, "cdata?options=all&pushver=3.1.2&DeviceType=acc", "", ""},
@@ -153,7 +158,7 @@ func (m *Machine) Poll(ctx context.Context) (command string, err error) {
 	case m.Firmware == AccessControl && strings.HasPrefix(command, "DATA QUERY tablename=transaction,"):
 		result, err = len(m.memory), m.answerQuery(ctx, id)
 	default:
-		result = -629
+		result = -629 // A negative result means that the command has failed.
 	}
 	if err != nil {
 		return command, err
@@ -161,6 +166,8 @@ func (m *Machine) Poll(ctx context.Context) (command string, err error) {
 	return command, m.post(ctx, "devicecmd?", fmt.Sprintf("ID=%s&Return=%d&CMD=%s\n", id, result, command), "OK")
 }
 
+// answerQuery uploads the whole memory in response to the command id. Its times are in ZKTeco's packed form: seconds
+// since 2000, with 31 days in each month, and so 372 days in a year.
 func (m *Machine) answerQuery(ctx context.Context, id string) error {
 	for records := range slices.Chunk(m.memory, batch) {
 		var body strings.Builder
