@@ -59,8 +59,8 @@ const (
 	// does not compress, and for the result of a dry run, which contains both that workbook and a report.
 	MaxBytes = 12 << 20
 
-	tryTimeout = 15 * time.Minute // of one run
-	firstPause = time.Second      // after the first failure; doubled with each
+	tryTimeout = 15 * time.Minute // time limit of one attempt
+	firstPause = time.Second      // delay after the first failure; it doubles with each further failure
 	maxReason  = 500              // bytes of an error that are kept
 )
 
@@ -91,8 +91,8 @@ type Job struct {
 	Owner     uint64
 	Spec      []byte
 	State     State
-	Tries     int // number of failed attempts
-	Reason    string
+	Tries     int    // number of failed attempts
+	Reason    string // error of the last failed attempt
 	CreatedAt time.Time
 	EndedAt   time.Time
 	Seq       uint64 // Result.Seq
@@ -131,18 +131,18 @@ type Config struct {
 	Keys [][]byte
 	// Redis keeps the jobs. Optional: without it they stay in memory.
 	Redis *redis.Client
-	// Pace divides the intervals, for tests. Optional: 1.
+	// Pace speeds up tests: the delays between attempts and polls are divided by it. Optional; the default is 1.
 	Pace int
 }
 
 // Jobs is one node's access to all jobs of the cluster. All methods may be called concurrently.
 type Jobs struct {
 	cfg    Config
-	memory *memory
-	shared *shared // nil without Redis
+	memory *memory // the jobs in this node's memory
+	shared *shared // the jobs in Redis; nil without Redis
 }
 
-// New returns Jobs that run none before Run is called.
+// New returns a Jobs. It accepts jobs at once, but runs them only while Run is running.
 func New(c Config) *Jobs {
 	c.Pace = max(1, c.Pace)
 	failures := &failureLog{log: c.Log}
@@ -165,7 +165,8 @@ func (j *Jobs) Run(ctx context.Context, r Runner) {
 	wg.Wait()
 }
 
-// Start creates a job for a task, in two seconds at most. Errors: ErrFull, ErrTooLarge.
+// Start creates a job for a task, in two seconds at most. It stores the job in Redis if it can, and otherwise in this
+// node's memory. Errors: ErrFull, ErrTooLarge.
 func (j *Jobs) Start(ctx context.Context, t Task) (Job, error) {
 	packed, err := pack(t)
 	if err != nil {
@@ -203,12 +204,12 @@ func (j *Jobs) Result(ctx context.Context, id string) ([]byte, error) {
 	return inflate(body)
 }
 
-// Act retries a failed job, or deletes it, and reports whether there was one.
+// Act retries a failed job, or deletes it if dismiss is set. It reports whether a failed job with this id exists.
 func (j *Jobs) Act(ctx context.Context, id string, dismiss bool) (found bool, err error) {
 	return j.placeOf(id).act(ctx, id, dismiss)
 }
 
-// List returns the jobs that can be reached, newest first, and the places that cannot.
+// List returns the jobs of the whole cluster, newest first. away names the nodes, or "redis", that did not respond.
 func (j *Jobs) List(ctx context.Context) (all []Job, away []string) {
 	all = j.memory.list()
 	if j.shared != nil {
@@ -258,8 +259,8 @@ func (j *Jobs) placeOf(id string) place {
 	return peer{j.cfg.Peers, at}
 }
 
-// Split returns the parts of a job's id: the node that has it and its number there, or redis and 0. For
-// an invalid id the place is "".
+// Split returns the parts of a job's id. For an id of the form NODE-NUMBER, they are the node that stores the job and
+// the job's number there. For redis-HEX, they are "redis" and 0. For an invalid id, the place is "".
 func Split(id string) (place string, n uint64) {
 	cut := strings.LastIndexByte(id, '-')
 	if cut < 1 || len(id) > 2*attendance.MaxNodeID {

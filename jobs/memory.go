@@ -14,8 +14,8 @@ import (
 )
 
 // FirstNumber is the lowest number of an in-memory job. A job's number is its creation time in microseconds since 1970,
-// so a restarted node does not reuse numbers. Outbox entries are numbered from 1 and never reach FirstNumber, so one
-// list of failures can contain both.
+// so a restarted node does not reuse numbers. The check-ins in a node's queue are numbered from 1 and never reach
+// FirstNumber, so one list of failures can contain both check-ins and jobs.
 const FirstNumber = 1 << 48
 
 const (
@@ -30,15 +30,15 @@ type memory struct {
 	wake     chan struct{} // holds one signal
 
 	mu    sync.Mutex
-	jobs  map[uint64]*held
-	last  uint64 // number of the newest job
-	bytes int    // total size of the stored tasks and results
+	jobs  map[uint64]*held // by number
+	last  uint64           // number of the newest job
+	bytes int              // total size of the stored tasks and results
 }
 
 // held is a job in memory.
 type held struct {
 	Job
-	packed []byte    // the task
+	packed []byte    // the task, compressed
 	body   []byte    // the result, compressed
 	next   time.Time // earliest time of the next attempt
 }
@@ -196,7 +196,8 @@ func (m *memory) take() (h *held, wait time.Duration) {
 	return nil, wait
 }
 
-// ended records the end of a run.
+// ended records the end of an attempt. After a success, the result replaces the task. After an error, the job is
+// retried later, unless its attempts are used up or a retry cannot help.
 func (m *memory) ended(ctx context.Context, h *held, r Result, body []byte, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -10,10 +10,12 @@ import (
 	"io"
 )
 
+// Tasks and results are stored compressed with gzip, in memory and in Redis alike.
+
 // maxInflated is the size limit of an uncompressed file or result.
 const maxInflated = 256 << 20
 
-// pack compresses a task. Errors: ErrTooLarge.
+// pack encodes a task as JSON, and compresses it. Errors: ErrTooLarge.
 func pack(t Task) ([]byte, error) {
 	raw, err := json.Marshal(t)
 	if err != nil {

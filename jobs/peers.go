@@ -22,21 +22,22 @@ const (
 	partTimeout = 2 * time.Second
 )
 
+// jobQuestion is the request of all these RPCs.
 type jobQuestion struct {
 	ID      string
-	Dismiss bool
-	From    int // offset in the result, in bytes
+	Dismiss bool // for questionAct: delete the failed job instead of retrying it
+	From    int  // offset in the result, in bytes
 }
 
 // jobAnswer is the answer to all questions, including errors about the job.
 type jobAnswer struct {
-	Job     Job
-	Jobs    []Job
-	Part    []byte
-	Total   int
-	Found   bool
-	Unknown bool
-	NotDone bool
+	Job     Job    // for questionFind
+	Jobs    []Job  // for questionList
+	Part    []byte // for questionResult: the requested part of the result
+	Total   int    // for questionResult: the size of the whole result
+	Found   bool   // for questionAct: the failed job exists
+	Unknown bool   // stands for ErrUnknown
+	NotDone bool   // stands for ErrNotDone
 }
 
 // answerPeers answers the questions of other nodes from now on.
@@ -137,7 +138,7 @@ func (p peer) result(ctx context.Context, id string) (body []byte, err error) {
 	}
 }
 
-// listAll returns the jobs in the memory of all other nodes.
+// listAll returns the jobs in the memory of all other nodes, and the names of the nodes that did not respond.
 func (j *Jobs) listAll(ctx context.Context) (all []Job, away []string) {
 	var mu sync.Mutex
 	var wg sync.WaitGroup

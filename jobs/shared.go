@@ -32,10 +32,12 @@ type shared struct {
 	cfg      Config
 	redis    *redis.Client
 	failures *failureLog
-	space    atomic.Pointer[keyspace] // nil before run knows the cluster
+	space    atomic.Pointer[keyspace] // nil until run has learned the cluster's id
 }
 
-// keyspace names and seals the data of this cluster's jobs.
+// keyspace names and encrypts (seals) the data of this cluster's jobs. Each value is sealed with a label that contains
+// the job's id: "task ID" for the input, "note ID" for the payload, and "result ID" for the result. A value therefore
+// cannot be passed off as another value.
 type keyspace struct {
 	queue  string
 	sealer *sealed.Sealer
@@ -135,7 +137,7 @@ func (k *keyspace) job(info *asynq.TaskInfo) Job {
 		job.State = Running
 	case asynq.TaskStateRetry:
 		job.State = Retrying
-	case asynq.TaskStateArchived:
+	case asynq.TaskStateArchived: // asynq has given up. It counts the retries, which omits the last attempt.
 		job.State, job.EndedAt, job.Tries = Failed, info.LastFailedAt, job.Tries+1
 	case asynq.TaskStateCompleted:
 		job.State, job.EndedAt = Done, info.CompletedAt
@@ -223,6 +225,7 @@ func (s *shared) count(to map[State]int) {
 	to[Failed] += info.Archived
 }
 
+// act retries a failed job, or deletes it if dismiss is set. found is false unless the job exists and has failed.
 func (s *shared) act(ctx context.Context, id string, dismiss bool) (found bool, err error) {
 	job, err := s.find(ctx, id)
 	if errors.Is(err, ErrUnknown) || err == nil && job.State != Failed {
@@ -237,6 +240,7 @@ func (s *shared) act(ctx context.Context, id string, dismiss bool) (found bool, 
 	return true, s.forget(ctx, k, id)
 }
 
+// forget deletes a job with its input and its result.
 func (s *shared) forget(ctx context.Context, k *keyspace, id string) error {
 	if err := s.redis.Inspector.DeleteTask(k.queue, id); err != nil {
 		return err
@@ -315,6 +319,7 @@ func (s *shared) handle(ctx context.Context, k *keyspace, r Runner, t *asynq.Tas
 	return err
 }
 
+// runJob reads a job's input from Redis, runs the job, and stores its result. It then shortens the life of the input.
 func (s *shared) runJob(ctx context.Context, k *keyspace, r Runner, id string, t *asynq.Task) error {
 	short, cancel := context.WithTimeout(ctx, redisTimeout)
 	input, err := s.redis.Get(short, k.inputKey(id)).Bytes()

@@ -9,6 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// This file detects whether a time source such as NTP keeps the clock right. It checks a file of systemd-timesyncd
+// first, and then asks the kernel if that is safe.
+
 // lastSync is a file that systemd-timesyncd touches at each contact with its time server, at least every 34 minutes.
 const lastSync = "/run/systemd/timesync/synchronized"
 

@@ -26,4 +26,5 @@ type reading struct {
 	_         *time.Location
 }
 
+// hasMonotonic is the bit of reading.wall that is set if the time has a monotonic reading.
 const hasMonotonic = 1 << 63

@@ -13,7 +13,9 @@ import (
 	"unicode/utf8"
 )
 
-// Handler writes records as text.
+// Handler is a slog.Handler that writes each record as one line for people to read:
+//
+//	06:58:01.250 INFO  backup created seq=120
 type Handler struct {
 	mu     *sync.Mutex // one line at a time; shared with the handlers of With
 	w      io.Writer
@@ -74,6 +76,7 @@ func (h *Handler) Handle(_ context.Context, r slog.Record) error {
 	return err
 }
 
+// attr writes an attribute as " key=value". It flattens a group into keys such as group.key.
 func (h *Handler) attr(b *strings.Builder, prefix string, a slog.Attr) {
 	v := a.Value.Resolve()
 	if a.Equal(slog.Attr{}) {
@@ -125,6 +128,7 @@ func quote(s string) string {
 	return s
 }
 
+// These are ANSI codes for text colours.
 const (
 	dim    = "2"
 	red    = "31"

@@ -18,6 +18,7 @@ type Limit struct {
 	last map[string]line
 }
 
+// line stores when a key was last logged, and how many repetitions were dropped since then.
 type line struct {
 	at      time.Time
 	dropped int
@@ -46,8 +47,8 @@ func (l *Limit) Take(key string) (dropped int, ok bool) {
 		return 0, false
 	}
 	if len(l.last) >= maxKeys {
-		// Peers without a cluster key can cause new keys, so the map must be limited. Clearing it
-		// costs only a few repeated lines.
+		// Untrusted clients can cause any number of different lines, so the map must be limited. Clearing it costs only
+		// a few repeated lines.
 		clear(l.last)
 	}
 	l.last[key] = line{at: now}

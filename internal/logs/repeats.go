@@ -10,9 +10,13 @@ import (
 
 // repeatFilter passes the same line to next once a minute, with the number of dropped repetitions.
 //
-// Two lines are the same if their level, message and attributes are equal. Numbers are ignored in
-// errors (ports, counters), durations, and everything that libraries log except the node or peer that
-// a line is about. Changes of the leader always differ by their term. Debug lines are not limited.
+// Two lines are the same if their level, message and attributes are equal, apart from these differences:
+//
+//   - Request ids, stacks and durations are ignored.
+//   - Numbers in the attribute "error" are ignored, because ports and counters vary between attempts.
+//   - Numbers in a library's line are ignored, except in the attributes that name the node or peer that it is about.
+//
+// Changes of the leader always differ by their term. Debug lines are not limited.
 type repeatFilter struct {
 	next  slog.Handler
 	limit *Limit
@@ -85,7 +89,7 @@ func (h *repeatFilter) key(b *strings.Builder, a slog.Attr) {
 	v := a.Value.Resolve()
 	switch {
 	case v.Kind() == slog.KindDuration:
-	case identity(a.Key), !h.lib && a.Key != "error":
+	case identity(a.Key), !h.lib && a.Key != "error": // The numbers in these values matter.
 		b.WriteString(v.String())
 	default:
 		b.WriteString(withoutDigits(v.String()))

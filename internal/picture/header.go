@@ -6,9 +6,10 @@ import (
 	"iter"
 )
 
-// header contains what Read must know about a file before it decodes the pixels.
+// header contains what Read must know about a file before it decodes the pixels. A small PNG or JPEG file can need
+// gigabytes when it is decoded, so this file estimates that memory from the headers alone.
 type header struct {
-	bytesPerPixel float64 // that the decoder allocates
+	bytesPerPixel float64 // memory that the decoder allocates for each pixel
 	orientation   uint16  // as in Exif; 0 if the file has none
 	scans         int     // passes of the decoder over the pixels
 }
@@ -70,6 +71,8 @@ func readJPEGHeader(file []byte, isConverted bool) (h header) {
 // bytes, and stops at the end of the first image.
 func segments(file []byte) iter.Seq2[byte, []byte] {
 	return func(yield func(byte, []byte) bool) {
+		// The file begins with a marker of 2 bytes. A segment has 0xff, its marker, and a length of 2 bytes that
+		// includes itself, so its content begins at offset 4.
 		for at := 2; at+4 <= len(file); {
 			marker := file[at+1]
 			// A segment begins with 0xff and a marker. Skip pixel data, in which 0xff may be followed by 0 or a restart
@@ -109,6 +112,8 @@ func readOrientation(tiff []byte) uint16 {
 	if tiff[0] == 'I' {
 		order = binary.LittleEndian
 	}
+	// Bytes 4 to 7 contain the offset of the directory, which begins with the number of its entries. An entry begins
+	// with its tag, and has its value at offset 8.
 	directory := tiff[min(uint64(order.Uint32(tiff[4:])), uint64(len(tiff))):]
 	if len(directory) < 2 {
 		return 0

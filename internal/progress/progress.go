@@ -25,11 +25,11 @@ type Bar struct {
 
 	mu      sync.Mutex
 	started time.Time
-	shown   time.Time
-	length  int // of the line on the terminal
-	moved   int64
-	share   float64
-	samples []sample
+	shown   time.Time // when the progress was last printed
+	length  int       // length of the line on the terminal
+	moved   int64     // bytes done so far
+	share   float64   // see Set
+	samples []sample  // the readings of the last ratePeriod, oldest first
 }
 
 type sample struct {
@@ -93,6 +93,7 @@ func (b *Bar) end() {
 	}
 }
 
+// show prints the progress. Its rate is the number of bytes in moved, divided by took.
 func (b *Bar) show(took time.Duration, moved int64) {
 	line := b.label + " "
 	if b.share >= 0 && b.terminal {
@@ -120,7 +121,7 @@ func Bytes(n int64) string {
 		return fmt.Sprintf("%d B", n)
 	}
 	v, unit := float64(n), 0
-	for v >= 999.95 && unit < len(units)-1 {
+	for v >= 999.95 && unit < len(units)-1 { // 999.95 would be printed as 1000.0.
 		v /= 1000
 		unit++
 	}

@@ -46,8 +46,8 @@ func BuildOf(stamp string, info *debug.BuildInfo) Build {
 }
 
 // DateOf returns the date of a binary's source, or the zero time if it is unknown. stamp is what the linker has set: a
-// date as YYYY-MM-DD, or another word for none. Without a stamp, the date is that of the release, or else that of the
-// commit in info, which may be nil.
+// date as YYYY-MM-DD. Any other text means that the date is unknown. If stamp is empty, DateOf uses the release's
+// [Date], or else the commit's time in info, which may be nil.
 func DateOf(stamp string, info *debug.BuildInfo) time.Time { return dateOf(cmp.Or(stamp, Date), info) }
 
 func dateOf(text string, info *debug.BuildInfo) time.Time {
@@ -70,8 +70,8 @@ func dateOf(text string, info *debug.BuildInfo) time.Time {
 	return date
 }
 
-// Version returns [Current]. Many commits share a version with -dev, so it adds the commit to those as build metadata
-// of Semantic Versioning: 0.3.0-dev+1a2b3c4.
+// Version returns [Current]. Many commits share a version that ends in -dev, so Version appends the commit to such a
+// version, as in 0.3.0-dev+1a2b3c4. It also does so if the source was modified.
 func (b Build) Version() string { return b.version(Current) }
 
 func (b Build) version(source string) string {

@@ -9,12 +9,12 @@ type Release struct {
 	Version string
 	Commit  string
 
-	Schema    int    // of state.db
-	Level     uint32 // highest command level
+	Schema    int    // version of the layout of state.db
+	Level     uint32 // highest command level: the version of the set of Raft commands that it can apply
 	Backup    string // first bytes of a backup
 	Log       string // name of the raft log in the data directory
 	RPC       string // protocol between nodes
-	Migration int    // newest one of the SQL export
+	Migration int    // number of the newest schema migration of the SQL export
 }
 
 // All has the releases, the oldest first.

@@ -32,6 +32,8 @@ func (k *Keeper) Current(ctx context.Context) (Found, error) {
 		return Found{}, err
 	}
 
+	// last.Good is the time of the last good backup. Equal event numbers mean equal states only in the same history,
+	// because a restore begins a new history.
 	last := k.Result()
 	if last.Seq == seq && last.History == k.cfg.Cluster.Status().History() {
 		if file, err := k.fileAt(ctx, last.Good); err == nil {
@@ -46,6 +48,8 @@ func (k *Keeper) Current(ctx context.Context) (Found, error) {
 			return Found{}, err
 		}
 	}
+
+	// Request a new backup, and wait until it has ended.
 	select {
 	case <-k.want():
 	case <-ctx.Done():

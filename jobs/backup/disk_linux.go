@@ -9,6 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// A backup on the same drive as the data is lost with that drive. This file finds the disks that could store backups on
+// Linux, and determines whether two paths share a physical drive.
+
 // dropCache makes the next read of a synced file come from the disk.
 func dropCache(f *os.File) {
 	_ = unix.Fadvise(int(f.Fd()), 0, 0, unix.FADV_DONTNEED) // only advice: a file system may ignore it
@@ -36,7 +39,8 @@ func parseMounts(table string) (mounts []mount) {
 	return mounts
 }
 
-// mountedDisks returns the mount points of the disks under mountRoots, including those that this process may not enter.
+// mountedDisks returns the mount points of the disks under mountRoots, such as /media and /mnt. It includes the disks
+// that this process may not enter.
 func mountedDisks() (dirs []string) {
 	for _, m := range readMounts() {
 		// systemd bind-mounts a directory such as /mnt onto itself to make it writable. That mount is not a disk.
@@ -83,7 +87,8 @@ func drivesAt(path string, mounts []mount) []string {
 	return []string{deepest.source}
 }
 
-// drivesOf returns the drives below a block device in sysfs, which may be a partition or a logical volume.
+// drivesOf returns the physical drives of a block device in sysfs. The drive of a partition is its parent directory. A
+// logical volume lists its underlying devices in the directory "slaves".
 func drivesOf(device string) (drives []string) {
 	device, err := filepath.EvalSymlinks(device)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 )
 
+// dropCache does nothing on this system, so a backup that is read back may come from the page cache.
 func dropCache(*os.File) {}
 
 // mountedDisks returns the directories of the disks in mountRoots.
@@ -22,4 +23,5 @@ func mountedDisks() (dirs []string) {
 	return dirs
 }
 
+// sameDisk reports whether two paths are on one file system. It cannot detect two partitions of one drive.
 func sameDisk(a, b string) bool { return sameVolume(a, b) }

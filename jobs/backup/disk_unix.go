@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// These errors of the system mean that a backup disk is full, read-only or unplugged; see FaultOf.
 var (
 	fullErrors      = []error{unix.ENOSPC, unix.EDQUOT, unix.EFBIG}
 	readOnlyErrors  = []error{unix.EROFS}

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
+// These errors of the system mean that a backup disk is full, read-only or unplugged; see FaultOf.
 var (
 	fullErrors      = []error{windows.ERROR_DISK_FULL, windows.ERROR_HANDLE_DISK_FULL, windows.ERROR_FILE_TOO_LARGE}
 	readOnlyErrors  = []error{windows.ERROR_WRITE_PROTECT}
@@ -17,6 +18,7 @@ var (
 // mountRoots is empty, because Windows gives each disk a drive letter instead of a mount point.
 var mountRoots []string
 
+// dropCache does nothing on Windows, so a backup that is read back may come from the cache.
 func dropCache(*os.File) {}
 
 // volumeOf returns the drive letter or the share of an absolute path.

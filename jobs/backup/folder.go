@@ -31,7 +31,7 @@ type File struct {
 	Name string
 	At   time.Time
 	Size int64
-	Key  store.Fingerprint // zero if the header cannot be read
+	Key  store.Fingerprint // identifies the key that encrypts the file; zero if the header cannot be read
 
 	Damaged bool // the file is empty, truncated, or not a backup
 	Future  bool // At is in the future, so the clock was wrong then or is wrong now
@@ -158,6 +158,7 @@ func (f folder) list() (files []File, err error) {
 	return files, nil
 }
 
+// describe returns the File with this name. It reads only the header and the end, so it misses damage in between.
 func (f folder) describe(name string) (File, error) {
 	in, size, err := f.open(name)
 	if err != nil {

@@ -42,7 +42,8 @@ func JPEG(t testing.TB, m image.Image, orientation byte) []byte {
 	return Oriented(b.Bytes(), orientation)
 }
 
-// Oriented returns a JPEG file with an Exif segment that has an orientation.
+// Oriented inserts an Exif segment after the first marker of a JPEG file. Its only entry is the orientation, from 1 to
+// 8, which specifies how to rotate or mirror the picture.
 func Oriented(file []byte, orientation byte) []byte {
 	exif := []byte("\xff\xe1\x00\x1eExif\x00\x00II*\x00\x08\x00\x00\x00\x01\x00\x12\x01\x03\x00\x01\x00\x00\x00")
 	return slices.Concat(file[:2], exif, []byte{orientation, 0, 0, 0}, file[2:])
@@ -56,6 +57,8 @@ func Letter(width, height int, seed uint64) *image.YCbCr {
 	stroke := width/320 | 1 // An odd width keeps the strokes from repeating in the blocks of a JPEG.
 	ink := make([]uint8, width/stroke+1)
 	for y := range height {
+		// Choose new ink every few rows. Every fifth band of rows is a line of text, in which a quarter of the columns
+		// have ink.
 		if y%(2*stroke) == 0 {
 			for i := range ink {
 				ink[i] = 0
@@ -67,7 +70,7 @@ func Letter(width, height int, seed uint64) *image.YCbCr {
 		for x := range width {
 			c := color.YCbCr{Y: 200 + uint8(random.Uint32()&15) - ink[x/stroke], Cb: 126, Cr: 130}
 			if x < width/8 && y < height/8 {
-				c = color.YCbCr{Y: 76, Cb: 85, Cr: 255}
+				c = color.YCbCr{Y: 76, Cb: 85, Cr: 255} // red
 			}
 			m.Y[m.YOffset(x, y)] = c.Y
 			m.Cb[m.COffset(x, y)], m.Cr[m.COffset(x, y)] = c.Cb, c.Cr
