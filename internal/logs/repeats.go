@@ -87,8 +87,10 @@ func (h *repeatFilter) key(b *strings.Builder, a slog.Attr) {
 	}
 	b.WriteString("\x00" + a.Key + "=")
 	v := a.Value.Resolve()
+	if v.Kind() == slog.KindDuration {
+		return
+	}
 	switch {
-	case v.Kind() == slog.KindDuration:
 	case identity(a.Key), !h.lib && a.Key != "error": // The numbers in these values matter.
 		b.WriteString(v.String())
 	default:
