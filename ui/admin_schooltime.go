@@ -87,14 +87,16 @@ type WeeklyHours struct {
 	IsSet bool // false if no schedule applies
 	// ReplacesClass reports whether the schedule replaces the hours of a pupil's class.
 	ReplacesClass bool
-	Spans         []Weekdays
+	// KeepsClass reports whether a department has pupils who follow their class's hours instead of this schedule.
+	KeepsClass bool
+	Spans      []Weekdays
 }
 
 // OtherHours lists the groups and people who have their own hours, and those who can be given their own hours.
 type OtherHours struct {
 	Shared []SharedHours
-	// Usual lists the groups that follow the school's hours today.
-	Usual []Link
+	// Groups lists all classes and departments.
+	Groups []Link
 
 	// Query is the text of a search for a person, and Found is its result.
 	Query     string

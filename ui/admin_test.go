@@ -299,7 +299,7 @@ func adminPages() map[string]any {
 		"calendar":      ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Groups: []ui.Choice{{Name: bad}}},
 		"calendar file": ui.CalendarFile{Inputs: ui.Inputs{Form: wrong}, FileError: ui.Remark{Code: "upload"}},
 		"school time": ui.SchoolTime{
-			Others: ui.OtherHours{Query: bad, Usual: []ui.Link{{Name: bad}}},
+			Others: ui.OtherHours{Query: bad, Groups: []ui.Link{{Name: bad}}},
 			Days: ui.SchoolMonth{
 				Earlier: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}},
 			},

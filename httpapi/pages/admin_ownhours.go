@@ -50,8 +50,8 @@ func readOwner(q *input.Query) facts.Owner {
 // maxFoundOwners bounds the people that a search shows.
 const maxFoundOwners = 20
 
-// readOtherHours reads the groups and people that have their own hours today or later, and the groups that follow the
-// usual hours. If the user has searched for a person, it also reads the matches.
+// readOtherHours reads the groups and people that have their own hours today or later, and all groups to choose from.
+// If the user has searched for a person, it also reads the matches.
 func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) error {
 	entries, errEntries := facts.ReadEntries(tx)
 	groups, errGroups := tx.AllGroups()
@@ -63,28 +63,48 @@ func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours
 		return err
 	}
 
-	// add lists an owner who has own hours today (terms[0]), or whose hours change later.
-	add := func(o facts.Owner, name, kind string) (ui.Link, []facts.WeeklyHours) {
-		link, terms := ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).WeeklyHoursFrom(tx.Today())
-		if terms[0].IsSet || len(terms) > 1 {
-			d.Add(ui.HoursOwner{Link: link, Kind: kind}, uiWeeklyHours(terms, tx.Today()))
-		}
-		return link, terms
-	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	for _, g := range groups {
-		if link, terms := add(facts.Owner{GroupID: g.ID}, g.Name, g.Kind.String()); !terms[0].IsSet {
-			d.Usual = append(d.Usual, link)
+		owner := facts.Owner{GroupID: g.ID}
+		link := ui.Link{Name: g.Name, Href: ownHoursOf(owner)}
+		d.Groups = append(d.Groups, link)
+		if err := addOwner(tx, entries, owner, ui.HoursOwner{Link: link, Kind: g.Kind.String()}, d); err != nil {
+			return err
 		}
 	}
 	for _, u := range users {
-		add(facts.Owner{UserID: u.ID}, u.Name, attendance.ToPerson.String())
+		owner := facts.Owner{UserID: u.ID}
+		row := ui.HoursOwner{Link: ui.Link{Name: u.Name, Href: ownHoursOf(owner)}, Kind: attendance.ToPerson.String()}
+		if err := addOwner(tx, entries, owner, row, d); err != nil {
+			return err
+		}
 	}
 
 	if d.Query == "" {
 		return nil
 	}
 	return findOwners(tx, filter, d)
+}
+
+// addOwner lists a group or a person, if it has its own hours today or later.
+func addOwner(tx *access.Scope, all facts.Entries, owner facts.Owner, row ui.HoursOwner, d *ui.OtherHours) error {
+	today, entries := tx.Today(), all.Of(owner)
+	terms := entries.WeeklyHoursFrom(today)
+	if !terms[0].IsSet && len(terms) == 1 {
+		return nil
+	}
+	inClass, _, err := owner.CountMembers(tx, today.Onwards())
+	if err != nil {
+		return err
+	}
+
+	shown := uiWeeklyHours(terms, today)
+	for i, term := range terms {
+		entry, _ := entries.On(max(term.Since, today))
+		shown[i].KeepsClass = inClass > 0 && entry.ClassWeek == attendance.KeepClass
+	}
+	d.Add(row, shown)
+	return nil
 }
 
 // usersWithHours returns the active users who have their own hours today or later, sorted by name.

@@ -22,8 +22,9 @@ import (
 // unsavedID stands for the id of a schedule that is yet to be created.
 const unsavedID = math.MaxUint64
 
-// errOutranked refuses new hours that would have no effect, because an overlapping entry has ReplaceClass set and so
-// takes precedence. ReplaceClass means that the hours override those of the members' classes, as for a work placement.
+// errOutranked refuses new hours that would have no effect without ReplaceClass: every member follows the hours of a
+// class, or an overlapping entry has ReplaceClass set and so takes precedence. ReplaceClass means that the hours
+// override those of the members' classes, as for a work placement.
 var errOutranked = invalid.New("replaces_class", invalid.Missing)
 
 // Owner is a group or a person that can have its own hours. One of the ids is 0.
@@ -169,6 +170,9 @@ func (h OwnerChange) Set(
 		}
 		added := Entry{Assignment: a, Schedule: schedule}
 		added.ScheduleID, added.ClassWeek = unsavedID, cmp.Or(a.ClassWeek, defaultClassWeek(s, nil, a))
+		if err := checkReachesMember(s, added); err != nil {
+			return nil, err
+		}
 		a.ScheduleID, err = findSchedule(s, schedule)
 		return append(changed, added), err
 	})
@@ -190,6 +194,42 @@ func (h OwnerChange) Set(
 	}
 	// On a retry, replaced includes the entry that the first request created, and perhaps newer entries. Keep those.
 	return h.remove(ctx, c, slices.DeleteFunc(replaced, func(e Entry) bool { return e.ID >= created.ID }))
+}
+
+// checkReachesMember returns errOutranked if a department has members, but all of them would keep their class hours.
+func checkReachesMember(s *access.Scope, e Entry) error {
+	if e.ClassWeek != attendance.KeepClass {
+		return nil
+	}
+	inClass, others, err := e.Owner().CountMembers(s, e.DayRange)
+	if err == nil && inClass > 0 && others == 0 {
+		return errOutranked
+	}
+	return err
+}
+
+// CountMembers returns how many of a department's members during days are now in a class, and how many are not. Both
+// counts are 0 if the owner is a class or a person.
+func (o Owner) CountMembers(s *access.Scope, days attendance.DayRange) (inClass, others int, _ error) {
+	if o.GroupID == 0 {
+		return 0, 0, nil
+	}
+	group, err := s.Group(o.GroupID)
+	if err != nil || group.Kind != attendance.Department {
+		return 0, 0, err
+	}
+	members, errMembers := s.MembersDuring(o.GroupID, days)
+	hasClass, err := s.InClasses()
+	if err := cmp.Or(errMembers, err); err != nil {
+		return 0, 0, err
+	}
+
+	for _, id := range members {
+		if hasClass[id] {
+			inClass++
+		}
+	}
+	return inClass, len(members) - inClass, nil
 }
 
 // End returns the owner to the usual hours from a day on. It also deletes the entries that begin then or later.

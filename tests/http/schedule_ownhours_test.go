@@ -49,7 +49,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	if got := s.letters("user_id=3&from=" + monday + "&to=2026-11-30"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	wantParts(t, wordsOf(s.timeCard("others", "")), "to set its hours. X-1 X-2 Monday–Thursday")
+	wantParts(t, wordsOf(s.timeCard("others", "")), "to set its hours. X-1 X-2 X-2 Monday–Thursday")
 }
 
 func TestHoursChangePastAttendanceCodesOnlyAfterAConfirmation(t *testing.T) {
@@ -88,6 +88,27 @@ func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {
 	s.setClock("2026-11-25", "18:00")
 	s.form(adminID, classHours, "usual_from="+friday, http.StatusSeeOther)
 	s.wantLetters(aniID, tuesday, bothUnknown)
+}
+
+func TestDepartmentHoursThatMissItsPupilsAreRefusedOrMarked(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	hours := sessionForm(1, "08:00", "16:00") + "1.day.5=on&since=" + tuesday
+	placement := fmt.Sprint("/admin/hours/own?group_id=", s.addDepartment("PKL", "3"))
+	wantParts(t, string(s.form(adminID, placement, hours, http.StatusBadRequest).body), `id="wrong-replaces_class"`)
+	s.wantCount("assignments", 1)
+	s.form(adminID, placement, hours+"&replaces_class=on", http.StatusSeeOther)
+
+	for name, members := range map[string]string{"Guru": "2", "Paduan": "2,4"} {
+		s.form(adminID, fmt.Sprint("/admin/hours/own?group_id=", s.addDepartment(name, members)), hours,
+			http.StatusSeeOther)
+	}
+	const week = " From 24 Nov 2026: Monday–Saturday 08:00–16:00 "
+	wantParts(t, wordsOf(s.timeCard("others", "")),
+		"Guru"+week+"Paduan"+week+"· the class week stays PKL"+week+"· replaces the class week")
+
+	s.setClock("2026-11-28", "18:00")
+	s.wantAni("2026-11-28", unknown)
 }
 
 func TestInvalidHoursAreMarkedAtTheirField(t *testing.T) {
