@@ -42,6 +42,7 @@ const (
 	nisNISNField   = "nis_nisn" // two numbers in one cell
 	nisnNISField   = "nisn_nis"
 	nipNUPTKField  = "nip_nuptk"
+	pinField       = "machine_pin"
 	statusField    = "status"
 	leftField      = "left" // why a person has left
 
@@ -80,7 +81,7 @@ var fields = []field{
 	{groupsField, "group grup kelompok", ""},
 	{sexField, "gender jeniskelamin jk lp", "kelamin jnskelamin jenkel jeniskelaminlp pl mf"},
 	{"card", "cardnumber kartu nomorkartu", "rfid nomorrfid uidkartu"},
-	{"machine_pin", "pinmesin pinmesinabsen", ""},
+	{pinField, "pinmesin pinmesinabsen", ""},
 	{passwordField, "katasandi sandi", ""},
 	{statusField, "statussiswa statuskeaktifan", "statuspesertadidik keaktifan statusaktif"},
 	{"dapodik", "pesertadidikid iddapodik dapodikid", ""},

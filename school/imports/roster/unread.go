@@ -27,6 +27,10 @@ var (
 	pastTitle = regexp.MustCompile(`lama|asal|sebelum|lalu|dari|old|previous|terima|masuk|wali|urut|peringkat|rank`)
 	// newTitle matches a title such as "NIS baru", and captures its field.
 	newTitle = regexp.MustCompile(`^(?:new(.+)|(.+)baru)$`)
+	// pinTitle matches the titles of columns that may contain a machine PIN, such as "PIN" and "ID Finger". They
+	// are read only if the user says so, because a PIN may also be a password.
+	pinTitle = regexp.MustCompile(`^(no|nomor|kode|id)?(pin|mesin|finger(print)?|sidikjari|enroll)` +
+		`(id|nomor|number|absen|absensi|finger|siswa|guru)?$`)
 	// outcomeWords matches the results of a school year, such as "naik" (promoted), that leftWords does not cover.
 	outcomeWords = regexp.MustCompile(`^((tidak|tdk)?naik|tinggal|tetap|mengulang|mutasi)(kelas)?$`)
 )
@@ -103,8 +107,12 @@ func (p *parser) checkColumns(l list, sheet string) {
 }
 
 // mayMatter reports whether an unread column deserves a warning. It does if it contains new values for a field, as "NIS
-// baru" (new pupil number) does, or the years of the classes, or classes that differ from those that are read.
+// baru" (new pupil number) does, or machine PINs, or the years of the classes, or classes that differ from those that
+// are read.
 func (l *list) mayMatter(c column, cells table.Column) bool {
+	if c.isUnread(pinTitle) && !l.has(pinField) {
+		return len(cells.Samples) > 0
+	}
 	if m := newTitle.FindStringSubmatch(compact(c.title)); m != nil && meaningOf(m[1]+m[2]).field != "" {
 		return len(cells.Samples) > 0
 	}

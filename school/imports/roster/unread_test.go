@@ -25,3 +25,18 @@ func TestUnreadColumnOfClassesIsComparedInEveryRow(t *testing.T) {
 		}
 	}
 }
+
+func TestUnreadColumnOfMachinePINsGivesAWarning(t *testing.T) {
+	for titles, want := range map[string]int{
+		"PIN,Hobi": 1, "No. PIN,Hobi": 1, "ID Finger,Hobi": 1, "ID Mesin,Hobi": 1, "Enroll Number,Hobi": 1,
+		"PIN mesin,Hobi": 0, "PIN,PIN mesin": 0, "Pindahan,Teknik Mesin": 0, "Hobi,Cita-cita": 0,
+	} {
+		p, err := parse([]byte("Nama,NIS,Kelas,"+titles+"\nAni,1001,X-1,17,18"), Options{})
+		if err != nil {
+			t.Fatalf("%s: %v", titles, err)
+		}
+		if len(p.warnings) != want {
+			t.Errorf("%s: warnings %v, want %d", titles, p.warnings, want)
+		}
+	}
+}
