@@ -99,11 +99,11 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 	return hours, err
 }
 
-// uncalled returns the classes whose roll call is optional and has not been taken, in a school with a gate.
-// [untakenNow] returns the classes that need a roll call.
+// uncalled returns the classes whose roll call is optional and has not been taken, in a school with a gate. It omits a
+// class whose session opens later. [untakenNow] returns the classes that need a roll call.
 func uncalled(classes []register.Roll) (all []ui.Choice) {
 	for _, roll := range classes {
-		if !roll.NoGate && roll.CalledAt == 0 && roll.Session().Number != 0 && !roll.IsWanted() {
+		if !roll.NoGate && roll.CalledAt == 0 && roll.IsDue() && !roll.IsWanted() {
 			all = append(all, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
 		}
 	}

@@ -232,3 +232,16 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	save("&counts_from=&past_since=2026-11-01")
 	s.wantLetters(budiID, lastFriday, unknown)
 }
+
+func TestFrontDeskMissesNoRollOfALaterShift(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.assignHours(`"group_id":2`, "13:00", "17:30")
+	const morning, afternoon = `href="/groups/1">X-1<`, `href="/groups/2">X-2<`
+	s.setClock(tuesday, "07:05")
+	page := s.page(adminID, "/desk")
+	wantParts(t, page, morning)
+	wantAbsent(t, page, afternoon)
+	s.setClock(tuesday, "13:05")
+	wantParts(t, s.page(adminID, "/desk"), afternoon)
+}
