@@ -31,7 +31,7 @@ const (
 		`<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/></sheetView></sheetViews>`
 )
 
-// rowHeight is Excel's default. Without it, LibreOffice sets the rows so close that the rules touch the letters.
+// rowHeight is Excel's default. Without it, LibreOffice sets the rows so close that the borders touch the text.
 const rowHeight = `<sheetFormatPr defaultRowHeight="15"/>`
 
 // escapeLike matches the start of a text such as _x0041_, which means A unless its first character is escaped.
