@@ -102,7 +102,8 @@ func readRecap(r *request, d *ui.Recap) error {
 	// Fill the form for the period before handling errors, so that a refused query keeps its dates.
 	if sel.View != recap.Days {
 		d.Values = url.Values{
-			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
+			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())},
+			"to":   {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
 		}
 	}
 	r.days = sel.Days
@@ -210,7 +211,8 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	shown := periodOf(sel.Days.Since)
 	d.Previous, d.Next = link(sel.View, periodOf(shown.Since-1)), link(sel.View, periodOf(shown.Until))
 	d.Views = []ui.Link{
-		{Name: string(recap.Days), Href: link(recap.Days, month)}, {Name: string(recap.Totals), Href: link(recap.Totals, semester)},
+		{Name: string(recap.Days), Href: link(recap.Days, month)},
+		{Name: string(recap.Totals), Href: link(recap.Totals, semester)},
 		{Name: string(recap.ReportCard), Href: link(recap.ReportCard, semester)},
 	}
 }
@@ -222,8 +224,8 @@ func linkRevisions(s recap.Sheet, selected bool, zone siteZone, d *ui.Recap) {
 	for _, x := range slices.Backward(s.Revisions) {
 		sel.Revision = x.Revision
 		d.Revisions = append(d.Revisions, ui.Revision{
-			Number: x.Revision, Href: recapOf(sel), Fingerprint: x.Fingerprint(), Reason: x.Reason, At: zone.local(x.At),
-			Current: x.Revision == s.Revision,
+			Number: x.Revision, Href: recapOf(sel), Fingerprint: x.Fingerprint(), Reason: x.Reason,
+			At: zone.local(x.At), Current: x.Revision == s.Revision,
 		})
 	}
 	if selected {
