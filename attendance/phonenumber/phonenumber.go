@@ -6,6 +6,7 @@ package phonenumber
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -33,7 +34,8 @@ func Parse(field, text string) (attendance.PhoneNumber, error) {
 	return all[0], nil
 }
 
-// ParseAll parses a text that may contain several numbers. It fails if any of them is invalid.
+// ParseAll parses a text that may contain several numbers. It returns each number once, and fails if any of them is
+// invalid.
 func ParseAll(field, text string) (all []attendance.PhoneNumber, err error) {
 	if len(text) > MaxText {
 		return nil, invalid.New(field, invalid.NotPhone)
@@ -43,7 +45,7 @@ func ParseAll(field, text string) (all []attendance.PhoneNumber, err error) {
 		if code != "" {
 			return nil, invalid.New(field, code)
 		}
-		if number != "" && (len(all) == 0 || all[len(all)-1] != number) {
+		if number != "" && !slices.Contains(all, number) {
 			all = append(all, number)
 		}
 	}

@@ -75,10 +75,13 @@ func TestDoubtfulNumbersAreRefused(t *testing.T) {
 	}
 }
 
-func TestSeveralNumbersKeepTheirOrder(t *testing.T) {
-	got, err := ParseAll("phone", "0857-1234-5678 / (021) 555 1234")
-	if want := []attendance.PhoneNumber{"6285712345678", "62215551234"}; !slices.Equal(got, want) || err != nil {
-		t.Errorf("got %q, %v, want %q", got, err, want)
+func TestSeveralNumbersAreReturnedOnceInTheirOrder(t *testing.T) {
+	got, err := ParseAll("phone", "0857-1234-5678 / (021) 555 1234 / +62 857 1234 5678")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := []attendance.PhoneNumber{"6285712345678", "62215551234"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
