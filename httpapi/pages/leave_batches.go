@@ -362,7 +362,7 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, lists *longLists, d *ui.Ba
 		d.People = append(d.People, ui.BatchPerson{Name: name, Class: class, Href: href, Note: note, Others: others})
 	}
 	names.Sort(d.People, func(p ui.BatchPerson) string { return p.Name })
-	slices.SortStableFunc(d.People, func(a, b ui.BatchPerson) int { return cmp.Compare(a.Class, b.Class) })
+	grade.Sort(d.People, func(p ui.BatchPerson) string { return p.Class })
 	describe := func(p ui.BatchPerson) entry { return entry{p.Class, p.Name} }
 	d.People, d.More = shorten(lists, "people", d.People, describe)
 	return nil

@@ -45,6 +45,15 @@ func TestBatchIsCreatedChangedAndDeletedOnce(t *testing.T) {
 	}
 }
 
+func TestBatchListsClassesByGrade(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "PATCH /groups/1", `{"name":"IX-A"}`)
+	s.must(adminID, "PATCH /groups/2", `{"name":"VII-B"}`)
+	s.must(adminID, "POST /note-batches", `{"group_ids":[1,2],"first":"2026-11-24","code":"on_duty"}`)
+	wantOrder(t, "batch", string(s.get(adminID, "/note-batches/1").body), "Citra", "Ani")
+}
+
 func TestBatchNeedsThePermissionsForEachPerson(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
