@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/alecthomas/kong"
-	"golang.org/x/term"
 
 	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/node/serve"
 )
 
@@ -40,7 +40,7 @@ func givenFlags(parsed *kong.Context) (names []string) {
 // isServiceLog reports whether the output is kept in the log of systemd or of a container, which others may read. It
 // checks for a terminal first, because a terminal on a desktop also inherits the variables of systemd.
 func isServiceLog(out io.Writer) bool {
-	if f, ok := out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+	if logs.IsTerminal(out) {
 		return false
 	}
 	return os.Getenv("JOURNAL_STREAM") != "" || os.Getenv("INVOCATION_ID") != "" || os.Getpid() == 1

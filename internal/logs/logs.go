@@ -7,6 +7,9 @@ import (
 	"os"
 	"strings"
 	"time"
+	"unicode"
+
+	"golang.org/x/term"
 )
 
 // Log formats.
@@ -15,8 +18,8 @@ const (
 	JSON = "json"
 )
 
-// New returns a logger that writes to w in the given format, from the given level (debug, info,
-// warn or error) on. From info on, it writes the same line at most once a minute.
+// New returns a logger that writes to w in the given format. It omits lines below the given level, which is debug,
+// info, warn or error. A repeated line is written at most once a minute, unless it is a debug line.
 func New(w io.Writer, format, level string) (*slog.Logger, error) {
 	var minLevel slog.Level
 	if err := minLevel.UnmarshalText([]byte(level)); err != nil {
@@ -42,17 +45,13 @@ func colours(w io.Writer) bool {
 // IsTerminal reports whether w is a terminal.
 func IsTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
+	return ok && term.IsTerminal(int(f.Fd()))
 }
 
 // OneLine replaces line breaks and other control characters by spaces.
 func OneLine(s string) string {
 	s = strings.Map(func(r rune) rune {
-		if r < ' ' || r == 0x7f {
+		if unicode.IsControl(r) {
 			return ' '
 		}
 		return r

@@ -57,7 +57,7 @@ func TestNewRejectsUnknownFormatsAndLevels(t *testing.T) {
 }
 
 func TestOneLineRemovesControlCharacters(t *testing.T) {
-	if got := OneLine(" a\tb\r\n\x1b[2Jc "); got != "a b [2Jc" {
+	if got := OneLine(" a\tb\r\n\x1b[2Jc\u009b2J "); got != "a b [2Jc 2J" {
 		t.Fatalf("got %q", got)
 	}
 }
