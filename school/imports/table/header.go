@@ -14,7 +14,7 @@ import (
 // "Data Ayah" (father's data) is an upper title. "Nama" (name) and "HP" (mobile phone) are its lower titles.
 //
 // A title is known if the caller maps it to a field, such as "name". A key is a value that tells rows apart, such as a
-// pupil's number; a header has none.
+// pupil's number; a header has none. (The function Key is unrelated: it normalizes a title for comparison.)
 
 const maxHeaderRows = 3
 
@@ -70,41 +70,58 @@ func (r *reader) continuesHeader(above []Line, l Line, below []Line) bool {
 	}
 
 	h := r.parseHeader(above)
-	upper := h.columns
-	if r.hasOnlyTitles(h, l, below) && r.IsHeader(upper) {
+	if r.hasOnlyTitles(h, l, below) && r.IsHeader(h.columns) {
 		return true
 	}
-
-	// Compare each upper title with the cell below it. A title spans if the next column has only a lower title.
-	standsAlone := false // a known upper title has an empty cell below it
-	hasLower := false    // an upper title has a known title or a hint below it
-	for i, c := range upper {
-		lower := l.Cell(c.Index).Text
-		spans := l.Cell(c.Index+1).Text != "" && (i+1 == len(upper) || upper[i+1].Index > c.Index+1)
-		switch {
-		case lower == "":
-			standsAlone = standsAlone || c.Field != ""
-		case r.explains(lower, c):
-			hasLower = true
-		case c.Field != "" && !spans: // The lower cell is a value, so l is a row.
-			return false
-		}
+	under := r.lookUnder(h.columns, l)
+	if under.hasValue {
+		return false
 	}
 
-	// Finally, consider l as a header on its own.
-	own := r.parseHeader([]Line{l}).columns
-	switch {
-	case !r.IsHeader(own):
-		// Several unknown texts count as lower titles if they leave a known column empty, which a row would fill, or if
-		// the upper line is not a header without them.
-		return hasLower || len(own) > 1 && (standsAlone || !r.IsHeader(upper)) && !slices.ContainsFunc(l.Cells, isColon)
-	case r.starts(own) != nil:
+	alone := r.parseHeader([]Line{l}).columns
+	if !r.IsHeader(alone) {
+		if under.hasTitle {
+			return true
+		}
+		// The texts of l are unknown. They still count as lower titles if they leave a known column empty, which a row
+		// would fill, or if the upper line is not a header without them.
+		mayBeTitles := len(alone) > 1 && !slices.ContainsFunc(l.Cells, isColon)
+		return mayBeTitles && (under.hasGap || !r.IsHeader(h.columns))
+	}
+	if r.sideStarts(alone) != nil {
 		return false // l is the header of tables that stand side by side.
 	}
-	// The line is a header by itself, so the upper line may be a title or another header. They belong together only if
-	// a known upper title has an empty cell below it, or if l repeats a field ("Nama", "Nama") that the upper line must
-	// tell apart.
-	return standsAlone || hasRepeatedField(own) && !r.IsHeader(upper)
+	// l is a header by itself, so the upper line may be a caption or another header. They belong together only if l
+	// leaves a known column empty, or if it repeats a field ("Nama", "Nama") that the upper line must tell apart.
+	return under.hasGap || hasRepeatedField(alone) && !r.IsHeader(h.columns)
+}
+
+// underTitles describes the cells directly below the upper titles of a header. In the example at the top of this file,
+// the empty cell below "Nama" is a gap, and "Nama" below "Data Ayah" is a title.
+type underTitles struct {
+	hasGap   bool // a known title has an empty cell below it
+	hasTitle bool // a title has a known title or a hint below it
+	hasValue bool // a known title has another text below it, as "Nama" has "Budi", so the line is a row
+}
+
+// lookUnder compares each upper title with the cell of l below it.
+func (r *reader) lookUnder(upper Columns, l Line) (under underTitles) {
+	for i, c := range upper {
+		lower, isKnown := l.Cell(c.Index).Text, c.Field != ""
+		// A title extends over the next column if that column has only a lower text. The texts below such a wide title
+		// are not values, even if they are unknown.
+		nextHasUpper := i+1 < len(upper) && upper[i+1].Index == c.Index+1
+		isWide := !nextHasUpper && l.Cell(c.Index+1).Text != ""
+		switch {
+		case lower == "":
+			under.hasGap = under.hasGap || isKnown
+		case r.explains(lower, c):
+			under.hasTitle = true
+		case isKnown && !isWide:
+			return underTitles{hasValue: true}
+		}
+	}
+	return under
 }
 
 // hasOnlyTitles reports whether l, the line below the header h, consists of further titles that the caller need not
@@ -117,16 +134,25 @@ func (r *reader) hasOnlyTitles(h header, l Line, below []Line) bool {
 		return false
 	}
 
-	for _, row := range below {
+	names, ok := nameColumn(h, below)
+	if !ok {
+		return false
+	}
+	lower := l.Cell(names.Index)
+	return !isOwn(lower) || r.explains(lower.Text, names)
+}
+
+// nameColumn returns the known column in which the rows first have something like a name: letters, and no digit.
+func nameColumn(h header, rows []Line) (Column, bool) {
+	for _, row := range rows {
 		for _, c := range h.columns {
-			name := row.Cell(c.Index)
-			if c.Field != "" && hasLetter(name) && !strings.ContainsFunc(name.Text, isDigit) {
-				lower := l.Cell(c.Index)
-				return !isOwn(lower) || r.explains(lower.Text, c)
+			cell := row.Cell(c.Index)
+			if c.Field != "" && hasLetter(cell) && !strings.ContainsFunc(cell.Text, isDigit) {
+				return c, true
 			}
 		}
 	}
-	return false
+	return Column{}, false
 }
 
 // explains reports whether a text below the title of a column is a known title, completes one, or is a hint.
@@ -155,7 +181,7 @@ func (r *reader) parseHeader(lines []Line) header {
 	for _, l := range lines {
 		h.width, length = max(h.width, l.width), max(length, len(l.Cells))
 	}
-	r.examined += length
+	r.examined += length // checkLimits bounds the work that a file can cause.
 
 	var byLower []int                    // positions of the columns that are known only by their lower title
 	direct := make(map[string]bool)      // the fields of the other columns

@@ -16,10 +16,10 @@ import (
 // maxSides bounds the tables that stand side by side.
 const maxSides = 60
 
-// starts returns the first column of each side of a header, or nil if the header belongs to a single table. All sides
-// begin with the same title. It tries the header's first title, and then its first known title, because only the
+// sideStarts returns the first column of each side of a header, or nil if the header belongs to a single table. All
+// sides begin with the same title. It tries the header's first title, and then its first known title, because only the
 // leftmost side may have a "No" column.
-func (r *reader) starts(columns Columns) []int {
+func (r *reader) sideStarts(columns Columns) []int {
 	known := slices.IndexFunc(columns, func(c Column) bool { return c.Field != "" })
 	if known < 0 {
 		return nil
@@ -30,7 +30,7 @@ func (r *reader) starts(columns Columns) []int {
 	return r.startsAt(columns, known)
 }
 
-// startsAt is like starts, but splits the header wherever the title of columns[first] occurs again.
+// startsAt is like sideStarts, but splits the header wherever the title of columns[first] occurs again.
 func (r *reader) startsAt(columns Columns, first int) []int {
 	var parts []Columns
 	key, from := Key(columns[first].Title), 0
@@ -85,7 +85,7 @@ func (f *finder) arrangeSides(h header) {
 	if h.rows == 0 || f.isSide {
 		return
 	}
-	starts := f.starts(h.columns)
+	starts := f.sideStarts(h.columns)
 	if f.sides != nil {
 		// A single header fits if it lies within the first side. Several fit if they begin where the current sides do.
 		fits := h.columns[len(h.columns)-1].Index < f.sides[1].offset
