@@ -133,25 +133,33 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ 
 
 	for _, seat := range draft.Rows {
 		row := strconv.FormatUint(seat.ID, 10)
-		// Reset only rows that the teacher has left alone. If just the replaced teacher has changed, reset only the
-		// pupils who thereby join or leave the lesson.
-		changesPart := (v.Get("was."+row) == ui.NotPart) != (seat.Answer == lessons.NotPart)
-		if !v.Has("was."+row) || !isAsShown(v, row) || (!hasMoved && !changesPart) {
-			continue
+		if !v.Has("was."+row) || !isAsShown(v, row) {
+			continue // The form lacks this pupil, or the teacher has answered for her.
+		}
+		joinsOrLeaves := (v.Get("was."+row) == ui.NotPart) != (seat.Answer == lessons.NotPart)
+		if !hasMoved && !joinsOrLeaves {
+			continue // Only the replaced teacher has changed, which does not concern this pupil.
 		}
 
-		hasChanged = hasChanged || changesPart || v.Has("pick."+row) != (seat.Answer == lessons.Present)
-		v.Set("was."+row, formAnswers[seat.Answer])
-		v.Set("why."+row, string(ui.Absent))
-		v.Del("pick." + row)
-		if seat.Answer == lessons.NotPart {
-			v.Set("why."+row, ui.NotPart)
-		}
-		if seat.Answer == lessons.Present {
-			v.Set("pick."+row, "on")
-		}
+		togglesBox := v.Has("pick."+row) != (seat.Answer == lessons.Present)
+		hasChanged = hasChanged || joinsOrLeaves || togglesBox
+		resetRow(v, row, seat.Answer)
 	}
 	return hasChanged, nil
+}
+
+// resetRow sets the fields of a pupil's row as if the form had opened with this answer. The rows of a new lesson open
+// as present, missing, unknown or not part of the lesson.
+func resetRow(v url.Values, id string, answer lessons.Answer) {
+	v.Set("was."+id, formAnswers[answer])
+	v.Set("why."+id, string(ui.Absent))
+	v.Del("pick." + id)
+	if answer == lessons.NotPart {
+		v.Set("why."+id, ui.NotPart)
+	}
+	if answer == lessons.Present {
+		v.Set("pick."+id, "on")
+	}
 }
 
 // sentLesson reads the form for the lesson of a request.
@@ -178,6 +186,7 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 		e.Until = attendance.DayMinutes.String()
 	}
 
+	// A lesson in which the class only got a task, or which was cancelled, has no attendance.
 	switch e.State {
 	case taskOnly:
 		e.State = attendance.LessonTask.String()
@@ -208,44 +217,54 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	return answers, nil
 }
 
-// saveLesson saves the form. As in a roll call, the buttons "all are present" and "whole class" save nothing, and
-// return the form with the boxes checked. The first save asks for confirmation instead if it would newly mark many
-// pupils absent, or if the browser's date differs. An activity (a lesson without periods) never asks about many
-// absences, because they change no attendance code.
+// adaptLesson updates the subject and the rows in v, and the answers in e, if the teacher has chosen another start or
+// another replaced teacher since the form opened. It reports whether it has changed anything that she can see.
+func adaptLesson(r *request, v url.Values, e *lessons.Entry) (hasChanged bool, _ error) {
+	hasNewSubject, err := followSubject(r, v, *e)
+	if err != nil || len(e.Answers) == 0 {
+		return hasNewSubject, err
+	}
+	hasNewRows, err := followTimes(r, v, *e)
+	if err != nil {
+		return false, err
+	}
+	e.Answers, err = sentLessonAnswers(v)
+	return hasNewSubject || hasNewRows, err
+}
+
+// askAboutLesson puts into d the questions that the teacher must confirm: whether so many pupils are really absent,
+// whether the date is right although her phone has another, and whether the lesson was outside school hours. An
+// activity (a lesson without periods) never asks about absences, because they change no attendance code.
+func askAboutLesson(r *request, in *form, e lessons.Entry, d *ui.Lesson) (err error) {
+	isActivity := e.First == ""
+	d.MissesMany = !isActivity && shownRows(d.Values, e).MissesMany()
+	if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
+		return err
+	}
+	d.Outside, err = outsideHours(r, e)
+	return err
+}
+
+// saveLesson saves the form, or returns it unsaved in two cases. The buttons "all are present" and "whole class" only
+// check its boxes, as in a roll call. A form that raises a question returns with it, until the teacher confirms with
+// the button "anyway".
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {
 		return nil, err
 	}
 
-	// The field "anyway" is set once the teacher has confirmed the form, and skips all questions. First adapt the
-	// subject and the rows to a changed teacher or start, which the teacher must see before they are saved.
+	isConfirmed := in.values.Has("anyway")
 	onlyTicks := in.values.Has("all") || in.values.Has("whole")
-	if !in.values.Has("anyway") {
-		hasChanged, err := followSubject(r, d.Values, e)
+	if !isConfirmed {
+		hasChanged, err := adaptLesson(r, d.Values, &e)
 		if err != nil {
 			return nil, err
 		}
-		d.HasMoved = hasChanged && !onlyTicks
+		d.HasMoved = hasChanged && !onlyTicks // The teacher must see such a change before it is saved.
 	}
-	if len(e.Answers) > 0 && !in.values.Has("anyway") {
-		hasMoved, err := followTimes(r, d.Values, e)
-		if err != nil {
-			return nil, err
-		}
-		if e.Answers, err = sentLessonAnswers(d.Values); err != nil {
-			return nil, err
-		}
-		if !onlyTicks {
-			d.HasMoved, d.MissesMany = d.HasMoved || hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
-		}
-	}
-	// Ask if the phone's date differs, or if the lesson lies outside school hours.
-	if !in.values.Has("anyway") && !onlyTicks {
-		if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
-			return nil, err
-		}
-		if d.Outside, err = outsideHours(r, e); err != nil {
+	if !isConfirmed && !onlyTicks {
+		if err := askAboutLesson(r, in, e, d); err != nil {
 			return nil, err
 		}
 	}
@@ -305,6 +324,7 @@ func otherDayOfLesson(r *request, in *form) (time.Time, error) {
 }
 
 // shownRows counts the rows of a lesson as its form has shown them, which may be hours ago on a phone without a signal.
+// The count only distinguishes the rows that opened without an answer, so all others are passed as ExpectAway.
 func shownRows(v url.Values, e lessons.Entry) (rows attendance.Rows) {
 	for user, answer := range e.Answers {
 		expected := attendance.ExpectUnknown
