@@ -40,7 +40,8 @@ const (
 func IsPNG(file []byte) bool { return bytes.HasPrefix(file, []byte(pngMagic)) }
 
 // Read returns the picture in a file, upright, and scaled down so that its longer side has at most side pixels. It
-// returns ErrPixels if the decoder would need more than maxMemory bytes. The result has no metadata.
+// returns ErrPixels if the picture is too costly to decode: it needs more than maxMemory bytes, has a side longer than
+// maxSide, or has more than maxScans scans. The result has no metadata.
 func Read(file []byte, side, maxMemory int) (*image.RGBA, error) {
 	if !IsPNG(file) && !bytes.HasPrefix(file, []byte(jpegMagic)) {
 		return nil, formatError(file)

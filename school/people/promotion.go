@@ -383,7 +383,8 @@ func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes [
 	}); err != nil {
 		return problem.NotDone(key, err)
 	}
-	if err := forgetRequest(ctx, c); err != nil { // An undo also gives up an interrupted promotion.
+	// Give up an interrupted promotion first, so that the page does not offer to finish what is being undone.
+	if err := forgetRequest(ctx, c); err != nil {
 		return problem.NotDone(key, err)
 	}
 	return changeClasses(ctx, c, key, byClass, targets)

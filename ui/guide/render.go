@@ -25,12 +25,12 @@ import (
 // document is a parsed file.
 type document struct {
 	key
-	file     string // below docs
+	file     string // the path, relative to the folder docs
 	source   []byte
 	root     ast.Node
 	nodes    []ast.Node // all, in the order of the text
 	headings []*ast.Heading
-	anchors  []string // of the headings, in the repository
+	anchors  []string // the anchor of each heading, as the links in the Markdown files spell it
 }
 
 // book contains the guide's files in all languages.
@@ -121,7 +121,7 @@ func (d *document) text(n ast.Node) string {
 	return words.String()
 }
 
-// anchor returns the anchor of a heading, as on GitHub.
+// anchor returns the anchor of a heading by GitHub's rule, except that it does not number repeated headings.
 func anchor(heading string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -105,7 +105,7 @@ func (r *Report) Line() string {
 	return s + fmt.Sprintf(", lost %d, doubled %d, longest gap %.2f s", v.Lost, v.Doubled, float64(r.GapMS)/1000)
 }
 
-// Save writes the document and the page to a directory, named after the seed, and returns the names
+// Save writes the document and the page into a directory, in files named after the seed, and returns the names
 // of the files.
 func (r *Report) Save(dir string) (names []string, err error) {
 	document, err := json.MarshalIndent(r, "", "  ")

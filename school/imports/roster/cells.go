@@ -24,8 +24,8 @@ import (
 // isDate reports whether a workbook stores a date or a time of day in a cell.
 func isDate(c table.Cell) bool { return c.Kind == table.Date || c.Kind == table.Clock }
 
-// clean returns a text with single spaces between its words, and without characters that have no width. It keeps the
-// joiners, which some scripts need.
+// clean returns a text with single spaces between its words, and without the invisible characters that copying commonly
+// adds. It keeps the joiners, which some scripts need.
 func clean(text string) string {
 	text = strings.Map(func(r rune) rune {
 		if strings.ContainsRune("\u00ad\u200b\u200e\u200f\u202a\u202c\u202d\u2060\ufeff", r) {

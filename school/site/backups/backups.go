@@ -82,7 +82,7 @@ type Summary struct {
 	Nightly bool
 	Overdue []string // nodes without a backup for backup.MaxAge, unless the next one is pending
 	Failed  []string // the other nodes whose last backup failed while nightly backups are on
-	Recent  int      // nodes that have a backup and are not overdue
+	Recent  int      // nodes whose backup is younger than backup.MaxAge, or whose next one is pending
 	// Apart reports whether a recent backup would survive the loss of any one disk.
 	Apart bool
 	// Sheet reports whether the last recovery sheet that was shown contains the key in use. OldSheet reports whether it
@@ -208,8 +208,8 @@ func (b *Backups) Open(ctx context.Context, c *access.Caller, node, name string)
 	return file, size, nil
 }
 
-// record writes an action to the audit log. If the cluster has no leader or a full disk, it only logs a warning,
-// because a backup is then needed most.
+// record writes an action to the audit log. If the cluster has no leader, cannot confirm the write or has a full disk,
+// it only logs a warning, because a backup is then needed most.
 func (b *Backups) record(ctx context.Context, c *access.Caller, a attendance.Audit) error {
 	_, err := c.AuditChange(ctx, "", a)
 	if errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrUnknown) || errors.Is(err, cluster.ErrDiskLow) {

@@ -95,7 +95,8 @@ export class Flow {
       const [a, b] = [boxes.get(wire.from), boxes.get(wire.to)];
       const points = a && b ? routeOf(a, b, wire.kind) : [];
       if (points.length === 0) continue;
-      // step is the distance between two dots, so that one dot passes for each check-in. 0 means no dots.
+      // step is the distance between two dots, so that one dot passes for each check-in, until the dots are as dense
+      // as minStep allows. 0 means no dots.
       const step = wire.rate > 0 ? Math.max(minStep, Math.round(speed / Math.max(1, Math.round(wire.rate)))) : 0;
       const key = JSON.stringify([points, wire.kind, step]);
       drawn.set(key, drawn.get(key) ?? this.drawn.get(key) ?? this.add(wire, points, step));
