@@ -144,7 +144,16 @@ func (change CalendarChange) put(
 		if err := checkChange(s, old.Content, day); err != nil || len(day.Sessions) == 0 {
 			return err
 		}
-		longer, err = longerDays(s, old, day)
+		people, err := distinctSchedules(s, day.Days())
+		if err != nil {
+			return err
+		}
+		special := day
+		special.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(s, old.Content, day))
+		if coversOnlyDaysOff(people, old.ID, special) {
+			return invalid.New("keep_days_off", invalid.NoChange)
+		}
+		longer, err = longerDays(s, people, old, special)
 		return err
 	})
 	if err != nil {
@@ -156,6 +165,26 @@ func (change CalendarChange) put(
 
 	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: old.ID, Seq: old.Seq, Content: day})
 	return err
+}
+
+// coversOnlyDaysOff reports whether KeepDaysOff leaves special hours without effect, because all their days are free
+// for all the people whom they concern. An example is an entry for one Saturday. special replaces the entry oldID.
+func coversOnlyDaysOff(people []attendance.JudgeInput, oldID uint64, special attendance.SpecialDay) bool {
+	applies := func(special attendance.SpecialDay) bool {
+		for _, f := range people {
+			f.Entered = append(withoutSpecialDay(f.Entered, oldID), attendance.Fact{Content: special})
+			for day := special.First; day <= special.Last; day++ {
+				// Only the unsaved entry has the id 0.
+				if source, ok := f.SpecialDayOn(day); ok && source.ID == 0 {
+					return true
+				}
+			}
+		}
+		return false
+	}
+	onAllDays := special
+	onAllDays.KeepDaysOff = false
+	return special.KeepDaysOff && !applies(special) && applies(onAllDays)
 }
 
 // Overridden returns the special days that take precedence over entry, and that entry would override if it were saved

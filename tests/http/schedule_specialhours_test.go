@@ -38,6 +38,23 @@ func TestSpecialHoursAskBeforeTheyLengthenFriday(t *testing.T) {
 	wantAbsent(t, string(s.must(adminID, "GET /days?user_id=3&date="+lastFriday, "").body), `"left_early"`)
 }
 
+func TestSpecialHoursThatCoverOnlyDaysOffAreRefused(t *testing.T) {
+	t.Parallel()
+	const hours = "name=Pengganti&kind=hours&start=08:00&tolerance=10&absent_from=09:00&end=10:00"
+	s := newSchool(t)
+	s.form(adminID, "/admin/calendar", "name=Nyepi&kind=off&first="+tuesday, http.StatusSeeOther)
+	for _, days := range []string{"&first=" + sunday, "&first=" + sunday + "&pick.1=on", "&first=" + tuesday} {
+		refused := s.form(adminID, "/admin/calendar", hours+days+"&keep_days_off=on", http.StatusBadRequest)
+		wantParts(t, string(refused.body), `id="wrong-keep_days_off"`, `value="Pengganti"`)
+	}
+	s.wantAni(sunday, "no_school")
+
+	s.form(adminID, "/admin/calendar", hours+"&first="+sunday+"&pick.1=on", http.StatusSeeOther)
+	s.wantAni(sunday, "not_yet")
+	s.form(adminID, "/admin/calendar", hours+"&first="+monday+"&last="+tuesday+"&keep_days_off=on", http.StatusSeeOther)
+	s.wantAni(tuesday, "no_school")
+}
+
 func TestQuestionAboutLongerDaysNamesWhoseHoursGrow(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
