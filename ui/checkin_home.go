@@ -61,6 +61,9 @@ type Today struct {
 	Hours []Hours
 	// LateFrom is the time from which an arrival is late. It is zero once the user has arrived, and after the session.
 	LateFrom time.Time
+	// Uncounted is the time of the latest check-in if it came after the session, and has left the user without an
+	// arrival. Otherwise it is zero.
+	Uncounted time.Time
 }
 
 // HasMoreThanMark reports whether Rows contains information that Mark, the session's summary, does not show.
@@ -90,8 +93,8 @@ type Row struct {
 
 // Result is the page that shows the outcome of a check-in from a browser without JavaScript: its receipt.
 type Result struct {
-	// Look selects the receipt's icon and text: accepted, late, duplicate, review, rejected, recorded, unrecorded or
-	// unknown.
+	// Look selects the receipt's icon and text: accepted, late, uncounted, duplicate, review, rejected, recorded,
+	// unrecorded or unknown.
 	Look string
 	Kind string // "in" or "out"
 	// Reason is the state machine's code for why it decided so, or "".

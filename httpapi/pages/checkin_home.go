@@ -169,7 +169,7 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 }
 
 // addArrivalCode adds the attendance code to the result of an accepted check-in, if that check-in is the arrival of the
-// current session.
+// current session. It also marks a check-in that does not count.
 func addArrivalCode(r *request, index uint64, d *ui.Result) error {
 	today, err := ownToday(r, cluster.Read{MinIndex: index})
 	if errors.Is(err, cluster.ErrBehind) {
@@ -181,6 +181,9 @@ func addArrivalCode(r *request, index uint64, d *ui.Result) error {
 		if m.Code == ui.Late {
 			d.Look = "late"
 		}
+	}
+	if today.Uncounted.Equal(d.At) {
+		d.Look = "uncounted"
 	}
 	return err
 }
@@ -220,6 +223,9 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 			return err
 		}
 		readOwnMark(tx, me, now, &d)
+		if d.Mark != nil && len(page) > 0 && me.IsUncounted(page[0]) {
+			d.Uncounted = page[0].FirstSeenAt.Time()
+		}
 		if d.Calendar, err = readCalendarToday(tx, me.User); err != nil {
 			return err
 		}

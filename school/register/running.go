@@ -1,6 +1,8 @@
 package register
 
 import (
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
@@ -31,6 +33,17 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 
 // Mark returns the session's attendance code with its times and flags. It is zero for a person who is in no group.
 func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
+
+// IsUncounted reports whether a record is a check-in after the end of the session, by a person who has attended no
+// session of that day. On a day off, it reports false.
+func (a Attendee) IsUncounted(r attendance.Record) bool {
+	s := a.Session
+	if r.Kind != attendance.In || s.Number == 0 || r.FirstSeenAt < a.Facts.Zone.At(s.Day, s.End) {
+		return false
+	}
+	hasCome := func(m attendance.Mark) bool { return m.ArrivedAt != 0 || m.Code.IsAttending() }
+	return !slices.ContainsFunc(a.Verdict(s.Day).Marks, hasCome)
+}
 
 // markIn returns the mark of the session from the computed attendance of its day. A person without a schedule is either
 // present or not there yet.

@@ -16,6 +16,7 @@ func TestCheckInPageShowsTheAttendanceCode(t *testing.T) {
 		{"on time", "07:10", "Not here yet 07:00–14:15", "Arrived 07:10 On time.", "H Present 07:10"},
 		{"late", "07:11", "Not here yet", "11 min late Recorded at 07:11. Go to the front desk.", "T Late by 11 min, 07:11"},
 		{"absent until then", "09:05", "A Absent", "125 min late", "T Late by 125 min"},
+		{"after the end", "14:20", "A Absent", "Not counted 14:20 is after the end of your hours.", "A Absent"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := newSchool(t)
@@ -28,6 +29,16 @@ func TestCheckInPageShowsTheAttendanceCode(t *testing.T) {
 			wantParts(t, wordsOf(s.page(aniID, "/today")), tc.after)
 		})
 	}
+}
+
+func TestPageMarksOnlyACheckInThatLeavesThePupilAbsent(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.checkInAt("06:55", aniID, "in")
+	s.checkInAt("14:20", aniID, "in")
+	s.checkInAt("14:20", budiID, "in")
+	wantNone(t, s.page(aniID, "/today"), "data-uncounted")
+	wantParts(t, s.page(budiID, "/today"), "data-uncounted")
 }
 
 func TestReturnFromABreakIsNotLate(t *testing.T) {

@@ -77,11 +77,11 @@ func TestStudentPages(t *testing.T) {
 	}
 	form := url.Values{"key": {keys[0][1]}, "type": {"in"}}
 	r, page = postPage(w, b, "/check-in", form)
-	if wantParts(t, page, "Hadir ", "HP boleh disimpan.", "Disahkan, nomor ", keys[0][1]); r.StatusCode != http.StatusOK {
+	if wantParts(t, page, "Datang ", "HP boleh disimpan.", "Disahkan, nomor ", keys[0][1]); r.StatusCode != http.StatusOK {
 		t.Errorf("check-in: %d", r.StatusCode)
 	}
 	_, page = postPage(w, b, "/check-in", form)
-	wantParts(t, page, "Hadir ", "HP boleh disimpan.")
+	wantParts(t, page, "Datang ", "HP boleh disimpan.")
 	_, page = postPage(w, b, "/check-in", url.Values{"key": {key2}, "type": {"in"}})
 	wantParts(t, page, "Sudah tercatat ")
 	_, page = postPage(w, b, "/check-in", url.Values{"key": {key2}, "type": {"out"}})

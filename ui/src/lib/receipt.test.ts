@@ -41,6 +41,13 @@ test("an arrival after the tolerance is amber until the server has judged it", (
   expect(codeOf(base, {})).toBeUndefined();
 });
 
+test("a check-in after school hours is not shown as an arrival", () => {
+  const answer = { status: "accepted", attendance: { first_seen_at: "1970-01-01T00:00:02Z" } };
+  const arrival: CheckIn = { ...base, state: "decided", answer };
+  expect(lookOf(arrival, false, { uncounted: "2000" })).toBe("uncounted");
+  expect(lookOf(arrival, false, { uncounted: "1000", lateFrom: "3000" })).toBe("accepted"); // an earlier attempt
+});
+
 test("only a decision is shown as one", () => {
   for (const answer of [{ status: "queued" }, { status: "new" }, {}, undefined]) {
     expect(decisionOf(answer)).toBeUndefined();

@@ -36,7 +36,8 @@ interface Sync {
 
 const decisions = ["accepted", "duplicate", "review", "rejected"] as const;
 
-export type Look = (typeof decisions)[number] | "late" | "claimed" | "sending" | "recorded" | "waiting" | "refused";
+export type Look =
+  (typeof decisions)[number] | "late" | "uncounted" | "claimed" | "sending" | "recorded" | "waiting" | "refused";
 
 /** decisionOf returns the decision of an answer; undefined while there is none. */
 export function decisionOf(answer: unknown): (typeof decisions)[number] | undefined {
@@ -50,6 +51,7 @@ export function decisionOf(answer: unknown): (typeof decisions)[number] | undefi
 export interface Letter {
   lateFrom?: string; // from when an arrival is late; absent once the user has arrived
   arrived?: string;
+  uncounted?: string; // a check-in after school hours, which has left the user without an arrival
   code?: string;
   late?: string; // minutes
 }
@@ -73,6 +75,7 @@ export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}):
   // A claim is a check-in that was made offline. Only the phone knows its time, so the school may check that.
   if (reason === "offline_claim" || reason === "claim_exists") return "claimed";
   if (codeOf(checkIn, letter) === "late") return "late";
+  if (seenAt(checkIn) === Number(letter.uncounted)) return "uncounted";
   if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // it may be late, so wait for the code
   return decisionOf(checkIn.answer) ?? "recorded";
 }
