@@ -103,6 +103,15 @@ func fillRollCall(
 		}
 		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, call.IsOver)
 
+		// The teacher sees the room, and so can verify a doubtful arrival, such as one from a shared phone.
+		arrival, err := evidenceAt(tx.ReadTx, seat.Arrival)
+		if err != nil {
+			return err
+		}
+		if arrival.IsDoubtful() {
+			row.Member.Evidence = arrival
+		}
+
 		// A changed row keeps the evidence that the teacher saw when she changed it.
 		if sent.Changes[seat.ID].Shown {
 			row.Evidence = string(sent.Opened[seat.ID].Evidence)

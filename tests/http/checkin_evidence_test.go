@@ -70,6 +70,19 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 	}
 }
 
+func TestRollCallShowsThatTheArrivalWasOutsideAfterASecondCheckIn(t *testing.T) {
+	t.Parallel()
+	s := newCampus(t)
+	s.must(aniID, "POST /checkins", `{"type":"in",`+inBed+`}`)
+	s.must(budiID, "POST /checkins", `{"type":"in",`+atSchool+`}`)
+	s.setClock(tuesday, "07:25")
+	s.must(aniID, "POST /checkins", `{"type":"in",`+atSchool+`}`)
+
+	roll := wordsOf(s.page(teacherID, rollOfClass))
+	wantParts(t, roll, "Ani Present 06:50 · outside the area")
+	wantNone(t, roll, "Budi Present 06:50 ·")
+}
+
 func TestLocationIsUnknownWithoutAPlace(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
