@@ -105,6 +105,9 @@ type Seat struct {
 	IsTicked bool
 	// IsUnknown reports whether nothing is known about the member, so that "all are present" marks the member present.
 	IsUnknown bool
+	// IsRemote reports whether the member's only check-ins may have been made away from school, and the row therefore
+	// opens with "not in class". "All are present" marks such a member present, too.
+	IsRemote bool
 	// Seen is another teacher's observation of the member.
 	Seen  Seen
 	ByAll bool     // "all are present" has checked the box, or the teacher has unchecked it

@@ -184,7 +184,7 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 		ID: seat.ID, Member: uiMember(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark), Was: string(c.Was),
 		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
 		IsTicked: answer == register.Present, Why: string(answer), Request: requestKind(seat.Member),
-		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
+		IsUnknown: isUnknown, IsRemote: isRemote, Seen: uiSeen(tx, seat.Seen),
 	}
 	if c.At != 0 {
 		row.Was = fmt.Sprintf("%s@%d", c.Was, c.At) // See sentChange.

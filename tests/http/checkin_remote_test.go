@@ -138,6 +138,17 @@ func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
 	}
 }
 
+func TestAllPresentTicksARemotePupil(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	school{s.outside(forMembers)}.must(aniID, "POST /checkins", arrive)
+	wantParts(t, s.page(teacherID, rollOfClass), `data-unknown data-remote id="seat-3"`)
+
+	form := s.openRoll(teacherID, rollOfClass)
+	form.wantAnswers("away absent absent")
+	form.all().wantAnswers("ticked ticked ticked")
+}
+
 func TestRollCallOfLevel15HasFoundARemotePupil(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)

@@ -65,8 +65,10 @@ export function watchTicks(form: HTMLFormElement, changed: () => void): void {
   all?.addEventListener("click", (event) => {
     event.preventDefault();
     for (const seat of form.querySelectorAll("[data-unknown]")) {
-      // A row keeps a reason that the teacher has chosen, such as "sick". "absent" is only the default.
-      if (tickOf(seat).checked || !seat.querySelector("[value=absent]:checked")) continue;
+      // A row keeps a reason that the teacher has chosen, such as "sick". "absent" is only the default, and so is
+      // "away" after a check-in from outside the school.
+      const preset = seat.matches("[data-remote]") ? "[value=away]:checked" : "[value=absent]:checked";
+      if (tickOf(seat).checked || !seat.querySelector(preset)) continue;
       tickOf(seat).checked = true;
       if (isRoll) markOf(seat).checked = true;
     }
