@@ -275,7 +275,8 @@ func setOwnHours(r *request, in *form, change facts.OwnerChange, saved details) 
 
 	version := attendance.Version{Week: week, Breaks: breaks}
 	err = change.Set(r.Context(), r.Caller, days, version, change.GroupID != 0 && in.text("replaces_class") != "")
-	saved.days, saved.hours = days, facts.WeeklyHours{Version: version}.UsualDay()
+	saved.days = days
+	saved.hours, saved.week = facts.WeeklyHours{Version: version}.UsualDay(), week
 	return done(timePath, "hours_saved").naming(saved), err
 }
 

@@ -72,7 +72,7 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	}
 
 	version := attendance.Version{Since: since, Week: week, Breaks: breaks}
-	saved := details{days: since.Onwards(), hours: facts.WeeklyHours{Version: version}.UsualDay()}
+	saved := details{days: since.Onwards(), hours: facts.WeeklyHours{Version: version}.UsualDay(), week: week}
 	return done(timePath, "hours_saved").naming(saved), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
 }
 

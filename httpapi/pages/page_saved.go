@@ -30,6 +30,7 @@ type details struct {
 	runs  []attendance.DayRange // further days
 	times []attendance.Minute   // one time of day, or a start and an end
 	hours []attendance.Hours    // school hours, with the times from which a person is late and absent
+	week  attendance.Week       // the weekdays that differ from hours are listed after it
 	at    attendance.Millis     // an instant, such as that of a check-in
 
 	from, until attendance.Bound // the hours of a leave; either may be unset
@@ -207,11 +208,28 @@ func (d details) text(tx *store.ReadTx, lang ui.Lang) (string, error) {
 		parts = append(parts,
 			lang.Text("schedule.hours", clock(h.Start), clock(h.End), clock(h.LateFrom()), clock(h.AbsentFrom)))
 	}
+	parts = append(parts, d.otherWeekdays(lang))
 	if d.at != 0 {
 		at := siteZone(tx.Params().Zone).local(d.at)
 		parts = append(parts, lang.Date(at), lang.Time(at))
 	}
 	return joinSome(parts, " · "), nil
+}
+
+// otherWeekdays lists the weekdays whose sessions differ from the usual hours, such as "Friday 07:00–11:00".
+func (d *details) otherWeekdays(lang ui.Lang) string {
+	var days []string
+	for i, sessions := range d.week {
+		if len(sessions) == 0 || slices.Equal(sessions, d.hours) {
+			continue
+		}
+		var times []string
+		for _, h := range sessions {
+			times = append(times, lang.Time(wallTime(h.Start))+"–"+lang.Time(wallTime(h.End)))
+		}
+		days = append(days, lang.Text(fmt.Sprint("weekday.", i))+" "+strings.Join(times, ", "))
+	}
+	return strings.Join(days, "; ")
 }
 
 // listNames returns the names of the first maxNamed ids, and the number of the others. It skips zeros and repetitions.

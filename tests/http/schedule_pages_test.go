@@ -49,7 +49,8 @@ func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
 		form := strings.ReplaceAll(weekForm, change[0], change[1]) + "&end.6=12:34"
 		s.wantPage(s.postForm(adminID, "/admin/schedule", form), http.StatusBadRequest, `id="wrong-`+field+`"`, `value="12:34"`)
 	}
-	s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/time", "hours_saved")
+	saved := s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/time", "hours_saved")
+	wantParts(t, saved, "alpa mulai 07.30 · Jumat 06.30–11.00")
 	s.wantAni("2026-11-20", "present")
 	s.wantAni(monday, "late 25")
 	s.wantDone(s.postForm(adminID, "/admin/schedule/1/delete", "delete="+monday), "/admin/time", "hours_deleted")
