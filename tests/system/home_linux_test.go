@@ -22,6 +22,7 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/ui"
 )
 
 const (
@@ -108,11 +109,13 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	}
 	parent := newParentAtHome(t)
 	child := parent.openSlip(slip)
-	day := regexp.MustCompile(`name="first"[^>]* value="([\d-]+)"`).FindStringSubmatch(parent.open(child))
+	sheet := parent.open(child + "/report?code=sick")
+	day := regexp.MustCompile(`name="(on\.[^"]+)"[^>]* value="([^"]+)" checked`).FindStringSubmatch(sheet)
 	if day == nil {
-		t.Fatal("the page of the child has no form for leave")
+		t.Fatalf("the sheet for sickness proposes no day:\n%s", sheet)
 	}
-	parent.want(parent.submit(child, "code", "sick", "text", "Demam", "first", day[1]), "Sent to the homeroom teacher.")
+	sent := parent.submit(child+"/report", "form", ui.LeaveSheetID, "code", "sick", "text", "Demam", day[1], day[2])
+	parent.want(sent, "Sent to the homeroom teacher.")
 	teacher.want(teacher.open(class), "from a parent")
 	teacher.want(teacher.open(class), "Demam")
 
