@@ -155,3 +155,16 @@ func TestUnrelatedSaveNamesNoNextStep(t *testing.T) {
 	saved := s.form(adminID, "/admin/people/3", "name=Anita&was.name=Ani", http.StatusSeeOther)
 	s.wantWords(adminID, saved.Header.Get("Location"), "Anita", "!"+texttest.Phrase(t, "checklist.next", "Next: "))
 }
+
+func TestEarlyGraduationIsNotTheFirstDayOfTheNewYear(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.travelTo("2027-06-07")
+	s.form(adminID, "/admin/promotion", "on=2027-06-14&to.2=0", http.StatusSeeOther)
+	s.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2", http.StatusSeeOther)
+	for _, day := range []string{"2027-06-08", "2027-07-05"} {
+		s.travelTo(day)
+		wantParts(t, s.page(adminID, "/admin/people/import"), `value="2027-07-12"`)
+		s.wantWords(adminID, "/admin", "School begins on Monday, 12 July 2027")
+	}
+}

@@ -24,8 +24,10 @@ const (
 // Year describes the transition to a new school year. It is derived from the pupils' classes, so an import can replace
 // the promotion.
 type Year struct {
-	Begins   attendance.Day // 1 July; 0 if the school is in no such change
-	FirstDay attendance.Day // the day on which the first class moves on; 0 if none does
+	Begins attendance.Day // 1 July; 0 if the school is in no such change
+	// FirstDay is the day on which most classes move on, or 0 if none does. Graduates often leave weeks earlier, so the
+	// later day wins a tie.
+	FirstDay attendance.Day
 
 	before  attendance.Day // a day of the old year
 	classes int            // number of classes that had pupils on that day
@@ -48,12 +50,13 @@ func ReadYear(s *access.Scope) (Year, error) {
 	if err != nil {
 		return Year{}, err
 	}
+	moves := make(map[attendance.Day]int)
 	for _, class := range classes {
 		members, err := s.MembershipsIn(class.ID)
 		if err != nil {
 			return Year{}, err
 		}
-		y.add(members)
+		y.add(members, moves)
 	}
 	// In May, the change has begun only if a promotion is planned.
 	if y.classes == 0 || today < june && y.moved == 0 {
@@ -62,8 +65,9 @@ func ReadYear(s *access.Scope) (Year, error) {
 	return y, nil
 }
 
-// add counts a class. It moves on when most of its pupils leave it during the change.
-func (y *Year) add(members []store.Membership) {
+// add counts a class. It moves on when most of its pupils leave it during the change. moves counts the classes that
+// move on, by day.
+func (y *Year) add(members []store.Membership, moves map[attendance.Day]int) {
 	var ends []attendance.Day
 	for _, m := range members {
 		stay, ok := m.Days.Find(y.before.Only())
@@ -79,9 +83,13 @@ func (y *Year) add(members []store.Membership) {
 	slices.Sort(ends)
 	// The median is the day by which most pupils have left the class.
 	end := ends[len(ends)/2]
-	if end <= y.Begins+daysIntoYear {
-		y.moved++
-		y.FirstDay = min(cmp.Or(y.FirstDay, end), end)
+	if end > y.Begins+daysIntoYear {
+		return
+	}
+	y.moved++
+	moves[end]++
+	if cmp.Or(cmp.Compare(moves[end], moves[y.FirstDay]), cmp.Compare(end, y.FirstDay)) > 0 {
+		y.FirstDay = end
 	}
 }
 
