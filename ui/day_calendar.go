@@ -21,5 +21,5 @@ type NamedDayOff struct {
 type CalendarLine struct {
 	Name   string
 	Hours  []Extent // empty for a day off
-	Groups []string // empty if the entry applies to the user, or to the school on an overview
+	Groups []string // empty if the entry applies to the user, or to the whole school
 }

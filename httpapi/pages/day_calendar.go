@@ -87,8 +87,11 @@ func readGroupsLines(
 		if !slices.Contains(ids, entry.ID) {
 			ids, lines = append(ids, entry.ID), append(lines, calendarLine(entry, tx.Today()))
 		}
-		line := &lines[slices.Index(ids, entry.ID)]
-		line.Groups = append(line.Groups, g.Name)
+		// An entry for the whole school appears here if the user has another one. Its line names no groups.
+		if special, _ := entry.Content.(attendance.SpecialDay); len(special.Groups) > 0 {
+			line := &lines[slices.Index(ids, entry.ID)]
+			line.Groups = append(line.Groups, g.Name)
+		}
 	}
 	return lines, nil
 }

@@ -47,6 +47,16 @@ func TestDayOffOfOneClassIsNamedOnlyWhereItApplies(t *testing.T) {
 	s.wantWords(adminID, "/dashboard", "Wisata · No school · only X-1", "!"+today)
 }
 
+func TestSchoolHolidayIsNotLimitedToTheClassOfATeacherWhoWorks(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /special-days", fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off"}`, monday))
+	s.must(adminID, "POST /special-days", fmt.Sprintf(`{"name":"Raker","first":%q,"kind":"hours","groups":[%v],`+
+		`"sessions":[{"start":"08:00","end":"12:00"}]}`, monday, s.addDepartment("Guru", "2")))
+	s.wantWords(teacherID, "/", "Raker · starts 08:00, ends 12:00", "Libur · No school",
+		"!"+texttest.English(t, "calendar.only", "X-1"))
+}
+
 func TestPrincipalAndFrontDeskCloseTheSchoolForTodayOnly(t *testing.T) {
 	t.Parallel()
 	for duty, page := range map[string]string{"principal": "/desk/hours", "front_desk": "/desk"} {
