@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/lessons"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
@@ -61,7 +62,11 @@ func readBellsPage(r *request, d *ui.Bells) error {
 
 		values := make(url.Values)
 		if !d.Values.Has("bell_start") {
-			values = usualPlan(bells)
+			_, schedule, err := facts.SiteSchedule(tx, tx.Today())
+			if err != nil {
+				return err
+			}
+			values = usualPlan(bells, schedule.On(attendance.Forever-1))
 		}
 		for i, periods := range bellDays(&bells) {
 			day := ui.BellDay{Count: len(*periods), IsSpecial: periods == &bells.Special}
@@ -116,16 +121,22 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 }
 
 // usualPlan returns the default values of the plan form, taken from the first weekday that has periods. If no weekday
-// has periods, it proposes a typical day for Monday to Friday.
-func usualPlan(bells lessons.Bells) url.Values {
+// has periods, it proposes a typical day for the school days of hours, or for Monday to Friday if hours is nil.
+func usualPlan(bells lessons.Bells, hours *attendance.Version) url.Values {
 	v := make(url.Values)
 	// The typical day has 8 periods of 40 minutes from 07:00, and a break of 20 minutes after the fourth.
 	periods := lessons.Plan{Start: 7 * 60, Length: 40, Count: 8, Breaks: map[uint8]attendance.Minute{4: 20}}.Periods()
 	if i := slices.IndexFunc(bells.Week[:], func(day lessons.Periods) bool { return len(day) > 0 }); i >= 0 {
 		periods = bells.Week[i]
 	} else {
-		for day := range 5 {
-			v.Set(fmt.Sprint("pick.", day), "on")
+		week := facts.UsualWeek()
+		if hours != nil {
+			week = hours.Week
+		}
+		for day, sessions := range week {
+			if len(sessions) > 0 {
+				v.Set(fmt.Sprint("pick.", day), "on")
+			}
 		}
 	}
 

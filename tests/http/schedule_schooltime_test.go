@@ -103,6 +103,22 @@ func TestSchoolTimeDrawsTheBellsOfEachDay(t *testing.T) {
 	wantAbsent(t, card, texttest.English(t, "weekday.6"), "style=")
 }
 
+func TestFirstBellTimesAreProposedForTheSchoolDays(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const day = `[{"start":"07:00","end":"14:00"}]`
+	week := strings.Repeat(day+",", 4) + "[]," + day + "," + day
+	s.must(adminID, "PATCH /schedules/1", fmt.Sprintf(`{"since":%q,"week":[%s]}`, tuesday, week))
+	var ticked string
+	tickedDay := regexp.MustCompile(`name="pick\.(\d)"[^>]* checked`)
+	for _, m := range tickedDay.FindAllStringSubmatch(s.page(adminID, "/admin/bells"), -1) {
+		ticked += m[1]
+	}
+	if ticked != "012356" {
+		t.Errorf("ticked days %q, want all except Friday (4)", ticked)
+	}
+}
+
 func TestSchoolTimeMarksTheDaysAsTheyAreEvaluated(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
