@@ -208,8 +208,8 @@ func checkReachesMember(s *access.Scope, e Entry) error {
 	return err
 }
 
-// CountMembers returns how many of a department's members during days are now in a class, and how many are not. Both
-// counts are 0 if the owner is a class or a person.
+// CountMembers returns how many of a department's active members during days are now in a class, and how many are not.
+// Both counts are 0 if the owner is a class or a person.
 func (o Owner) CountMembers(s *access.Scope, days attendance.DayRange) (inClass, others int, _ error) {
 	if o.GroupID == 0 {
 		return 0, 0, nil
@@ -225,11 +225,20 @@ func (o Owner) CountMembers(s *access.Scope, days attendance.DayRange) (inClass,
 	}
 
 	for _, id := range members {
+		u, err := s.User(id)
+		if err != nil {
+			return 0, 0, err
+		}
+		if !u.Active { // A graduate stays on the list of a dormitory or a club.
+			continue
+		}
 		if hasClass[id] {
 			inClass++
+		} else {
+			others++
 		}
 	}
-	return inClass, len(members) - inClass, nil
+	return inClass, others, nil
 }
 
 // End returns the owner to the usual hours from a day on. It also deletes the entries that begin then or later.

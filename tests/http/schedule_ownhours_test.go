@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 const classHours, anisHours = "/admin/hours/own?group_id=1", "/admin/hours/own?user_id=3"
@@ -109,6 +111,17 @@ func TestDepartmentHoursThatMissItsPupilsAreRefusedOrMarked(t *testing.T) {
 
 	s.setClock("2026-11-28", "18:00")
 	s.wantAni("2026-11-28", unknown)
+}
+
+func TestDeactivatedMemberDoesNotJustifyDepartmentHours(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const graduate = 7
+	s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`)
+	dormitory := fmt.Sprint("/admin/hours/own?group_id=", s.addDepartment("Asrama", fmt.Sprint("3,", graduate)))
+	s.node.setUp(t, attendance.DeactivateUser{UserID: graduate})
+	refusal := s.form(adminID, dormitory, sessionForm(1, "04:30", "05:30")+"since="+tuesday, http.StatusBadRequest)
+	wantParts(t, string(refusal.body), `id="wrong-replaces_class"`)
 }
 
 func TestInvalidHoursAreMarkedAtTheirField(t *testing.T) {
