@@ -127,9 +127,16 @@ func TestLeaderStaysOnSlowLinksWithLoss(t *testing.T) {
 		machines[2].stop()
 		hardware{roundTrip: slowest}.installOn(machines...)
 		sleep(w.ctx, measuredWithin)
+		// Rare losses may miss every heartbeat, so begin with a burst in which each write is lost once.
+		term := latestTerm(machines)
+		hardware{roundTrip: slowest, loss: 1}.installOn(machines...)
+		sleep(w.ctx, 2*slowest)
 		hardware{roundTrip: slowest, loss: 0.01}.installOn(machines...)
 		if err := w.checkServes(machines[:2], 2*time.Minute); err != nil {
 			return err
+		}
+		if now := latestTerm(machines); now != term {
+			return fmt.Errorf("%w: term %d became %d", errElections, term, now)
 		}
 		return w.checkNamed(machines[:1], machines[1], func(s cluster.NodeStatus) bool { return s.SlowLink })
 	})
