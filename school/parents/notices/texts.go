@@ -105,7 +105,7 @@ type Case struct {
 	// Mark is the attendance code at the time of sending. It is zero for a day without a code.
 	Mark attendance.Mark
 	Zone attendance.Zone
-	Now  attendance.Millis // the value of {time}, unless Mark has a time of arrival
+	Now  attendance.Millis // the value of {time}, unless Mark has an arrival and is not Absent
 
 	Absences attendance.Halves // the unexcused absences in the semester, in half days
 	// Page is the address of the pupil's page, or a guardian's one-time sign-in link; "" if none opens from home.
@@ -121,7 +121,11 @@ var plain = strings.NewReplacer("{", "(", "}", ")").Replace
 // values returns the value of each placeholder.
 func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	p := s.phrases()
-	_, minute := c.Zone.Day(cmp.Or(c.Mark.ArrivedAt, c.Now))
+	at := cmp.Or(c.Mark.ArrivedAt, c.Now)
+	if c.Mark.Code == attendance.Absent { // An absent pupil can have an arrival, as when a friend has scanned the card.
+		at = c.Now
+	}
+	_, minute := c.Zone.Day(at)
 	clock := p.clock(minute)
 
 	status := p.status(c.Mark.Letter())

@@ -39,6 +39,8 @@ func TestTextsContainTheAttendanceCodeAndLocalTimes(t *testing.T) {
 	for got, want := range map[string]string{
 		id.Message(gateway.Absence, example(t, attendance.Absent, 0)).Text: "Ani (date) (X-1) belum tercatat " +
 			"hadir pada Senin, 17 Agustus 2026 sampai pukul 08.02.",
+		// A friend has scanned the card at 06:50, and a teacher has then marked the pupil absent.
+		en.Message(gateway.Absence, example(t, attendance.Absent, 6*60+50)).Text: "08:02",
 		en.Message(gateway.Lateness, second).Text: "on Monday, 17 August 2026 (session 2), Ani (date) (X-1) " +
 			"is recorded as late, and arrived at 13:20. Thank you.\nSMA 1",
 		retraction(id, attendance.Present, 6*60+55):             "tercatat hadir, tiba pukul 06.55.",
