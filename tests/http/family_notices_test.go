@@ -143,7 +143,8 @@ func TestRetractionWhoseAttendanceCodeIsAbsentAgainAsksForACall(t *testing.T) {
 	s.node.setUp(t, attendance.PutFact{Content: attendance.Notice{
 		NoticeKey: key.Retraction(), GroupID: 1, Code: attendance.Present, State: attendance.NoticeSent,
 	}})
-	const call = "The status is back to absent, and no further message will be sent. Call the parents."
+	const call = "The absence message was retracted, but the status is absent again. " +
+		"No message follows, so call the parents."
 	wantParts(t, wordsOf(s.page(adminID, "/desk/messages")), call)
 	wantParts(t, wordsOf(s.page(adminID, "/desk")), call)
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "1 family has not been told",
