@@ -25,7 +25,7 @@ func TestGuardianChoosesArrivalsOnThePage(t *testing.T) {
 	s.form(adminID, "/admin/gateway", gatewayForm+"&enabled=true&arrivals=true", http.StatusSeeOther)
 	mother.open(anisPage, http.StatusOK, start)
 	mother.post(path, "arrivals=yes", http.StatusBadRequest)
-	mother.post(path, "arrivals=start", http.StatusOK, "You will get a message", stop)
+	mother.post(path, "arrivals=start", http.StatusOK, "You will get a message", "each time Ani", stop)
 	before := s.node.proposals()
 	mother.post(path, "arrivals=start", http.StatusOK, stop)
 	father.post(path, "arrivals=stop", http.StatusOK, start)
