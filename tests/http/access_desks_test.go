@@ -205,7 +205,7 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 	const class = "/groups/1"
 	before := []string{
 		"person-5: Citra reported sick 07:05 · demam – Approve",
-		"person-4: Budi absent 2 days in a row – S I", // Sunday is no school day
+		"person-4: Budi previously absent 2 days in a row – S I", // Sunday is no school day
 		"person-3: Ani Not here yet – S I",
 	}
 	s.wantRows(teacherID, class, before...)

@@ -59,7 +59,7 @@ func TestTeachersFirstPageHasOnlyTheMissingPupils(t *testing.T) {
 	s.setClock(tuesday, "06:50")
 	s.callRolls(1, "2026-11-02", monday)
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
-	s.wantWords(teacherID, "/", "X-1 · 1 of 2 here", "Budi absent 19 days in a row", "!Ani", "!Citra")
+	s.wantWords(teacherID, "/", "X-1 · 1 of 2 here", "Budi previously absent 19 days in a row", "!Ani", "!Citra")
 
 	// A wrong tap can be undone for a quarter of an hour.
 	s.press(teacherID, "/", "sick")

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-var streakPattern = regexp.MustCompile(`Ani absent (\d+) days? in a row`)
+var streakPattern = regexp.MustCompile(`Ani previously absent (\d+) days? in a row`)
 
 // Ani is in class 1 from 1 November and never comes, so she has 18 school days before Monday.
 func TestDaysOfAbsenceInARowAreExact(t *testing.T) {
