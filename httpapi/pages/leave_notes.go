@@ -190,7 +190,8 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 
 	user := p.user.ID
 	// Find the days to offer. Likely is the day to preselect.
-	days, err := register.ReadLeaveDays(tx, user, func(day attendance.Day) bool { return mayExcuse(tx, user, day) })
+	isAllowed := func(day attendance.Day) bool { return mayExcuse(tx, user, day) }
+	days, err := register.ReadLeaveDays(tx, user, isAllowed)
 	if err != nil {
 		return err
 	}
@@ -198,7 +199,9 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 		days.Likely = 0
 	}
 
-	// Fill the main form. Other dates are hidden from a caller who sees only this day (d.Month is nil).
+	// Fill the main form. Other dates are hidden from a caller who sees only this day (d.Month is nil), or who may
+	// change only today, such as a counsellor at the front desk.
+	hasOtherDays := d.Month != nil && (isAllowed(tx.Today()-1) || isAllowed(tx.Today()+1))
 	sheet := newLeaveSheet(tx, all.form(ui.LeaveSheetID, nil), code)
 	sheet.Form.Problem, d.Form.Problem = d.Form.Problem, ""
 	sheet.Name, sheet.Return = d.Name, d.Return
@@ -206,7 +209,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 	if d.Return != "" {
 		sheet.Close = returning(d.Back, d.Return)
 	}
-	sheet.HasOtherDates = d.Month != nil || len(days.Coming) == 0 || sheet.IsOtherDates()
+	sheet.HasOtherDates = hasOtherDays || len(days.Coming) == 0 || sheet.IsOtherDates()
 	sheet.HasSessions = len(p.marks) > 1 || slices.ContainsFunc(days.Coming, days.HasTwoSessions)
 	if p.user.Role != attendance.Student {
 		addKinds(sheet, timesheet.AnnualLeave, timesheet.OfficialTravel)

@@ -175,3 +175,26 @@ func TestTodaysStaffListNamesAnnualLeave(t *testing.T) {
 	today, _, _ = strings.Cut(today, "</section>")
 	wantParts(t, today, "Annual leave")
 }
+
+// A counsellor sees all days, but the front desk changes only today.
+func TestCounsellorAtTheFrontDeskIsOfferedOnlyToday(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.assignDuty("front_desk")
+	s.assignDuty("counsellor")
+	const sheet = "/days/" + monday + "?leave=excused"
+
+	otherClass := s.page(teacherID, "/people/5"+sheet)
+	wantParts(t, otherClass, `id="on-`+monday+`"`)
+	wantAbsent(t, otherClass, `id="other-dates"`)
+	wantParts(t, s.page(teacherID, "/people/3"+sheet), `id="other-dates"`)
+}
+
+func TestLeaveInAClosedMonthAsksForItsReason(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.closeNovember()
+	refused := s.form(adminID, "/people/3/days/"+monday+"/notes", otherDates+"code=sick&first="+monday,
+		http.StatusBadRequest)
+	s.wantPage(refused, http.StatusBadRequest, `id="wrong-text"`, "Wajib diisi jika bulannya sudah ditutup")
+}
