@@ -112,7 +112,9 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	part("pulse for an administrator", "pulse", admin, nil)
 	admin.Pulse.Leader = ""
 	part("pulse without a leader", "pulse", admin, nil)
-	for _, look := range []string{"accepted", "late", "uncounted", "duplicate", "review", "rejected", "recorded", "unrecorded", "unknown"} {
+	for _, look := range []string{
+		"accepted", "late", "uncounted", "duplicate", "review", "rejected", "recorded", "unrecorded", "unknown",
+	} {
 		for _, reason := range []string{"", "unknown_user", "inactive_user", "key_reused", "too_old", "clock_suspect", "of_tomorrow"} {
 			keep(look+" "+reason, f, ui.Result{Look: look, Kind: "in", Reason: reason, At: at, Key: "k", Seq: 46})
 		}
@@ -188,7 +190,8 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 	for page, parts := range map[string][]string{
 		id["home"]:      {"Senin, 23 November 2026", "&lt;Ani&gt; · X-1", ">06.58<", "hadir sejak 06.57", "2026-11-22T23:58:14.000Z", "Data pukul 06.58.14 WIB"},
 		en["home"]:      {"Monday, 23 November 2026", "06:58", "present since"},
-		id["accepted "]: {"Datang 06.58", "Disahkan, nomor 46"}, en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
+		id["accepted "]: {"Datang 06.58", "Disahkan, nomor 46"},
+		en["accepted "]: {"Arrived 06:58"}, id["accepted of_tomorrow"]: {"of_tomorrow"},
 		id["group"]:     {"1 dari 2 sudah datang", "pulang 07.58"},
 		en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"},
 		en["history"]:   {"/history?cursor=1.2.3"},

@@ -77,7 +77,8 @@ func TestStudentPages(t *testing.T) {
 	}
 	form := url.Values{"key": {keys[0][1]}, "type": {"in"}}
 	r, page = postPage(w, b, "/check-in", form)
-	if wantParts(t, page, "Datang ", "HP boleh disimpan.", "Disahkan, nomor ", keys[0][1]); r.StatusCode != http.StatusOK {
+	wantParts(t, page, "Datang ", "HP boleh disimpan.", "Disahkan, nomor ", keys[0][1])
+	if r.StatusCode != http.StatusOK {
 		t.Errorf("check-in: %d", r.StatusCode)
 	}
 	_, page = postPage(w, b, "/check-in", form)
