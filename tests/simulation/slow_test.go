@@ -142,6 +142,26 @@ func TestLeaderStaysOnSlowLinksWithLoss(t *testing.T) {
 	})
 }
 
+// Among five voters, a read index takes up to three round trips: the request, the rest of the leader's current proof
+// of leadership, and its next proof. A follower must not conclude meanwhile that it has lost the leader.
+func TestFollowersForwardCheckInsOnSlowLinks(t *testing.T) {
+	runStory(t, "400 ms per round trip", 5, func(w *world, machines []*machine) error {
+		// The links slow down in two steps, so that the timeouts adapt and no election intervenes.
+		for _, roundTrip := range []time.Duration{slowest, 400 * time.Millisecond} {
+			hardware{roundTrip: roundTrip}.installOn(machines...)
+			sleep(w.ctx, measuredWithin)
+		}
+		for end := time.Now().Add(calmFor); time.Now().Before(end) && sleep(w.ctx, pollEvery); {
+			for _, m := range machines {
+				if fresh := m.running().node.Freshness(); fresh.Stale && !fresh.Lags {
+					return fmt.Errorf("%w: %s would queue its check-ins: %+v", errNoProgress, m.name, fresh)
+				}
+			}
+		}
+		return nil
+	})
+}
+
 func TestLeaderStaysWhenAllDisksAreSlow(t *testing.T) {
 	runStory(t, "its own is the slowest", 3, func(w *world, machines []*machine) error {
 		hardware{sync: slowest / 2}.installOn(machines...)
