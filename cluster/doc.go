@@ -148,7 +148,8 @@
 // A node takes a snapshot when its log is large or has many entries (snapshots.go), before it starts with a long log
 // from an older binary (start.go), and after an erasure or the deletion of a school year (retention.go). An unreadable
 // snapshot is rewritten from state.db, either at startup or while the node runs (snapshotdamage.go). A follower refuses
-// a snapshot if it lacks the disk space to unpack it (snapshotroom.go).
+// a snapshot if it lacks the disk space to unpack it (snapshotroom.go). The files of a failed snapshot are removed
+// (snapshotcleanup.go).
 //
 // # Monitoring
 //

@@ -107,6 +107,9 @@ func (n *Node) purge(ctx context.Context) error {
 	if err := n.logs.Purge(index); err != nil {
 		return err
 	}
+	if err := n.snapshots.removeAbandoned(); err != nil { // They may contain the deleted data, too.
+		return err
+	}
 	if err := n.nodeDB.SetPurged(index); err != nil {
 		return err
 	}

@@ -3,10 +3,8 @@ package cluster
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"math"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -108,15 +106,19 @@ func (g *growth) note(written uint64) {
 	}
 }
 
-// takeSnapshots does all maintenance of the snapshots, until ctx ends. In each round, it repairs a damaged state.db,
-// replaces a damaged snapshot, overwrites the traces of deleted personal data (a purge), and takes a snapshot if the
-// SnapshotPolicy calls for it. Work that is not urgent waits until the node has caught up after its start.
+// takeSnapshots does all maintenance of the snapshots, until ctx ends. In each round, it removes the files of failed
+// snapshots, repairs a damaged state.db, replaces a damaged snapshot, overwrites the traces of deleted personal data (a
+// purge), and takes a snapshot if the SnapshotPolicy calls for it. Work that is not urgent waits until the node has
+// caught up after its start.
 func (n *Node) takeSnapshots(ctx context.Context) {
 	limit := logs.NewLimit(n.clock.Now)
 	repairs := repairer{Node: n, limit: limit}
 	var grown growth
 	started := false
 	for {
+		if err := n.snapshots.removeAbandoned(); err != nil && limit.Allow("abandoned") {
+			n.log.Warn("cannot remove the files of a failed snapshot yet", "error", err)
+		}
 		if !repairs.repair(ctx) {
 			if n.pause(ctx, snapshotAgain, nil) != nil {
 				return
@@ -237,19 +239,6 @@ func (n *Node) stateSize() int64 {
 		return 0
 	}
 	return info.Size()
-}
-
-// cleanSnapshots removes the incomplete snapshots that a crash has left. Call it before raft starts.
-func (n *Node) cleanSnapshots() error {
-	dir := n.path(datadir.Snapshots)
-	names, err := fs.Glob(os.DirFS(dir), "*.tmp")
-	if err != nil {
-		return err
-	}
-	for _, name := range names {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
-	}
-	return err
 }
 
 // throttle returns a fsm.Raft.Throttle that keeps snapshots at snapshotRate. One snapshot is

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/hashicorp/raft"
@@ -20,12 +21,16 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// snapshotStore extends Raft's file snapshot store with the detection of damage; see snapshotdamage.go.
+// snapshotStore extends Raft's file snapshot store with the detection of damage (snapshotdamage.go), and the removal of
+// abandoned snapshots (snapshotcleanup.go).
 type snapshotStore struct {
 	*raft.FileSnapshotStore
 	dir string
 
 	unreadable, listed atomic.Bool // whether Open has failed, or List was called, since the last check for damage
+
+	mu      sync.Mutex     // guards writing, and keeps Create and removeAbandoned from running together
+	writing []*trackedSink // the snapshots in progress
 }
 
 func (n *Node) openSnapshots() error {
@@ -53,9 +58,9 @@ func (s *snapshotStore) names() ([]snapshotName, error) {
 	var names []snapshotName
 	for _, d := range dirs {
 		name := snapshotName{id: d.Name()}
-		// Raft names a snapshot's directory "term-index-time", with the suffix ".tmp" until it is complete.
+		// Raft names a snapshot's directory "term-index-time", followed by tmpSuffix until it is complete.
 		_, err := fmt.Sscanf(name.id, "%d-%d-", &name.term, &name.index)
-		if err == nil && d.IsDir() && !strings.HasSuffix(name.id, ".tmp") {
+		if err == nil && d.IsDir() && !strings.HasSuffix(name.id, tmpSuffix) {
 			names = append(names, name)
 		}
 	}
