@@ -50,10 +50,10 @@ var All = []Release{
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.8.0-dev"
+const Current = "0.8.0"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
-const Date = ""
+const Date = "2027-01-05"
 
 // Newest returns the latest release.
 func Newest() Release { return All[len(All)-1] }
