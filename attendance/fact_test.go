@@ -98,7 +98,7 @@ func TestStandInWhoRunsTheClassNeedsLevel19(t *testing.T) {
 
 // A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
 func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
-	const releasedLevel = 18
+	const releasedLevel = 19
 	released := map[FactKind]uint32{
 		ScheduleFact: 6, AssignmentFact: 6, SpecialDayFact: 6, NoteFact: 6, CorrectionFact: 6,
 		DutyFact: 7, RollCallFact: 7, ClosingFact: 8, PlaceFact: 11,

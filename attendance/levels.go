@@ -10,7 +10,10 @@ package attendance
 // one node on 0.3.0 stays at level 14, below [LessonLevel], so it cannot store lessons yet.
 //
 // A released level never changes. All features of the next release share the following level.
-const Level uint32 = 19
+const Level uint32 = 20
+
+// MinLevel is the level of the previous release.
+const MinLevel uint32 = 19
 
 // Levels 2 to 13 were released in 0.2.0. Release 0.1.0 uses level 1.
 const (
@@ -189,7 +192,7 @@ const (
 	UnchangedRowLevel = 18
 )
 
-// Level 19 is not released yet.
+// Level 19 was released in 0.8.0.
 const (
 	// MentionLevel adds RollCall.Unmentioned and Lesson.Unmentioned. If a teacher saved a form twice and the clock was
 	// wrong for one save, a time correction moves only the marks of the people whom that save mentioned. This rule

@@ -49,7 +49,7 @@ func (c *rollbackCmd) Run(proc *process) error {
 // formatsOf returns the data formats that a release can read.
 func formatsOf(version string) (offline.Formats, error) {
 	var known []string
-	for _, r := range release.All {
+	for _, r := range release.Earlier() {
 		if r.Version == version {
 			return offline.Formats{Schema: uint64(r.Schema), Level: r.Level, Segments: r.Log == datadir.Segments}, nil
 		}

@@ -92,9 +92,31 @@ func TestReleaseHasTheDateOfTheChangelog(t *testing.T) {
 	}
 }
 
+// A release commit that did not list itself would leave its command level open to further changes.
+func TestReleaseCommitListsItself(t *testing.T) {
+	isRelease := !strings.HasSuffix(Current, "-dev")
+	if isListed := Newest().Version == Current; isListed != isRelease {
+		t.Errorf("Current is %s and All ends with %s: a release commit adds itself to All", Current, Newest().Version)
+	}
+	for _, r := range Earlier() {
+		if len(r.Commit) != 40 {
+			t.Errorf("release %s has the commit %q, want its full hash", r.Version, r.Commit)
+		}
+	}
+}
+
+func TestReleaseIsNotEarlierThanItself(t *testing.T) {
+	all := []Release{{Version: "0.1.0"}, {Version: "0.2.0"}}
+	for current, want := range map[string][]Release{"0.2.0": all[:1], "0.3.0-dev": all} {
+		if got := before(all, current); !slices.Equal(got, want) {
+			t.Errorf("before %s: %v, want %v", current, got, want)
+		}
+	}
+}
+
 func TestVersionsAscend(t *testing.T) {
 	var versions []string
-	for _, r := range All {
+	for _, r := range Earlier() {
 		versions = append(versions, r.Version)
 	}
 	versions = append(versions, strings.TrimSuffix(Current, "-dev"))

@@ -37,6 +37,7 @@ var frozen = map[uint32]string{
 	16: "6b8200aac55bac656be7c78dd6cc8cfbf8c06714d3ac9c0c5d6ea6599df4aad7",
 	17: "deb4e610d91d465a29565625e69896b987c76759056cbace7c76c569f688cabd",
 	18: "5f466a94bc96e4ce7c8206c61fd84e974066bd383860beb38e02086b402b24f5",
+	19: "cd32006ffa4fb33395379c937f21e4ee3e8846c648441dfda3ff499206ae1549",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -99,6 +100,7 @@ var releasedFeatures = map[uint32][]string{
 	},
 	17: {"Leaver", "SavedAt"},
 	18: {"BothLists", "EarlierTotals", "FirstCounted", "LargeClosing", "LostTime", "SecondClass", "UnchangedRow"},
+	19: {"Mention", "Min", "OldClock", "Photo", "RunsClass", "SheetChoice"},
 }
 
 // featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only

@@ -38,7 +38,7 @@ func AtSemesterEnd(pupils int) (Plan, error) {
 		return Plan{}, err
 	}
 	friday := time.Date(timeshift.FutureYear(time.Now()), time.June, 29, 8, 5, 0, 0, jakarta)
-	p := Plan{Pupils: pupils, Staff: pupils * 8 / 100, Days: 62, Level: release.Newest().Level, Now: friday}
+	p := Plan{Pupils: pupils, Staff: pupils * 8 / 100, Days: 62, Level: release.Previous().Level, Now: friday}
 	if pupils <= 1_500 {
 		p.Days = friday.YearDay() - 1
 	}

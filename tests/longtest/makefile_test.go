@@ -117,7 +117,7 @@ func commandTargets(makefile string) (names []string) {
 // Scripts may call any target, even one that make help-all does not list.
 func TestMakeTargetsOfReleasesStillExist(t *testing.T) {
 	current := commandTargets(readMakefiles(t))
-	for _, r := range release.All {
+	for _, r := range release.Earlier() {
 		// In CI the clone belongs to another user. git cat-file executes nothing from it.
 		makefile, err := exec.CommandContext(t.Context(),
 			"git", "-C", root, "-c", "safe.directory=*", "cat-file", "blob", r.Commit+":Makefile").Output()

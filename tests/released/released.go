@@ -27,9 +27,9 @@ func Chosen(t *testing.T) []release.Release {
 	t.Helper()
 	switch name := os.Getenv("HADIR_UPGRADE_FROM"); name {
 	case "", "newest":
-		return []release.Release{release.Newest()}
+		return []release.Release{release.Previous()}
 	case "all":
-		return release.All
+		return release.Earlier()
 	default:
 		return []release.Release{find(t, name)}
 	}
@@ -37,11 +37,11 @@ func Chosen(t *testing.T) []release.Release {
 
 func find(t *testing.T, version string) release.Release {
 	t.Helper()
-	i := slices.IndexFunc(release.All, func(r release.Release) bool { return r.Version == version })
+	i := slices.IndexFunc(release.Earlier(), func(r release.Release) bool { return r.Version == version })
 	if i < 0 {
 		t.Fatalf("%s is not a release: see internal/release/release.go", version)
 	}
-	return release.All[i]
+	return release.Earlier()[i]
 }
 
 // Program returns the path of a release's binary, which omits the pages' JavaScript. It skips the test if the release

@@ -148,7 +148,7 @@ func goBackOneByOne(t *testing.T, to release.Release) {
 
 	for _, n := range upgraded {
 		r.stop(n)
-		if to == release.Newest() {
+		if to == release.Previous() {
 			runRecipe(t, r.Cluster, n, recipeGoBack, "")
 		} else {
 			_, err := runIn(within(t, longTimeout), ".", bin, "rollback", n.Dir, "--to", to.Version)

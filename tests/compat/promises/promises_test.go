@@ -62,8 +62,8 @@ type guard struct {
 
 // since reports whether a release is that of a version or a later one.
 func since(r release.Release, version string) bool {
-	first := slices.IndexFunc(release.All, func(r release.Release) bool { return r.Version == version })
-	return slices.Contains(release.All[first:], r)
+	first := slices.IndexFunc(release.Earlier(), func(r release.Release) bool { return r.Version == version })
+	return slices.Contains(release.Earlier()[first:], r)
 }
 
 // run runs the independent parts at the same time, because each of them mostly waits. Then it compares the stories.
@@ -134,7 +134,7 @@ func (g *guard) liveWithRelease(sv services, described chan<- *document) {
 	})
 	g.school.live()
 	g.checkFormats()
-	if g.release == release.Newest() {
+	if g.release == release.Previous() {
 		g.school.checkComplete()
 	}
 }
