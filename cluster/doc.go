@@ -110,9 +110,6 @@
 // in every connection preamble. Only a recovery increases it, and servers with different membership epochs refuse each
 // other.
 //
-// After a schema migration of state.db, a node postpones snapshots. This keeps a rollback possible, because the older
-// binary can rebuild the state from the previous snapshot and the log (wayback.go, package offline).
-//
 // # Failover
 //
 // Raft replaces a leader after half a second without heartbeats, and the followers make Raft check that timeout as soon
@@ -145,11 +142,10 @@
 //
 // # Snapshots
 //
-// A node takes a snapshot when its log is large or has many entries (snapshots.go), before it starts with a long log
-// from an older binary (start.go), and after an erasure or the deletion of a school year (retention.go). An unreadable
-// snapshot is rewritten from state.db, either at startup or while the node runs (snapshotdamage.go). A follower refuses
-// a snapshot if it lacks the disk space to unpack it (snapshotroom.go). The files of a failed snapshot are removed
-// (snapshotcleanup.go).
+// A node takes a snapshot when its log is large or has many entries (snapshots.go), and after an erasure or the
+// deletion of a school year (retention.go). An unreadable snapshot is rewritten from state.db, either at startup or
+// while the node runs (snapshotdamage.go). A follower refuses a snapshot if it lacks the disk space to unpack it
+// (snapshotroom.go). The files of a failed snapshot are removed (snapshotcleanup.go).
 //
 // # Monitoring
 //

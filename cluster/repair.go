@@ -150,9 +150,7 @@ func (n *Node) successorOfDamaged() (server, bool) {
 // without peers returns the error instead, and leaves the decision to an operator.
 func (n *Node) openState() (err error) {
 	path := n.path(datadir.State)
-	opts := store.Options{
-		Migrating: n.noteMigration, BeforeCommit: func() error { return n.cfg.BeforeWrite(datadir.State) },
-	}
+	opts := store.Options{BeforeCommit: func() error { return n.cfg.BeforeWrite(datadir.State) }}
 	n.state, err = store.OpenState(path, opts)
 	// n.seen.highest lists every peer that has ever connected.
 	if !errors.Is(err, store.ErrCorrupt) || len(n.seen.highest) == 0 {

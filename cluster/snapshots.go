@@ -87,7 +87,7 @@ const (
 	// snapshotGrace is how long a stopping node waits for a snapshot in progress before it aborts the snapshot.
 	snapshotGrace = time.Second
 
-	never = math.MaxUint64 // disables Raft's threshold, which ignores disk space and rollbacks
+	never = math.MaxUint64 // disables Raft's threshold, which ignores disk space
 )
 
 // growth tracks how much the log has grown since the newest snapshot, and how long it has been idle.
@@ -144,7 +144,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			wait = snapshotAgain
 		}
 		// Take a snapshot to limit the disk usage, or to shorten the next start.
-		if n.snapshotDue(grown.bytes) || started && n.shortensStart(grown, limit) {
+		if n.cfg.Snapshots.due(grown.bytes, n.stateSize()) || started && n.shortensStart(grown, limit) {
 			if n.snapshot() {
 				grown.bytes = 0
 			} else {
@@ -158,11 +158,10 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 }
 
 // shortensStart reports whether to take a snapshot to speed up the next start. It returns false if that would leave too
-// little disk space, or prevent a rollback: after an upgrade (n.migration), the older binary needs the previous
-// snapshot.
+// little disk space.
 func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
 	lull := grown.idle >= lullAfter
-	if n.migration != nil || !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {
+	if !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {
 		return false
 	}
 	err := n.checkSnapshotRoom()

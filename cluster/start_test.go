@@ -1,22 +1,15 @@
 package cluster
 
 import (
-	"errors"
 	"fmt"
 	"log/slog"
-	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/hashicorp/raft"
-
-	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/internal/logs"
-	"github.com/hadir-school/hadir/store"
 )
 
 // gateEntries is how many entries passGate adds.
@@ -81,43 +74,12 @@ func TestStartAfterANightIsALull(t *testing.T) {
 	g.await("a snapshot", func() bool { return g.nodes[0].snapshotIndex() >= gateEntries })
 }
 
-// changeState changes the state.db of a stopped node.
-func (g *group) changeState(i int, change func(*store.Tx) error) {
-	g.t.Helper()
-	state, err := store.OpenState(filepath.Join(g.configs[i].DataDir, datadir.State), store.Options{})
-	if err != nil {
-		g.t.Fatal(err)
-	}
-	if err := errors.Join(state.Update(change), state.Close()); err != nil {
-		g.t.Fatal(err)
-	}
-}
-
-// stopAsOlder stops all nodes as if they had run an older binary that let the log grow. entries makes that log long.
-func (g *group) stopAsOlder(entries uint64) {
-	g.t.Helper()
+// stopWithLongLog stops all nodes, and configures them to count their log as long from the given number of entries on.
+func (g *group) stopWithLongLog(entries uint64) {
 	for i := range g.nodes {
 		g.stop(i)
-	}
-	for i := range g.nodes {
 		g.configs[i].Snapshots.Entries = entries
-		g.changeState(i, func(tx *store.Tx) error {
-			tx.SetMeta(func(m *store.Meta) { m.Level = attendance.BoundedLogLevel - 1 })
-			return nil
-		})
 	}
-}
-
-// coveredAtStart opens the files of a stopped node as a start does, and returns the index of its newest snapshot.
-func (g *group) coveredAtStart(i int) uint64 {
-	g.t.Helper()
-	n := g.openFiles(i)
-	n.coverOldLog()
-	covered := n.snapshotIndex()
-	if err := n.close(); err != nil {
-		g.t.Fatal(err)
-	}
-	return covered
 }
 
 // openFiles returns a node with open files, of which nothing runs.
@@ -138,7 +100,7 @@ func (g *group) openFiles(i int) *Node {
 	return n
 }
 
-func TestFirstStartSnapshotsTheLongLogOfAnOlderBinary(t *testing.T) {
+func TestLongLogGetsASnapshotAfterTheStart(t *testing.T) {
 	t.Parallel()
 	for _, size := range []int{1, 3} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
@@ -148,17 +110,12 @@ func TestFirstStartSnapshotsTheLongLogOfAnOlderBinary(t *testing.T) {
 			results := g.passGate(0)
 			g.awaitEqual(0, size)
 			last := g.nodes[0].Applied()
-			g.stopAsOlder(gateEntries)
-
-			for i := range size {
-				g.start(i)
-				if covered := g.nodes[i].snapshotIndex(); covered < last {
-					t.Fatalf("n%d: snapshot up to %d of %d", i+1, covered, last)
-				}
-				g.stop(i)
-			}
+			g.stopWithLongLog(gateEntries)
 
 			g.startAll()
+			for _, n := range g.nodes {
+				g.await("a snapshot", func() bool { return n.snapshotIndex() >= last })
+			}
 			if voters := g.nodes[0].Status().Nodes; len(voters) != size {
 				t.Errorf("members: %+v", voters)
 			}
@@ -168,92 +125,13 @@ func TestFirstStartSnapshotsTheLongLogOfAnOlderBinary(t *testing.T) {
 	}
 }
 
-// After a power cut in a rush, the log costs far less than a snapshot.
-func TestStartTakesNoSnapshotOfItsOwnLongLog(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds)
-	g.startAll()
-	g.passGate(0)
-	g.stop(0)
-
-	g.configs[0].Snapshots.Entries = 1
-	if covered := g.coveredAtStart(0); covered != 0 {
-		t.Errorf("the start has waited for a snapshot up to %d", covered)
-	}
-}
-
-func TestOlderLogOfFewLargeEntriesIsCovered(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds)
-	g.startAll()
-	for i := range 8 {
-		put := attendance.PutItem{Name: fmt.Sprint("large", i), Value: make([]byte, 4*bytesPerEntry)}
-		request := Request{Command: attendance.SystemCommand("n1", "", put)}
-		if _, err := g.nodes[0].Propose(g.ctx(), request); err != nil {
-			t.Fatal(err)
-		}
-	}
-	last := g.nodes[0].Applied()
-
-	g.stopAsOlder(last + 64)
-	if covered := g.coveredAtStart(0); covered != 0 {
-		t.Errorf("a short log is covered up to %d", covered)
-	}
-	g.stopAsOlder(last + 16)
-	if covered := g.coveredAtStart(0); covered < last {
-		t.Errorf("snapshot up to %d of %d", covered, last)
-	}
-}
-
-func TestOlderLogIsCoveredAfterTheMembersHaveChanged(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 3, steadyLeader)
-	g.startAll()
-	leader := g.leader()
-	n, gone := g.nodes[leader], g.nodes[(leader+1)%3]
-	g.passGate(leader)
-	if !n.snapshot() {
-		t.Fatal("no snapshot")
-	}
-	g.stop((leader + 1) % 3)
-	if err := n.wait(n.raft.RemoveServer(raft.ServerID(gone.self), 0, 0)); err != nil {
-		t.Fatal(err)
-	}
-	g.checkIn(leader, 1, "after the removal")
-	g.stopAsOlder(1)
-
-	g.start(leader)
-	list, err := g.nodes[leader].snapshots.List()
-	if err != nil || list[0].Index < n.Applied() || len(list[0].Configuration.Servers) != 2 {
-		t.Errorf("snapshots: %+v, %v", list, err)
-	}
-}
-
-func TestWrongMembersInTheStateReachNoSnapshot(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds)
-	g.startAll()
-	results := g.passGate(0)
-	g.stopAsOlder(gateEntries)
-	g.changeState(0, func(tx *store.Tx) error {
-		other := raft.Server{ID: "other", Address: "127.0.0.1:1"}
-		return tx.PutConfiguration(raft.EncodeConfiguration(raft.Configuration{Servers: []raft.Server{other}}))
-	})
-
-	if covered := g.coveredAtStart(0); covered != 0 {
-		t.Fatalf("snapshot up to %d", covered)
-	}
-	g.start(0)
-	g.wantGatePassed(0, results)
-}
-
 func TestLongLogWaitsForRoomOnTheDisk(t *testing.T) {
 	t.Parallel()
 	free, disk := diskSpace(1)
 	g := newGroup(t, 1, noSeeds, disk)
 	g.startAll()
 	results := g.passGate(0)
-	g.stopAsOlder(gateEntries)
+	g.stopWithLongLog(gateEntries)
 
 	free[0].Store(defaultMinFree>>20 + 1)
 	g.start(0)
@@ -264,21 +142,6 @@ func TestLongLogWaitsForRoomOnTheDisk(t *testing.T) {
 	}
 	free[0].Store(1 << 10)
 	g.await("a snapshot", func() bool { return n.snapshotIndex() > 0 })
-}
-
-func TestLongLogKeepsARollbackPossible(t *testing.T) {
-	t.Parallel()
-	g, _ := migratedNode(t)
-	g.start(0)
-	g.passGate(0)
-	g.stopAsOlder(1)
-
-	g.start(0)
-	g.checkIn(0, 1, "after the start")
-	n := g.nodes[0]
-	if n.shortensStart(growth{}, logs.NewLimit(time.Now)) || n.snapshotIndex() != 0 || !g.keepsWayBack() {
-		t.Error("the number of entries ends the way back")
-	}
 }
 
 func TestStartLeavesTheChecksumOfACoveredSnapshotForLater(t *testing.T) {

@@ -1,6 +1,6 @@
-// Package offline operates on the data directory of a stopped node. [Inspect] reads the directory, [Rollback] prepares
-// it for an older binary, and [Recover] turns the last surviving node of a cluster into a single-node cluster.
-// [CheckName] runs before each start, and refuses a name that contradicts the directory.
+// Package offline operates on the data directory of a stopped node. [Inspect] reads the directory, [CheckRollback]
+// checks that the previous release can run on it, and [Recover] turns the last surviving node of a cluster into a
+// single-node cluster. [CheckName] runs before each start, and refuses a name that contradicts the directory.
 //
 // # Recovery
 //

@@ -39,7 +39,6 @@ type Inspection struct {
 	Missing       []string           // files that do not exist
 	Interrupted   bool               // whether a run of "hadir recover" is unfinished
 	Retired       string             // why the node may never rejoin its cluster; empty if it may
-	Migration     *datadir.Migration // non-nil while the node preserves the data for a rollback
 }
 
 // LogInfo summarizes a node's Raft log, term and vote.
@@ -99,13 +98,6 @@ func Inspect(dir string, events int) (Inspection, error) {
 	}
 	if err := in.read(exists, events); err != nil {
 		return in, err
-	}
-	migration, err := datadir.ReadMigration(dir)
-	if err != nil {
-		return in, err
-	}
-	if migration != nil && migration.Schema < in.Schema { // the marker outlasts a rollback
-		in.Migration = migration
 	}
 	// Find this node in the configuration. Its server id ends with its incarnation, the random id of its data
 	// directory.

@@ -45,7 +45,7 @@ type Recovery struct {
 	Before   string   // directory with the old files
 }
 
-// Config configures [Recover] and [Rollback].
+// Config configures [Recover].
 type Config struct {
 	DataDir string
 	By      string // name of the operator, for the audit trail

@@ -20,12 +20,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// older describes a release that differs only in its file formats, so that the current binary can stand in for it.
-var older = Formats{Schema: store.Schema - 1, Level: attendance.Level}
-
-func rollback(t *testing.T, cfg cluster.Config, to Formats) (Undone, error) {
-	return Rollback(t.Context(), Config{DataDir: cfg.DataDir, Clock: cfg.Clock, Log: cfg.Log}, to)
-}
+// current has the formats of this binary.
+var current = Formats{Schema: store.Schema, Level: attendance.Level}
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -34,44 +30,20 @@ func noError(t *testing.T, err error) {
 	}
 }
 
-func TestRollbackKeepsVotesEntriesAndDecisions(t *testing.T) {
+func TestRollbackIsCheckedOnAStoppedNodeAndChangesNothing(t *testing.T) {
 	t.Parallel()
 	cfg := newNode(t, 1)
-	var first attendance.Outcome
 	run(t, cfg, func(n *cluster.Node) {
-		first = checkIn(t, n, 1, "k")
-		if _, err := rollback(t, cfg, older); !errors.Is(err, store.ErrLocked) {
+		checkIn(t, n, 1, "k")
+		if err := CheckRollback(t.Context(), cfg.DataDir, current); !errors.Is(err, store.ErrLocked) {
 			t.Errorf("while the node runs: %v", err)
 		}
 	})
-	before, err := Inspect(cfg.DataDir, 0)
-	noError(t, err)
 	files := sums(t, cfg.DataDir)
-
-	same := Formats{Schema: store.Schema, Level: attendance.Level, Segments: true}
-	done, err := rollback(t, cfg, same)
-	if err != nil || done != (Undone{}) || !maps.Equal(files, sums(t, cfg.DataDir)) {
-		t.Errorf("to a program with the same formats: %+v, %v", done, err)
+	noError(t, CheckRollback(t.Context(), cfg.DataDir, current))
+	if !maps.Equal(files, sums(t, cfg.DataDir)) {
+		t.Error("the files have changed")
 	}
-	for _, want := range []Undone{{MovedLog: true, DeletedState: true}, {}} {
-		if done, err := rollback(t, cfg, older); err != nil || done != want {
-			t.Fatalf("%+v, %v, want %+v", done, err, want)
-		}
-	}
-	after, err := Inspect(cfg.DataDir, 0)
-	noError(t, err)
-	after.Log.Unapplied = before.Log.Unapplied
-	now := sums(t, cfg.DataDir)
-	if after.Log != before.Log || len(now) != 2 || now["/"+datadir.Node] != files["/"+datadir.Node] {
-		t.Errorf("log %+v, want %+v; files %v", after.Log, before.Log, now)
-	}
-
-	cfg.BoltLog = true
-	run(t, cfg, func(n *cluster.Node) {
-		if again := checkIn(t, n, 1, "k"); !again.Replayed || again.Seq != first.Seq {
-			t.Errorf("the same key after the rollback: %+v, before %+v", again, first)
-		}
-	})
 }
 
 // snapshotState returns the state file of the newest snapshot, which it has a node take.
@@ -91,36 +63,49 @@ func snapshotState(t *testing.T, cfg cluster.Config) string {
 	return in.path(datadir.Snapshots, in.Snapshots[0].ID, datadir.SnapshotState)
 }
 
-func TestRollbackRefusesAndChangesNothing(t *testing.T) {
+func TestRollbackIsRefused(t *testing.T) {
 	t.Parallel()
-	for reason, prepare := range map[string]func(t *testing.T, cfg cluster.Config, to *Formats){
-		"has begun to use command level": func(_ *testing.T, _ cluster.Config, to *Formats) { to.Level-- },
-		"its last snapshot has schema":   func(t *testing.T, cfg cluster.Config, _ *Formats) { snapshotState(t, cfg) },
-		"backup is damaged": func(t *testing.T, cfg cluster.Config, to *Formats) {
-			to.Schema = store.Schema
-			noError(t, os.Truncate(snapshotState(t, cfg), 500))
-		},
-		"cannot read entry 1": func(t *testing.T, cfg cluster.Config, _ *Formats) {
+	const levelTooHigh = "has begun to use command level"
+	previous := Formats{Schema: store.Schema, Level: attendance.Level - 1}
+	// forgetState makes the node look as if it had stopped before it applied anything.
+	forgetState := func(t *testing.T, cfg cluster.Config) {
+		path := filepath.Join(cfg.DataDir, datadir.State)
+		noError(t, os.Remove(path))
+		state, err := store.OpenState(path, store.Options{})
+		noError(t, err)
+		noError(t, state.Close())
+	}
+	for name, c := range map[string]struct {
+		to      Formats
+		prepare func(*testing.T, cluster.Config)
+		reason  string
+	}{
+		"level of the state": {previous, func(*testing.T, cluster.Config) {}, levelTooHigh},
+		"level of the log":   {previous, forgetState, levelTooHigh},
+		"level of the snapshot": {previous, func(t *testing.T, cfg cluster.Config) {
+			snapshotState(t, cfg)
+			forgetState(t, cfg)
+		}, levelTooHigh},
+		"schema": {Formats{Schema: store.Schema - 1}, func(*testing.T, cluster.Config) {}, "state.db has schema"},
+		"missing entry": {current, func(t *testing.T, cfg cluster.Config) {
 			opts := raftlog.LogStoreOptions{Clock: cfg.Clock, Halt: cfg.Halt}
 			logs, err := raftlog.OpenLogStore(filepath.Join(cfg.DataDir, datadir.Log), opts)
 			noError(t, err)
 			noError(t, errors.Join(logs.DeleteRange(1, 2), logs.Close()))
-		},
-		"cannot read the log": func(t *testing.T, cfg cluster.Config, _ *Formats) {
+			forgetState(t, cfg)
+		}, "cannot read entry 1"},
+		"missing log": {current, func(t *testing.T, cfg cluster.Config) {
 			noError(t, os.RemoveAll(filepath.Join(cfg.DataDir, datadir.Segments)))
-		},
+		}, "cannot read the log"},
 	} {
-		t.Run(reason, func(t *testing.T) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			cfg, to := newNode(t, 1), older
+			cfg := newNode(t, 1)
 			run(t, cfg, func(n *cluster.Node) { checkIn(t, n, 1, "k") })
-			prepare(t, cfg, &to)
-			files := sums(t, cfg.DataDir)
-			if _, err := rollback(t, cfg, to); !errors.Is(err, ErrNoWayBack) || !strings.Contains(err.Error(), reason) {
-				t.Errorf("error %v", err)
-			}
-			if !maps.Equal(files, sums(t, cfg.DataDir)) {
-				t.Error("the files have changed")
+			c.prepare(t, cfg)
+			err := CheckRollback(t.Context(), cfg.DataDir, c.to)
+			if !errors.Is(err, ErrNoRollback) || !strings.Contains(err.Error(), c.reason) {
+				t.Errorf("got %v, want %q", err, c.reason)
 			}
 		})
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // The log entries are stored either in raft.db (bolt) or in segment files. This file moves them at startup if they are
-// in the wrong place, for example after an upgrade or for a rollback.
+// in the wrong place, for example after an upgrade or a change of --log-store.
 
 // moveBatch is how many bytes of entries are copied at a time.
 const moveBatch = 1 << 20

@@ -12,7 +12,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/offline"
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/internal/progress"
@@ -61,7 +60,6 @@ type inspection struct {
 	Chain       string              `json:"chain"`     // hash over all events
 	Level       uint32              `json:"level"`     // version of the log's commands
 	Schema      uint64              `json:"schema"`
-	WayBack     *datadir.Migration  `json:"way_back,omitempty"` // set while a rollback is possible
 	TimeZone    string              `json:"time_zone"`
 	Users       uint64              `json:"users"`
 	Groups      uint64              `json:"groups"`
@@ -117,7 +115,7 @@ func newInspection(in offline.Inspection) inspection {
 		Applied: in.State.Applied, AppliedTerm: in.State.Term, FirstSeq: in.State.FirstSeq, Seq: in.State.Seq,
 		Clock: formatTime(in.State.Clock), Chain: in.State.Chain.String(), Level: in.State.Level, TimeZone: in.Zone,
 		Users: in.State.Users, Groups: in.State.Groups, Records: in.State.Records, Rows: in.Counts, Sizes: in.Sizes,
-		Schema: in.Schema, WayBack: in.Migration,
+		Schema:  in.Schema,
 		Log:     inspectedLog(in.Log),
 		Servers: []inspectedServer{}, Snapshots: []inspectedSnapshot{}, Events: []inspectedEvent{},
 	}
@@ -167,10 +165,6 @@ func (v inspection) write(out io.Writer) error {
 	row("chain hash", "%s", v.Chain)
 	row("contains", "%d users, %d groups, %d check-ins, %d keys", v.Users, v.Groups, v.Records, v.Rows["keys"])
 	row("settings", "time zone %s, command level %d", v.TimeZone, v.Level)
-	if m := v.WayBack; m != nil {
-		row("rollback", "keeps snapshot and log for schema %d while the command level is %d: see hadir rollback",
-			m.Schema, m.Level)
-	}
 	row("log", "entries %d … %d, the last one of term %d; %d not applied", v.Log.First, v.Log.Last, v.Log.LastTerm, v.Log.Unapplied)
 	if v.Log.Unreadable != "" {
 		row("", "cannot be read: %s", v.Log.Unreadable)

@@ -37,7 +37,7 @@ type cli struct {
 	SetupLink setupLinkCmd `cmd:"" help:"Print the setup link of the node on this machine again."`
 	SetAside  setAsideCmd  `cmd:"" help:"Empty the data directory of a removed node, and keep its data in a folder."`
 
-	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`
+	Rollback rollbackCmd `cmd:"" help:"Check that the previous release can run on the data of a stopped node."`
 
 	Open    openCmd    `cmd:"" help:"Windows: run the node in this window and open the browser, like a double click."`
 	Service serviceCmd `cmd:"" help:"Windows: run the node as a service."`

@@ -17,12 +17,11 @@ type fileWriter interface {
 	target() string
 }
 
-func (c *serveCmd) target() string    { return c.DataDir }
-func (c *recoverCmd) target() string  { return c.Dir }
-func (c *rollbackCmd) target() string { return c.Dir }
-func (c *backupCmd) target() string   { return c.File }
-func (c *keygenCmd) target() string   { return c.File }
-func (c *devCertCmd) target() string  { return c.Dir }
+func (c *serveCmd) target() string   { return c.DataDir }
+func (c *recoverCmd) target() string { return c.Dir }
+func (c *backupCmd) target() string  { return c.File }
+func (c *keygenCmd) target() string  { return c.File }
+func (c *devCertCmd) target() string { return c.Dir }
 
 // runCommand runs the selected command, and then gives its files to the owner of the data directory. A command that
 // fails or halts may have written files, too.

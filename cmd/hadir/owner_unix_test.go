@@ -17,7 +17,7 @@ func TestCommandsUnderSudoLeaveTheFilesToTheOwner(t *testing.T) {
 	needs.Root(t) // Only root can give files away.
 	const service, stranger = 65534, 65533
 	for _, command := range [][]string{
-		{"recover"}, {"rollback", "--to=0.3.0"}, {"serve", "--cluster-key-file=missing", "--data-dir"},
+		{"recover"}, {"serve", "--cluster-key-file=missing", "--data-dir"},
 	} {
 		dir, outside := t.TempDir(), t.TempDir()
 		in := func(name string) string { return filepath.Join(dir, name) }

@@ -763,11 +763,6 @@ var mutants = append([]mutant{
 		pkgs:  clusterTests, run: "TestNodeIsExcludedOnlyIfOthersCanDecide",
 	},
 	{
-		name: "way-back-compacted", breaks: "a snapshot in the new schema ends the way back to the older program",
-		edits: []edit{{"cluster/wayback.go", "default:\n\t\treturn false", "default:\n\t\treturn due"}},
-		pkgs:  clusterTests, run: "TestMigratedNodePostponesSnapshots",
-	},
-	{
 		name: "rollback-past-level", breaks: "a node goes back although its log raises the command level",
 		edits: []edit{{"cluster/offline/rollback.go", "max(level, raise.Level)", "min(level, raise.Level)"}},
 		pkgs:  []string{"./cluster/offline"}, run: "TestRollback",

@@ -1,10 +1,10 @@
 // Command restart measures the CPU time that a node with years of history needs from startup to its first decision.
 //
-//	go run ./tests/bench/restart -pupils 1500 -years 4 -weeks 3
+//	go run ./tests/bench/restart -pupils 1500 -years 4
 //
-// It runs one in-process node with fsync. Most of the history is stored in batches. The last weeks are stored as
-// release 0.4.0 stored check-ins from a gate: one per log entry, without a snapshot. After several starts, the
-// command adds days until the log reaches the maximum length that a node allows.
+// It runs one in-process node with fsync. The history is stored in batches. After several starts, the
+// command adds days as they come from a gate, with one check-in per log entry, until the log reaches the maximum length
+// that a node allows.
 package main
 
 import (
@@ -32,19 +32,18 @@ func main() {
 	var s school
 	flag.IntVar(&s.pupils, "pupils", 1500, "pupils, who check in twice a day")
 	years := flag.Int("years", 4, "school years of 200 days")
-	weeks := flag.Int("weeks", 3, "how many of their last weeks come as from a gate")
 	rounds := flag.Int("rounds", 3, "starts of each kind")
 	flag.StringVar(&s.dir, "dir", "", "new data directory, which is kept (default: a temporary one)")
 	flag.Parse()
-	if err := run(&s, *years*daysAYear, *weeks*daysAWeek, *rounds); err != nil {
+	if err := run(&s, *years*daysAYear, *rounds); err != nil {
 		fmt.Fprintln(os.Stderr, "restart:", err)
 		os.Exit(1)
 	}
 }
 
-func run(s *school, days, gateDays, rounds int) (err error) {
-	if s.pupils < 1 || gateDays < 0 || days <= gateDays {
-		return errors.New("the school needs pupils, and more years than weeks")
+func run(s *school, days, rounds int) (err error) {
+	if s.pupils < 1 || days < 1 {
+		return errors.New("the school needs pupils and years")
 	}
 	if s.dir == "" {
 		s.dir, err = os.MkdirTemp("", "hadir-restart-")
@@ -56,19 +55,13 @@ func run(s *school, days, gateDays, rounds int) (err error) {
 	further := longestLog / s.perDay()
 	s.begin(days + further)
 
-	if err := s.storeInBatches(days - gateDays); err != nil {
+	if err := s.storeInBatches(days); err != nil {
 		return err
 	}
-	if err := s.passGate(gateDays); err != nil {
+	if err := s.snapshot(); err != nil {
 		return err
 	}
-	if err := s.markAsOlder(); err != nil {
-		return err
-	}
-	if err := s.measure("first start", 1); err != nil {
-		return err
-	}
-	if err := s.measure("later start", rounds); err != nil {
+	if err := s.measure("start", rounds); err != nil {
 		return err
 	}
 	if err := s.passGate(further); err != nil {

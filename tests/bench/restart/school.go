@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"path/filepath"
@@ -130,23 +129,27 @@ func (s *school) passGate(days int) error {
 	return nil
 }
 
-// withoutSnapshots returns the configuration of a node that, like 0.4.0, does not count the entries of its log.
+// withoutSnapshots returns the configuration of a node that does not count the entries of its log.
 func (s *school) withoutSnapshots() cluster.Config {
 	cfg := s.config()
 	cfg.Snapshots.Entries = math.MaxUint64
 	return cfg
 }
 
-// markAsOlder sets the command level of the stopped node to that of 0.4.0.
-func (s *school) markAsOlder() error {
-	const level = 15
-	state, err := store.OpenState(filepath.Join(s.dir, datadir.State), store.Options{})
-	if err != nil {
-		return err
-	}
-	err = state.Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = level })
-		return nil
+// snapshot runs the node until it has taken a snapshot, as it would have done during its years.
+func (s *school) snapshot() error {
+	cfg := s.config()
+	cfg.Snapshots.Entries = 1
+	return withNode(cfg, func(ctx context.Context, _ *cluster.Node) error {
+		for {
+			// The name of a finished snapshot ends with a digit.
+			taken, err := filepath.Glob(filepath.Join(s.dir, datadir.Snapshots, "*[0-9]"))
+			if err != nil || len(taken) > 0 {
+				return err
+			}
+			if err := clock.Sleep(ctx, clock.System{}, 100*time.Millisecond, nil); err != nil {
+				return fmt.Errorf("no snapshot: %w", err)
+			}
+		}
 	})
-	return errors.Join(err, state.Close())
 }
