@@ -79,6 +79,9 @@ func SystemCommand(node, key string, body Body) Command {
 
 // Level returns the lowest command level at which the command may be proposed.
 func (c Command) Level() uint32 {
+	if body, ok := c.Body.(NewBody); ok && body.IsNew() {
+		return Level
+	}
 	level := levelOf(c.Body)
 	if c.APIToken != 0 {
 		level = max(level, APILevel)

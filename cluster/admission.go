@@ -35,7 +35,7 @@ const (
 type application struct {
 	addr     string // the applicant's peer address
 	nonVoter bool
-	level    uint32 // newest version of the command format that its binary supports
+	level    uint32 // highest command level that its binary supports
 }
 
 // admission is the response to an application.
@@ -205,7 +205,7 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 		return nil // The applicant is retrying, after a lost response or a power cut.
 	}
 	// The applicant must understand the cluster's commands, and the leader must be able to connect to it.
-	if level := n.level(); a.level < level {
+	if level := max(n.level(), attendance.MinLevel); a.level < level {
 		return &refusal{fmt.Sprintf("the cluster uses command level %d, but this binary supports only %d: "+
 			"install a newer one", level, a.level)}
 	}

@@ -38,7 +38,7 @@ var (
 	// ErrTimeUnknown means that the leader is waiting for an operator or a time source to supply the time. It is
 	// wrapped together with ErrNoLeader.
 	ErrTimeUnknown = errors.New("time is unknown: set the clock of the server")
-	// ErrUpgrading means that the command needs a higher command level than the cluster uses. Nothing was decided.
+	// ErrUpgrading means that the command needs attendance.Level, which a member may lack. Nothing was decided.
 	ErrUpgrading = errors.New("command needs this version of hadir on all nodes: upgrade and start them")
 	// ErrUnknownServer means that no member has the given server id or name.
 	ErrUnknownServer = errors.New("no such server in the cluster")
@@ -190,7 +190,7 @@ type NodeStatus struct {
 	ClockAhead time.Duration // minimum offset of its system clock from the reporting node's; 0 if unreachable
 
 	// LogWrite is the typical duration of its recent log writes, including the sync. It is 0 if unknown: the member is
-	// unreachable, has been idle for ten minutes, or runs 0.6.0 or older.
+	// unreachable, or has been idle for ten minutes.
 	LogWrite time.Duration
 	SlowDisk bool // whether LogWrite is 100 ms or more
 	// RoundTrip is the typical duration of the reporting node's recent probes of the member. It is 0 if unknown, and in

@@ -43,7 +43,6 @@ func (p *pending) claim(state uint32) bool { return p.claimed.CompareAndSwap(unc
 
 // newPending validates a command and measures its size. An error means that the command can never be proposed.
 func newPending(c attendance.Command, received time.Time) (*pending, error) {
-	// The command level is the version of the command format. attendance.Level is the newest that this binary knows.
 	if body, ok := c.Body.(attendance.SetLevel); ok && body.Level > attendance.Level {
 		// Once committed, this command would halt every node that runs this binary.
 		return nil, fmt.Errorf("%w: command level %d, but this binary supports only %d",

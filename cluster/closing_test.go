@@ -17,9 +17,6 @@ func TestLargestClosingSurvivesAFailoverAndARestore(t *testing.T) {
 	const senders = 200
 	g := newGroup(t, 3)
 	g.startAll()
-	for _, n := range g.nodes {
-		g.await("the level", func() bool { return metaOf(t, n).Level >= attendance.LargeClosingLevel })
-	}
 	leader := g.leader()
 	follower := g.nodes[(leader+1)%3]
 	propose := func(key string, body attendance.Body) uint64 {

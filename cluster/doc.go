@@ -110,6 +110,12 @@
 // in every connection preamble. Only a recovery increases it, and servers with different membership epochs refuse each
 // other.
 //
+// # Upgrades
+//
+// This release runs in one cluster only with itself and with the previous release (outdated.go). The leader raises the
+// command level to that of the previous release before any other command, and to its own once all members support it
+// (level.go). In between, [Node.Propose] refuses a command with a new feature, or drops its optional new fields.
+//
 // # Failover
 //
 // Raft replaces a leader after half a second without heartbeats, and the followers make Raft check that timeout as soon
@@ -180,8 +186,8 @@
 //   - A data directory that was refused as an outdated copy never starts again. Each start increases the generation, so
 //     repeated starts would eventually make the copy appear to be the newest.
 //   - Autopilot's changes are validated again under the lock that guards all configuration changes.
-//   - The leader proposes a command level only if its own binary supports the level and all other servers, including
-//     non-voters, have recently reported that they support it.
+//   - The command level never falls, even in a restore. The leader raises it above attendance.MinLevel only if all other
+//     servers, including non-voters, have recently reported that they support the new level.
 //   - The leader loop of one term ends before the loop of the next term begins.
 //   - When [Node.Shutdown] returns, all goroutines of the node have exited, except those that wait for a future that
 //     Raft has abandoned.

@@ -19,7 +19,7 @@ func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
 	}
 
 	start := n.clock.Now()
-	request, err := attendance.EncodeCommand(forLeader(p.aged(start), n.level))
+	request, err := attendance.EncodeCommand(p.aged(start))
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
@@ -37,19 +37,6 @@ func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
 	d.result.Forwarded = true
 	d.result.Forward = max(0, roundTrip-d.result.Commit)
 	return d.result, d.err
-}
-
-// forLeader returns the command in a form that an older leader can decode. level returns the cluster's command level,
-// the version of its command format.
-//
-// The node's queue of undecided check-ins sets CheckIn.InDoubt if their time of receipt may be wrong, regardless of
-// that level. An older leader would refuse the field as invalid, and the queue would then give up on the check-in.
-// level reads the database, so it is called only for such a check-in.
-func forLeader(c attendance.Command, level func() uint32) attendance.Command {
-	if checkIn, _ := c.Body.(attendance.CheckIn); checkIn.InDoubt {
-		return c.AtLevel(level())
-	}
-	return c
 }
 
 // servePropose is the leader's side of forward. A node that has lost its leadership responds with ErrNoLeader instead

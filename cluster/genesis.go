@@ -53,11 +53,10 @@ func (l *leaderLoop) found() {
 		return
 	}
 	if l.genesis == nil {
-		if l.genesis, err = l.cfg.Genesis(l.level()); err != nil {
+		if l.genesis, err = l.cfg.Genesis(); err != nil {
 			l.cfg.Halt(fmt.Errorf("set up the new cluster: %w", err))
 			return
 		}
-		l.genesis = markFounding(l.genesis, before.Level)
 	}
 	// Commands dated before the replicated clock are already applied, and their idempotency keys may have expired. The
 	// remaining commands are safe to repeat, because their keys are still stored.
@@ -75,17 +74,4 @@ func (l *leaderLoop) found() {
 		l.log.Info("new cluster is set up", "commands", len(l.genesis))
 		l.genesis = nil
 	}
-}
-
-// markFounding returns the initial commands for a cluster at the given command level (the version of its command
-// format). Below RetentionLevel, which introduced the deletion of old data, it prepends an event that marks the cluster
-// as new. Without that event, the data would look as if an older version had written it, and its automatic deletion
-// would wait for an administrator's consent.
-func markFounding(commands []Dated, level uint32) []Dated {
-	if level >= attendance.RetentionLevel || len(commands) == 0 {
-		return commands
-	}
-	founded := attendance.Audit{Action: attendance.FoundedAction}
-	mark := Dated{At: commands[0].At, Command: attendance.SystemCommand("", "genesis-founded", founded)}
-	return append([]Dated{mark}, commands...)
 }

@@ -27,8 +27,8 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 	var resumed atomic.Bool
 	g := newGroup(t, 3, func(_ int, c *Config) {
 		usual := c.Genesis
-		c.Genesis = func(level uint32) ([]Dated, error) {
-			all, err := usual(level)
+		c.Genesis = func() ([]Dated, error) {
+			all, err := usual()
 			out, secret := slices.Clone(all[:len(all)-1]), all[len(all)-1]
 			for i := range out {
 				out[i].At = first
@@ -84,22 +84,11 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 	}
 }
 
-func TestFoundingAtALowLevelIsMarked(t *testing.T) {
-	commands := []Dated{{At: 7, Command: checkIn(1, "past").Command}}
-	if got := markFounding(commands, attendance.Level); len(got) != 1 {
-		t.Errorf("at the newest level: %+v", got)
-	}
-	got := markFounding(commands, 1)
-	if len(got) != 2 || got[0].At != 7 || got[0].Body != (attendance.Audit{Action: attendance.FoundedAction}) {
-		t.Errorf("at level 1: %+v", got)
-	}
-}
-
 func TestFoundingGoesOnAfterARestart(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 1)
 	genesis := g.configs[0].Genesis
-	g.configs[0].Genesis = func(uint32) ([]Dated, error) { return nil, nil }
+	g.configs[0].Genesis = func() ([]Dated, error) { return nil, nil }
 	g.start(0)
 	g.await("the level is raised", func() bool { return g.nodes[0].level() == attendance.Level })
 	g.stop(0)

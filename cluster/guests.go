@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/join"
 )
 
@@ -66,5 +67,5 @@ func (n *Node) serveGuest(ctx context.Context, conn net.Conn) error {
 			grant.Seeds = append(grant.Seeds, m.Addr)
 		}
 	}
-	return join.Host{Ledger: *ledger, Level: n.level(), Grant: grant}.Serve(ctx, conn)
+	return join.Host{Ledger: *ledger, Level: max(n.level(), attendance.MinLevel), Grant: grant}.Serve(ctx, conn)
 }

@@ -80,7 +80,7 @@ func (i *identity) settle() error {
 	return nil
 }
 
-// admit implements transport.Config.Admit. It refuses a peer that runs on an outdated copy of its data directory.
+// admit refuses a peer that runs on an outdated copy of its data directory.
 func (i *identity) admit(p transport.Peer) error {
 	// An outdated copy is refused. A known generation is accepted without a write.
 	if newer, err := i.seen.check(p); err != nil || !newer {
@@ -118,6 +118,13 @@ func (g *generations) check(p transport.Peer) (newer bool, err error) {
 		return true, nil
 	}
 	return false, g.take(p)
+}
+
+// of returns the highest generation seen for a server.
+func (g *generations) of(id string) uint64 {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.highest[id]
 }
 
 // record records a generation that has been written to disk.

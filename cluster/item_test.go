@@ -24,9 +24,6 @@ func TestLargestItemsReachAllNodesAndSurviveARestore(t *testing.T) {
 	start := func(size int) *group {
 		g := newGroup(t, size)
 		g.startAll()
-		for _, n := range g.nodes {
-			g.await("the level", func() bool { return metaOf(t, n).Level >= attendance.ItemLevel })
-		}
 		return g
 	}
 	old := start(3)

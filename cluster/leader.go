@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -18,8 +17,7 @@ import (
 // term's loop begins.
 //
 // The loop keeps the cluster's time, gives up leadership if this node's disk is unfit, sets up a new cluster, and
-// verifies the replicas. It also raises the command level: the version of the command format, which may rise only after
-// all servers were upgraded. The replicated clock is the newest time in the log.
+// verifies the replicas. It also raises the command level (level.go). The replicated clock is the newest time in the log.
 type leaderLoop struct {
 	*Node
 	pilot atomic.Pointer[autopilot.Autopilot] // nil unless this node leads
@@ -34,9 +32,6 @@ type leaderLoop struct {
 
 const (
 	leaderEvery = time.Second
-	// maxLevelRounds is how many rounds of the leader loop the setup of a new cluster waits for the newest command
-	// level. Events written at an older level would contain people's names that can never be erased.
-	maxLevelRounds = 5
 	// The replicas are verified after verifyEvents new events, or after verifyEvery if there is any new event.
 	verifyEvery    = time.Minute
 	verifyEvents   = 1_000
@@ -93,18 +88,18 @@ func (l *leaderLoop) lead(ctx context.Context) {
 	defer l.runAutopilot(ctx)()
 	l.wg.Go(func() { l.prune(ctx) })
 	verified, at := l.seq.Load(), l.clock.Now()
-	for round := 0; ctx.Err() == nil; round++ {
+	for ctx.Err() == nil {
+		if !l.isFounded() {
+			l.probeAll(ctx) // A new cluster is set up at the newest command level if all its members respond.
+		}
+		l.raiseLevel()
 		l.keepTime()
 		l.checkTransfer()
 		l.leaveFullDisk(ctx)
 		l.leaveDamage(ctx)
 		l.leaveSlowDisk(ctx)
-		l.raiseLevel(ctx)
 		l.correctClock(ctx)
-		// Set up a new cluster at the newest command level, or at the current level if the wait is over.
-		if l.level() == attendance.Level || round >= maxLevelRounds {
-			l.found()
-		}
+		l.found()
 		if l.isFounded() { // These commands would advance the replicated clock; see genesis.go.
 			l.beginDay(ctx)
 			// verified and at are the newest event and the time of the last verification.
@@ -177,13 +172,10 @@ func (l *leaderLoop) proposeInOrder(epoch uint64, commands ...Dated) error {
 		return nil
 	}
 	for _, c := range commands {
-		if !l.supports(c.Command) {
-			return ErrUpgrading
-		}
 		c.Node = cmp.Or(c.Node, l.cfg.Name)
-		p, err := newPending(c.Command, l.clock.Now())
+		p, err := l.pendingOf(Request{Command: c.Command, ReceivedAt: l.clock.Now()})
 		if err != nil {
-			return fmt.Errorf("%w: %w", ErrInvalid, err)
+			return err
 		}
 		if c.At != 0 {
 			p.received, p.dated = c.At.Time(), true
@@ -224,52 +216,6 @@ func (l *leaderLoop) beginDay(ctx context.Context) {
 	if err != nil {
 		l.log.Debug("cannot begin the day yet", "error", err)
 	}
-}
-
-// raiseLevel proposes the highest command level that every server supports, if it exceeds the current level. The level
-// stays unchanged while a server is unreachable, because that server may return with an old binary.
-func (l *leaderLoop) raiseLevel(ctx context.Context) {
-	var levels []uint32
-	now := l.clock.Now()
-	for _, s := range l.servers() {
-		if s.self {
-			continue
-		}
-		p := l.peers.get(s.target.ID)
-		if !p.reachable(now) {
-			return
-		}
-		levels = append(levels, p.level)
-	}
-	level := nextLevel(l.level(), attendance.Level, levels)
-	if level == 0 {
-		return
-	}
-	var err error
-	// Before the setup, the entry gets the earliest possible time, because setup commands may have past times.
-	if body := (attendance.SetLevel{Level: level}); l.isFounded() {
-		err = l.proposeSystem(ctx, body)
-	} else {
-		err = l.proposeInOrder(0, Dated{At: beforeGenesis, Command: l.system(body)})
-	}
-	if err != nil {
-		l.log.Debug("cannot raise the command level", "to", level, "error", err)
-		return
-	}
-	l.log.Info("raised the command level", "to", level)
-}
-
-// nextLevel returns the command level to raise the cluster to, or 0 to keep the current level. own is the level that
-// this binary supports, and others are the levels that the other servers support.
-func nextLevel(present, own uint32, others []uint32) uint32 {
-	level := own
-	for _, l := range others {
-		level = min(level, l)
-	}
-	if level <= present {
-		return 0
-	}
-	return level
 }
 
 // leaveFullDisk transfers leadership if this node's disk is nearly full and another voter has free space. Without such

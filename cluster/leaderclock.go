@@ -48,8 +48,6 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 	return false
 }
 
-var errEarlierDay = errors.New("the time is in an earlier day than the data: set the clock, or upgrade all nodes")
-
 // NeedsUpgrade reports whether all nodes must be upgraded before the replicated clock can be set to t. That is the case
 // if t is on an earlier day and the version of the cluster's command format is below [attendance.ClockLevel]. The
 // change would then rewrite who belongs to which class or group.
@@ -71,9 +69,6 @@ func (l *leaderLoop) correctClock(ctx context.Context) {
 			now := attendance.MillisOf(l.clock.Now())
 			// Skew is how far the replicated clock may be ahead of the cluster time.
 			if tx.Meta().Clock-now > tx.Params().Skew {
-				if NeedsUpgrade(tx, now) {
-					return errEarlierDay
-				}
 				behind = tx.Meta().Clock - now
 				bodies = append(bodies, attendance.SetClock{Clock: now})
 			}

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"errors"
-	"log/slog"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -254,36 +253,6 @@ func TestTrustedClockIsBelievedForTwoYearsAfterTheStoredData(t *testing.T) {
 	}
 }
 
-func TestSourceOfTheLastReleaseMayBeItsFlag(t *testing.T) {
-	t.Parallel()
-	g, _ := newAlone(t)
-	g.configs[0].Synchronized = func() bool { return true }
-	n := g.restartWith(faults.New(), 0)
-	section, details := n.encodeSiteProbe()
-	for want, details := range map[siteclock.Trust][]byte{siteclock.ByMachine: nil, siteclock.BySource: details} {
-		var p probe
-		if err := p.decodeSite(section, details); err != nil {
-			t.Fatal(err)
-		}
-		if s := p.site; s.own.Trust != want || s.Trust != want || s.Checked != (want == siteclock.BySource) {
-			t.Errorf("%+v, want trust %d", s, want)
-		}
-	}
-}
-
-func TestLeaderOfTheLastReleaseFindsEveryTimeChecked(t *testing.T) {
-	t.Parallel()
-	g, _ := newAlone(t)
-	section, _ := g.nodes[0].encodeSiteProbe()
-	var p siteProbe
-	if err := attendance.DecodeRow(section, p.fields()...); err != nil {
-		t.Fatal(err)
-	}
-	if !p.Checked || g.nodes[0].Status().Time.Checked {
-		t.Errorf("the probe has %+v, and the node %+v", p, g.nodes[0].Status().Time)
-	}
-}
-
 func TestClockThatIsSetAheadOnlyProposesACorrection(t *testing.T) {
 	t.Parallel()
 	g, f := newAlone(t)
@@ -444,36 +413,6 @@ func TestNonVoterSharesTheDoubtOfItsLeader(t *testing.T) {
 	f.Set(faults.State{})
 	g.await("it knows the time again", func() bool { return !hasDoubt() })
 	g.checkIn(1, 2, "after")
-}
-
-func TestClockIsSetIntoAnEarlierDayOnlyFromClockLevel(t *testing.T) {
-	t.Parallel()
-	var refused atomic.Bool
-	g := newGroup(t, 3, func(_ int, c *Config) {
-		c.Log = slog.New(logHook{hook: func(m string) {
-			refused.CompareAndSwap(false, m == "cannot correct the replicated clock")
-		}})
-	})
-	g.startAll()
-	g.awaitAllVoters()
-	g.wantRightTime(0, 1, "before")
-	g.arrival(1)
-	g.lowerLevel(attendance.ClockLevel - 1)
-
-	lastYear := attendance.MillisOf(time.Now()) - 365*attendance.DayMillis
-	isSetBack := func() bool { return metaOf(t, g.nodes[0]).Clock < lastYear+attendance.DayMillis }
-	g.nodes[0].SetTime(g.ctx(), lastYear)
-	g.await("the leader has tried to correct the clock", func() bool { return refused.Load() || isSetBack() })
-	if isSetBack() {
-		t.Fatalf("the replicated clock is in last year: %+v", metaOf(t, g.nodes[0]))
-	}
-
-	if wall := g.nodes[0].reportedWall(); wall > lastYear+attendance.DayMillis {
-		t.Errorf("a leader of 0.3.0 would judge by %s, and not by the given time", wall.Time())
-	}
-
-	g.start(2)
-	g.await("the clock is set back at the new level", isSetBack)
 }
 
 func (g *group) countShifted(s attendance.Shift) (count int) {

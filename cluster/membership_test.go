@@ -409,34 +409,3 @@ func TestCheckRemoval(t *testing.T) {
 		}
 	}
 }
-
-func TestNextLevel(t *testing.T) {
-	t.Parallel()
-	for what, c := range map[string]struct {
-		used, own uint32
-		others    []uint32
-		want      uint32
-	}{
-		"all support it":           {1, 2, []uint32{2, 3}, 2},
-		"one does not":             {1, 2, []uint32{2, 1}, 0},
-		"one supports a part":      {1, 5, []uint32{5, 3}, 3},
-		"alone":                    {1, 2, nil, 2},
-		"never above this program": {2, 2, []uint32{9, 9}, 0},
-		"never down":               {3, 2, []uint32{2}, 0},
-	} {
-		if got := nextLevel(c.used, c.own, c.others); got != c.want {
-			t.Errorf("%s: %d, want %d", what, got, c.want)
-		}
-	}
-}
-
-func TestUnknownLevelIsNotProposed(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 1, noSeeds)
-	g.startAll()
-	_, err := g.nodes[0].Propose(g.ctx(), Request{ReceivedAt: time.Now(), Command: g.nodes[0].system(attendance.SetLevel{Level: attendance.Level + 1})})
-	if !errors.Is(err, ErrInvalid) {
-		t.Errorf("got %v, want ErrInvalid", err)
-	}
-	g.checkIn(0, 1, "after the refusal")
-}

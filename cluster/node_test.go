@@ -81,7 +81,7 @@ func newGroup(t *testing.T, n int, change ...func(i int, c *Config)) *group {
 			Clock: clock.System{}, Rand: rand.Reader, Log: testLog(t), stall: time.Minute,
 			RaftMultiplier: 4, // many nodes share a busy machine
 			Halt:           func(err error) { t.Errorf("halted: %v", err) },
-			Genesis: func(uint32) ([]Dated, error) {
+			Genesis: func() ([]Dated, error) {
 				system := attendance.Principal{Kind: attendance.SystemPrincipal}
 				var out []Dated
 				for i := range 9 {

@@ -69,9 +69,7 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	if next.Began != 0 {
 		next.First = tx.Meta().Seq + 1
 	}
-	if tx.Meta().Level >= attendance.ClockRunLevel {
-		commands = append(commands, attendance.PutClockRun{ClockRun: next})
-	}
+	commands = append(commands, attendance.PutClockRun{ClockRun: next})
 
 	// Propose the corrections. If the servers started with a time before the last stored time, the previous run was
 	// ahead.

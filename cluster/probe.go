@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -119,6 +120,10 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		return false // The previous response stays, and expires after reachableFor.
 	}
 	p, states, err := decodeProbeResponse(raw)
+	if errors.Is(err, errOutdated) {
+		n.refuseOutdated(s.target)
+		return false
+	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, states, start)
 	}
@@ -130,6 +135,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	// Record the response, with the address that has worked and the round trip.
 	trip := now.Sub(start)
 	n.book.put(s.target)
+	n.outdated.remove(s.target.ID)
 	n.peers.contacts.note(s.target.ID, outbound)
 	trips := cmp.Or(n.peers.get(s.target.ID).trips, new(latency.Window))
 	trips.Add(now, trip)
@@ -143,15 +149,14 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 }
 
 // serveProbe responds to a probe. Only members get the values that this node has published (peerstate.go), and known
-// identifies the values that the sender already has. The response is a list of sections, so that an older version can
-// ignore the sections that it does not know.
+// identifies the values that the sender already has. The response is a list of sections, so that a later release can
+// append a section.
 func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	var states []byte
 	if member {
 		states = n.peers.states.delta(n.nodeDB.Generation(), string(known))
 	}
 	own := n.ownProbe() // Read before the time, so that the time is at least as recent as the clock term.
-	own.wall = n.reportedWall()
 	site, details := n.encodeSiteProbe()
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
@@ -160,6 +165,7 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 }
 
 // decodeProbeResponse decodes the result of serveProbe. It returns the published states without decoding them.
+// It returns errOutdated for a peer that is too old.
 func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	sections, err := decodeSections(raw, probeSections)
 	if err != nil {
@@ -167,6 +173,9 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	}
 	if p, err = decodeProbe(sections[sectionProbe]); err != nil {
 		return probe{}, nil, err
+	}
+	if p.level < attendance.MinLevel {
+		return probe{}, nil, errOutdated
 	}
 
 	p.stall = decodeStall(sections[sectionStall])
@@ -176,7 +185,7 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	if err := p.decodeSite(sections[sectionTime], sections[sectionTimeDetails]); err != nil {
 		return probe{}, nil, err
 	}
-	if err := p.decodeClockTerm(sections[sectionClockTerm]); err != nil {
+	if err := attendance.DecodeRow(sections[sectionClockTerm], &p.clockTerm); err != nil {
 		return probe{}, nil, err
 	}
 	if p.logWrite, err = decodeLatency(sections[sectionLogWrite]); err != nil {
@@ -185,8 +194,7 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	return p, sections[sectionStates], nil
 }
 
-// flagSection encodes a boolean as a section of a probe response. False is an empty section, so it is also the value
-// for an older version that omits the section.
+// flagSection encodes a boolean as a section of a probe response. False is an empty section.
 func flagSection(set bool) []byte {
 	if set {
 		return []byte{1}
@@ -198,7 +206,7 @@ func flagSection(set bool) []byte {
 func (n *Node) ownProbe() probe {
 	p := probe{
 		name: n.cfg.Name, applied: n.appliedIndex.Load(), seq: n.seq.Load(),
-		wall: attendance.MillisOf(n.cfg.Clock.Now()), version: n.cfg.Version, level: attendance.Level,
+		wall: attendance.MillisOf(n.cfg.Clock.Now()), version: n.cfg.Version, level: n.cfg.level,
 		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
 		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired, logWrite: n.logs.Latency(),
@@ -223,9 +231,9 @@ type probe struct {
 	commit    uint64
 	applied   uint64
 	seq       uint64            // sequence number of its newest event
-	wall      attendance.Millis // its system clock; see reportedWall
+	wall      attendance.Millis // its system clock
 	version   string
-	level     uint32 // newest version of the command format that its binary supports
+	level     uint32 // highest command level that its binary supports
 	startedAt attendance.Millis
 	http      string
 	lastIndex uint64   // index of its last log entry
@@ -237,13 +245,13 @@ type probe struct {
 	health    Health   // health of the cluster; only a leader reports it
 	unhealthy []string // ids of the servers that the leader's autopilot finds unhealthy
 
-	// Each of the remaining fields is sent in a separate section of the response, which older versions omit.
+	// Each of the remaining fields is sent in a separate section of the response.
 	stall     Stall            // why it makes no progress, or ""
 	damaged   bool             // its state.db is corrupt
 	paired    bool             // see Config.Paired
 	reach     reachReport      // which of its connections are blocked
 	clockTerm uint64           // the last term in which it compared the clocks as leader
-	site      *siteProbe       // its view of the cluster time; nil for version 0.3.0
+	site      siteProbe        // its view of the cluster time
 	logWrite  latency.Estimate // duration of its log writes
 }
 

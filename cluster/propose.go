@@ -12,8 +12,8 @@ import (
 )
 
 // This file submits commands, such as check-ins, to the Raft log. A command is decided when its entry is committed and
-// the state machine has computed its outcome. The command level is the version of the command format that all nodes
-// use. The cluster time is the time that all nodes agree on, and the replicated clock is the newest time in the log.
+// the state machine has computed its outcome. The cluster time is the time that all nodes agree on, and the replicated
+// clock is the newest time in the log.
 
 // retryPause is the longest wait between two attempts.
 const retryPause = 20 * time.Millisecond
@@ -72,9 +72,9 @@ func isFinal(err error) bool {
 
 // attempt submits the command once: to the batcher if this node is the leader, and otherwise to the leader.
 func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
-	p, err := newPending(req.Command, req.ReceivedAt)
+	p, err := n.pendingOf(req)
 	if err != nil {
-		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
+		return Result{}, err
 	}
 	if err := n.checkSubmit(req.Command); err != nil {
 		return Result{}, err
@@ -83,6 +83,20 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 		return n.entries.decide(ctx, p)
 	}
 	return n.forward(ctx, p)
+}
+
+// pendingOf prepares a request for the log. It fails with ErrUpgrading or ErrInvalid. Every command passes through it on
+// the node that submits the command.
+func (n *Node) pendingOf(req Request) (*pending, error) {
+	c, err := n.fit(req.Command)
+	if err != nil {
+		return nil, err
+	}
+	p, err := newPending(c, req.ReceivedAt)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
+	}
+	return p, nil
 }
 
 // checkSubmit returns an error if this node cannot submit the command now.
@@ -95,9 +109,6 @@ func (n *Node) checkSubmit(c attendance.Command) error {
 	}
 	if err := n.checkDisk(); err != nil && !n.ignoresLowDisk(c) {
 		return err
-	}
-	if !n.supports(c) {
-		return ErrUpgrading
 	}
 	return nil
 }
@@ -156,9 +167,14 @@ func (l *leaderLoop) appendEntry(epoch uint64, batch []*pending) (inFlightEntry,
 	if len(batch) == 0 {
 		return inFlightEntry{}, nil
 	}
+	level := l.level()
+	if level < neededLevel(batch) {
+		failAll(batch, errLevelPending)
+		return inFlightEntry{}, nil
+	}
 
 	start := l.clock.Now()
-	entry, err := l.stamp(batch, start)
+	entry, err := l.stamp(batch, level, start)
 	if err != nil {
 		return inFlightEntry{batch: batch}, err
 	}
@@ -218,18 +234,18 @@ const enqueueTimeout = time.Second
 
 // stamp builds the log entry for a batch. It fixes every input that would differ between nodes: the proposal time, the
 // random salt, and the age of each check-in.
-func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, error) {
+func (l *leaderLoop) stamp(batch []*pending, level uint32, now time.Time) (attendance.Entry, error) {
 	// Setup commands with explicit times, such as sample data, date the entry in the past.
 	if last := batch[len(batch)-1]; last.dated {
 		now = last.received
 	}
-	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(now), l.cfg.Rand)
+	e, err := attendance.NewEntry(level, l.clusterID(), attendance.MillisOf(now), l.cfg.Rand)
 	if err != nil {
 		return attendance.Entry{}, err
 	}
 	e.Commands = make([]attendance.Command, len(batch))
 	for i, p := range batch {
-		e.Commands[i] = p.aged(now).AtLevel(e.Level)
+		e.Commands[i] = p.aged(now)
 	}
 	return e, nil
 }
@@ -263,12 +279,11 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 // it has, only clock repairs may be proposed.
 var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated clock", ErrNoLeader)
 
-// splitClockRepairs separates the commands that correct the replicated clock from the others. SetLevel counts as a
-// repair, because a correction may need a higher command level first.
+// splitClockRepairs separates the commands that correct the replicated clock from the others.
 func splitClockRepairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
-		case attendance.SetClock, attendance.PutClockRun, attendance.PutShift, attendance.SetLevel:
+		case attendance.SetClock, attendance.PutClockRun, attendance.PutShift:
 			repairs = append(repairs, p)
 		default:
 			others = append(others, p)

@@ -14,7 +14,7 @@ import (
 type reachReport uint8
 
 const (
-	reportSent    reachReport = 1 << iota // always set, except by 0.5.0 and older, which send no report
+	reportSent    reachReport = 1 << iota // always set; 0.8.0 ignores a report without it
 	reportBlocked                         // it cannot connect to the sender of the probe
 	reportCutOff                          // it could not lead: it lacks two-way contact with a working majority
 )
@@ -58,17 +58,9 @@ func (m *membership) blockedTo(id string) bool {
 }
 
 // blockedFrom reports whether a peer runs, but cannot connect to this node. A peer that does not know of this node yet
-// sends no requests either, so the peer must confirm the failure if its version can.
+// sends no requests either, so the peer must confirm the failure.
 func (m *membership) blockedFrom(id string) bool {
-	if !m.peers.contacts.only(id, outbound) {
-		return false
-	}
-	p := m.peers.get(id)
-	if p.reach.has(reportSent) {
-		return p.reach.has(reportBlocked)
-	}
-	// An older version sends no report. Assume a blocked connection unless the peer is joining or stopping.
-	return p.role != Joining && p.role != Stopping
+	return m.peers.contacts.only(id, outbound) && m.peers.get(id).reach.has(reportBlocked)
 }
 
 // isUnreachable reports whether some running voters cannot connect to this node, and the voters that can are not a
@@ -85,15 +77,11 @@ func (m *membership) isUnreachable(servers []server) bool {
 // yieldsAsUnreachable reports whether a majority cannot reach this node, and another voter could lead instead. Without
 // such a voter, an unreachable leader should stay, because it still decides the commands of its own clients.
 func (m *membership) yieldsAsUnreachable() bool {
-	servers := m.servers()
-	if !m.isUnreachable(servers) {
+	if !m.isUnreachable(m.servers()) {
 		return false
 	}
-	othersAreMajority := isMajority(servers, m.works) // the best guess about a voter that sends no report
-	_, found := m.findVoter(func(p peerProbe) bool {
-		// The successor must be healthy, and in contact with a majority.
-		return p.canLead() && !p.reach.has(reportCutOff) && (p.reach.has(reportSent) || othersAreMajority)
-	})
+	// The successor must be healthy, and in contact with a majority.
+	_, found := m.findVoter(func(p peerProbe) bool { return p.canLead() && !p.reach.has(reportCutOff) })
 	return found
 }
 

@@ -54,10 +54,8 @@ func TestPeerWithoutRequestsMustConfirmThatItIsBlocked(t *testing.T) {
 		response probe
 		want     bool
 	}{
-		"it confirms":              {probe{role: Follower, reach: reportSent | reportBlocked}, true},
-		"it has not tried":         {probe{role: Follower, reach: reportSent}, false},
-		"an older version":         {probe{role: Follower, reach: decodeReach(nil)}, true},
-		"an older one still joins": {probe{role: Joining}, false},
+		"it confirms":      {probe{role: Follower, reach: reportSent | reportBlocked}, true},
+		"it has not tried": {probe{role: Follower, reach: reportSent}, false},
 	} {
 		m := newMembership(clock.System{})
 		m.peers.put("n2", peerProbe{probe: c.response})

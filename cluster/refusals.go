@@ -22,7 +22,7 @@ type Cause string
 
 // The causes.
 const (
-	OtherVersion Cause = "version" // the binaries have no protocol version in common
+	OtherVersion Cause = "version" // the releases are too far apart
 	OtherKey     Cause = "key"     // the nodes share no cluster key
 	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
 	OtherEpoch   Cause = "epoch"   // an operator has recovered the cluster from the member, without this node
@@ -35,7 +35,8 @@ const (
 func (c Cause) Explain() string {
 	switch c {
 	case OtherVersion:
-		return "the two versions of hadir have no common protocol: install the same version on all nodes"
+		return "the two versions of hadir cannot run in one cluster: " +
+			"stop all nodes, install the newer version on all, and start them"
 	case OtherKey:
 		return "the two nodes do not share a cluster key: copy the key file from a node that works, and restart"
 	case OtherCluster:

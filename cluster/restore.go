@@ -85,10 +85,6 @@ func (n *Node) Restore(ctx context.Context, backup io.Reader, by string) (Restor
 	case n.isLeader():
 		return n.restores.restore(ctx, backup, by)
 	}
-	backup, err := n.checkLevels(backup) // the leader's binary may lack this check
-	if err != nil {
-		return Restored{}, err
-	}
 	return n.restores.restoreAtLeader(ctx, backup, by)
 }
 
@@ -106,9 +102,6 @@ func (r *restorer) restore(ctx context.Context, backup io.Reader, by string) (Re
 		return Restored{}, err
 	}
 	if backup, err = store.Decrypt(ctx, backup, keys); err != nil {
-		return Restored{}, err
-	}
-	if backup, err = r.checkLevels(backup); err != nil {
 		return Restored{}, err
 	}
 	p, err := r.prepare(ctx, backup, by)
@@ -169,6 +162,7 @@ type prepared struct {
 	size   int64
 	header store.Header // header of the backup
 	epoch  uint64       // new history epoch
+	level  uint32       // new command level
 	index  uint64       // Raft index of the snapshot
 	term   uint64
 	seq    uint64 // sequence number of its last event
@@ -187,6 +181,12 @@ func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (pr
 		return prepared{}, fmt.Errorf("%w: the backup uses command level %d, but this binary supports only %d: "+
 			"install the newer hadir on every node", store.ErrFutureSchema, h.Level, attendance.Level)
 	}
+	// The restored state gets the level of this cluster, so that the level never falls.
+	level := max(r.level(), r.commonLevel())
+	if h.Level > level {
+		return prepared{}, fmt.Errorf("%w at command level %d, which this backup needs: upgrade all nodes first",
+			ErrIncomplete, h.Level)
+	}
 	if h.Size > 1<<60 { // The multiplication below must not overflow.
 		return prepared{}, fmt.Errorf("%w: it claims to have %d bytes", store.ErrBackup, h.Size)
 	}
@@ -197,7 +197,7 @@ func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (pr
 	if err != nil {
 		return prepared{}, err
 	}
-	p := prepared{header: h}
+	p := prepared{header: h, level: level}
 	err = r.adopt(ctx, path, &p, by)
 	if err := errors.Join(err, os.Remove(path)); err != nil {
 		if p.path != "" {
@@ -223,7 +223,8 @@ func (r *restorer) adopt(ctx context.Context, path string, p *prepared, by strin
 }
 
 // renew writes this cluster's id and members into a received state, with a new history epoch and a Raft index above all
-// earlier ones. It then applies the commands of Config.Renew and the audit event for the restore, and fills in p.
+// earlier ones. It then raises the command level, applies the commands of Config.Renew and the audit event for the
+// restore, and fills in p.
 func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	own, err := r.meta()
 	if err != nil {
@@ -236,16 +237,14 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	p.epoch = max(p.header.Epoch, own.Epoch) + 1
 	p.index = max(p.header.Index, r.raft.LastIndex()) + fsm.IndexGap
 	p.term = r.raft.CurrentTerm()
-	// The state ends at p.index-1 for now. The commands below become the entry at p.index.
-	var before store.Meta
+	// The state ends at p.index-2 for now. Two entries follow, which are in no log because the snapshot covers them.
 	err = state.Update(func(tx *store.Tx) error {
 		if err := tx.AddLoss(store.LossAfter(tx.Meta(), attendance.MillisOf(r.clock.Now()))); err != nil {
 			return err
 		}
 		tx.SetMeta(func(m *store.Meta) {
 			m.Cluster, m.Epoch = r.clusterID(), p.epoch
-			m.Applied, m.Term = p.index-1, p.term
-			before = *m
+			m.Applied, m.Term = p.index-2, p.term
 		})
 		if r.cfg.Mark != nil {
 			if err := r.cfg.Mark(tx); err != nil {
@@ -255,6 +254,9 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 		return errors.Join(tx.AddFormer(p.header.Cluster), tx.PutConfiguration(raft.EncodeConfiguration(raft.Configuration{Servers: c.servers})))
 	})
 	if err != nil {
+		return err
+	}
+	if _, err := r.applyCommands(state, r.system(attendance.SetLevel{Level: p.level})); err != nil {
 		return err
 	}
 	var commands []attendance.Command
@@ -272,25 +274,23 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	for i := range commands {
 		commands[i].Node = r.cfg.Name
 	}
-	p.seq, err = r.applyCommands(state, before, p.index, commands)
+	p.seq, err = r.applyCommands(state, commands...)
 	return err
 }
 
-// applyCommands applies commands to a state that is not in use yet, as the entry at index. That entry is in no log,
-// because the snapshot covers it. applyCommands returns the sequence number of the last event.
-func (r *restorer) applyCommands(state *store.State, before store.Meta, index uint64, commands []attendance.Command) (seq uint64, err error) {
-	// Use the backup's replicated clock as the entry's time. A wrong system clock would advance it permanently.
-	entry, err := attendance.NewEntry(before.Level, before.Cluster, before.Clock, r.cfg.Rand)
-	if err != nil {
+// applyCommands applies commands as the next entry of a state that is not in use yet. It returns the sequence number of
+// the last event.
+func (r *restorer) applyCommands(state *store.State, commands ...attendance.Command) (seq uint64, err error) {
+	var before store.Meta
+	if err := state.View(func(tx *store.ReadTx) error { before = tx.Meta(); return nil }); err != nil {
 		return 0, err
 	}
-	entry.Commands = commands
-	data, err := attendance.EncodeEntry(entry)
+	data, err := encodeAtStoredTime(before, r.cfg.Rand, commands...)
 	if err != nil {
 		return 0, err
 	}
 	machine := fsm.New(state, fsm.Options{Halt: func(error) {}}) // Apply returns the reason as its error
-	outcomes, err := machine.Apply([]fsm.Entry{{Index: index, Term: before.Term, Data: data}})
+	outcomes, err := machine.Apply([]fsm.Entry{{Index: before.Applied + 1, Term: before.Term, Data: data}})
 	if err != nil {
 		return 0, err
 	}

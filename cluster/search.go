@@ -133,21 +133,19 @@ func (n *Node) meet(ctx context.Context, addr string) (id string, err error) {
 	if hasPeer && refusal.Remote {
 		peer = refusal.Peer
 	}
-	// Record the address even if the member has refused this node or is too old for this RPC. The probes then go to
-	// that address, and report the refusal.
+	// Record the address even if the member has refused this node. The probes then go to that address, and report the
+	// refusal.
 	if peer.ID != n.self && peer.ClusterID == n.clusterID().String() {
 		n.book.put(transport.Target{ID: peer.ID, Addr: addr})
 	}
 
-	// Translate the errors for the operator: a node without a cluster, or a version that lacks this RPC.
+	// Translate the errors for the operator.
 	remote, refused := errors.AsType[*rpc.RemoteError](err)
 	switch {
 	case peer.ID == n.self:
 		return "", ErrOwnAddress
 	case refused && remote.Text == errForeign.Error():
 		return "", fmt.Errorf("%w: %s at %s belongs to none", transport.ErrWrongCluster, peer.ID, addr)
-	case refused && remote.Text == errMethod.Error():
-		return "", fmt.Errorf("%w: %s at %s is older", transport.ErrVersion, peer.ID, addr)
 	case err != nil:
 		return "", err
 	}

@@ -98,8 +98,7 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
 		e.Sleeps = n.cfg.MaySleep
-		// Keeps reports whether steps can be stored, which needs data and a recent enough command format.
-		e.Trusted, e.Keeps = n.cfg.TrustClock, e.Stored != 0 && tx.Meta().Level >= attendance.ClockLevel
+		e.Trusted = n.cfg.TrustClock
 
 		shifts, err := tx.Shifts()
 		if err != nil {
@@ -187,7 +186,7 @@ type siteProbe struct {
 	own siteclock.Reading // the node's own estimate of the time
 }
 
-// fields returns the fields that 0.4.0 reads.
+// fields returns the fields of sectionTime.
 func (p *siteProbe) fields() []any {
 	return []any{
 		&p.Time, (*string)(&p.Doubt), (*uint8)(&p.Trust), &p.Agreed, &p.Settles,
@@ -195,20 +194,7 @@ func (p *siteProbe) fields() []any {
 	}
 }
 
-// reportedWall returns the time that this node reports to a leader running 0.3.0. If the nodes reported system clocks
-// that show 2010, that leader would undo a time that an administrator has entered, and rewrite who belongs to which
-// class or group.
-func (n *Node) reportedWall() attendance.Millis {
-	site := n.site.Status()
-	if n.level() < attendance.ClockLevel {
-		return site.Time
-	}
-	return site.Machine
-}
-
-// encodeSiteProbe returns the probe's two sections about the time. Version 0.4.0 reads only the first section. That
-// section always marks the time as checked, because a 0.4.0 leader would correct an unchecked run based on a system
-// clock alone.
+// encodeSiteProbe returns the probe's two sections about the time.
 func (n *Node) encodeSiteProbe() (section, details []byte) {
 	site := n.site.Status()
 	p := siteProbe{site.View, n.site.Reading()}
@@ -216,44 +202,15 @@ func (n *Node) encodeSiteProbe() (section, details []byte) {
 	if site.Doubt == "" && (site.Paused || n.site.WasSet()) {
 		p.Agreed = false
 	}
-	p.Checked = true
 	return attendance.EncodeRow(p.fields()...), attendance.EncodeRow(&site.Checked, &site.Machine)
 }
 
-// decodeSite decodes the sections from encodeSiteProbe. Version 0.3.0 sends neither section, and 0.4.0 sends only the
-// first. 0.4.0 also reports --trust-clock as if it were a time source, so its time counts as confirmed only if an
-// operator has entered it.
+// decodeSite decodes the sections from encodeSiteProbe.
 func (p *probe) decodeSite(section, details []byte) error {
-	if len(section) == 0 {
-		return nil
-	}
-	p.site = new(siteProbe)
 	if err := attendance.DecodeRow(section, p.site.fields()...); err != nil {
 		return err
 	}
-	if len(details) > 0 {
-		return attendance.DecodeRow(details, &p.site.Checked, &p.wall)
-	}
-
-	for _, trust := range []*siteclock.Trust{&p.site.Trust, &p.site.own.Trust} {
-		if *trust == siteclock.BySource {
-			*trust = siteclock.ByMachine
-		}
-	}
-	p.site.Checked = p.site.Trust == siteclock.ByPerson
-	return nil
-}
-
-// decodeClockTerm reads the last term in which the peer compared the clocks. Releases up to 0.5.0 do not send it, so
-// such a peer is assumed to have compared them if it is the leader. A leader reports [Stopping] during its handover.
-func (p *probe) decodeClockTerm(section []byte) error {
-	if len(section) > 0 {
-		return attendance.DecodeRow(section, &p.clockTerm)
-	}
-	if p.role == Leader || p.role == Stopping {
-		p.clockTerm = p.term
-	}
-	return nil
+	return attendance.DecodeRow(details, &p.site.Checked, &p.wall)
 }
 
 // timeAt returns the current time of a peer's clock that showed t in the probe. That time is known only to within
@@ -264,11 +221,8 @@ func (p peerProbe) timeAt(t attendance.Millis, now time.Time) attendance.Millis 
 	return min(max(attendance.MillisOf(now), t-p.uncertainty), t+p.uncertainty)
 }
 
-// view returns the peer's cluster time. It returns the zero View for version 0.3.0.
+// view returns the peer's cluster time.
 func (p peerProbe) view(now time.Time) siteclock.View {
-	if p.site == nil {
-		return siteclock.View{}
-	}
 	view := p.site.View
 	view.Time = p.timeAt(view.Time, now)
 	return view
@@ -277,10 +231,7 @@ func (p peerProbe) view(now time.Time) siteclock.View {
 // voter returns the peer's own clock readings. It identifies the peer by its name, which stays the same if the machine
 // rejoins with an empty disk.
 func (p peerProbe) voter(now time.Time) siteclock.Voter {
-	r := siteclock.Reading{Time: p.wall}
-	if p.site != nil {
-		r = p.site.own
-	}
+	r := p.site.own
 	r.Time = p.timeAt(r.Time, now)
 	return siteclock.Voter{Reading: r, ID: p.name, Machine: p.timeAt(p.wall, now)}
 }

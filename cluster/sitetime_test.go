@@ -23,7 +23,7 @@ func TestTimeOfAVoterMustBeAgreedAndFitTheStoredData(t *testing.T) {
 		"before the data":     {siteclock.View{Time: stored - attendance.HourMillis, Agreed: true}, false},
 		"long after the data": {siteclock.View{Time: stored + 2*siteclock.MaxGap, Agreed: true}, false},
 	} {
-		voters := []peerProbe{{}, {probe: probe{site: &siteProbe{View: c.view}}, asked: now}}
+		voters := []peerProbe{{}, {probe: probe{site: siteProbe{View: c.view}}, asked: now}}
 		if view, ok := votersTime(voters, stored, now); ok != c.want || ok && view != c.view {
 			t.Errorf("%s: %+v, %t", name, view, ok)
 		}
@@ -51,16 +51,6 @@ func TestNodeFollowsALeaderOnlyAfterItHasComparedTheClocks(t *testing.T) {
 			isCurrent := p.term == term && follower.isRecent(p, now) && p.view(now).Agreed
 			return isCurrent && follows == hasCompared && view.Agreed == hasCompared
 		})
-	}
-}
-
-func TestOlderReleaseCountsAsHavingComparedTheClocksOnlyWhileItLeads(t *testing.T) {
-	t.Parallel()
-	for role, want := range map[Role]uint64{Leader: 7, Stopping: 7, Candidate: 0, Follower: 0} {
-		p, _, err := decodeProbeResponse(encodeSections(probe{role: role, term: 7}.encode()))
-		if err != nil || p.clockTerm != want {
-			t.Errorf("%s: clock term %d, error %v; want %d", role, p.clockTerm, err, want)
-		}
 	}
 }
 

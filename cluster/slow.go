@@ -74,11 +74,8 @@ func encodeLatency(e latency.Estimate) []byte {
 	return attendance.EncodeRow(&typical, &latest)
 }
 
-// decodeLatency decodes a section of a probe. A node of 0.6.0 or older omits it, and its latency is unknown.
+// decodeLatency decodes a section of a probe.
 func decodeLatency(section []byte) (latency.Estimate, error) {
-	if len(section) == 0 {
-		return latency.Estimate{}, nil
-	}
 	var typical, latest uint64
 	err := attendance.DecodeRow(section, &typical, &latest)
 	return latency.Estimate{

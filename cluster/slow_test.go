@@ -37,7 +37,4 @@ func TestLatencyInAProbe(t *testing.T) {
 	if got, err := decodeLatency(encodeLatency(want)); got != want || err != nil {
 		t.Errorf("got %+v, %v, want %+v", got, err, want)
 	}
-	if got, err := decodeLatency(nil); got != (latency.Estimate{}) || err != nil {
-		t.Errorf("from an older node: got %+v, %v, want an unknown latency", got, err)
-	}
 }

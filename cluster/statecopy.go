@@ -15,8 +15,7 @@ import (
 // damaged node requests the copy in parts, one RPC for each. The source writes it in the format of a backup, in a
 // goroutine that blocks until the next part is requested.
 
-// questionCopy is the RPC that returns the next part of a copy. An empty response marks the end. Version 0.2.0 does not
-// support it.
+// questionCopy is the RPC that returns the next part of a copy. An empty response marks the end.
 const questionCopy = "copy"
 
 // copyQuestion is the body of questionCopy.

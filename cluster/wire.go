@@ -137,7 +137,7 @@ func encodeSections(sections ...[]byte) []byte {
 // maxSections bounds the number of sections that a received message may declare.
 const maxSections = 64
 
-// decodeSections returns at least want sections. A section that an older version did not send is empty.
+// decodeSections returns at least want sections. A section that was not sent is empty.
 func decodeSections(b []byte, want int) ([][]byte, error) {
 	r := attendance.NewReader(b)
 	r.Version(1)

@@ -43,7 +43,7 @@ func newNode(t *testing.T, expect int) cluster.Config {
 		Name: "n1", DataDir: scratch.Dir(t), PeerAddr: ports.Loopback(from), GossipAddr: ports.Loopback(from + 1), BootstrapExpect: expect,
 		Keys: transport.DevelopmentKeys(), Version: "test", Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler),
 		RaftMultiplier: multiplier, Halt: func(err error) { t.Errorf("halted: %v", err) },
-		Genesis: func(uint32) (users []cluster.Dated, err error) {
+		Genesis: func() (users []cluster.Dated, err error) {
 			for i := range 2 {
 				users = append(users, cluster.Dated{Command: attendance.Command{Principal: system, Key: fmt.Sprint("user-", i), Body: attendance.PutUser{
 					Name: fmt.Sprint("Person ", i), Email: fmt.Sprintf("p%d@example.test", i), Role: attendance.Admin, Active: new(true),

@@ -67,7 +67,7 @@ func voters(readings ...Reading) (all []Voter) {
 func (n *node) judge(others ...Reading) { n.judgeVoters(voters(others...)) }
 
 func (n *node) judgeVoters(others []Voter) {
-	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Voters: n.voters, Quorum: true, Keeps: true})
+	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Voters: n.voters, Quorum: true})
 }
 
 // work lets time pass, and stores an entry if the time is known.
@@ -193,7 +193,7 @@ func TestPauseOfAMachineThatMaySleepProposesNoCorrection(t *testing.T) {
 	for _, hasSource := range []bool{false, true} {
 		n := start(t, morning)
 		judge := func() {
-			n.Judge(Evidence{Stored: n.stored, History: 1, Voters: 1, Quorum: true, Keeps: true, Sleeps: true})
+			n.Judge(Evidence{Stored: n.stored, History: 1, Voters: 1, Quorum: true, Sleeps: true})
 		}
 		n.work(5 * minute)
 		n.pc.shows, n.pc.synchronized = morning+50*minute, hasSource

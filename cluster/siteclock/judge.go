@@ -110,7 +110,6 @@ type Evidence struct {
 	Quorum  bool              // whether the reachable voters, including this node, are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Sleeps  bool              // a forward jump of the machines' clocks follows a pause, and corrects no error
-	Keeps   bool              // the cluster's log format is recent enough to store steps
 }
 
 // isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor. The limit is
@@ -368,8 +367,8 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
 	}
-	// Queue the step only if there is something to store, and the cluster is able to store it.
-	if step != (Step{}) && e.Quorum && e.Keeps {
+	// Queue the step only if there is something to store, and the cluster is set up and able to store it.
+	if step != (Step{}) && e.Quorum && e.Stored != 0 {
 		s.steps = append(s.steps, step)
 	}
 

@@ -206,7 +206,7 @@ func TestPauseOfOneWrongClockDoesNotLetTheWrongClocksWin(t *testing.T) {
 }
 
 func TestLossOfTheQuorumDoesNotEndASplit(t *testing.T) {
-	alone := Evidence{Stored: evening, History: 1, Keeps: true}
+	alone := Evidence{Stored: evening, History: 1}
 	for name, end := range map[string]func(*node){
 		"a quorum agrees":  func(n *node) { n.judge(clocks(morning)...) },
 		"a person sets it": func(n *node) { n.Set(morning); n.Judge(alone) },
@@ -276,7 +276,7 @@ func TestAgreedTimeContinuesAcrossARestoreIfItIsPlausible(t *testing.T) {
 			for _, back := range []int{0, 0, 1, 2} {
 				others := voters(c.others, c.others)[:back]
 				n.Judge(Evidence{
-					Stored: evening, History: 2, Others: others, Voters: 1 + back, Quorum: true, Keeps: true,
+					Stored: evening, History: 2, Others: others, Voters: 1 + back, Quorum: true,
 				})
 				n.want(morning, "")
 			}

@@ -188,7 +188,7 @@ func (c *credentials) base(peer x509.ExtKeyUsage) *tls.Config {
 
 func (c *credentials) server() *tls.Config {
 	cfg := c.base(x509.ExtKeyUsageClientAuth)
-	cfg.NextProtos = append(ProtocolRaft.names(), ProtocolRPC.names()...)
+	cfg.NextProtos = []string{string(ProtocolRaft), string(ProtocolRPC)}
 	cfg.ClientAuth = tls.RequireAnyClientCert
 	return cfg
 }
@@ -198,7 +198,7 @@ func (c *credentials) server() *tls.Config {
 // key.
 func (c *credentials) client(p Protocol) *tls.Config {
 	cfg := c.base(x509.ExtKeyUsageServerAuth)
-	cfg.NextProtos = p.names()
+	cfg.NextProtos = []string{string(p)}
 	// VerifyConnection replaces the standard verification: nodes are identified by server id, not
 	// by host name.
 	cfg.InsecureSkipVerify = true

@@ -21,7 +21,7 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 		return nil, explainTLS(err)
 	}
 	state := conn.ConnectionState()
-	proto := protocolNamed(state.NegotiatedProtocol)
+	proto := Protocol(state.NegotiatedProtocol)
 	if proto == "" {
 		// A client that offers no ALPN at all passes TLS.
 		return nil, fmt.Errorf("%w: no protocol was negotiated", ErrBadPreamble)
@@ -95,6 +95,8 @@ func (l *Listener) check(local Cluster, peer Peer, certID, want, got string) Cod
 	case errors.Is(err, ErrStaleGeneration):
 		// A later start of the same server has been seen, so the peer runs on an outdated copy of its data.
 		return CodeStaleGeneration
+	case errors.Is(err, ErrVersion):
+		return CodeVersion
 	}
 	// The peer receives only a code.
 	if l.limit.Allow("admit " + peer.ID) {
@@ -154,7 +156,7 @@ func (l *Listener) clientHandshake(ctx context.Context, raw net.Conn, proto Prot
 
 // withFraming adds the framing of the negotiated protocol to a connection whose preambles have been exchanged.
 func withFraming(conn *tls.Conn) net.Conn {
-	if conn.ConnectionState().NegotiatedProtocol == protocolRaftRepeats {
+	if conn.ConnectionState().NegotiatedProtocol == string(ProtocolRaft) {
 		return newRepeatConn(conn)
 	}
 	return conn

@@ -56,7 +56,7 @@ type Config struct {
 	// Identity supplies the part of the identity that changes when the node bootstraps or joins a cluster.
 	Identity Identity
 	// Admit is called for each inbound or outbound peer that has passed all other checks. It returns nil to accept the
-	// peer. ErrStaleGeneration refuses the peer with CodeStaleGeneration, and any other error with CodeNotAdmitted.
+	// peer. ErrStaleGeneration and ErrVersion refuse the peer with their codes, and any other error with CodeNotAdmitted.
 	// Admit is called concurrently, and the handshake waits for it, so it must return quickly.
 	Admit func(Peer) error
 	// Lost is called when an inbound Raft connection closes. A running leader keeps its connections open, so this may

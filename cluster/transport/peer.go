@@ -38,29 +38,9 @@ type Protocol string
 
 // The protocols.
 const (
-	ProtocolRaft Protocol = "hadir-raft/1"
+	ProtocolRaft Protocol = "hadir-raft/2" // with the framing of a repeatConn
 	ProtocolRPC  Protocol = "hadir-rpc/2"
 )
-
-// protocolRaftRepeats is the ALPN name of ProtocolRaft with the framing of a repeatConn. That framing sends a repeated
-// message as one byte. Version 0.5.0 of hadir does not support it.
-const protocolRaftRepeats = "hadir-raft/2"
-
-// names returns the ALPN names under which a protocol is offered, the preferred name first.
-func (p Protocol) names() []string {
-	if p == ProtocolRaft {
-		return []string{protocolRaftRepeats, string(p)}
-	}
-	return []string{string(p)}
-}
-
-// protocolNamed returns the protocol with an ALPN name.
-func protocolNamed(name string) Protocol {
-	if name == protocolRaftRepeats {
-		return ProtocolRaft
-	}
-	return Protocol(name)
-}
 
 // Cluster describes a node's cluster membership.
 type Cluster struct {

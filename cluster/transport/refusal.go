@@ -30,8 +30,10 @@ var (
 	ErrWrongKey = errors.New("transport: the nodes do not share a cluster key: use the same key file on every node")
 	// ErrBadPreamble means that the received bytes are not a preamble.
 	ErrBadPreamble = errors.New("transport: malformed preamble")
-	// ErrVersion means that the nodes have no common version of the preamble or of the protocol.
-	ErrVersion = errors.New("transport: the nodes run incompatible versions of hadir: install the same one on all nodes")
+	// ErrVersion means that the nodes have no common version of the preamble or of the protocol. [Config.Admit]
+	// returns this error to refuse a peer with CodeVersion.
+	ErrVersion = errors.New("transport: the nodes run incompatible versions of hadir: " +
+		"stop all nodes, install the newer version on all, and start them")
 	// ErrPeerIdentity means that certificate and preamble name different servers, or that the
 	// certificate names none.
 	ErrPeerIdentity = errors.New("transport: certificate and preamble have different server ids")

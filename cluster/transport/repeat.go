@@ -11,7 +11,7 @@ import (
 )
 
 // An idle leader sends each follower the same two requests 16 times per second, a heartbeat and its commit index, and
-// receives the same two responses. Each of these messages has 100 to 200 bytes. With protocolRaftRepeats, a repeated
+// receives the same two responses. Each of these messages has 100 to 200 bytes. With ProtocolRaft, a repeated
 // message takes one byte, and raft still reads exactly the bytes that its peer wrote.
 //
 // Each write becomes a frame that begins with an unsigned varint, n:
@@ -35,7 +35,7 @@ func (h *history) add(message []byte) {
 	h[0] = message
 }
 
-// repeatConn is a connection with the framing of protocolRaftRepeats. One Read may run beside one Write. After an
+// repeatConn is a connection with the framing of ProtocolRaft. One Read may run beside one Write. After an
 // error, the connection must be closed.
 type repeatConn struct {
 	net.Conn

@@ -2,7 +2,6 @@ package transport
 
 import (
 	"bytes"
-	"crypto/tls"
 	"errors"
 	"io"
 	"net"
@@ -63,25 +62,6 @@ func TestBrokenFrameIsAnError(t *testing.T) {
 		loop.wire.WriteString(wire)
 		if _, err := io.ReadAll(newRepeatConn(loop)); !errors.Is(err, want) {
 			t.Errorf("%q: got %v, want %v", wire, err, want)
-		}
-	}
-}
-
-func TestFramingIsUsedOnlyIfTheDiallerOffersIt(t *testing.T) {
-	keys := mustKeys(t, testKeys(t, 1)...)
-	server, client := startNode(t, keys, "n2"), startNode(t, keys, "n1")
-	for wantFraming, offer := range map[bool][]string{true: ProtocolRaft.names(), false: {"hadir-raft/1"}} {
-		config := client.creds.client(ProtocolRaft)
-		config.NextProtos = offer
-		conn, err := tls.Dial("tcp", server.target().Addr, config)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if _, hasFraming := withFraming(conn).(*repeatConn); hasFraming != wantFraming {
-			t.Errorf("offer %q: framing is %t", offer, hasFraming)
-		}
-		if err := conn.Close(); err != nil {
-			t.Error(err)
 		}
 	}
 }

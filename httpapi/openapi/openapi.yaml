@@ -5505,7 +5505,7 @@ components:
         detail:
           type: string
           description: Human-readable cause and remedy.
-          examples: ['the two versions of hadir have no common protocol: install the same version on all nodes']
+          examples: ['the two versions of hadir cannot run in one cluster: stop all nodes, install the newer version on all, and start them']
     ClusterHealth:
       type: object
       required: [node_id, leader_id, term, quorum, can_lose, nodes, index, as_of, stale]

@@ -35,13 +35,13 @@ type genesis struct {
 	school   *choices.Founding // the answers from the setup pages; optional
 }
 
-// commands returns the commands that the first leader proposes, in order. level is the command level, the version of
-// the commands that all founding nodes support. Each command has a fixed idempotency key. If a second leader proposes
-// them again, with other random bytes or another time, they are refused as key_reused and change nothing.
+// commands returns the commands that the first leader proposes, in order. Each command has a fixed idempotency key. If
+// a second leader proposes them again, with other random bytes or another time, they are refused as key_reused and
+// change nothing.
 //
 // The session secret is last: nobody can sign in before everything else exists, and founded checks
 // for it.
-func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
+func (g *genesis) commands() ([]cluster.Dated, error) {
 	if g.email == "" && g.sample == nil && g.school == nil {
 		return nil, errNoAdmin
 	}
@@ -81,9 +81,8 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 			Name: "Administrator", Email: g.email, Role: attendance.Admin, Active: new(true), PasswordHash: hash,
 		})
 	}
-	// Add the default school hours as schedule 1, and assign it to the whole school. level stays low while one of the
-	// founding nodes is down. The school then starts without default hours, instead of waiting for that node.
-	if level >= attendance.SchoolDayLevel && g.sample == nil {
+	// Add the default school hours as schedule 1, and assign it to the whole school.
+	if g.sample == nil {
 		today, _ := params.Zone.Day(attendance.MillisOf(g.now()))
 		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
 		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
@@ -91,15 +90,15 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	}
 	// A new school starts with two optional features on: wider permissions for the principal and homeroom teachers, and
 	// links that guardians can request by message.
-	if level >= attendance.ItemLevel && (g.school == nil || !g.school.Restore) {
+	if g.school == nil || !g.school.Restore {
 		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
 		out = g.add(out, "guardian-keys", switches.GuardianKeys.Put(true))
 	}
 	// Turn off the features that the school has declined in the setup.
-	if g.school != nil && g.school.NoGate && level >= attendance.ItemLevel {
+	if g.school != nil && g.school.NoGate {
 		out = g.add(out, "gate", switches.Gate.Put(false))
 	}
-	if g.school != nil && g.school.NoStaff && level >= attendance.StaffLevel {
+	if g.school != nil && g.school.NoStaff {
 		out = g.add(out, "staff-attendance", switches.StaffAttendance.Put(false))
 	}
 	secret, err := access.NewSecret(rand.Reader)

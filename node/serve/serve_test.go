@@ -51,7 +51,7 @@ func testGenesis() *genesis {
 
 func TestGenesisNeedsAnAdministrator(t *testing.T) {
 	t.Parallel()
-	if _, err := testGenesis().commands(attendance.Level); !errors.Is(err, errNoAdmin) {
+	if _, err := testGenesis().commands(); !errors.Is(err, errNoAdmin) {
 		t.Fatalf("got %v", err)
 	}
 }
@@ -60,7 +60,7 @@ func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
 	t.Parallel()
 	g := testGenesis()
 	g.email, g.password = "kepala@sekolah.example", "rahasia"
-	commands, err := g.commands(attendance.Level)
+	commands, err := g.commands()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,29 +86,13 @@ func TestGenesisUsesTheSameKeysEachTime(t *testing.T) {
 	if !ok || secret.Name != access.SecretName || len(secret.Value) != 32 || bytes.Equal(secret.Value, make([]byte, 32)) {
 		t.Errorf("last: %+v", commands[len(commands)-1])
 	}
-	again, err := g.commands(attendance.Level)
+	again, err := g.commands()
 	if err != nil || len(again) != len(commands) {
 		t.Fatalf("%d and %d commands, %v", len(again), len(commands), err)
 	}
 	for i := range again {
 		if again[i].Key != commands[i].Key {
 			t.Errorf("key %d is %q once and %q then", i, commands[i].Key, again[i].Key)
-		}
-	}
-}
-
-func TestGenesisHasSchoolHoursIfTheLevelAllowsThem(t *testing.T) {
-	t.Parallel()
-	g := testGenesis()
-	g.email, g.password = "kepala@sekolah.example", "rahasia"
-	for _, level := range []uint32{1, attendance.SchoolDayLevel} {
-		commands, err := g.commands(level)
-		var needed uint32
-		for _, c := range commands {
-			needed = max(needed, c.Level())
-		}
-		if err != nil || needed != level {
-			t.Errorf("at level %d the commands need %d: %v", level, needed, err)
 		}
 	}
 }
@@ -123,7 +107,7 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 		},
 		Groups: []sample.Group{{Name: "X", Members: []uint64{3}, Teachers: []uint64{2}}},
 	}
-	commands, err := g.commands(attendance.Level)
+	commands, err := g.commands()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +130,7 @@ func TestGenesisAcceptsAllZonesOfIndonesia(t *testing.T) {
 		}
 		g := testGenesis()
 		g.zone, g.email = loc, "a@b.example"
-		if _, err := g.commands(attendance.Level); err != nil {
+		if _, err := g.commands(); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -38,7 +38,7 @@
 // The simulated administrator also knows the true times, but can do only what /admin/clock allows (offers_test.go).
 // She rejects a proposed time correction, or accepts it with the true time of its earliest check-in. She moves other
 // check-ins only after mistakes for which hadir may propose no correction (sitetime_test.go): a mistake that was
-// fixed while all nodes were off, began before an upgrade, or was followed by another mistake before she responded.
+// fixed while all nodes were off, or was followed by another mistake before she responded.
 // Repeated clock stops count as one mistake.
 //
 // These plans check that:
@@ -60,9 +60,7 @@
 //   - A crash reverts each file to its last commit. Package raftlog tests torn sectors.
 //   - Bits flip only in snapshots and in the events in state.db. Packages store and cluster test other locations.
 //   - No code from older releases runs. Instead, one of three nodes stays down until its upgrade, which holds the
-//     other nodes at the old command level. This covers the state machine's old rules, while tests/system covers an
-//     old leader, its probes and its files. Before the upgrade, no roll call is taken, and no power cut occurs within
-//     a second of a check-in.
+//     other nodes at the command level of the previous release. tests/system covers an old leader and its files.
 //   - Idle minutes and nights are skipped. All clocks jump forward together, and no timers fire for the skipped time.
 //   - A clock that is set back passes some minutes twice. "Move other check-ins" cannot separate the correct from the
 //     misdated check-ins in those minutes, so their times and attendance codes are not checked. The codes of a pupil

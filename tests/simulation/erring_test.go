@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
 )
 
 // This file has the plans in which people err about clocks. A mistake stays until a later act fixes it.
@@ -28,17 +27,12 @@ const (
 	closesAt = 15*time.Hour + 20*time.Minute
 )
 
-// oldLevels are the command levels of the last two releases.
-var oldLevels = []uint32{attendance.ClockLevel - 1, attendance.ClockLevel}
-
 // newErringPlans returns the plans of a seed. Most have a single node, as most schools do.
 func newErringPlans(seed uint64) (all []plan) {
 	r := rand.New(rand.NewPCG(seed, 3))
 	for _, nodes := range []int{1, 1, 1, 3} {
 		p := plan{seed: seed, nodes: nodes, untilMidnight: 24*time.Hour - opensAt, erring: true}
-		if nodes > 1 && seed%3 == 0 {
-			p.oldLevel = oneOf(r, oldLevels)
-		}
+		p.upgrades = nodes > 1 && seed%3 == 0
 		p.steps = newActs(r, p)
 		all = append(all, p)
 	}
@@ -63,7 +57,7 @@ func newActs(r *rand.Rand, p plan) (acts []step) {
 			acts = append(acts, oneOf(r, kinds)(r))
 		}
 	}
-	if p.oldLevel != 0 {
+	if p.upgrades {
 		acts = slices.Insert(acts, len(acts)-r.IntN(2), step(act{"the last node is upgraded", (*world).upgrade}))
 	}
 	return append(acts, newRemedy(r))
@@ -160,9 +154,6 @@ func newNight(r *rand.Rand) act {
 
 // switchOff leaves machines without power for some time, and starts them again.
 func (w *world) switchOff(machines []*machine, off time.Duration, clock fate) error {
-	if w.truth.old != nil { // An old level counts the entries that state.db lacks at a start as later ones.
-		sleep(w.ctx, time.Second)
-	}
 	w.noteSiteTime()
 	before, wrong := w.truth.site.ahead, attendance.Span{From: w.truth.site.lastRight, Until: w.millis() + 1}
 	for _, m := range machines {
@@ -241,15 +232,8 @@ func (w *world) mend(remedy act) error {
 	return nil
 }
 
-// upgrade brings back the machine that has kept the cluster at an old level.
+// upgrade brings back the machine that has kept the cluster at the level of the previous release.
 func (w *world) upgrade() error {
-	if err := w.inspect(func(tx *store.ReadTx) error {
-		w.truth.lastOld = tx.Meta().Seq
-		return nil
-	}); err != nil {
-		return err
-	}
-
 	m := w.truth.old
 	w.mu.Lock()
 	w.machines = append(w.machines, m)
@@ -258,24 +242,11 @@ func (w *world) upgrade() error {
 	if err := w.awaitLeader(); err != nil {
 		return err
 	}
-	if err := w.await("the level is raised, or the time is in doubt", func() bool {
-		return slices.ContainsFunc(w.all(), func(m *machine) bool {
-			p := m.running()
-			return p != nil && (hasLevel(attendance.Level)(p) || p.node.Clock().Status().Doubt != "")
-		})
-	}); err != nil {
-		return err
-	}
-	if _, known := w.siteAhead(); !known { // A leader in doubt raises no level.
-		if err := w.typeTime(0); err != nil {
-			return err
-		}
-	}
 	if err := w.awaitEach(w.all(), "the level is raised", hasLevel(attendance.Level)); err != nil {
 		return err
 	}
 
-	w.truth.old, w.truth.site.isUpgraded = nil, true
+	w.truth.old = nil
 	w.coverage.reach(nodeUpgraded)
 	return nil
 }
@@ -283,7 +254,7 @@ func (w *world) upgrade() error {
 // followErring follows a plan of acts. Pupils come right after each act, and again some minutes later.
 func (w *world) followErring() error {
 	w.truth = newTruth()
-	if w.plan.oldLevel != 0 {
+	if w.plan.upgrades {
 		w.truth.old = w.all()[0]
 	}
 	if err := w.awaitEach(w.all(w.truth.old), "the school is set up", w.school.load); err != nil {
@@ -291,7 +262,7 @@ func (w *world) followErring() error {
 	}
 	if w.truth.old != nil {
 		w.dropMachine(w.truth.old)
-		if err := w.awaitEach(w.all(), "the level is the old one", hasLevel(w.plan.oldLevel)); err != nil {
+		if err := w.awaitEach(w.all(), "the level is the old one", hasLevel(attendance.MinLevel)); err != nil {
 			return err
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/store"
@@ -27,9 +26,6 @@ func (w *world) typeTime(ahead time.Duration) error {
 	given := admin.Given{Time: attendance.MillisOf(w.now().Add(ahead)), IsTyped: true, IsConfirmed: true}
 	unrecorded, err := admin.SetTime(w.ctx, c, p.node, w.history.newKey(), given)
 	w.log.Info("TYPED", "shown", local(given.Time), "unrecorded", unrecorded, "error", err)
-	if errors.Is(err, cluster.ErrUpgrading) && w.truth.old != nil {
-		return nil
-	}
 	return err
 }
 
@@ -155,8 +151,7 @@ func (w *world) answerIfTimeIsRight() error {
 	return w.answerOffers()
 }
 
-// answerOffers answers all proposed corrections, in any order. An old command level has stored no starts, so its
-// proposal may span several errors. The administrator declines such a proposal, and moves its times by hand.
+// answerOffers answers all proposed corrections, in any order.
 func (w *world) answerOffers() error {
 	for range 4 * attendance.MaxShifts {
 		offers, err := w.readOffers()
@@ -164,14 +159,10 @@ func (w *world) answerOffers() error {
 			return err
 		}
 		o := oneOf(w.rand, offers)
-		earliest := o.trueEarliest()
 		if err := o.checkUniform(); err != nil {
-			if w.truth.old == nil && o.Last > w.truth.lastOld {
-				return err
-			}
-			earliest = 0
+			return err
 		}
-		if err := w.answer(o, earliest); err != nil {
+		if err := w.answer(o, o.trueEarliest()); err != nil {
 			return err
 		}
 	}

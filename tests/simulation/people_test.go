@@ -259,11 +259,10 @@ func (w *world) signIn(id uint64, route access.Access) (*access.Caller, *process
 }
 
 // takeRoll opens the form of today's roll call once a day, and saves who is there. The teacher overlooks a wrong date.
-// She waits for the end of an upgrade, because the old levels have no observations.
 func (w *world) takeRoll() error {
 	today := w.today()
 	ahead, known := w.siteAhead()
-	if today.roll != nil || w.truth.old != nil || !known || !w.mayDecide() {
+	if today.roll != nil || !known || !w.mayDecide() {
 		return nil
 	}
 	c, _, err := w.signIn(teacher, access.Staff.About(access.People))

@@ -19,8 +19,8 @@ type plan struct {
 	snapshots     cluster.SnapshotPolicy
 	steps         []step
 
-	erring   bool   // its steps are those of people who err, in a quiet school
-	oldLevel uint32 // of a node that is not upgraded yet; 0 for none
+	erring   bool // its steps are those of people who err, in a quiet school
+	upgrades bool // one node stays down until its upgrade
 }
 
 // step is a part of a plan. A story and a trouble end with all faults healed, and an act leaves its mistake.
@@ -84,8 +84,8 @@ func wholeSeconds(r *rand.Rand, lo, hi int) time.Duration {
 func (p plan) String() string {
 	text := fmt.Sprintf("seed %d: %d nodes, %s before midnight, snapshots %+v",
 		p.seed, p.nodes, p.untilMidnight, p.snapshots)
-	if p.oldLevel != 0 {
-		text += fmt.Sprintf(", one node at level %d", p.oldLevel)
+	if p.upgrades {
+		text += ", one node not upgraded"
 	}
 	for i, s := range p.steps {
 		text += fmt.Sprintf("\n%d. %s", i+1, s)

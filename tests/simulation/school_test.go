@@ -94,19 +94,13 @@ type past struct {
 func (p *past) add(body attendance.Body) {
 	p.at = p.at.Add(500 * time.Millisecond)
 	c := attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Body: body}
-	if body.Op() != attendance.OpSetLevel {
-		c.Key = fmt.Sprint("genesis-", len(p.commands))
-	}
+	c.Key = fmt.Sprint("genesis-", len(p.commands))
 	p.commands = append(p.commands, cluster.Dated{At: attendance.MillisOf(p.at), Command: c})
 }
 
 // genesis returns the past of the plan's school.
-func (p plan) genesis(uint32) ([]cluster.Dated, error) {
+func (p plan) genesis() ([]cluster.Dated, error) {
 	var past past
-	if p.oldLevel != 0 {
-		past.at = midnight.AddDate(-4, 0, 0) // The commands that need the level get a later entry.
-		past.add(attendance.SetLevel{Level: p.oldLevel})
-	}
 	past.at = midnight.AddDate(-3, 0, 0)
 	past.add(attendance.SetParams{Params: p.params()})
 	past.addPeople()

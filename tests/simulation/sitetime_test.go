@@ -19,7 +19,6 @@ type siteHistory struct {
 	isWrongTwice bool // since then they have gone from one wrong time to another
 	onlyLags     bool // all mistakes since then are from clocks that stood still
 	hasJustStood bool // the clocks have stood still in the present act
-	isUpgraded   bool // an upgrade has ended since then
 
 	unnoticed []attendance.Span // in which a wrong time may lack a proposed correction
 }
@@ -31,15 +30,12 @@ func (h *siteHistory) note(now, ahead attendance.Millis) {
 	h.ahead, h.seen = ahead, now
 	switch {
 	case isRight(ahead):
-		if h.isUpgraded { // An old level has not stored the starts and steps of the clock.
-			h.unnoticed = append(h.unnoticed, attendance.Span{Until: now + 1})
-		}
 		// A clock is 12 minutes fast, and loses two of them in power cuts. Its correction then counts as drift.
 		if !isRight(before) && (before-ahead).Abs() < attendance.MaxDrift+1000 { // to the second
 			h.unnoticed = append(h.unnoticed, attendance.Span{From: h.lastRight, Until: now + 1})
 		}
 		h.lastRight = now
-		h.isWrongTwice, h.isUpgraded = false, false
+		h.isWrongTwice = false
 	case isRight(before):
 		h.onlyLags = h.hasJustStood
 		h.unnoticed = append(h.unnoticed, earlier)

@@ -19,10 +19,8 @@ type truth struct {
 	made   map[string]attendance.Millis // the time of each arrival, by key: a kiosk may send it later
 	synced map[string]attendance.Millis // when the kiosk of a card had last read the time, by key
 	kiosks [2]tablet
-	old    *machine // keeps the cluster at an old level; nil after its upgrade
+	old    *machine // keeps the cluster at the previous level; nil after its upgrade
 	site   siteHistory
-
-	lastOld uint64 // the last event before that upgrade
 
 	stored    map[*request]attendance.Millis // the time of each check-in at the last look
 	hadSource bool                           // a time source has answered at the last look

@@ -60,7 +60,7 @@ func (w *world) run() error {
 	for range w.plan.nodes {
 		w.addMachine()
 	}
-	if w.plan.oldLevel != 0 {
+	if w.plan.upgrades {
 		w.network.change(w.machines[0].name, func(l *link) { l.gossipOnly = true })
 	}
 	for _, m := range w.all() {

@@ -59,7 +59,7 @@ func (s *school) storeInBatches(days int) error {
 		until := min(days, s.day+daysAYear)
 		cfg := s.withoutSnapshots()
 		cfg.Founded = func(*store.ReadTx) bool { return false }
-		cfg.Genesis = func(uint32) ([]cluster.Dated, error) { return s.dated(until), nil }
+		cfg.Genesis = func() ([]cluster.Dated, error) { return s.dated(until), nil }
 		err := withNode(cfg, func(ctx context.Context, n *cluster.Node) error {
 			return awaitRecords(ctx, n, uint64(until*s.perDay()))
 		})

@@ -1,0 +1,34 @@
+package attendance
+
+// While a cluster is upgraded, it runs at [MinLevel], and some of its nodes would stop at a feature of [Level]. The
+// bodies that have such features say so through the interfaces in this file, and [Command.Fit] applies the one rule.
+
+// NewBody is implemented by a body that has gained a feature at [Level], or is new itself. After the release, when
+// [MinLevel] has risen, its methods are deleted.
+type NewBody interface {
+	Body
+	// IsNew reports whether this value uses such a feature.
+	IsNew() bool
+}
+
+// ReducibleBody is a [NewBody] that must never wait for an upgrade: a check-in, a sign-in or a roll call. Its new fields
+// are optional.
+type ReducibleBody interface {
+	NewBody
+	// Reduced returns the body without the new fields. It must have the same [Command.BodyHash], because a retry may
+	// arrive after the level has risen.
+	Reduced() Body
+}
+
+// Fit returns the command in the form that a cluster at the given level can apply, and reports whether there is one.
+func (c Command) Fit(level uint32) (Command, bool) {
+	if c.Level() <= max(level, MinLevel) {
+		return c, true
+	}
+	body, ok := c.Body.(ReducibleBody)
+	if !ok {
+		return Command{}, false
+	}
+	c.Body = body.Reduced()
+	return c, true
+}
