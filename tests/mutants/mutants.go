@@ -754,8 +754,18 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "level-of-one", breaks: "the command level is raised to what one server supports",
-		edits: []edit{{"cluster/leader.go", "level = min(level, l)", "level = max(level, l)"}},
-		pkgs:  clusterTests, run: "TestNextLevel",
+		edits: []edit{{"cluster/level.go", "level = min(level, p.level)", "level = max(level, p.level)"}},
+		pkgs:  clusterTests, run: "TestNewFeatureWaitsForTheLastNode",
+	},
+	{
+		name: "level-waits-for-all", breaks: "old data stays below the lowest level while a server is down",
+		edits: []edit{{"cluster/level.go", "return attendance.MinLevel\n", "return attendance.MinLevel - 1\n"}},
+		pkgs:  clusterTests, run: "TestOldLevelIsRaisedBeforeOtherCommands",
+	},
+	{
+		name: "outdated-peer-stays", breaks: "a server of an old release receives entries that stop it",
+		edits: []edit{{"cluster/outdated.go", "transport.ProtocolRaft && n", "transport.ProtocolJoin && n"}},
+		pkgs:  clusterTests, run: "TestOutdatedMemberGetsNoEntries",
 	},
 	{
 		name: "refused-by-one", breaks: "a node without a quorum stops queueing because one peer refuses it",
