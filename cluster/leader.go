@@ -92,7 +92,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		if !l.isFounded() {
 			l.probeAll(ctx) // A new cluster is set up at the newest command level if all its members respond.
 		}
-		l.raiseLevel()
+		l.raiseLevel(ctx)
 		l.keepTime()
 		l.checkTransfer()
 		l.leaveFullDisk(ctx)

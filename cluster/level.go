@@ -2,12 +2,12 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -61,7 +61,7 @@ func (n *Node) commonLevel() uint32 {
 		}
 		p := n.peers.get(s.target.ID)
 		if !p.reachable(now) {
-			return attendance.MinLevel
+			return min(level, attendance.MinLevel)
 		}
 		level = min(level, p.level)
 	}
@@ -80,37 +80,39 @@ func (n *Node) probeAll(ctx context.Context) {
 }
 
 // raiseLevel raises the command level to commonLevel. After a failure, the next round of the leader loop tries again.
-func (l *leaderLoop) raiseLevel() {
-	from, to := l.level(), l.commonLevel()
-	if to <= from {
+func (l *leaderLoop) raiseLevel(ctx context.Context) {
+	if l.commonLevel() <= l.level() {
 		return
 	}
-	if err := l.applyLevel(to); err != nil {
-		l.log.Debug("cannot raise the command level", "to", to, "error", err)
-		return
+	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
+	defer cancel()
+	// The lock keeps out the admission of a member of the previous release, and a restore.
+	if err := l.change(ctx, func(configuration) error { return l.applyLevel(l.commonLevel()) }); err != nil {
+		l.log.Debug("cannot raise the command level", "error", err)
 	}
-	l.log.Info("raised the command level", "from", from, "to", to)
 }
 
-// applyLevel appends the entry that sets the command level, and waits until it is applied. It bypasses the batcher and
+// applyLevel appends an entry that raises the command level, and waits until it is applied. It bypasses the batcher and
 // its checks, because it must also succeed while the time is unknown.
 func (l *leaderLoop) applyLevel(to uint32) error {
-	l.restores.gate.RLock() // See appendEntry.
-	defer l.restores.gate.RUnlock()
-	if l.restores.running || l.machine.Suspended() {
-		return errors.New("the state is being replaced")
+	if l.machine.Suspended() {
+		return fsm.ErrSuspended
 	}
-
 	m, err := l.meta()
-	if err != nil {
+	if err != nil || to <= m.Level {
 		return err
 	}
+
 	m.Cluster = l.clusterID() // The state of a new cluster has no id yet.
 	data, err := encodeAtStoredTime(m, l.cfg.Rand, l.system(attendance.SetLevel{Level: to}))
 	if err != nil {
 		return err
 	}
-	return l.wait(l.raft.Apply(data, enqueueTimeout))
+	if err := l.wait(l.raft.Apply(data, enqueueTimeout)); err != nil {
+		return err
+	}
+	l.log.Info("raised the command level", "from", m.Level, "to", to)
+	return nil
 }
 
 // encodeAtStoredTime returns the next log entry for the state that m describes. The entry has the time of the

@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -203,6 +204,9 @@ func TestOutdatedMemberGetsNoEntries(t *testing.T) {
 	g.start(2)
 	for _, n := range g.nodes[:2] {
 		g.await("the refusal", func() bool { return slices.Contains(n.Status().Refusals, Refusal{"n3", OtherVersion}) })
+		// The next probe closes a connection that was in its handshake during the first.
+		first, rpc := n.clock.Now(), link{g.nodes[2].self, transport.ProtocolRPC}
+		g.await("the next probe", func() bool { return n.refusals.recent(n.clock.Now())[rpc].at.After(first) })
 	}
 	r := g.checkIn(0, 1, "without n3")
 	for _, n := range g.nodes[:2] {

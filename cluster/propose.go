@@ -82,7 +82,12 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 	if n.isLeader() {
 		return n.entries.decide(ctx, p)
 	}
-	return n.forward(ctx, p)
+	result, err := n.forward(ctx, p)
+	// A leader of 0.8.0 may still be below attendance.MinLevel, and then takes a valid command for invalid.
+	if errors.Is(err, ErrInvalid) && n.level() < attendance.MinLevel {
+		return Result{}, errLevelPending
+	}
+	return result, err
 }
 
 // pendingOf prepares a request for the log. It fails with ErrUpgrading or ErrInvalid. Every command passes through it on

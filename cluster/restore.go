@@ -336,6 +336,9 @@ func (r *restorer) install(ctx context.Context, p prepared) (others []raft.Serve
 		if err := r.check(ctx); err != nil {
 			return err
 		}
+		if r.level() > p.level {
+			return fmt.Errorf("%w: the upgrade ended while the backup was received: restore again", ErrNoLeader)
+		}
 		var err error
 		if others, err = r.demoteOthers(c); err != nil {
 			return err

@@ -50,6 +50,9 @@ func CheckRollback(ctx context.Context, dir string, to Formats) error {
 	}
 
 	level, err := in.neededLevel(ctx)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
 	if err != nil {
 		return fmt.Errorf("%w: %w: let its queue drain and give it an empty directory, or %s",
 			ErrNoRollback, err, restoreEarlierBackup)

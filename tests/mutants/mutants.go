@@ -759,7 +759,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "level-waits-for-all", breaks: "old data stays below the lowest level while a server is down",
-		edits: []edit{{"cluster/level.go", "return attendance.MinLevel\n", "return attendance.MinLevel - 1\n"}},
+		edits: []edit{{"cluster/level.go", "return min(level, attendance.MinLevel)", "return 0"}},
 		pkgs:  clusterTests, run: "TestOldLevelIsRaisedBeforeOtherCommands",
 	},
 	{
