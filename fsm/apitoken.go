@@ -64,7 +64,7 @@ func (a *applier) needsSession() (bool, error) {
 	case attendance.EndSession:
 		user = b.UserID
 	case attendance.EraseUser:
-		// Log entries from before this command level (rule version) allowed it, and must replay unchanged.
+		// Log entries from before ReplaceLevel allowed it.
 		if a.level < attendance.ReplaceLevel {
 			return false, nil
 		}

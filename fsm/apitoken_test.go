@@ -115,15 +115,6 @@ func TestAPITokenCannotOutliveItsRevocation(t *testing.T) {
 	}
 }
 
-func TestAPITokenErasesAnAdministratorInAnEntryOfAnEarlierLevel(t *testing.T) {
-	c := newScripts(t)
-	c.done(person(0, "former@x.id", attendance.Admin, false))
-	c.level = attendance.ReplaceLevel - 1
-	if o := c.send(viaToken(1, attendance.EraseUser{UserID: 4})); o.Status != attendance.DoneStatus {
-		t.Errorf("%+v", o)
-	}
-}
-
 func TestEventsNameTheOwnerAndTheAPIToken(t *testing.T) {
 	c := newScripts(t)
 	want := func(o attendance.Outcome, status attendance.Status) {
@@ -137,9 +128,5 @@ func TestEventsNameTheOwnerAndTheAPIToken(t *testing.T) {
 
 	// A check-in that waited in an outbox counts although its token was revoked meanwhile.
 	c.done(attendance.RevokeToken{TokenID: 1})
-	waited := viaToken(1, arrivalOf(3))
-	want(c.send(waited), attendance.AcceptedStatus)
-	if restored := waited.AtLevel(attendance.ClaimLevel); restored.Level() != 1 {
-		t.Errorf("after a restore it needs level %d", restored.Level())
-	}
+	want(c.send(viaToken(1, arrivalOf(3))), attendance.AcceptedStatus)
 }

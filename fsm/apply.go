@@ -160,7 +160,7 @@ type applier struct {
 	attendance.Command
 
 	entry      uint64            // Raft index of the log entry
-	level      uint32            // the entry's command level: the version of the rules to apply
+	level      uint32            // the entry's command level
 	proposedAt attendance.Millis // the leader's time when it proposed the entry
 	salt       attendance.Salt   // for the hashes of personal data
 	via        attendance.Via    // the API token that sent the command; set by admitToken

@@ -32,8 +32,8 @@ func TestOnlyTheGuardianChoosesAndTheChoiceEndsWithTheNumber(t *testing.T) {
 	choose := func(put attendance.PutFact, want attendance.Reason) {
 		t.Helper()
 		command.Body = put
-		if o := c.send(command); o.Reason != want || command.Level() != attendance.BulletinLevel {
-			t.Errorf("the outcome at level %d is %+v, want the reason %q", command.Level(), o, want)
+		if o := c.send(command); o.Reason != want {
+			t.Errorf("the outcome is %+v, want the reason %q", o, want)
 		}
 	}
 	wantChoice := func(want bool) {
@@ -105,9 +105,6 @@ func TestKeyIsUsedOnce(t *testing.T) {
 		})
 		n.State = state
 		return n.Put()
-	}
-	if level := (attendance.Command{Body: change(attendance.NoticeSending)}).Level(); level != attendance.KeyLevel {
-		t.Errorf("a key needs the level %d", level)
 	}
 
 	c.done(change(attendance.NoticeSending))

@@ -18,7 +18,7 @@ func newGate(t *testing.T) *client {
 	return newGateAt(t, attendance.Level)
 }
 
-// newGateAt is newGate at a command level.
+// newGateAt is newGate at a level.
 func newGateAt(t *testing.T, level uint32) *client {
 	t.Helper()
 	c := newClient(t)

@@ -13,9 +13,6 @@ import (
 //
 // A claim is a check-in that a user's phone made offline, so that only the phone vouches for its time. The field
 // Tap.Claim is unrelated: it is the time at which a node received the check-in, its receipt.
-//
-// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
-// unchanged.
 
 // checkIn decides a check-in and stores the decision as an event. A rejection is an outcome; an error comes from the
 // database and aborts the transaction.

@@ -71,29 +71,7 @@ func TestCardsWithTheTimeBeforeAStepShareAProposedCorrection(t *testing.T) {
 	}
 	all[0].State = attendance.ShiftRunning
 	c.done(attendance.PutShift{Shift: all[0]})
-	c.wantArrivals(2, true, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
-}
-
-// A clock that is an hour fast is set ahead by another hour, so the card is dated an hour before its receipt.
-func TestReceiptAfterAStepDoesNotConfirmACardWithTheOldTime(t *testing.T) {
-	for level, moved := range map[uint32]attendance.Millis{
-		attendance.OldClockLevel - 1: 0, attendance.OldClockLevel: -anHour,
-	} {
-		c := newGateAt(t, level)
-		c.done(identify(2, attendance.Card, aCard))
-		c.beginStretch(anHour, true)
-		c.now += anHour
-		step := c.beginStretch(anHour, false)
-		c.sendCardOf("by the old clock", step.After)
-
-		all := c.shifts()
-		if len(all) != 1 {
-			t.Fatalf("proposed corrections: %+v", all)
-		}
-		all[0].By, all[0].State = -anHour, attendance.ShiftRunning
-		c.done(attendance.PutShift{Shift: all[0]})
-		c.wantArrivals(2, true, step.After+moved)
-	}
+	c.wantArrivals(2, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
 }
 
 func TestCardWithTheTimeBeforeTwoQuickStepsGetsAProposedCorrection(t *testing.T) {
@@ -206,7 +184,7 @@ func TestTimeCorrectionFindsADuplicateThatAnotherHasDecidedAgain(t *testing.T) {
 		s.State = attendance.ShiftRunning
 		c.done(attendance.PutShift{Shift: s})
 	}
-	c.wantArrivals(2, true, first.At+by-anHour, second+by)
+	c.wantArrivals(2, first.At+by-anHour, second+by)
 }
 
 func TestProposedCorrectionForADeviceOmitsCheckInsThatWereAlreadyMoved(t *testing.T) {
@@ -227,5 +205,5 @@ func TestProposedCorrectionForADeviceOmitsCheckInsThatWereAlreadyMoved(t *testin
 		s.State = attendance.ShiftRunning
 		c.done(attendance.PutShift{Shift: s})
 	}
-	c.wantArrivals(2, true, start.Began-50*aMinute, start.Began+30*aMinute, right)
+	c.wantArrivals(2, start.Began-50*aMinute, start.Began+30*aMinute, right)
 }

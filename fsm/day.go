@@ -11,9 +11,6 @@ import (
 // A membership in a group is stored as a set of days, which may lie in the future. Permission checks instead read the
 // current member lists, which are the memberships "in effect". This file updates those lists when the day changes. For
 // example, a pupil who is planned to join class 8A on 15 July is added to its list when that day begins.
-//
-// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
-// unchanged.
 
 // today returns the local day of the replicated clock.
 func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }

@@ -113,11 +113,14 @@ func (s *scenario) add(commands ...attendance.Command) step {
 	if s.last < 10 { // the cluster is upgraded on the way
 		e.Level = attendance.RetentionLevel
 	} else if s.last < 14 {
-		e.Level = attendance.PhoneLevel
+		e.Level = attendance.ClaimLevel - 1
 	}
 	e.Commands = slices.Clone(commands)
 	for i, c := range commands {
-		e.Commands[i] = c.AtLevel(e.Level)
+		if b, ok := c.Body.(attendance.CheckIn); ok && e.Level < attendance.ClaimLevel {
+			b.Session = attendance.Span{}
+			e.Commands[i].Body = b
+		}
 	}
 	out := step{index: s.last, entry: e, want: s.model.apply(s.last, e)}
 	s.decided = append(s.decided, s.model.clock+s.model.setBack)

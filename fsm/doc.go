@@ -197,6 +197,28 @@
 // applied index, or a lower term at a new index, shows that the log and the state do not belong together, and stops the
 // process.
 //
+// # Rules of earlier levels
+//
+// This package and package store keep the rules of every released level, behind comparisons such as
+// a.level < attendance.ListsLevel. So do the time zone, the age limits and the salt in package attendance. These
+// branches read stored data, and must stay even though no cluster writes entries of those levels any more.
+//
+// Migrating the state at the start cannot replace them, because nodes stop at different entries. For example, after a
+// power cut one node has applied entry 388, and another only entry 385. If the second node applied entries 386 to 388
+// under the new rules, the two hash chains would diverge. Old entries are also applied by a follower that was down, by
+// a new member, and by a node that repairs or rebuilds its state.
+//
+// Three kinds of test guard this stored data:
+//
+//   - The tests named TestStoredLog… apply entries on both sides of each change of a rule (storedlog_test.go). The
+//     result for the earlier level never changes.
+//   - tests/mutants/replay.go removes each branch in turn, and demands that one of those tests fails. A level
+//     comparison in this package or in store that has no such mutant fails a test.
+//   - tests/compat replays a golden log of each release, and freezes the values of the level constants. Those logs
+//     alone miss many branches.
+//
+// To change a rule, put the new rule behind a constant of the unreleased level, and add a test and a mutant.
+//
 // # Trade-offs
 //
 //   - The check-ins of many entries share a transaction, so that each page is written only once. In return, a reader

@@ -36,7 +36,7 @@ func TestCheckInInDoubtWaitsWithTheTimeOfItsMachine(t *testing.T) {
 			want := min(body.ReceivedAt, c.meta().Clock)
 			c.now += anHour
 			c.do(attendance.Resolve{Seq: review.Seq, Accept: true})
-			c.wantArrivals(2, true, want)
+			c.wantArrivals(2, want)
 		})
 	}
 }
@@ -48,7 +48,7 @@ func TestCardInDoubtCountsAtTheTimeOfItsKiosk(t *testing.T) {
 	card.UserID, card.Badge = 0, attendance.Identifier{Kind: attendance.Card, Value: aCard}
 	card.ClientTime, card.ClaimTrusted = c.now-anHour, true
 	out := c.fromDevice(1, "right", card)
-	c.wantArrivals(2, true, card.ClientTime)
+	c.wantArrivals(2, card.ClientTime)
 	if got := c.tap(out.Seq).Claim; got != card.ReceivedAt {
 		t.Errorf("the time of the machine is %d, want %d", got, card.ReceivedAt)
 	}
@@ -84,7 +84,7 @@ func TestGivenTimeIsCheckedAndFollowsTheRule(t *testing.T) {
 	if again.Status != attendance.DuplicateStatus {
 		t.Errorf("a minute later: %s", show(again))
 	}
-	c.wantArrivals(2, true, given)
+	c.wantArrivals(2, given)
 	c.wantValidBackup()
 }
 
@@ -124,14 +124,14 @@ func TestTimeCorrectionKeepsATimeThatAReviewerEntered(t *testing.T) {
 			w.correct()
 		}
 		w.carryOut()
-		c.wantArrivals(2, true, given)
+		c.wantArrivals(2, given)
 	}
 }
 
 func TestTimeCorrectionDoesNotInventALostTime(t *testing.T) {
 	c := newGate(t)
 	w := c.setClockWrong(-30 * aMinute)
-	c.do(command(inDoubt(c.now - aDay)).AtLevel(attendance.DoubtLevel - 1).Body)
+	c.do(lostArrival())
 	w.correct()
 	w.carryOut()
 

@@ -62,18 +62,6 @@ func TestRetryKeepsTheFirstPlacement(t *testing.T) {
 	}
 }
 
-func TestOutcomesHaveNoEvidenceWhileAnOlderNodeMayReadThem(t *testing.T) {
-	c := newPupils(t, attendance.Level)
-	before := newClient(t)
-	before.level = attendance.MachineLevel
-	before.done(person(0, "a@x.id", attendance.Student, true))
-	for client, layout := range map[*client]byte{before: 1, c: 2} {
-		if out := client.do(arrivalOf(1))[0]; out.Encode()[0] != layout {
-			t.Errorf("level %d: %+v", client.level, out.Record)
-		}
-	}
-}
-
 func TestAcceptedClaimHasTheEvidenceOfItsSenderAndNoCoordinates(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	c.now += attendance.DayMillis
@@ -113,19 +101,6 @@ func TestCoordinatesAreErasedOnThe31stDay(t *testing.T) {
 	}
 }
 
-func TestCoordinatesStayBelowPlaceLevel(t *testing.T) {
-	c := newClient(t)
-	c.level = attendance.MachineLevel
-	c.done(attendance.SetLevel{Level: c.level})
-	c.done(person(0, "a@x.id", attendance.Student, true))
-	seq := c.do(arrivalOf(1))[0].Seq
-	c.now += 2 * keptTime
-	c.done(attendance.Prune{})
-	if c.tap(seq).Location != atHome {
-		t.Error("an older node would have kept them")
-	}
-}
-
 func TestRetryAfterTheExpiryOfItsCoordinatesIsReplayed(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	p := attendance.DefaultParams()
@@ -140,7 +115,7 @@ func TestRetryAfterTheExpiryOfItsCoordinatesIsReplayed(t *testing.T) {
 
 func TestExpiryKeepsNotesOfReviewsAndUnknownCards(t *testing.T) {
 	c := newPupils(t, attendance.Level)
-	c.level = attendance.MachineLevel
+	c.level = attendance.PlaceLevel - 1
 	late := arrivalOf(1)
 	late.Age = 9 * attendance.DayMillis
 	noted := c.do(attendance.Resolve{Seq: c.do(late)[0].Seq, Note: "seen"})[0].Seq

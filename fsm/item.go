@@ -28,7 +28,7 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 		return attendance.Outcome{}, err
 	}
 	// A secret was replaced or deleted. PurgeIndex makes the nodes discard earlier log entries and snapshots, which
-	// contain the old value. Entries from before SecretLevel (a version of the rules) did not do that.
+	// contain the old value. Entries from before SecretLevel did not do that.
 	if old.Version != 0 && strings.HasPrefix(b.Name, attendance.SecretPrefix) && a.level >= attendance.SecretLevel {
 		r := a.Retention()
 		r.PurgeIndex = a.entry

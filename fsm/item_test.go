@@ -11,7 +11,6 @@ import (
 
 func TestItemIsComparedAndSet(t *testing.T) {
 	c := newClient(t)
-	c.raise(attendance.ItemLevel)
 	put := attendance.PutItem{Name: "logo", Value: []byte("a value that stays out of events")}
 	c.refused(put.IfVersion(1), attendance.FactChanged)
 	c.done(put.IfVersion(0))
@@ -32,7 +31,6 @@ func TestItemIsComparedAndSet(t *testing.T) {
 
 func TestNumberOfItemsIsBounded(t *testing.T) {
 	c := newClient(t)
-	c.raise(attendance.ItemLevel)
 	put := func(i int) attendance.Body { return attendance.PutItem{Name: fmt.Sprint(i), Value: []byte{1}} }
 	for i := range attendance.MaxItems {
 		c.done(put(i))
@@ -52,20 +50,16 @@ func TestFormerValueOfASecretIsPurged(t *testing.T) {
 		view(t, c.Machine, func(r *store.ReadTx) {
 			index := r.Retention().PurgeIndex
 			if got := index > last; got != want {
-				t.Errorf("level %d, %s = %q: purge %t", r.Meta().Level, name, value, got)
+				t.Errorf("%s = %q: purge %t", name, value, got)
 			}
 			last = index
 		})
 	}
 
-	c.raise(attendance.ItemLevel)
 	wantPurge("secret/token", "first", false)
-	wantPurge("secret/token", "second", false)
-
-	c.raise(attendance.SecretLevel)
 	wantPurge("logo", "first", false)
 	wantPurge("logo", "second", false)
 	wantPurge("secret/key", "first", false)
-	wantPurge("secret/token", "third", true)
+	wantPurge("secret/token", "second", true)
 	wantPurge("secret/token", "", true)
 }

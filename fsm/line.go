@@ -11,8 +11,7 @@ import (
 // the server can ask it to send again.
 //
 // A machine is identified by its token, and a line by an idempotency key that is derived from its content. To close a
-// line is to record that it is decided. The command level (a.level) is the version of the rules that a log entry was
-// written for, so that old entries replay unchanged.
+// line is to record that it is decided.
 
 // checkInLine decides a line as a check-in. A machine may send a line again years later, so decided lines are
 // remembered for longer than idempotency keys.

@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
@@ -23,7 +22,13 @@ func putMachine(serial string) attendance.PutToken {
 // newWall returns a client of a school with a gate and a machine, in which user 2 has aPIN.
 func newWall(t *testing.T) *client {
 	t.Helper()
-	c := newGate(t)
+	return newWallAt(t, attendance.Level)
+}
+
+// newWallAt is newWall at a level.
+func newWallAt(t *testing.T, level uint32) *client {
+	t.Helper()
+	c := newGateAt(t, level)
 	c.done(putMachine(aSerial))
 	c.done(identify(2, attendance.MachinePIN, aPIN))
 	return c
@@ -193,57 +198,21 @@ func TestDecidedLinesAreForgottenWithTheirYear(t *testing.T) {
 	c.wantBundle(old)
 }
 
-func TestLineInASkippedHourKeepsItsTimeOfOlderLevels(t *testing.T) {
-	const hour = 3_600_000
-	for level, afterChange := range map[uint32]attendance.Millis{
-		attendance.ZoneLevel - 1: -hour / 2,
-		attendance.ZoneLevel:     hour / 2,
-	} {
-		c := newWall(t)
-		c.level = level
-		change, p := c.now-2*hour, attendance.DefaultParams()
-		p.Zone.Changes = []attendance.ZoneChange{{OffsetS: -4 * 3600}, {From: change, OffsetS: -3 * 3600}}
-		c.done(attendance.SetParams{Params: p})
-		line := attendance.MachineLine{PIN: aPIN, Wall: change - 4*hour + hour/2, Kind: attendance.In}
-		c.upload(line)
-		c.decideLines(true, line)
-		if got, want := c.arrivals(2), change+afterChange; !slices.Equal(got, []attendance.Millis{want}) {
-			t.Errorf("level %d: records at %v, want one at %d", level, got, want)
-		}
-	}
-}
-
-// atLevels runs a test at the last level of 0.2.0, and at the one with the present rules for machines.
-func atLevels(t *testing.T, test func(c *client, present bool)) {
-	t.Helper()
-	for _, level := range []uint32{attendance.MemoryLevel - 1, attendance.MemoryLevel} {
-		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
-			c := newWall(t)
-			c.level = level
-			test(c, level == attendance.MemoryLevel)
-		})
-	}
-}
-
-func (c *client) wantArrivals(user uint64, counts bool, at ...attendance.Millis) {
+func (c *client) wantArrivals(user uint64, at ...attendance.Millis) {
 	c.t.Helper()
-	if !counts {
-		at = nil
-	}
 	if got := c.arrivals(user); !slices.Equal(got, at) {
 		c.t.Errorf("user %d has records at %v, want %v", user, got, at)
 	}
 }
 
 func TestPINMatchesWithoutItsLeadingZeros(t *testing.T) {
-	atLevels(t, func(c *client, present bool) {
-		first, second := c.now-2_000_000, c.now-1_000_000
-		c.checkInLine(lineAt("0417", first)) // accepted when the PIN is entered
-		c.done(identify(3, attendance.MachinePIN, "00417"))
-		c.checkInLine(lineAt("417", second))
-		c.checkInLine(lineAt("4170", c.now))
-		c.wantArrivals(3, present, first, second)
-	})
+	c := newWall(t)
+	first, second := c.now-2_000_000, c.now-1_000_000
+	c.checkInLine(lineAt("0417", first)) // accepted when the PIN is entered
+	c.done(identify(3, attendance.MachinePIN, "00417"))
+	c.checkInLine(lineAt("417", second))
+	c.checkInLine(lineAt("4170", c.now))
+	c.wantArrivals(3, first, second)
 }
 
 func TestPINsThatDifferByZerosStayApart(t *testing.T) {
@@ -257,8 +226,8 @@ func TestPINsThatDifferByZerosStayApart(t *testing.T) {
 	lines := []attendance.MachineLine{lineAt("417", old), lineAt("00417", old), lineAt("00000417", old+1_000_000)}
 	c.upload(lines...)
 	c.decideLines(true, lines...)
-	c.wantArrivals(2, true, old)
-	c.wantArrivals(3, true, old)
+	c.wantArrivals(2, old)
+	c.wantArrivals(3, old)
 	c.wantBundle(lines[2])
 
 	others := lineAt("00417", old+2_000_000)
@@ -280,18 +249,17 @@ func TestLineOfAnEarlierLevelIsKnownWithOtherZeros(t *testing.T) {
 }
 
 func TestDiscardedLineFromTheFutureLeavesRoomForTheRealOne(t *testing.T) {
-	atLevels(t, func(c *client, present bool) {
-		at := c.now + 3_600_000
-		past, ahead := lineAt(aPIN, c.now-3_600_000), lineAt(aPIN, at)
-		c.upload(past, ahead)
-		c.decideLines(false, past, ahead)
-		c.upload(past, ahead)
-		c.wantBundle()
-		c.now += 3_600_000
-		c.checkInLine(past)
-		c.checkInLine(ahead)
-		c.wantArrivals(2, present, at)
-	})
+	c := newWall(t)
+	at := c.now + 3_600_000
+	past, ahead := lineAt(aPIN, c.now-3_600_000), lineAt(aPIN, at)
+	c.upload(past, ahead)
+	c.decideLines(false, past, ahead)
+	c.upload(past, ahead)
+	c.wantBundle()
+	c.now += 3_600_000
+	c.checkInLine(past)
+	c.checkInLine(ahead)
+	c.wantArrivals(2, at)
 }
 
 func TestLineWithACorrectedTimeCountsOnce(t *testing.T) {
@@ -306,7 +274,7 @@ func TestLineWithACorrectedTimeCountsOnce(t *testing.T) {
 	c.checkInLine(fast)
 	c.upload(fast)
 	c.wantBundle(reset)
-	c.wantArrivals(2, true, at)
+	c.wantArrivals(2, at)
 }
 
 func TestRequestForTheMemoryOnlyAdvances(t *testing.T) {

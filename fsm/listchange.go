@@ -13,8 +13,7 @@ import (
 // therefore records the previous groups with each change that takes effect today, as an attendance.ListChange. Readers
 // use those records to determine which groups the day counts for.
 //
-// This applies from the command level attendance.ListsLevel on. A command level is the version of the rules that a log
-// entry was written for.
+// This applies from attendance.ListsLevel on.
 
 // undated is passed as the first day of a change whose command specifies no day. Such a change takes effect today.
 const undated attendance.Day = 0

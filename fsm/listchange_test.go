@@ -20,14 +20,12 @@ func (c *client) history() (archived bool, days attendance.DaySet) {
 	return archived, days
 }
 
-func TestGroupIsArchivedOnlyWithAHistoryAndFromItsLevel(t *testing.T) {
+func TestGroupIsArchivedOnlyWithAHistory(t *testing.T) {
 	for _, tt := range []struct {
-		level    uint32
 		since    attendance.Day // after today
 		archived bool
-	}{{attendance.ListsLevel, -1, true}, {attendance.ListsLevel, 1, false}, {attendance.ListsLevel - 1, -1, false}} {
-		c := newPupils(t, tt.level)
-		c.level = tt.level
+	}{{-1, true}, {1, false}} {
+		c := newPupils(t, attendance.Level)
 		c.done(attendance.PutGroup{Name: "X", Kind: attendance.Class})
 		c.done(attendance.Join{GroupID: 1, Users: []uint64{2}, DayRange: (c.tap(3).Day + tt.since).Onwards()})
 		c.done(attendance.DeleteGroup{GroupID: 1})

@@ -45,7 +45,7 @@ func TestLostTimeAgesNeitherCardsNorKeys(t *testing.T) {
 	c.wantCard("a week after the restore", backup+3*anHour, attendance.TooOld)
 }
 
-func TestLostTimeCountsBelowItsLevel(t *testing.T) {
+func TestKeyThatExpiredBeforeTheUpgradeToLostTimeStaysExpired(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
 	backup := c.now

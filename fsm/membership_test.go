@@ -115,7 +115,8 @@ func TestJoinCanKeepTheOtherClasses(t *testing.T) {
 	c.want(first+1, "[[1 2] [1 3 4] [5 6]]")
 }
 
-func TestMembershipsOfEarlierLevelsBeginWithTheirGroup(t *testing.T) {
+// This test guards stored data; see storedlog_test.go.
+func TestStoredLogHasMembershipsThatBeginWithTheirGroup(t *testing.T) {
 	c := newClasses(t, attendance.PeopleLevel-1)
 	created := c.today()
 	c.want(created, firstLists)
@@ -175,21 +176,18 @@ func TestUndoKeepsLaterMoves(t *testing.T) {
 
 func TestUndoDoesNotBringBackAPupilWhoLeftEarlier(t *testing.T) {
 	for name, tt := range map[string]struct {
-		level      uint32
 		to         uint64
 		leaves     []uint64 // the classes that pupil 1 leaves before the promotion takes effect
 		deleteNext bool
 		want       string
 	}{
-		"graduation":    {attendance.LeaverLevel, 0, []uint64{1}, false, "[[2] [3 4] [5 6]]"},
-		"promotion":     {attendance.LeaverLevel, 2, []uint64{1, 2}, false, "[[2] [3 4] [5 6]]"},
-		"deleted class": {attendance.LeaverLevel, 2, []uint64{1, 2}, true, "[[2] [] [5 6]]"},
-		"only a break":  {attendance.LeaverLevel, 2, []uint64{1}, false, firstLists},
-		"earlier level": {attendance.LeaverLevel - 1, 0, []uint64{1}, false, firstLists},
+		"graduation":    {0, []uint64{1}, false, "[[2] [3 4] [5 6]]"},
+		"promotion":     {2, []uint64{1, 2}, false, "[[2] [3 4] [5 6]]"},
+		"deleted class": {2, []uint64{1, 2}, true, "[[2] [] [5 6]]"},
+		"only a break":  {2, []uint64{1}, false, firstLists},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newClasses(t, attendance.Level)
-			c.level = tt.level
 			on := c.today() + 9
 			c.done(attendance.Promote{From: 1, To: tt.to, On: on})
 			for _, class := range tt.leaves {
@@ -228,23 +226,6 @@ func TestPromotionToADeletedClassCanBeUndone(t *testing.T) {
 	c.refused(attendance.UndoPromotion{From: 2}, attendance.NoPromotion)
 	c.done(attendance.UndoPromotion{From: 1})
 	c.want(c.today(), "[[1 2] [] [3 4 5 6]]")
-}
-
-func TestClockSetBackGivesNoMembershipBackBelowClockLevel(t *testing.T) {
-	c := newClasses(t, attendance.Level)
-	c.level = attendance.ClockLevel - 1
-	right := c.now
-	c.now += 40 * attendance.DayMillis
-	c.done(attendance.PutGroup{GroupID: 1, RemoveMembers: []uint64{1}})
-	c.done(attendance.Promote{From: 2, To: 3, On: c.today()})
-	c.done(attendance.SetClock{Clock: right})
-	c.now = right
-	for range 2 {
-		c.nextDay()
-		c.want(c.today(), "[[2] [] [3 4 5 6]]")
-	}
-	c.done(attendance.UndoPromotion{From: 2})
-	c.want(c.today(), "[[2] [3 4] [5 6]]")
 }
 
 func TestPlannedMembershipsFollowTheRulesOfGroups(t *testing.T) {

@@ -12,9 +12,6 @@ import (
 // This file decides the commands that manage users, their passwords and sign-in sessions, groups, and the tokens of
 // devices and API clients. Each handler either refuses its command and changes nothing, or stores the change with an
 // event (a.decide).
-//
-// The command level (a.level) is the version of the rules that a log entry was written for, so that old entries replay
-// unchanged.
 
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }

@@ -1037,8 +1037,8 @@ func TestAcceptedReviewKeepsTheReceivingNode(t *testing.T) {
 }
 
 // Below level 6, an offline check-in that claims an earlier time than the record needs a review, even if it is a
-// duplicate.
-func TestEarlierClaimOfADuplicateNeedsReview(t *testing.T) {
+// duplicate. This test guards stored data; see storedlog_test.go.
+func TestStoredLogReviewsTheEarlierClaimOfADuplicate(t *testing.T) {
 	c := newClient(t)
 	c.done(person(0, "a@x", student, true))
 	c.level = attendance.RetentionLevel

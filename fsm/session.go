@@ -31,8 +31,8 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 	return attendance.NoReason, err
 }
 
-// isExtension reports whether s extends of, another token of the same session: s expires later, and all nodes have been
-// upgraded to a release that supports extensions.
+// isExtension reports whether s extends of, another token of the same session: s expires later. Below
+// attendance.ExtensionLevel, a stored session never changes its expiry.
 func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }

@@ -89,7 +89,7 @@ func TestTimeCorrectionMovesACheckInOnlyOnce(t *testing.T) {
 
 		for range 2 {
 			w.carryOut()
-			c.wantArrivals(2, true, before.At, wrong.At-ahead)
+			c.wantArrivals(2, before.At, wrong.At-ahead)
 		}
 		view(t, c.Machine, func(r *store.ReadTx) {
 			if _, err := r.Record(wrong.Seq); !errors.Is(err, store.ErrNotFound) {
@@ -164,10 +164,10 @@ func TestTimeCorrectionKeepsAKiosksCorrectTime(t *testing.T) {
 	w.correct()
 	w.carryOut()
 
-	c.wantArrivals(2, true, read)
+	c.wantArrivals(2, read)
 	c.wantUnknown(read, 1)
 	c.done(identify(3, attendance.Card, "0000000007"))
-	c.wantArrivals(3, true, read)
+	c.wantArrivals(3, read)
 }
 
 func TestTimeCorrectionLosesNoCheckInToOneThatMoves(t *testing.T) {
@@ -179,7 +179,7 @@ func TestTimeCorrectionLosesNoCheckInToOneThatMoves(t *testing.T) {
 		second := c.do(arrivalOf(2))[0]
 		w.correct()
 		w.carryOut()
-		c.wantArrivals(2, true, first.At+20*aMinute, second.At+20*aMinute)
+		c.wantArrivals(2, first.At+20*aMinute, second.At+20*aMinute)
 	})
 	t.Run("that was its duplicate at a right time", func(t *testing.T) {
 		c := newGate(t)
@@ -192,7 +192,7 @@ func TestTimeCorrectionLosesNoCheckInToOneThatMoves(t *testing.T) {
 			t.Fatalf("%+v", right)
 		}
 		w.carryOut()
-		c.wantArrivals(2, true, wrong.At-anHour, right.At)
+		c.wantArrivals(2, wrong.At-anHour, right.At)
 	})
 }
 
@@ -226,7 +226,7 @@ func TestProposedCorrectionChangesNothingUntilItIsDecided(t *testing.T) {
 		t.Errorf("%d offers", n)
 	}
 	put(attendance.ShiftDeclined, 0)
-	c.wantArrivals(2, true, wrong.At)
+	c.wantArrivals(2, wrong.At)
 	if all := c.shifts(); len(all) != 0 {
 		t.Errorf("after the answer: %+v", all)
 	}
@@ -290,7 +290,7 @@ func TestTimeCorrectionKeepsTheTimeOfADeviceThatWasRight(t *testing.T) {
 		c.fromDevice(1, "k", card)
 		w.correct()
 		w.carryOut()
-		c.wantArrivals(2, true, right)
+		c.wantArrivals(2, right)
 	}
 }
 
@@ -306,7 +306,7 @@ func TestTimeCorrectionFollowsAnUnknownCardToItsHolder(t *testing.T) {
 		}
 		c.done(identify(2, attendance.Card, aCard))
 		w.carryOut()
-		c.wantArrivals(2, true, read.At+30*aMinute)
+		c.wantArrivals(2, read.At+30*aMinute)
 
 		c.erase(2)
 		c.pruneAfter(0)

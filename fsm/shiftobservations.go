@@ -18,8 +18,7 @@ import (
 // people.
 //
 // A save's field "dated" contains its time and session by the wrong clock, and "right" contains those by the correct
-// clock. A "tick" is a mark of presence. The checks of r.level keep the rules of older releases, so that old log
-// entries still produce the same state.
+// clock. A "tick" is a mark of presence.
 
 // observer contains the rules by which a roll call or a lesson produces observations.
 type observer interface {

@@ -292,28 +292,6 @@ func TestMemberOfBothListsStaysMissingOnlyOnTheDayOfTheAbsentMark(t *testing.T) 
 	}
 }
 
-func TestUnchangedRowKeepsAnAbsentMarkFromItsLevelOn(t *testing.T) {
-	t.Parallel()
-	const first = attendance.UnchangedRowLevel
-	for level, want := range map[uint32]string{first - 1: "?T?", first: "?A?", attendance.MentionLevel: "?A?"} {
-		w := newWeek(t, 1)
-		w.level = level
-		w.live(misdating{really: [3]attendance.Day{1, 1, 1}}, allOrders[0], func(n int, day attendance.Day) {
-			roll := w.rollOf(day)
-			roll.Call.IsObserved = true
-			if n == 0 {
-				roll.Call.Missing, roll.Observations = []uint64{firstPupil}, w.observe([]string{"A"}, n, day)
-			} else {
-				roll.Call.Present = []uint64{firstPupil}
-			}
-			w.done(roll)
-		})
-		if got := w.letters(firstPupil); got != want {
-			t.Errorf("level %d gives %s, want %s", level, got, want)
-		}
-	}
-}
-
 func (w week) lessonsOn(day attendance.Day) (all []attendance.Fact) {
 	w.read(func(r *store.ReadTx) error {
 		for f, err := range r.LessonsOfGroup(1, day.Only()) {

@@ -68,8 +68,8 @@ func (a *applier) quiet(reason attendance.Reason, err error) (attendance.Outcome
 	return out, err
 }
 
-// setLevel raises the command level, the version of the rules that all nodes apply. A binary that does not support the
-// level stops here, instead of later at an operation that it cannot read.
+// setLevel raises the command level. A binary that does not support the level stops here, instead of later at an
+// operation that it cannot read.
 func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level > attendance.Level {
 		return attendance.NoReason, fmt.Errorf("%w %d: this binary supports levels up to %d",
