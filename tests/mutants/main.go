@@ -61,7 +61,7 @@ type edit struct{ file, old, new string }
 func main() {
 	list := flag.Bool("list", false, "list the mutants and report stale ones")
 	check := flag.Bool("check", false, "only check that each mutant compiles")
-	only := flag.String("only", "", "comma-separated `names`")
+	only := flag.String("only", "", "comma-separated `names`; a final * matches any rest")
 	share := flag.String("share", "1/1", "run only share `i/n`")
 	timeout := flag.Duration("timeout", 15*time.Minute, "for all tests of one package")
 	simulation := flag.Bool("simulation", false, "try the simulation alone, on the mutants that it must find")
@@ -104,14 +104,24 @@ func choose(only, share string) ([]mutant, error) {
 			return nil, fmt.Errorf("two mutants have the name %s", m.name)
 		}
 		seen[m.name] = true
-		if slices.Contains(names, m.name) || len(names) == 0 && inShare {
+		if slices.ContainsFunc(names, m.matches) || len(names) == 0 && inShare {
 			out = append(out, m)
 		}
 	}
-	if len(names) > 0 && len(out) != len(names) {
-		return nil, fmt.Errorf("-only %s: unknown name", only)
+	for _, name := range names {
+		if !slices.ContainsFunc(out, func(m mutant) bool { return m.matches(name) }) {
+			return nil, fmt.Errorf("-only %s: unknown name", name)
+		}
 	}
 	return out, nil
+}
+
+// matches reports whether name selects the mutant. A name that ends in * is a prefix.
+func (m mutant) matches(name string) bool {
+	if prefix, ok := strings.CutSuffix(name, "*"); ok {
+		return strings.HasPrefix(m.name, prefix)
+	}
+	return m.name == name
 }
 
 // forSimulation returns the mutants that the simulation must find, with that as their only test.

@@ -899,4 +899,4 @@ var mutants = append([]mutant{
 		edits: []edit{{"jobs/backup/keeper.go", `json:"place"`, `json:"folder"`}},
 		pkgs:  promiseTests,
 	},
-}, slices.Concat(messageMutants, lessonMutants, pastMutants, pageMutants)...)
+}, slices.Concat(messageMutants, lessonMutants, pastMutants, pageMutants, replayMutants)...)
