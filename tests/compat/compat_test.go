@@ -1,6 +1,6 @@
-// Package compat_test verifies that old data remains readable. Golden data was recorded when each command level was
-// introduced: a log, the resulting state.db, and the outcomes. Later versions must produce the same bytes from that
-// log.
+// Package compat_test verifies that old data remains readable. It has golden data for the command level of each
+// release, and for the current level: a log, the resulting state.db, and the outcomes. Later versions must produce the
+// same bytes from that log.
 //
 // Released golden data is frozen; see release_test.go. To create the directory for a new level, run:
 //
@@ -29,6 +29,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -233,9 +234,17 @@ func TestUpdate(t *testing.T) {
 	}
 }
 
+// goldenLevels returns the levels that have golden data: those of the releases, and the current one.
+func goldenLevels() (levels []uint32) {
+	for _, r := range release.All {
+		levels = append(levels, r.Level)
+	}
+	return slices.Compact(append(levels, attendance.Level))
+}
+
 func eachLevel(t *testing.T, f func(*testing.T, golden)) {
 	t.Helper()
-	for level := uint32(1); level <= attendance.Level; level++ {
+	for _, level := range goldenLevels() {
 		t.Run(levelDir(level), func(t *testing.T) { f(t, readGolden(t, level)) })
 	}
 }
@@ -262,29 +271,41 @@ func TestGoldenLogGivesSameState(t *testing.T) {
 	})
 }
 
-// TestScenarioMatchesGoldenLog checks that the scenario still writes the golden log, so that its
+// TestScenarioMatchesGoldenLog checks that the scenario still writes the golden log of the current level, so that its
 // comments describe the log correctly.
 func TestScenarioMatchesGoldenLog(t *testing.T) {
-	eachLevel(t, func(t *testing.T, g golden) {
-		m, events := freshMachine(t)
-		log := scenario(t, m, g.level)
-		equalLines(t, expectation(t, m, *events, g.outcomes()), g.expect)
-		if len(log) != len(g.log) {
-			t.Fatalf("%d entries, golden %d", len(log), len(g.log))
+	g := readGolden(t, attendance.Level)
+	m, events := freshMachine(t)
+	log := scenario(t, m)
+	equalLines(t, expectation(t, m, *events, g.outcomes()), g.expect)
+	if len(log) != len(g.log) {
+		t.Fatalf("%d entries, golden %d", len(log), len(g.log))
+	}
+	for i, e := range log {
+		// The encoding of protobuf is not stable, so the content is compared.
+		got, err := attendance.DecodeEntry(e.Data)
+		if err != nil {
+			t.Fatal(err)
 		}
-		for i, e := range log {
-			// The encoding of protobuf is not stable, so the content is compared.
-			got, err := attendance.DecodeEntry(e.Data)
-			if err != nil {
-				t.Fatal(err)
-			}
-			want, err := attendance.DecodeEntry(g.log[i].Data)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if e.Index != g.log[i].Index || e.Term != g.log[i].Term || !reflect.DeepEqual(got, want) {
-				t.Fatalf("entry %d:\n got %+v\nwant %+v", e.Index, got, want)
-			}
+		want, err := attendance.DecodeEntry(g.log[i].Data)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e.Index != g.log[i].Index || e.Term != g.log[i].Term || !reflect.DeepEqual(got, want) {
+			t.Fatalf("entry %d:\n got %+v\nwant %+v", e.Index, got, want)
+		}
+	}
+}
+
+// A log that stays below the level of its directory would guard none of that level's rules.
+func TestGoldenLogReachesItsLevel(t *testing.T) {
+	eachLevel(t, func(t *testing.T, g golden) {
+		last, err := attendance.DecodeEntry(g.log[len(g.log)-1].Data)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if last.Level != g.level {
+			t.Errorf("the last entry has level %d", last.Level)
 		}
 	})
 }

@@ -17,7 +17,7 @@ import (
 
 // A false alarm would refuse the backups of a school.
 func TestGoldenStatesPassTheCheck(t *testing.T) {
-	for level := uint32(1); level <= attendance.Level; level++ {
+	for _, level := range goldenLevels() {
 		for name, file := range readGolden(t, level).states {
 			dir := scratch.Dir(t)
 			state, err := openCopy(t, dir, file)

@@ -4,16 +4,13 @@ import "github.com/hadir-school/hadir/attendance"
 
 // closedMinutes covers a revision with an edition, and one that also has minutes.
 func (w *writer) closedMinutes() {
-	w.mustDo(system, "", attendance.SetLevel{Level: attendance.MinutesLevel})
-	w.level = attendance.MinutesLevel
-
 	today, _ := berlin.Day(w.now)
 	month := today.Month().Until.Month().Until.Month()
 	days := make([]attendance.Letters, month.Len())
 	days[0] = attendance.Letters{attendance.Late}
 	x := attendance.Closing{
 		GroupID: 1, Month: month.Since, Revision: 1, Name: "Guru", Lines: []attendance.Line{{UserID: 3, Days: days}},
-		Edition: attendance.MinutesLevel,
+		Edition: attendance.Edition,
 	}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 

@@ -67,8 +67,6 @@ func (w *writer) observations() {
 
 // delayedForms covers a roll call and a lesson that have waited on a phone, and the origins of their observations.
 func (w *writer) delayedForms() {
-	w.mustDo(system, "", attendance.SetLevel{Level: attendance.SavedAtLevel})
-	w.level = attendance.SavedAtLevel
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Mira", Role: attendance.Student, Active: new(true)}).ID
 	pupils := []uint64{pupil}
 	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Tunda", Kind: attendance.Class, AddMembers: pupils}).ID

@@ -47,7 +47,6 @@ func device(id uint64) attendance.Principal {
 type writer struct {
 	t           *testing.T
 	machine     *fsm.Machine
-	level       uint32
 	now         attendance.Millis // the leader's wall clock
 	index, term uint64
 	log         []fsm.Entry
@@ -57,7 +56,8 @@ type writer struct {
 func (w *writer) entry(commands ...attendance.Command) []attendance.Outcome {
 	w.t.Helper()
 	w.index++
-	return w.apply(fsm.Entry{Index: w.index, Term: w.term, Data: encode(w.t, w.level, w.index, w.now, commands)})
+	data := encode(w.t, attendance.Level, w.index, w.now, commands)
+	return w.apply(fsm.Entry{Index: w.index, Term: w.term, Data: data})
 }
 
 // encode returns an entry. Its salt depends on the index alone.
@@ -133,13 +133,10 @@ func (w *writer) meta() (m store.Meta) {
 	return m
 }
 
-// scenario applies the scenario to an empty state, with entries of a level, and returns the log.
-func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
-	// The older parts have offline check-ins, which SchoolDayLevel decides differently.
-	w := &writer{t: t, machine: m, level: min(level, attendance.RetentionLevel), now: springForward - 19*hour, index: 2, term: 1} // 1 and 2 are raft's own
-	if level == attendance.ChoiceLevel {
-		w.level = 1 // only the data of that level is held
-	}
+// scenario applies the scenario to an empty state, with entries of attendance.Level, and returns the log.
+func scenario(t *testing.T, m *fsm.Machine) []fsm.Entry {
+	w := &writer{t: t, machine: m, now: springForward - 19*hour, index: 2, term: 1} // 1 and 2 are raft's own
+	w.mustDo(system, "", attendance.SetLevel{Level: attendance.Level})
 	w.people()
 	w.housekeeping()
 	w.applyAgain(5)
@@ -149,136 +146,17 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	w.checkIns()
 	w.reviews()
 	w.applyAgain(30)
-	w.clock()
-	w.retention()
-	w.autumn()
-	if level == attendance.ChoiceLevel {
-		w.upgrade()
-		w.apiTokens()
-		w.senders()
-		w.items()
-		w.lists()
-		w.directions()
-		w.hours()
-		w.printedCards()
-		w.leave()
-		w.guardians()
-		w.links()
-		w.notices()
-		return w.log
-	}
-	if level >= attendance.PeopleLevel {
-		w.newYear()
-	}
-	if level >= attendance.AccountsLevel {
-		w.accounts()
-	}
-	if level >= attendance.RetentionLevel {
-		w.deletions()
-	}
-	if level >= attendance.SchoolDayLevel {
-		w.level = attendance.SchoolDayLevel
-		w.schoolDay()
-	}
-	if level >= attendance.DeskLevel {
-		w.level = attendance.DeskLevel
-		w.desks()
-	}
-	if level >= attendance.RecapLevel {
-		w.level = attendance.RecapLevel
-		w.closings()
-	}
-	if level >= attendance.CardLevel {
-		w.level = attendance.CardLevel
-		w.cards()
-	}
-	if level >= attendance.MachineLevel {
-		w.level = attendance.MachineLevel
-		w.machines()
-	}
-	if level >= attendance.PlaceLevel {
-		w.level = attendance.PlaceLevel
-		w.places()
-	}
-	if level >= attendance.PhoneLevel {
-		w.level = attendance.PhoneLevel
-		w.phones()
-	}
-	if level >= attendance.ClaimLevel {
-		w.level = min(level, attendance.ClockLevel)
-		w.claims()
-	}
-	if level >= attendance.MemoryLevel {
-		w.wrongClock()
-	}
-	if level >= attendance.ClockLevel {
-		w.shifts()
-		w.breaks()
-		w.spans()
-		w.longDuty()
-	}
-	if level >= attendance.RollLevel {
-		w.rolls()
-	}
-	if level >= attendance.ReplaceLevel {
-		w.replacedSecrets()
-	}
-	if level >= attendance.NotTakenLevel {
-		w.unknownLetters()
-	}
-	if level >= attendance.BulletinLevel {
-		w.bulletins()
-		w.noticesByHand()
-	}
-	if level >= attendance.OutsideLevel {
-		w.outside()
-	}
-	if level >= attendance.LessonLevel {
-		w.lessons()
-	}
-	if level >= attendance.MinutesLevel {
-		w.closedMinutes()
-		w.nonTeaching()
-		w.nicknames()
-	}
-	if level >= attendance.ObservationLevel {
-		w.observations()
-		w.staffPause()
-	}
-	if level >= attendance.ClockRunLevel {
-		w.stretches()
-	}
-	if level >= attendance.DoubtLevel {
-		w.doubtfulReceipts()
-	}
-	if level >= attendance.SavedAtLevel {
-		w.delayedForms()
-	}
-	if level >= attendance.EarlierTotalsLevel {
-		w.level = attendance.EarlierTotalsLevel
-		w.earlierTotals()
-	}
-	if level >= attendance.SecondClassLevel {
-		w.secondClass()
-	}
-	if level >= attendance.LargeClosingLevel {
-		w.largeClosing()
-	}
-	if level >= attendance.BothListsLevel {
-		w.bothLists()
-	}
-	if level >= attendance.MentionLevel {
-		w.level = attendance.MentionLevel
-		w.unmentioned()
-	}
-	if level >= attendance.OldClockLevel {
-		w.oldClock()
-	}
-	if level >= attendance.RunsClassLevel {
-		w.actingTeacher()
-	}
-	if level >= attendance.PhotoLevel {
-		w.photos()
+
+	for _, part := range []func(){
+		w.clock, w.retention, w.autumn, w.newYear, w.accounts, w.deletions, w.schoolDay, w.desks, w.closings,
+		w.cards, w.machines, w.places, w.phones, w.claims, w.wrongClock, w.shifts, w.breaks, w.spans, w.longDuty,
+		w.rolls, w.replacedSecrets, w.unknownLetters, w.bulletins, w.noticesByHand, w.outside, w.lessons,
+		w.closedMinutes, w.nonTeaching, w.nicknames, w.observations, w.staffPause, w.stretches, w.doubtfulReceipts,
+		w.delayedForms, w.earlierTotals, w.secondClass, w.largeClosing, w.bothLists, w.unmentioned, w.oldClock,
+		w.actingTeacher, w.apiTokens, w.senders, w.items, w.lists, w.directions, w.hours, w.printedCards, w.leave,
+		w.guardians, w.links, w.notices, w.photos,
+	} {
+		part()
 	}
 	return w.log
 }
@@ -334,10 +212,7 @@ func (w *writer) housekeeping() {
 	p := attendance.DefaultParams()
 	p.Deferral, p.KeyRetention, p.ExportMargin, p.Zone = day, 2*day, 20, berlin
 	w.mustDo(admin, "params", attendance.SetParams{Params: p})
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
-	if w.level > 1 {
-		w.mustReject(system, "", attendance.SetLevel{Level: 1}, attendance.LevelFalls)
-	}
+	w.mustReject(system, "", attendance.SetLevel{Level: 1}, attendance.LevelFalls)
 	w.mustDo(admin, "", attendance.Audit{Action: "backup.taken", Subject: "NAS – “Gudang”", Note: strings.Repeat("ü", 500)})
 
 	for i := range attendance.MaxSecrets {
@@ -518,19 +393,17 @@ func (w *writer) reviews() {
 	w.mustReject(admin, "", attendance.Resolve{Seq: 1 << 40}, attendance.UnknownReview)
 	w.mustReject(admin, "r", attendance.Resolve{Seq: unknown, Accept: false}, attendance.KeyReused)
 
-	// Check-ins of offline phones are recorded as of their arrival. A person decides about the
-	// claimed time.
-	offline := func(user uint64, before attendance.Millis, trusted bool) uint64 {
+	// A person decides about the check-in of an offline phone.
+	claim := func(id uint64) uint64 {
 		w.t.Helper()
 		w.now += hour
-		b := in(user)
-		b.Offline, b.ClientTime, b.ClaimTrusted = true, w.now-before, trusted
-		return w.propose(device(1), "", b, attendance.AcceptedStatus, attendance.NoReason).Seq
+		b := in(id)
+		b.Offline, b.ClientTime = true, w.now-30*minute
+		return review(user(id), b, attendance.OfflineClaim)
 	}
-	resolve(offline(3, 2*hour, true), true, attendance.DoneStatus)
-	resolve(offline(3, 2*hour, false), false, attendance.DoneStatus)
-	resolve(offline(3, -hour, false), true, attendance.DoneStatus) // a claimed time in the future does not lower first_seen_at
-	offline(4, 3*hour, false)                                      // this claim stays open
+	resolve(claim(3), true, attendance.AcceptedStatus)
+	resolve(claim(3), false, attendance.DoneStatus)
+	claim(4) // this claim stays open
 }
 
 func (w *writer) clock() {
@@ -615,14 +488,12 @@ func (w *writer) autumn() {
 		w.entry(commands...)
 		w.applyAgain(1)
 	}
-	// The final state has a record with a lower first_seen_at and two decisions by people.
+	// The term ends with a record with a lower first_seen_at, and a decision by a person.
 	w.now += hour
 	w.propose(user(3), "", attendance.CheckIn{UserID: 3, Kind: attendance.Out}, attendance.AcceptedStatus, attendance.NoReason)
 	w.propose(user(3), "", attendance.CheckIn{UserID: 3, Kind: attendance.Out, Age: 3 * minute, Recorded: true}, attendance.DuplicateStatus, attendance.NoReason)
 	kept := w.propose(device(1), "", attendance.CheckIn{UserID: 5, Kind: attendance.Out, Recorded: true}, attendance.ReviewStatus, attendance.InactiveUser).Seq
 	w.propose(admin, "", attendance.Resolve{Seq: kept, Accept: true, Note: "ada di kelas"}, attendance.AcceptedStatus, attendance.NoReason)
-	claim := w.propose(device(1), "", attendance.CheckIn{UserID: 4, Kind: attendance.Out, Offline: true, ClientTime: w.now - hour}, attendance.AcceptedStatus, attendance.NoReason).Seq
-	w.mustDo(admin, "", attendance.Resolve{Seq: claim, Accept: true})
 	// Each entry deletes a few dozen events, up to the open claim.
 	for i := range 12 {
 		w.mustDo(admin, fmt.Sprint("last ", i), attendance.Audit{Action: "door.opened", Subject: "Gerbang Barat 🚪"})
@@ -692,7 +563,6 @@ func (w *writer) deletions() {
 
 // schoolDay covers facts, check-ins at their own time, and days of deactivation.
 func (w *writer) schoolDay() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	today, _ := berlin.Day(w.now)
 	dates, hours := attendance.Dates{First: today, Last: today + 1}, []attendance.Hours{attendance.NewHours(420, 855)}
 	from := func(since attendance.Day) attendance.Schedule {
@@ -727,7 +597,6 @@ func (w *writer) schoolDay() {
 
 // desks covers duties, roll calls, reasons for lateness, and the switch for requests.
 func (w *writer) desks() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	today, _ := berlin.Day(w.now)
 	dates := attendance.Dates{First: today, Last: today + 30}
 	duty := attendance.Duty{UserID: 3, Post: attendance.FrontDeskDuty, Dates: dates, Weekday: 1}
@@ -752,7 +621,6 @@ func (w *writer) desks() {
 
 // closings covers the revisions of a month.
 func (w *writer) closings() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	today, _ := berlin.Day(w.now)
 	days := make([]attendance.Letters, today.Month().Len())
 	days[0], days[1] = attendance.Letters{attendance.NoSchool}, attendance.Letters{attendance.Present, attendance.Absent}
@@ -778,7 +646,6 @@ func (w *writer) unknownLetters() {
 
 // cards covers a kiosk, a card that is linked on the day of its check-in, and one that stays unknown.
 func (w *writer) cards() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	code := sha256.Sum256([]byte("kiosk"))
 	kiosk := device(w.mustDo(admin, "kiosk", attendance.PutToken{Name: "Gerbang", Hash: code[:], Scope: attendance.KioskScope}).ID)
 	b := attendance.CheckIn{Badge: attendance.Identifier{Kind: attendance.Card, Value: "0563537489"}, Kind: attendance.In}
@@ -798,7 +665,6 @@ func (w *writer) cards() {
 
 // machines covers a PIN that is linked on the day of its line, a bundle, and a machine that is added again.
 func (w *writer) machines() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	hash := attendance.MachineHash("CKJF1")
 	add := attendance.PutToken{Name: "Mesin", Hash: hash[:], Scope: attendance.MachineScope, Serial: "CKJF1"}
 	id := w.mustDo(admin, "machine", add).ID
@@ -843,7 +709,6 @@ func (w *writer) wrongClock() {
 
 // places covers both shapes, the evidence of a check-in and of a review, and the expiry of coordinates.
 func (w *writer) places() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	centre := attendance.Point{LatE7: -61_753_924, LonE7: 1_068_271_528}
 	w.mustDo(admin, "place", attendance.PutFact{Content: attendance.Place{Name: "Kampus", Points: []attendance.Point{centre}, RadiusM: 150}})
 	field := attendance.Place{Name: "Lapangan", Points: []attendance.Point{{}, {LatE7: 9_000}, {LonE7: -9_000}}}
@@ -867,7 +732,6 @@ func (w *writer) places() {
 
 // phones covers a gate screen, each status of a phone, and the deletion of a user's phones.
 func (w *writer) phones() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	w.mustDo(admin, "", attendance.PutToken{Name: "Gerbang", Hash: bytes.Repeat([]byte{12}, 32), Scope: attendance.GateScope})
 	friend := w.mustDo(admin, "", put("Teman", "teman@sekolah.id", attendance.Student, true)).ID
 	for _, b := range []attendance.CheckIn{{UserID: 3, Phone: 10, GateCode: true}, {UserID: 3, Phone: 20}, {UserID: friend, Phone: 10}} {
@@ -880,7 +744,6 @@ func (w *writer) phones() {
 
 // claims covers each rejection of a claim, a second session, and each way in which a second claim is kept.
 func (w *writer) claims() {
-	w.mustDo(system, "", attendance.SetLevel{Level: w.level})
 	day, _ := berlin.Day(w.now)
 	noon := berlin.At(day+1, 12*60)
 	w.now = noon + 5*hour

@@ -38,7 +38,6 @@ func (w *writer) stretches() {
 // oldClock covers a fast clock that is set further ahead, and the time correction of a card that was dated by the old
 // clock. The correction's amount is the opposite of the step.
 func (w *writer) oldClock() {
-	w.mustDo(system, "", attendance.SetLevel{Level: attendance.OldClockLevel})
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Mira", Role: attendance.Student, Active: new(true)}).ID
 	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Lobi", Hash: bytes.Repeat([]byte{62}, 32)}).ID
 	step := attendance.ClockRun{First: w.meta().Seq + 1, Began: w.now + hour, After: w.now}
@@ -127,8 +126,6 @@ func (w *writer) unmentioned() {
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,
 // a duplicate and an unknown card, and a time correction that is proposed and carried out.
 func (w *writer) shifts() {
-	w.mustDo(system, "", attendance.SetLevel{Level: attendance.ClockLevel})
-	w.level = attendance.ClockLevel
 	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Eka", Role: attendance.Student, Active: new(true)}).ID
 	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Jam", Kind: attendance.Class}).ID
 	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Gerbang", Hash: bytes.Repeat([]byte{15}, 32)}).ID

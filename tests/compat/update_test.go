@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/internal/release"
 )
 
-// writeGolden writes the golden data of a level below root. It never replaces existing data, and never writes that of
-// a released level.
+// writeGolden runs the scenario, and writes it below root as the golden data of a level. It never replaces existing
+// data, and never writes that of a released level.
 func writeGolden(t *testing.T, root string, level uint32) error {
 	t.Helper()
 	if newest := release.Newest(); level <= newest.Level {
@@ -30,7 +30,7 @@ func writeGolden(t *testing.T, root string, level uint32) error {
 
 	path := filepath.Join(t.TempDir(), "state.db")
 	m, events := newMachine(t, path)
-	log := scenario(t, m, level)
+	log := scenario(t, m)
 	// The scenario has applied single entries. The expected outcomes are those of a replay.
 	second, _ := freshMachine(t)
 	expect := expectation(t, m, *events, replay(t, second, log, 1))
