@@ -48,7 +48,6 @@ type position struct {
 // chunk is the content of one batch.
 type chunk struct {
 	history
-	level    uint32 // the cluster's command level (feature version), which determines how payloads are written
 	events   []attendance.Event
 	lastHash string      // hash of the last event; "" without events
 	retries  []retryItem // parked events to write again
@@ -86,7 +85,6 @@ func readChunk(ctx context.Context, from Cluster, after uint64, limit int, retry
 	_, err := from.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		m := tx.Meta()
 		c.history, c.expired = historyOf(m), tx.Retention().Dropped
-		c.level = m.Level
 		if after+1 < m.FirstSeq {
 			return errMoved // The next events were pruned meanwhile. attach reports the gap.
 		}
@@ -159,10 +157,10 @@ func (w *writer) tryBatch(ctx context.Context, from, to position, term uint64, c
 			if err != nil {
 				return err
 			}
-			if res.parked, err = w.writeOrPark(ctx, tx, c.events, c.level, w.maxParked-before); err != nil {
+			if res.parked, err = w.writeOrPark(ctx, tx, c.events, w.maxParked-before); err != nil {
 				return err
 			}
-		} else if err := w.write(ctx, tx, planOf(c.events, c.level)); err != nil {
+		} else if err := w.write(ctx, tx, planOf(c.events)); err != nil {
 			return err
 		}
 		res.events = len(c.events)
@@ -207,12 +205,12 @@ func oneRow(res sql.Result, err error) error {
 // writeOrPark writes events and parks those that the database refuses, up to limit. It halves the
 // events until the refused one is found.
 func (w *writer) writeOrPark(
-	ctx context.Context, tx *sql.Tx, events []attendance.Event, level uint32, limit int,
+	ctx context.Context, tx *sql.Tx, events []attendance.Event, limit int,
 ) (parked int, err error) {
 	if len(events) == 0 {
 		return 0, nil
 	}
-	cause, err := w.withSavepoint(ctx, tx, func() error { return w.write(ctx, tx, planOf(events, level)) })
+	cause, err := w.withSavepoint(ctx, tx, func() error { return w.write(ctx, tx, planOf(events)) })
 	switch {
 	case err != nil:
 		return 0, err
@@ -225,7 +223,7 @@ func (w *writer) writeOrPark(
 	}
 	half := len(events) / 2
 	for _, part := range [][]attendance.Event{events[:half], events[half:]} {
-		n, err := w.writeOrPark(ctx, tx, part, level, limit-parked)
+		n, err := w.writeOrPark(ctx, tx, part, limit-parked)
 		if err != nil {
 			return parked + n, err
 		}

@@ -310,7 +310,7 @@ func TestOneEventChangesTheFlagsOfItsPupilOrOfTheClass(t *testing.T) {
 	}
 }
 
-func TestFlagIsAddedToTheTableOfAnOlderReleaseWithoutANewVersion(t *testing.T) {
+func TestFlagIsAddedToTheTableOfAnOlderRelease(t *testing.T) {
 	r := newFullClass(t)
 	r.school.Advance(24 * time.Hour)
 	r.do(attendance.BeginDay{})
@@ -320,12 +320,5 @@ func TestFlagIsAddedToTheTableOfAnOlderReleaseWithoutANewVersion(t *testing.T) {
 	r.exec(`ALTER TABLE attendance_days DROP COLUMN not_taken`)
 	if got := r.letters("user_id, not_taken"); !slices.Equal(got, want) || got[0] != "1 1" {
 		t.Errorf("rows %q, want %q", got, want)
-	}
-
-	// 0.3.0 knows the versions up to 10, and writes these columns.
-	r.exec(`INSERT INTO attendance_days (user_id, date, session, code, late_minutes, as_of_seq) ` +
-		`VALUES (1, '2026-11-22', 1, 'absent', 0, 1)`)
-	if newestSchema != 10 {
-		t.Errorf("0.3.0 stops at version %d", newestSchema)
 	}
 }

@@ -8,21 +8,10 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
-// Card numbers and PINs (badges) identify a person at a device, so the SQL export masks them. Older releases exported
-// them whole. The cluster's command level is the feature version that all its nodes support. Once it has reached
-// attendance.MaskLevel, no node can roll back to such a release. From then on, new rows are masked, and this file also
-// masks the existing rows.
-
-// payloadOf returns the JSON for the column attendance_logs.payload. level is the cluster's command level.
-func payloadOf(e attendance.Event, level uint32) string {
-	if level < attendance.MaskLevel {
-		return string(eventjson.AppendUnmasked(nil, e))
-	}
-	return string(eventjson.AppendData(nil, e))
-}
+// Card numbers and PINs (badges) identify a person at a device, so the SQL export masks them. Releases up to 0.3.0
+// exported them whole, and this file masks those rows.
 
 // payloadEdit replaces one value in the payload of an event.
 type payloadEdit struct {
@@ -30,8 +19,7 @@ type payloadEdit struct {
 	path, value string
 }
 
-// maskBadges masks the cards and PINs that were exported below [attendance.MaskLevel]. It reads only the events about
-// users.
+// maskBadges masks the cards and PINs that were exported whole. It reads only the events about users.
 func maskBadges(ctx context.Context, db *sql.DB) error {
 	edits, err := unmaskedBadges(ctx, db)
 	if err != nil {

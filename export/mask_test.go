@@ -10,13 +10,14 @@ import (
 
 func TestCardsAndPINsAreMaskedAlsoInEarlierRows(t *testing.T) {
 	school := newSchool(t, 10)
+	card := attendance.Identifier{Kind: attendance.Card, Value: "0563537489"}
+	pin := attendance.Identifier{Kind: attendance.MachinePIN, Value: "66551"}
 	ani := attendance.PutUser{Name: "Ani", Role: attendance.Student, Active: new(true)}
 	ani.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: "12345"})
-	ani.SetIdentifier(attendance.Identifier{Kind: attendance.Card, Value: "0563537489"})
-	ani.SetIdentifier(attendance.Identifier{Kind: attendance.MachinePIN, Value: "66551"})
-	created, err := school.Do(ani)
+	ani.SetIdentifier(card)
+	ani.SetIdentifier(pin)
+	_, err := school.Do(ani)
 	must(t, err)
-	id := created[0].ID
 
 	r := newTestRunner(t, school)
 	wantWhole := func(want int) {
@@ -32,11 +33,14 @@ func TestCardsAndPINsAreMaskedAlsoInEarlierRows(t *testing.T) {
 		})
 	}
 	r.stepUntil(report.Running, "")
-	wantWhole(1) // The cluster can still be rolled back to version 0.3.0.
-	r.wantEqual()
+	wantWhole(0)
 
-	_, err = school.Do(attendance.SetLevel{Level: attendance.Level}, attendance.PutUser{UserID: id, Name: "Ani S."})
-	must(t, err)
+	// The first start on a database of release 0.3.0 masks its rows, even without a new event.
+	r.close()
+	r.exec(`UPDATE attendance_logs SET payload = REPLACE(REPLACE(payload, '"` + card.Masked().Value +
+		`"', '"0563537489"'), '"` + pin.Masked().Value + `"', '"66551"')`)
+	r.exec(`ALTER TABLE attendance_days DROP COLUMN not_taken`)
+	wantWhole(1)
 	r.step(t.Context())
 	wantWhole(0)
 	r.wantEqual()

@@ -59,9 +59,8 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 // addNotTaken adds the column attendance_days.not_taken if it is missing. The column flags a session in which a class's
 // attendance was not taken.
 //
-// This step has no schema version, because hadir 0.3.0 stops at an unknown version. That release names the columns that
-// it uses, so it tolerates the extra column. The rows that it writes get the default value until a newer leader
-// recomputes all days; see rulesVersion.
+// This step has no schema version: databases of version 10 exist with the column and, from release 0.3.0 or earlier,
+// without it.
 func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
 	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
 		return err

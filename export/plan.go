@@ -64,12 +64,11 @@ func newPlan() *plan {
 	}
 }
 
-// planOf returns the plan for some events. level is the cluster's command level (its feature version), which determines
-// whether card numbers are masked.
-func planOf(events []attendance.Event, level uint32) *plan {
+// planOf returns the plan for some events.
+func planOf(events []attendance.Event) *plan {
 	p := newPlan()
 	for _, e := range events {
-		p.logs = append(p.logs, logRow(e, level))
+		p.logs = append(p.logs, logRow(e))
 		p.apply(e)
 	}
 	return p
@@ -261,8 +260,8 @@ func sortedRows(rows map[uint64][]any) (out [][]any) {
 	return out
 }
 
-// logRow returns the row of attendance_logs for an event. level is as in planOf.
-func logRow(e attendance.Event, level uint32) []any {
+// logRow returns the row of attendance_logs for an event.
+func logRow(e attendance.Event) []any {
 	var kind, reason, date, proposed any
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
@@ -274,7 +273,7 @@ func logRow(e attendance.Event, level uint32) []any {
 	return []any{
 		int64(e.Seq), optional(int64(eventjson.AttendanceID(e))), e.Type.String(), optional(int64(eventjson.UserID(e))), kind, reason,
 		date, e.Node, e.Principal.String(), optional(e.Key), int64(e.Index), proposed,
-		payloadOf(e, level), sqlTime(e.At),
+		string(eventjson.AppendData(nil, e)), sqlTime(e.At),
 	}
 }
 

@@ -43,7 +43,7 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 		return item, err
 	}
 	item.rows = newPlan()
-	item.rows.logs = [][]any{logRow(e, tx.Meta().Level)}
+	item.rows.logs = [][]any{logRow(e)}
 	switch d := e.Detail.(type) {
 	case attendance.Tap: // any event about a check-in
 		err = item.rows.readRecord(tx, e, d)

@@ -215,9 +215,8 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 		return false, err
 	}
 
-	// Clean up old rows: mask card numbers once all nodes support that, and delete what the retention policy has
-	// deleted in the cluster.
-	if c.level >= attendance.MaskLevel && !r.isMasked {
+	// Clean up old rows: mask card numbers, and delete what the retention policy has deleted in the cluster.
+	if !r.isMasked {
 		if err := maskBadges(ctx, r.db); err != nil {
 			return false, err
 		}

@@ -90,7 +90,6 @@ type verification struct {
 	cluster Cluster
 	tx      *sql.Tx
 	first   uint64 // oldest event that is kept
-	level   uint32 // the cluster's command level (feature version) when the current page was read
 	parked  map[uint64]bool
 	days    map[string]*dayCount // by UTC date
 	plan    *plan                // expected users and groups, and later changes to records
@@ -147,7 +146,6 @@ func (v *verification) eachPage(ctx context.Context, f func([]attendance.Event) 
 	for after := v.first - 1; after < v.report.Watermark; {
 		var page []attendance.Event
 		_, err := v.cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-			v.level = tx.Meta().Level
 			page, err = readEvents(tx, after, min(maxBatch, int(v.report.Watermark-after)))
 			return err
 		})
@@ -188,7 +186,7 @@ func (v *verification) compareDays(ctx context.Context) error {
 		for _, e := range events {
 			var wantLog, wantRecord []any
 			if !v.parked[e.Seq] {
-				wantLog = logRow(e, v.level)
+				wantLog = logRow(e)
 				if record, ok := e.Record(); ok && !v.plan.withdrawn[e.Seq] {
 					checkIn, _ := e.Detail.(attendance.Tap)
 					wantRecord = recordRow(record, checkIn)

@@ -29,7 +29,7 @@ func TestErasureReachesTheExport(t *testing.T) {
 				attendance.Resolve{Seq: school.Seq() + 2, Note: "zulaikha was ill"},
 				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home},
 				attendance.PutFact{Content: attendance.Correction{UserID: user, Day: 1, Session: 1, Reason: "zulaikha", Text: "zulaikha"}},
-				attendance.SetLevel{Level: attendance.EarlierTotalsLevel},
+				attendance.SetLevel{Level: attendance.Level},
 				attendance.PutFact{Content: attendance.EarlierTotals{
 					UserID: user, Dates: attendance.Dates{First: 1, Last: 60},
 					Missed: attendance.Missed{Sick: 17, Excused: 2, Absent: 1},
@@ -71,7 +71,9 @@ func TestExpiryOfCoordinatesReachesTheExport(t *testing.T) {
 			before := queryCount(t, db, located)
 			school.Advance(40 * 24 * time.Hour)
 			recent := attendance.CheckIn{UserID: 5, Kind: attendance.In, Location: attendance.Location{Known: true, LatE7: -62_000_000}}
-			_, err := school.Do(attendance.SetLevel{Level: attendance.PlaceLevel}, attendance.PutUser{UserID: 5, Active: new(true)}, recent)
+			const levelOf020 = 13 // A later level would suspend deletion until an administrator chooses.
+			_, err := school.Do(
+				attendance.SetLevel{Level: levelOf020}, attendance.PutUser{UserID: 5, Active: new(true)}, recent)
 			must(t, err)
 			_, err = school.Do(slices.Repeat([]attendance.Body{attendance.Prune{}}, 50)...)
 			must(t, err)
