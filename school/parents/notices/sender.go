@@ -159,13 +159,16 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 		return tick, nil
 	}
 
-	// Find the notices to create or change. level is the newest command format that all nodes understand.
+	// Find the notices to create or change.
 	var changed []store.Notice
 	var level uint32
-	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		level = tx.Meta().Level
-		err := s.refreshLeaderState(tx, term)
-		if err == nil && s.leading.settings.Enabled {
+		if err := s.refreshLeaderState(tx, term); err != nil {
+			return err
+		}
+		s.leading.followHistory(tx.Meta().History())
+		if s.leading.settings.Enabled {
 			changed, err = s.leading.changes(s.view(tx))
 		}
 		return err

@@ -14,8 +14,8 @@ import (
 )
 
 // A notice is the stored state of a message to a guardian. A hold is a reason to delay it, and a retraction is a
-// message that corrects an earlier one. The command level is the newest command format that all nodes understand;
-// attendance.Level is the level of this release.
+// message that corrects an earlier one. The cluster's command level serves only as a marker of the release that has
+// decided last; attendance.Level is the level of this release.
 //
 // A new release may compute other attendance codes and holds from the same records. Such a difference must not cause a
 // message. So a sender that may follow an older release first adopts the decisions of that release:
@@ -46,11 +46,20 @@ type standing struct {
 	Since uint64          `json:"since"` // the first event that the older release may have missed
 }
 
-// adoptionState is what a leader remembers about its adoption until its term ends.
+// adoptionState is what a leader remembers about its adoption until its term ends, or a backup is restored.
 type adoptionState struct {
+	history     string // the id of the history to which the other fields apply
 	adopted     uint32 // the command level at which this leader has finished an adoption
 	isUpgrading bool   // as in baseline
 	wasOff      bool   // messages were off at some time in this term
+}
+
+// followHistory forgets the adoption after a restore. The backup may be from an older release, although the leader's
+// term and the command level are the same as before.
+func (a *adoptionState) followHistory(history string) {
+	if a.history != history {
+		*a = adoptionState{history: history}
+	}
 }
 
 // adoption contains what a sender must store before it sends anything.
@@ -128,14 +137,16 @@ func (t *leaderState) planAdoption(v *view) (adoption, error) {
 	}
 	a := adoption{baseline: baseline{Level: v.Meta().Level}, version: version}
 	a.hasChanged = stored.Level != a.baseline.Level
-	// There is nothing to adopt if the upgrade to this release is finished, or if no older release ever ran here.
-	if stored.Level == attendance.Level && !stored.IsUpgrading || version == 0 && !v.hasOlderHistory() {
+	if stored.Level == attendance.Level && !stored.IsUpgrading { // The upgrade to this release is finished.
 		return a, nil
 	}
 
 	notices, err := v.Notices(window(v.today))
 	if err != nil {
 		return adoption{}, err
+	}
+	if version == 0 && !v.hasOlderHistory(notices) {
+		return a, nil
 	}
 	if a.overdue, err = t.withheld(v, notices); err != nil {
 		return adoption{}, err
@@ -166,10 +177,11 @@ func containsID(notices []store.Notice, id uint64) bool {
 }
 
 // hasOlderHistory reports whether an older release may have decided about the messages of a school without a baseline.
-// The signs are a node that is not upgraded, or a stored value that an upgrade or an earlier sender has left.
-func (v *view) hasOlderHistory() bool {
+// The signs are a node that is not upgraded, or something that an upgrade or an earlier sender has stored. A sent
+// notice is such a sign, because this release stores a baseline before it sends anything.
+func (v *view) hasOlderHistory(notices []store.Notice) bool {
 	return v.Meta().Level < attendance.Level || v.ItemVersion(attendance.NewRulesItem) != 0 ||
-		v.ItemVersion(keptSince.Name()) != 0
+		v.ItemVersion(keptSince.Name()) != 0 || slices.ContainsFunc(notices, store.Notice.MayHaveArrived)
 }
 
 // withheld returns the messages that the previous sender has held or found needless, marked as overdue.

@@ -141,6 +141,38 @@ func TestNewLeaderAdoptsNothingAfterAFinishedUpgrade(t *testing.T) {
 	s.wantStates("1 absent sent")
 }
 
+// A restore keeps the leader's term and the command level, so only the new epoch shows that the data has changed.
+func TestLeaderAdoptsTheMessagesInARestoredBackupOfAnOlderRelease(t *testing.T) {
+	s := newOldSchool(t, 1, 2, 3, 4)
+	s.jump("07:00")
+	s.runUntil("07:01")
+
+	s.jump("08:01")
+	s.sendAsBefore(1)
+	s.Must(s.State.Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Epoch++ })
+		return tx.PutItem(attendance.Item{Name: baselineItem.Name()})
+	}))
+	s.jump("11:00")
+	s.runUntil("11:02")
+	s.wantStates("1 absent sent")
+	s.wantTaken()
+}
+
+// Up to release 0.3.0, a sender stored no item, and an administrator may have dismissed the notice about new rules.
+func TestSentMessageAloneShowsThatAnOlderReleaseHasRun(t *testing.T) {
+	s := newSchool(t)
+	s.jump("06:50")
+	s.arrive(allBut(1, 2, 3, 4)...)
+	s.jump("08:01")
+	s.sendAsBefore(1)
+
+	s.jump("11:00")
+	s.runUntil("11:02")
+	s.wantStates("1 absent sent")
+	s.wantTaken()
+}
+
 func TestUpgradeKeepsARetractionWaitingForATimeCorrection(t *testing.T) {
 	s := newOldSchool(t, 1)
 	s.sendAsBefore(1)
