@@ -25,7 +25,6 @@ const owner = -1; // the outbox owner of all cards, so that they are still sent 
 interface KioskState extends State, History {
   format: string;
   departures?: Array<[number, number]>; // the time ranges in which most cards are departures
-  by_schedule?: boolean; // all nodes can derive a card's direction from the schedule
   barcodes?: boolean; // the barcode of a pupil's school number or national number counts as a card
 }
 
@@ -76,14 +75,12 @@ function usual(): Direction {
   return memory.state?.departures?.some(([from, until]) => from <= kiosk.now() && kiosk.now() < until) ? "out" : "in";
 }
 
-/** chosen returns the direction that was chosen with the button, until that choice expires. */
+/**
+ * chosen returns the direction that was chosen with the button, until that choice expires. Without a choice, the
+ * schedule of the card's holder decides.
+ */
 function chosen(): Direction | undefined {
   return pressed && performance.now() < pressed.until ? pressed.direction : undefined;
-}
-
-/** direction returns the type of the next card, or nothing if the schedule of its holder decides. */
-function direction(): Direction | undefined {
-  return chosen() ?? (memory.state && !memory.state.by_schedule ? usual() : undefined);
 }
 
 /** offered returns what the button chooses next: the unusual direction, then the usual one, then none. */
@@ -97,7 +94,7 @@ function showWaiting(): void {
   const day = kiosk.clock().day(kiosk.now());
   if (memory.day !== day) Object.assign(memory, { day, count: 0, latest: [] });
   write("name", memory.state ? `· ${memory.state.name}` : "");
-  write("direction", texts.get(`kiosk.direction.${direction() ?? "any"}`));
+  write("direction", texts.get(`kiosk.direction.${chosen() ?? "any"}`));
   write("flip", texts.get(`kiosk.choose.${offered() ?? "none"}`));
   write("time", kiosk.clock().short(kiosk.now()));
   write("count", [texts.count("kiosk.count", memory.count, memory.count), ...memory.latest].join(" · "));
@@ -190,7 +187,7 @@ async function scanned(text: string): Promise<void> {
   await loaded;
   const format = memory.state?.format ?? "untested";
   const at = kiosk.now();
-  const type = direction();
+  const type = chosen();
   const body: Body = { ...(type && { type }), card, card_format: format, client_time: new Date(at).toISOString() };
   const began = performance.now();
   current = body;

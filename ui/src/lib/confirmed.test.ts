@@ -41,7 +41,6 @@ beforeEach(async () => {
 
 test("only the lost cards are resent, once, with their decided time and direction", async () => {
   const cards = load();
-  await cards.reconcile({});
   await cards.reconcile({ epoch: "old" });
   expect(takeSent()).toBe("");
   expect(JSON.stringify([...rows.values()])).not.toContain("Ani");

@@ -34,7 +34,7 @@ export interface Card {
 /** History describes which events the server has. */
 export interface History {
   school?: string;
-  epoch?: string; // A node of 0.5.0 sends none.
+  epoch: string;
   former_epochs?: Record<string, number>; // the last event that has survived, by epoch
   restored_at?: number; // the time of the last restore
 }
@@ -69,7 +69,7 @@ export function cardStore(): CardStore {
 
 const receiptOf = (answer: unknown): Receipt | undefined => (answer as { receipt?: Receipt } | undefined)?.receipt;
 
-const serverOf = ({ school, epoch = "", former_epochs }: History): Server => ({ school, epoch, isRestored: former_epochs !== undefined });
+const serverOf = ({ school, epoch, former_epochs }: History): Server => ({ school, epoch, isRestored: former_epochs !== undefined });
 
 const isOwn = (receipt: Receipt, history: History): boolean => belongsTo(serverOf(history), receipt, receipt.epoch);
 
@@ -98,7 +98,7 @@ export class ConfirmedCards {
    */
   async reconcile(history: History): Promise<void> {
     const { epoch } = history;
-    if (!epoch || this.isScanning) return;
+    if (this.isScanning) return;
     if (this.lastScan?.epoch === epoch && Math.abs(this.deps.now() - this.lastScan.at) < scanInterval) return;
 
     this.isScanning = true;

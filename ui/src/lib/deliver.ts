@@ -38,7 +38,7 @@ const parameter = (response: Response, name: string): string | null =>
 /** isStored reports whether a response is a confirmation. A button in a row is confirmed with 204 No Content. */
 export const isStored = (response: Response): boolean => response.status === 204 || parameter(response, "did") !== null;
 
-/** receiptOf returns the receipt in a confirmation. A server of version 0.5.0 sends none. */
+/** receiptOf returns the receipt in a confirmation. It is empty if the confirmation contains none. */
 export const receiptOf = (response: Response): string => parameter(response, "receipt") ?? response.headers.get("X-Hadir-Receipt") ?? "";
 
 /** lostRowsOf returns the ids of the pupils whom the server has skipped, because a restore has lost them. */

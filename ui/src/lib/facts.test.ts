@@ -10,9 +10,8 @@ test("a group ignores only an unbroken series of frames about others", () => {
     { index: 13, after: 12, groups: [1, 7] },
     { index: 14, after: 13 },
     { index: 16, after: 15, groups: [1] }, // one was skipped
-    { index: 17 },
   ];
-  expect(frames.map(isMine)).toEqual([true, false, false, true, true, true, true]);
+  expect(frames.map(isMine)).toEqual([true, false, false, true, true, true]);
 });
 
 test("a page without a group takes every frame", () => {

@@ -1,10 +1,10 @@
 /**
  * Facts is a stream frame that announces changed facts: the school's data other than check-ins, such as leave or
- * schedules. It covers the Raft indexes above after, up to index. A node of an earlier release sends only index.
+ * schedules. It covers the Raft indexes above after, up to index.
  */
 export interface Facts {
   index: number;
-  after?: number;
+  after: number;
   groups?: number[];
 }
 
@@ -15,7 +15,7 @@ export interface Facts {
 export function aboutGroup(group: number): (frame: Facts) => boolean {
   let last: number | undefined;
   return ({ index, after, groups }) => {
-    const missed = after === undefined || after !== last;
+    const missed = after !== last;
     last = index;
     return group === 0 || missed || (groups?.includes(group) ?? true);
   };

@@ -22,7 +22,6 @@ test("content with a lower seq is older, unless it is from a restored history", 
   const at = (dataset: object) => ({ querySelector: () => ({ dataset }) }) as unknown as HTMLElement;
   const shown = at({ epoch: "c-1", seq: "10" });
   expect(isOlder(at({ epoch: "c-1", seq: "9" }), shown)).toBe(true);
-  expect(isOlder(at({ seq: "9" }), shown)).toBe(true); // A node of 0.5.0 names no history.
   expect(isOlder(at({ epoch: "c-1", seq: "10" }), shown)).toBe(false);
   expect(isOlder(at({ epoch: "c-2", seq: "9" }), shown)).toBe(false);
 });

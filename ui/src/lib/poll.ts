@@ -134,8 +134,7 @@ function positionOf(part: HTMLElement): { epoch: string; seq: number } {
 /** isOlder reports whether some content is from before other content. After a restore, a lower seq is not older. */
 export function isOlder(fresh: HTMLElement, shown: HTMLElement): boolean {
   const [a, b] = [positionOf(fresh), positionOf(shown)];
-  const isRestored = a.epoch !== "" && b.epoch !== "" && a.epoch !== b.epoch;
-  return !isRestored && a.seq < b.seq;
+  return a.epoch === b.epoch && a.seq < b.seq;
 }
 
 /** dueOf returns the time at which the content of a part is due for a refresh, or NaN if it names none. */

@@ -7,7 +7,7 @@
 
 /** Server describes the school that responds at this address. */
 export interface Server {
-  school?: string | undefined; // survives restores. Version 0.6.0 sends none.
+  school?: string | undefined; // survives restores; undefined on a page without a status line
   epoch: string; // changes with each restore
   isRestored?: boolean; // the school has had an earlier epoch
 }

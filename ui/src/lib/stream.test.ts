@@ -198,7 +198,7 @@ test("a node that falls silent is dropped within five seconds", () => {
   expect(last().closed).toBe(true);
 });
 
-test("a node that answers only the ping stays connected", () => {
+test("any frame keeps the connection", () => {
   open(undefined, probing);
   last().receive(hello);
   for (let i = 0; i < 3; i++) {
@@ -206,7 +206,7 @@ test("a node that answers only the ping stays connected", () => {
     elapse();
   }
   expect(seen).toEqual(["up n1"]);
-  expect(last().sent.slice(0, 2)).toEqual(["status", "ping"]);
+  expect(last().sent).toEqual(["status", "status", "status", "status"]);
 });
 
 test("a page without an indicator drops a silent node, too", () => {

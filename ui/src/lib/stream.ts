@@ -150,11 +150,10 @@ export class Stream {
     if (ready && ready !== this.node && this.socket === socket) this.drop();
   }
 
-  /** probe asks the node for its status. A node of 0.5.0 answers only the ping. */
+  /** probe asks the node for its status. */
   private probe(): void {
     this.askedAt = [...this.askedAt.slice(-9), this.deps.now()];
     this.socket?.send('{"t":"status"}');
-    this.socket?.send('{"t":"ping"}');
     this.expectFrame(probeInterval);
   }
 

@@ -6,7 +6,7 @@ import { Texts } from "./texts";
 /** Connection is what a page knows about its stream. */
 export interface Connection {
   node?: string; // undefined while the stream is lost
-  status?: NodeStatus; // undefined until the node has answered; a node of 0.5.0 never does
+  status?: NodeStatus; // undefined until the node has answered
   hasEnded?: boolean; // the stream will not be connected again
   asOf: string; // the time of day until which the page is known to be complete
 }

@@ -28,7 +28,7 @@ export interface View {
   elections: Array<{ term: number; leader: string; former?: string; called_at?: string; at: string; leaderless_ms: number }>;
   refusals?: Array<{ node_id: string; cause: string }>;
   candidate_since?: string;
-  now?: string; // when the node made the view, by its own clock; absent up to release 0.5.0
+  now: string; // when the node made the view, by its own clock
   as_of: string | null;
   stale: boolean;
   isDerived?: boolean; // from the view of another node

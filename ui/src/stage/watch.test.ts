@@ -85,12 +85,6 @@ test.each([0, 7000])("a view is dated when it was made, and an older one is drop
   expect(watch.polls.get("n2")).toEqual({ view: newer, at: 5500, answers: true });
 });
 
-test("a view of an earlier release is dated when it was requested", async () => {
-  const watch = new Watch(ids, Date.now, vi.fn());
-  await poll(watch, (id) => ({ ...viewOf(id), now: undefined }));
-  expect(watch.polls.get("n2").at).toBe(5000);
-});
-
 test("a frame from before a failure does not bring the node back", async () => {
   const watch = new Watch(ids, Date.now, vi.fn());
   const frame = viewOf("n1");

@@ -59,8 +59,8 @@ export class Watch {
     const began = performance.now();
     void this.request(id).then((view) => {
       this.asked.set(id, performance.now());
-      if (view?.now) this.offsets.set(view.node_id, began - Date.parse(view.now));
-      const at = view?.now ? this.timeOf(view) : this.now(view) - (performance.now() - began);
+      if (view) this.offsets.set(view.node_id, began - Date.parse(view.now));
+      const at = view ? this.timeOf(view) : this.now() - (performance.now() - began);
       // Drop the result if the page has learned meanwhile that there is no load balancer.
       if (!this.isOutdated(id, at) && this.hasFront === (id !== "")) this.store(id, view, at);
     });
@@ -72,7 +72,6 @@ export class Watch {
    */
   private timeOf(view: View): number {
     const now = this.now(view);
-    if (!view.now) return now;
     const made = Date.parse(view.now);
     const maxAge = performance.now() - (made + (this.offsets.get(view.node_id) ?? -Infinity));
     return Math.min(now, Math.max(made, now - maxAge));
@@ -90,8 +89,8 @@ export class Watch {
     for (let tries = 0; tries < 2; tries++) {
       try {
         const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
-        // A node itself answers 204, and one of an earlier release 404: there is no front.
-        if (id && [204, 404].includes(response.status) && isFromNode(response)) this.hasFront = false;
+        // A node itself answers 204: there is no front.
+        if (id && response.status === 204 && isFromNode(response)) this.hasFront = false;
         const view = response.status === 200 ? ((await response.json()) as View) : undefined;
         return !id || view?.node_id === id ? view : undefined; // Another node may respond under this name.
       } catch {
