@@ -8,7 +8,7 @@ type FromHome struct {
 	Way string
 	// AdmitsMembers reports whether pupils and staff may sign in from the internet, and not only guardians.
 	AdmitsMembers bool
-	// CheckIns is where people may check in: "at_school" or "anywhere". With "", the page hides that choice.
+	// CheckIns is where people may check in: "at_school" or "anywhere".
 	CheckIns string
 
 	// Local is the URL on this server to which a tunnel from the internet must forward its requests.

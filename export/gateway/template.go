@@ -25,19 +25,12 @@ const parametersPlaceholder = "{parameters}"
 
 var (
 	headerPlaceholders = []string{"{token}", "{id}"}
-	// oldPlaceholders are those that 0.4.0 knows.
-	oldPlaceholders = []string{"{token}", "{id}", "{phone}", "{text}"}
 	// paramNames are the parameters that are placeholders, too.
 	paramNames      = []string{"{name}", "{class}", "{school}", "{date}", "{time}", "{status}", "{link}"}
-	urlPlaceholders = slices.Concat(oldPlaceholders, []string{"{line}", "{kind}", "{language}"}, paramNames)
+	urlPlaceholders = slices.Concat(
+		headerPlaceholders, []string{"{phone}", "{text}", "{line}", "{kind}", "{language}"}, paramNames,
+	)
 )
-
-// HasNewPlaceholder reports whether the request contains a placeholder that hadir 0.4.0 does not know. A node of that
-// release would send the placeholder without replacing it.
-func (e Endpoint) HasNewPlaceholder() bool {
-	isNew := func(found string) bool { return !slices.Contains(oldPlaceholders, found) }
-	return slices.ContainsFunc(placeholder.FindAllString(e.URL+e.Body, -1), isNew)
-}
 
 // fill replaces the placeholders of a template in one pass.
 func (e Endpoint) fill(template string, m Message, escape func(string) string) string {

@@ -33,7 +33,7 @@ func (a *Authenticator) Extend(r *Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), extendBudget)
 	defer cancel()
 	token, err := r.Caller.Extend(ctx, deviceName(r.HTTP.UserAgent()))
-	if err != nil || token == "" {
+	if err != nil {
 		return err
 	}
 	setCookie(r.Request, cookieName, token, "/", access.SessionLife(r.User))

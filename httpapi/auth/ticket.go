@@ -37,7 +37,7 @@ var (
 	errTicket = problem.New(problem.CodeUnauthenticated,
 		"The ticket is not valid. It can be used for one connection, within 30 seconds.")
 	errTicketNode = problem.New(problem.CodeUnauthenticated,
-		"The node that created the ticket does not respond, or has an older version. Get a new ticket.")
+		"The node that created the ticket does not respond. Get a new ticket.")
 )
 
 // tickets stores the unused tickets of this node.
@@ -68,7 +68,7 @@ func (a *Authenticator) NewTicket(r *Request) (name string, until time.Time, err
 // redeemTicket returns the session token of a ticket from any node, once.
 func (a *Authenticator) redeemTicket(ctx context.Context, name string) (token string, _ error) {
 	b, err := base64.RawURLEncoding.DecodeString(name)
-	if err != nil || len(b) < ticketBytes {
+	if err != nil || len(b) <= ticketBytes {
 		return "", errTicket
 	}
 
@@ -78,7 +78,7 @@ func (a *Authenticator) redeemTicket(ctx context.Context, name string) (token st
 	var answer []byte
 	if node := string(b[ticketBytes:]); node == a.Node.Name() {
 		answer, err = a.answerTicket(ctx, []byte(name))
-	} else { // This fails for a ticket of version 0.3.0, which names no node.
+	} else {
 		answer, err = a.Peers.Ask(ctx, node, questionTicket, []byte(name))
 	}
 

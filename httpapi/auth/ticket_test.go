@@ -75,8 +75,8 @@ func TestTicketIsValidOnceAmongAllNodes(t *testing.T) {
 	clock.Advance(ticketLife)
 	redeem(n2, expired, errTicket)
 
-	ofOlderVersion := base64.RawURLEncoding.EncodeToString(make([]byte, ticketBytes))
-	redeem(n2, ofOlderVersion, errTicketNode)
+	withoutNode := base64.RawURLEncoding.EncodeToString(make([]byte, ticketBytes))
+	redeem(n2, withoutNode, errTicket)
 
 	clear(answers) // n1 is down.
 	redeem(n2, create(), errTicketNode)

@@ -64,9 +64,9 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 	names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
-		// If the check-in's time is in doubt, the reviewer may enter another time, once all nodes support that. The
-		// reviewer must do so if the check-in has no usable time.
-		row.TakesTime = review.Tap.TakesTime() && tx.Meta().Level >= attendance.DoubtLevel
+		// If the check-in's time is in doubt, the reviewer may enter another time. The reviewer must do so if the
+		// check-in has no usable time.
+		row.TakesTime = review.Tap.TakesTime()
 		row.NeedsTime = row.TakesTime && review.Tap.LacksTime()
 		if row.Name, err = names(review.Tap.UserID); err != nil {
 			return nil, err

@@ -224,7 +224,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 		return ui.Idle(lang.Text("stand.no_gateway")), nil
 	case !stored.Enabled || isCopy:
 		return ui.Idle(lang.Text("stand.gateway_off")), nil
-	case stored.NeedsTrial(tx.ReadTx): // The administrator has yet to send a trial message.
+	case stored.Gateway.NeedsTrial(): // The administrator has yet to send a trial message.
 		return ui.Trouble(lang.Text("adminhome.trial")), nil
 	}
 

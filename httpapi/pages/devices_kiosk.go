@@ -35,8 +35,8 @@ type kioskStateJSON struct {
 	pairedJSON
 	Format     attendance.CardFormat  `json:"format"`
 	Departures [][2]attendance.Millis `json:"departures,omitempty"`
-	// BySchedule reports whether all nodes accept a scan without a direction (in or out). If they do not, the kiosk
-	// chooses "out" during the intervals in Departures.
+	// BySchedule is always true. An open kiosk page of the previous release needs it to leave a scan's direction (in
+	// or out) to the holder's schedule.
 	BySchedule bool `json:"by_schedule,omitempty"`
 	Barcodes   bool `json:"barcodes,omitempty"` // a pupil's number (NIS or NISN) counts as a card
 
@@ -51,7 +51,7 @@ type kioskStateJSON struct {
 const kioskDays = 14
 
 // noteBacklog records a kiosk's report of the cards that it has yet to send. Messages to guardians wait for them, and
-// the page after a restore shows them. A kiosk of version 0.6.0 reports only the parameter unsent.
+// the page after a restore shows them.
 func (s *Site) noteBacklog(r *auth.Request, tx *access.Scope) {
 	query := r.HTTP.URL.Query()
 	if unsent := query.Get("unsent"); unsent != "" && unsent != "0" {
@@ -104,7 +104,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	}
 	return kioskStateJSON{
 		pairedJSON: common, Format: keepReader(r), Departures: f.Departures(days, classes...),
-		BySchedule: tx.Meta().Level >= attendance.DirectionLevel, Barcodes: barcodes,
+		BySchedule: true, Barcodes: barcodes,
 		School: resend.SchoolOf(tx.ReadTx), Epoch: tx.Meta().History(), FormerEpochs: former,
 		RestoredAt: lost.RestoredAt(attendance.Span{Until: tx.Now()}),
 	}, nil
@@ -139,8 +139,7 @@ type cardResultJSON struct {
 	Person string            `json:"person,omitempty"`
 
 	// Replaced marks an unknown printed card. Such a card has a holder from the start, so it was replaced, unless it is
-	// from another school or its holder was erased. It is a separate field, because a kiosk that still runs the
-	// JavaScript of version 0.6.0 would not understand a new value of Look.
+	// from another school or its holder was erased.
 	Replaced bool `json:"replaced,omitempty"`
 
 	Receipt *cardReceiptJSON `json:"receipt,omitempty"`

@@ -47,7 +47,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		if err != nil {
 			return err
 		}
-		d.NeedsTrial = stored.NeedsTrial(tx.ReadTx)
+		d.NeedsTrial = stored.Gateway.NeedsTrial()
 		return nil
 	})
 	// The settings are sealed if this node's keys cannot decrypt them. The page then asks for new settings.

@@ -23,8 +23,7 @@ import (
 // remedies maps a finding's key to the page that fixes it, unless that is the Servers page.
 var remedies = map[string]string{
 	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
-	"time_upgrade": clockPath, "shift": clockPath,
-	"time_split": clockPath, "clocks_differ": clockPath,
+	"shift": clockPath, "time_split": clockPath, "clocks_differ": clockPath,
 	"disk_full": diskHelp, "disk_low": diskHelp,
 	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp, "lags": slowHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,

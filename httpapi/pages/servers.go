@@ -89,14 +89,11 @@ func (s *Site) readAddServer(r *request, d *ui.AddServer) error {
 // response.
 func (s *Site) createServerToken(r *request, _ *form, d *ui.AddServer) (next, error) {
 	token, expires, err := s.Servers.Create(r.Context(), r.Caller)
-	switch {
-	case errors.Is(err, cluster.ErrNoKey):
+	if errors.Is(err, cluster.ErrNoKey) {
 		d.Obstacle = "no_key"
 		return stay(http.StatusConflict), nil
-	case errors.Is(err, cluster.ErrUpgrading):
-		d.Obstacle = "upgrading"
-		return stay(http.StatusConflict), nil
-	case err != nil:
+	}
+	if err != nil {
 		return nil, err
 	}
 

@@ -38,11 +38,9 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		}
 
 		d.Way, d.AdmitsMembers = string(way.Way()), way.AdmitsMembers
-		if home.OffersCheckIns(tx.ReadTx) {
-			d.CheckIns = string(home.AtSchool)
-			if way.AdmitsRemoteCheckIns() {
-				d.CheckIns = string(home.Anywhere)
-			}
+		d.CheckIns = string(home.AtSchool)
+		if way.AdmitsRemoteCheckIns() {
+			d.CheckIns = string(home.Anywhere)
 		}
 		d.Origin, d.Last = way.Origin(), way.Address
 		d.Fault = string(fault)
@@ -69,7 +67,7 @@ func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
-	d.AsksAboutCheckIns = way.AsksAboutCheckIns() && home.OffersCheckIns(tx.ReadTx)
+	d.AsksAboutCheckIns = way.AsksAboutCheckIns()
 	return nil
 }
 

@@ -83,7 +83,7 @@ type Result struct {
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
 	History  string    `json:"history,omitempty"`  // that backup's cluster id and epoch; a restore changes it
-	Seq      uint64    `json:"seq,omitzero"`       // number of the backup's last event; 0 from hadir 0.4.0
+	Seq      uint64    `json:"seq,omitzero"`       // number of the backup's last event; 0 in a record of 0.4.0
 	Size     int64     `json:"size,omitzero"`      // size of the backup's file in bytes
 	SameDisk bool      `json:"same_disk,omitzero"` // the backup is on the disk of the data directory
 	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack recent changes
@@ -94,7 +94,7 @@ type Result struct {
 
 	Begun time.Time `json:"begun,omitzero"` // when the first attempt since the last good one began
 	// Untried reports that no attempt has begun since the last good backup. It is computed from Begun, and is not
-	// stored. A node of 0.4.0 sends neither field.
+	// stored.
 	Untried bool `json:"untried,omitzero"`
 }
 

@@ -21,8 +21,8 @@ import (
 // handlers in the node.
 
 const (
-	// upkeepPath is the path prefix of the requests from hadir host. That command also calls nodes of older versions,
-	// so the JSON responses must stay compatible.
+	// upkeepPath is the path prefix of the requests from hadir host. That command also calls the nodes that it has yet
+	// to upgrade, so the JSON responses must stay compatible.
 	upkeepPath    = "/upkeep/"
 	backupTimeout = 30 * time.Minute
 )

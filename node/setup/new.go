@@ -47,7 +47,7 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 			wrong = append(wrong, name)
 		}
 	}
-	isNo := func(name string) bool { // The form of an older release lacks the question, and means yes.
+	isNo := func(name string) bool { // The default answer is yes.
 		check(name, slices.Contains([]string{"", "yes", "no"}, text(name)))
 		return text(name) == "no"
 	}

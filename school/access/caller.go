@@ -353,9 +353,7 @@ func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) 
 	if err != nil {
 		return cluster.Result{}, err
 	}
-	if command.Sender, err = c.senderOf(ctx, body); err != nil {
-		return cluster.Result{}, err
-	}
+	command.Sender = c.senderOf(body)
 	return c.decide(ctx, command)
 }
 

@@ -12,7 +12,6 @@
 //   - "Session" has two meanings here. A login session begins when a user signs in. A school session is a person's
 //     hours on one day, such as 07:00 to 13:00. A night is a school session that is open across midnight.
 //   - A strong read asks the leader, and so reflects every command that was decided before it.
-//   - The command level is the version of the command format that all nodes understand. It rises after an upgrade.
 //
 // # Permissions
 //
@@ -26,9 +25,8 @@
 //   - On a route that concerns people, a handler must consult its scope before it can respond or propose a command.
 //   - Callers are cached until a user, device token, secret or session epoch changes, or a session ends. A revoked
 //     permission therefore applies to no later request.
-//   - The local state may be stale, so it alone authorizes only check-ins. From [attendance.SenderLevel] on, other
-//     commands carry the session, and the state machine validates it. At lower command levels, a strong read precedes
-//     each command. Duties, groups, and actions without a command are always checked after a strong read.
+//   - The local state may be stale, so it alone authorizes only check-ins. Other commands carry the session, and the
+//     state machine validates it. Duties, groups, and actions without a command are checked after a strong read.
 //   - [Scope.Sees] and [Scope.Need] authorize access to people, based on current memberships. Data about a day
 //     requires [Scope.DaysOf], which uses the memberships of that day. For example, if a pupil moves from 7A to 7B on
 //     Wednesday, the teacher of 7A still sees the days up to Tuesday.

@@ -6,8 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Extend returns a new token for the caller's session, which is valid for a full [SessionLife] from now. It returns ""
-// while a node runs a release that cannot extend sessions. It needs a quorum.
+// Extend returns a new token for the caller's session, which is valid for a full [SessionLife] from now. It needs a
+// quorum.
 //
 // The new token differs from the caller's only in its expiry. Both tokens therefore share one entry in the user's list
 // of sessions, and a sign-out ends both. device is the device name for that entry.
@@ -19,13 +19,13 @@ func (c *Caller) Extend(ctx context.Context, device string) (token string, err e
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err = c.Read(ctx, Strong, func(s *Scope) error {
 		secret, err := SessionSecret(s.ReadTx)
-		// The cluster reaches this level when all nodes run a release that can extend sessions.
-		if err == nil && s.Meta().Level >= attendance.ExtensionLevel {
-			token = claims.Sign(secret.Value)
+		if err != nil {
+			return err
 		}
-		return err
+		token = claims.Sign(secret.Value)
+		return nil
 	})
-	if err != nil || token == "" {
+	if err != nil {
 		return "", err
 	}
 

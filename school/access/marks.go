@@ -8,11 +8,10 @@ import (
 )
 
 // Marks are flags of a login session that are known only at sign-in, such as whether the password is guessable. They
-// are encoded in the session's id. So the token's signature covers them, they need no quorum, and nodes of release
-// 0.4.0, which knows no marks, still accept the session.
+// are encoded in the session's id. So the token's signature covers them, and they need no quorum.
 //
-// From the highest bit down, an id consists of the 22 bits of marksTag, two flags and 40 random bits. An id from
-// release 0.4.0 is entirely random, so one in four million has the tag by chance.
+// From the highest bit down, an id consists of the 22 bits of marksTag, two flags and 40 random bits. A cookie from
+// release 0.4.0 or earlier has an entirely random id, so one in four million has the tag by chance.
 type Marks struct {
 	IsChecked   bool // the id has the tag, so the other fields are known
 	IsGuessable bool // the password is made of known names; see password.Names

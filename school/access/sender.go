@@ -59,34 +59,12 @@ func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	return nil
 }
 
-// senderOf returns the Sender for a change. The command level is the version of the command format that all nodes
-// understand. While it is below SenderLevel, some node cannot decode that field. senderOf then returns zero, and checks
-// the session with a strong read instead. The state machine checks device and API tokens at every level.
-func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance.Sender, error) {
-	if c.Child != 0 { // The caller is a guardian. Guardians have access only at SenderLevel and above.
-		return c.Sender(), nil
-	}
+// senderOf returns the Sender for a change. It is zero for a device or an API token, which the state machine checks
+// by the command's principal.
+func (c *Caller) senderOf(body attendance.Body) attendance.Sender {
 	end, isEnd := body.(attendance.EndSession)
-	isSignOut := isEnd && c.IsCurrent(end.UserID, end.ID) // Ending one's own session needs no permissions.
-	if !c.HasSession() || isSignOut {
-		return attendance.Sender{}, nil
+	if c.Child == 0 && isEnd && c.IsCurrent(end.UserID, end.ID) { // Ending one's own session needs no permissions.
+		return attendance.Sender{}
 	}
-
-	// Read the level locally. If it is too low, a strong read checks the session, and may find that the level has
-	// risen.
-	var level uint32
-	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		level = tx.Meta().Level
-		return nil
-	})
-	if err == nil && level < attendance.SenderLevel {
-		_, err = c.Read(ctx, Strong, func(s *Scope) error {
-			level = s.Meta().Level
-			return nil
-		})
-	}
-	if err != nil || level < attendance.SenderLevel {
-		return attendance.Sender{}, err
-	}
-	return c.Sender(), nil
+	return c.Sender()
 }

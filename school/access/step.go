@@ -61,7 +61,7 @@ func IsCardStep(e attendance.Event) bool {
 }
 
 // StepsOf returns the prefix that the key of a [Caller.Step] shares with the other steps of the same Caller. It returns
-// "" for any other key, and for the steps of the releases up to 0.4.0.
+// "" for any other key, and for the steps in the events that releases up to 0.4.0 have stored.
 func StepsOf(key string) string {
 	id, err := uuid.Parse(strings.TrimSuffix(key, cardSuffix))
 	if err != nil || id.Version() != stepVersion {

@@ -17,5 +17,4 @@
 // # Trade-offs
 //
 //   - A task is not atomic. While it runs, and after an interruption, some classes are changed and others are not.
-//   - During a rolling upgrade, every task runs within its request, because an older node could receive the job.
 package bulk

@@ -23,10 +23,6 @@ const JobKind = "bulk"
 // MaxInRequest is the largest number of people for which a task runs within its request.
 const MaxInRequest = 1000
 
-// jobLevel is the lowest command level (the version of the commands that all nodes understand) at which all nodes know
-// JobKind.
-const jobLevel = 18
-
 // Origin is the form that has submitted a task. A job keeps it, so that a refused form can be shown with its values.
 type Origin struct {
 	Kind   Kind                // set by Submit
@@ -68,7 +64,7 @@ func (t Task) needsJob(ctx context.Context, c *access.Caller) (needs bool, err e
 		if err != nil {
 			return err
 		}
-		needs = size > MaxInRequest && s.Meta().Level >= jobLevel && t.mayOwn(c)
+		needs = size > MaxInRequest && t.mayOwn(c)
 		return nil
 	})
 	return needs, err

@@ -187,8 +187,8 @@ func resolveDirection(ctx context.Context, c *access.Caller, req *Request, body 
 // followSchedule asks the state machine to derive a badge's direction from the holder's schedule, and sets Kind to an
 // estimate, which pages show while the check-in is queued.
 //
-// Until all nodes support that ([attendance.DirectionLevel]), the estimate is final. A retry therefore repeats the
-// direction of the first request; with a new estimate, it could be rejected for reusing the key.
+// A retry repeats the direction of the first request. The stored event may have a fixed direction, and a retry with
+// another direction would be rejected for reusing the key.
 func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, b *attendance.CheckIn) error {
 	// For a retry, copy the direction of the first request.
 	row, known, err := tx.Key(sender, req.Key)
@@ -214,7 +214,7 @@ func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, 
 	if err != nil {
 		return err
 	}
-	b.BySchedule = tx.Meta().Level >= attendance.DirectionLevel
+	b.BySchedule = true
 	b.Kind, err = tx.Direction(holder, at)
 	return err
 }
@@ -223,7 +223,7 @@ func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, 
 func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) error {
 	switch {
 	case b.ByBadge():
-		return checkCard(ctx, c, b.Badge)
+		return checkCard(ctx, c)
 	case c.Kind() == access.Kiosk:
 		return problem.InvalidField("card", invalid.Missing)
 	case b.UserID == 0:
@@ -245,34 +245,17 @@ func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) e
 
 var errNoReader = problem.Forbidden(problem.RuleDevicesOnly, "Only a device checks in cards. Send user_id instead.")
 
-// checkCard returns an error unless the caller is a device and the cluster supports the badge. The device's groups are
-// checked later by the state machine, which determines the holder.
-func checkCard(ctx context.Context, c *access.Caller, badge attendance.Identifier) error {
+// checkCard returns an error unless the caller is a device. The device's groups are checked later by the
+// state machine, which determines the holder.
+func checkCard(ctx context.Context, c *access.Caller) error {
 	if c.Device == nil {
 		return errNoReader
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.MarkChecked()
-		return checkBadgeLevel(badge, s.Meta().Level)
+		return nil
 	})
 	return err
-}
-
-// checkBadgeLevel returns an error if some node could not decode the badge. level is the version of the command format
-// that all nodes understand.
-//
-// If only this kind of badge is unsupported, the error is permanent. A device retries after cluster.ErrUpgrading, so
-// one such card would block all the cards behind it.
-func checkBadgeLevel(badge attendance.Identifier, level uint32) error {
-	switch {
-	case level < attendance.CardLevel:
-		return cluster.ErrUpgrading
-	case badge.IsLongCard() && level < attendance.LongCardLevel:
-		return problem.InvalidField("card", invalid.LongCard)
-	case badge.Kind.IsScanned() && level < attendance.PrintedLevel:
-		return problem.InvalidField("card", invalid.NotCard)
-	}
-	return nil
 }
 
 // submit determines whether a check-in's location is inside the school. It passes the check-in to the queue if it

@@ -31,11 +31,9 @@ func (svc *Service) withClaim(
 	}
 	user := cmp.Or(b.UserID, c.User.ID)
 	// Read the user's schedule for the claimed day, unless the claim is older than cutoff.
-	var level uint32
 	var cutoff attendance.Millis
 	var facts attendance.JudgeInput
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		level = s.Meta().Level
 		cutoff, err = s.Cutoff(attendance.MaxClaimAge, received)
 		if err != nil || at < cutoff {
 			return err
@@ -57,8 +55,6 @@ func (svc *Service) withClaim(
 		return b, err
 	case at < cutoff:
 		return b, nil // The state machine rejects an expired claim.
-	case level < attendance.ClaimLevel:
-		return b, nil // An older node could not decode the evidence.
 	}
 	b.Session = facts.SessionSpan(b.Kind, at)
 	b.OnlineAt = svc.Activity.OnlineAt(ctx, c.Session(), at, received)

@@ -27,18 +27,13 @@ func withProofs(
 	if !own || code == "" && signature == "" {
 		return b, nil
 	}
-	var level uint32
 	var screenKey []byte
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		level = s.Meta().Level
 		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
 		return err
 	})
 	if err != nil {
 		return b, err
-	}
-	if level < attendance.PhoneLevel {
-		return b, nil // An older node could not decode the evidence.
 	}
 
 	b.Phone = proof.Signer(signature, key, code)

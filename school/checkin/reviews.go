@@ -25,9 +25,9 @@ type Review struct {
 	Event attendance.Event
 	Tap   attendance.Tap // the check-in; for a card that was unknown, UserID is its current holder
 	Claim bool           // the review is about a claimed time, rather than a whole check-in
-	// Record is the user's first online check-in between the claimed time and the delivery, or nil. Old releases (below
-	// attendance.SchoolDayLevel) accepted an offline check-in at once, and reviewed only its time. For such a claim,
-	// Record is the accepted check-in, unless that was pruned.
+	// Record is the user's first online check-in between the claimed time and the delivery, or nil. The oldest stored
+	// claims were accepted at once, and only their time is reviewed. For such a claim, Record is the accepted
+	// check-in, unless that was pruned.
 	Record *attendance.Record
 }
 
@@ -167,7 +167,7 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 // NeedsTime reports whether the caller must supply a time to accept an open review, because the check-in has no usable
 // time of its own.
 func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
-	if !s.IsOpen(seq) || s.Meta().Level < attendance.DoubtLevel {
+	if !s.IsOpen(seq) {
 		return false, nil
 	}
 	r, visible, err := review(s, seq)

@@ -17,7 +17,7 @@ import (
 // they cannot be decided and need an administrator.
 const (
 	WaitingTopic  = "outbox"
-	setAsideTopic = "set_aside" // nodes of release 0.2.0 do not publish it
+	setAsideTopic = "set_aside"
 )
 
 // interval is the time between two updates of a monitor.

@@ -26,7 +26,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 	var machine Machine
 	c, err := m.Machine(ctx, serial)
 	if err == nil {
-		machine, _, err = findCaller(ctx, c)
+		machine, err = findCaller(ctx, c)
 	}
 	if err != nil && !errors.Is(err, access.ErrNoSession) {
 		return nil, err

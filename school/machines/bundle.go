@@ -82,12 +82,12 @@ func (x examiner) examine(waiting store.WaitingLine) (l Line, err error) {
 // shift returns l with the time and the obstacle that it has after its time is corrected by the given amount.
 func (x examiner) shift(l Line, by attendance.Millis) Line {
 	p, meta := x.Params(), x.Meta()
-	l.At = p.Zone.InstantFor(meta.Level, l.Wall+by)
+	l.At = p.Zone.Instant(l.Wall + by)
 	switch _, isUnreadable := l.Unreadable(); {
 	case isUnreadable:
 		l.Obstacle = Unreadable
 	// The machine's clock may be ahead by up to p.Window. Check-ins before meta.Floor may have been deleted.
-	case l.At > l.Received+p.Window || !p.CanAccept(meta.Level, l.At, x.Now(), meta.Floor):
+	case l.At > l.Received+p.Window || !p.CanAccept(attendance.Level, l.At, x.Now(), meta.Floor):
 		l.Obstacle = WrongTime
 	case l.UserID == 0:
 		l.Obstacle = NoHolder
@@ -191,10 +191,6 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 	}
 	note.Note = describe(d.Since, d.shift())
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		// Level is the command level: the newest command format that all nodes understand.
-		if (d.Shift != nil || d.ReceivedSince != 0) && s.Meta().Level < attendance.MemoryLevel {
-			return cluster.ErrUpgrading // An older node would run the job without these two fields.
-		}
 		machine, err := Find(s.ReadTx, d.MachineID)
 		if err != nil {
 			return err

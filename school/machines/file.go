@@ -64,9 +64,6 @@ const maxUnknownPINs = 50
 // StartFile starts the job that stores the lines of a file.
 func (m *Machines) StartFile(ctx context.Context, c *access.Caller, log usb.Log, o FileOptions) (jobs.Job, error) {
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		if s.Meta().Level < attendance.MemoryLevel {
-			return cluster.ErrUpgrading
-		}
 		machine, err := findValid(s.ReadTx, o.MachineID)
 		if err != nil {
 			return err

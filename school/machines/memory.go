@@ -81,7 +81,7 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 	if err := c.CatchUp(ctx); err != nil {
 		m.Log.Debug("cannot catch up before the handshake of a machine", "error", err)
 	}
-	machine, _, err := findCaller(ctx, c)
+	machine, err := findCaller(ctx, c)
 	if err != nil {
 		return "", err
 	}
@@ -97,7 +97,7 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 
 // UseAccessControl records that a machine is in access-control mode.
 func (m *Machines) UseAccessControl(ctx context.Context, c *access.Caller) error {
-	machine, _, err := findCaller(ctx, c)
+	machine, err := findCaller(ctx, c)
 	if err == nil && !machine.Request.AccessControl {
 		m.advance(ctx, c, attendance.Memory{Request: machine.Request.Request, AccessControl: true})
 	}
@@ -123,16 +123,15 @@ func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Me
 }
 
 // pending returns the request of the calling machine if that request waits for the result of a command, or else the
-// zero value. While some node is too old for attendance.MemoryLevel, no request waits, because the result could not be
-// stored.
+// zero value.
 func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
-	machine, level, err := findCaller(ctx, c)
+	machine, err := findCaller(ctx, c)
 	if err != nil {
 		return attendance.Memory{}, err
 	}
 	stage := machine.Request.Stage
 	waits := stage == attendance.MemoryWanted || stage == attendance.MemoryRewound || stage == attendance.MemoryRepeated
-	if level < attendance.MemoryLevel || !waits {
+	if !waits {
 		return attendance.Memory{}, nil
 	}
 	return machine.Request, nil
@@ -186,13 +185,11 @@ func (m *Machines) advance(ctx context.Context, c *access.Caller, request attend
 	return err == nil
 }
 
-// findCaller returns the machine that calls, and the command level: the newest command format that all nodes
-// understand.
-func findCaller(ctx context.Context, c *access.Caller) (machine Machine, level uint32, err error) {
+// findCaller returns the machine that calls.
+func findCaller(ctx context.Context, c *access.Caller) (machine Machine, err error) {
 	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
-		level = s.Meta().Level
 		machine, err = Find(s.ReadTx, c.Device.ID)
 		return err
 	})
-	return machine, level, err
+	return machine, err
 }

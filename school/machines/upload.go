@@ -103,7 +103,7 @@ func addToBundle(ctx context.Context, c *access.Caller, old []attendance.Machine
 func lookUp(
 	tx *store.ReadTx, machine attendance.Token, l attendance.MachineLine,
 ) (attendance.MachineLine, bool, error) {
-	l, err := tx.AsKnown(tx.Meta().Level, machine, l)
+	l, err := tx.AsKnown(attendance.Level, machine, l)
 	if err != nil {
 		return attendance.MachineLine{}, false, err
 	}
@@ -234,11 +234,8 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	if err != nil {
 		return false, err
 	}
-	// The time that a restore has lost does not count towards the age of a line. This applies only once all nodes are
-	// upgraded, because an older state machine would open a review for each such line.
-	if s.Meta().Level >= attendance.LostTimeLevel {
-		p.Deferral = s.Now() - cutoff
-	}
+	// The time that a restore has lost does not count towards the age of a line.
+	p.Deferral = s.Now() - cutoff
 	// OwnTime returns a reason if the time is too old or in the future.
 	if _, reason := p.OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
 		return true, nil

@@ -16,19 +16,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// atBothLevels runs a test with and without senders in commands. prepare sets the level, and adds a second
-// administrator so that the first can be revoked.
-func atBothLevels(t *testing.T, test func(t *testing.T, prepare func(*world))) {
-	t.Parallel()
-	for _, level := range []uint32{attendance.SenderLevel - 1, attendance.SenderLevel} {
-		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
-			test(t, func(w *world) {
-				w.node.setUp(w.t, attendance.PutUser{UserID: citraID, Role: attendance.Admin})
-				w.setLevel(level)
-				w.node.set(func(n *fakeNode) { n.level = level })
-			})
-		})
-	}
+// addAdmin adds a second administrator, so that the first can be revoked.
+func (w *world) addAdmin() {
+	w.node.setUp(w.t, attendance.PutUser{UserID: citraID, Role: attendance.Admin})
 }
 
 // decidedElsewhere makes the node learn of a change only from a proposal or a strong read.
@@ -86,60 +76,58 @@ func (w *world) wantUsers(added uint64) {
 }
 
 func TestRevokedCallerChangesNothingThroughANodeThatIsBehind(t *testing.T) {
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		for name, lost := range revocations {
-			t.Run(name, func(t *testing.T) {
-				w := newWorld(t)
-				prepare(w)
-				w.decidedElsewhere(lost.body(w))
-				w.want(w.do(adminID, "POST", "/api/v1/users", `{"name":"Dewi","role":"admin"}`), lost.status, "")
-				w.wantUsers(0)
-			})
-		}
+	t.Parallel()
+	for name, lost := range revocations {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.addAdmin()
+			w.decidedElsewhere(lost.body(w))
+			w.want(w.do(adminID, "POST", "/api/v1/users", `{"name":"Dewi","role":"admin"}`), lost.status, "")
+			w.wantUsers(0)
+		})
+	}
 
-		w := newWorld(t)
-		prepare(w)
-		w.decidedElsewhere(attendance.DeactivateUser{UserID: adminID})
-		w.postForm(adminID, "/admin/people/1/active", "active=true")
-		w.want(w.signIn(emails[adminID], testPassword), http.StatusUnauthorized, "unauthenticated")
-	})
+	w := newWorld(t)
+	w.addAdmin()
+	w.decidedElsewhere(attendance.DeactivateUser{UserID: adminID})
+	w.postForm(adminID, "/admin/people/1/active", "active=true")
+	w.want(w.signIn(emails[adminID], testPassword), http.StatusUnauthorized, "unauthenticated")
 }
 
 func TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind(t *testing.T) {
+	t.Parallel()
 	const target = `{"target":"` + copyName + `"}`
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		for _, c := range []struct{ request, body, key string }{
-			{request: "GET /backup"},
-			{request: "GET /users?consistency=strong"},
-			{request: "POST /restore", body: "backup"},
-			{request: "POST /cluster/transfer"},
-			{request: "POST /cluster/remove", body: `{"id":"n3"}`},
-			{request: "POST /cluster/verify"},
-			{request: "POST /queue/retry", body: `{"all":true}`},
-			{request: "POST /queue/retry", body: `{"all":true}`, key: key1},
-			{request: "POST /queue/dismiss", body: `{"all":true,"note":"x"}`, key: key1},
-			{request: "POST /queue/import", body: `{"entries":["AA=="]}`},
-			{request: "POST /export/reset", body: target},
-			{request: "POST /export/retry", body: target},
-			{request: "POST /export/verify", body: target},
-		} {
-			t.Run(c.request, func(t *testing.T) {
-				w := newWorld(t, func(c *httpapi.Config) { c.Exports = &fakeExports{} })
-				prepare(w)
-				used := w.do(adminID, "POST", "/api/v1/queue/retry", `{"all":true}`, "Idempotency-Key", key1)
-				w.want(used, http.StatusOK, "")
+	for _, c := range []struct{ request, body, key string }{
+		{request: "GET /backup"},
+		{request: "GET /users?consistency=strong"},
+		{request: "POST /restore", body: "backup"},
+		{request: "POST /cluster/transfer"},
+		{request: "POST /cluster/remove", body: `{"id":"n3"}`},
+		{request: "POST /cluster/verify"},
+		{request: "POST /queue/retry", body: `{"all":true}`},
+		{request: "POST /queue/retry", body: `{"all":true}`, key: key1},
+		{request: "POST /queue/dismiss", body: `{"all":true,"note":"x"}`, key: key1},
+		{request: "POST /queue/import", body: `{"entries":["AA=="]}`},
+		{request: "POST /export/reset", body: target},
+		{request: "POST /export/retry", body: target},
+		{request: "POST /export/verify", body: target},
+	} {
+		t.Run(c.request, func(t *testing.T) {
+			w := newWorld(t, func(c *httpapi.Config) { c.Exports = &fakeExports{} })
+			w.addAdmin()
+			used := w.do(adminID, "POST", "/api/v1/queue/retry", `{"all":true}`, "Idempotency-Key", key1)
+			w.want(used, http.StatusOK, "")
 
-				w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: adminID})
-				method, path, _ := strings.Cut(c.request, " ")
-				header := []string{"Idempotency-Key", c.key}
-				if path == "/restore" {
-					header = []string{"Content-Type", "application/octet-stream"}
-				}
-				r := w.do(adminID, method, "/api/v1"+path, c.body, header...)
-				w.want(r, http.StatusUnauthorized, "unauthenticated")
-			})
-		}
-	})
+			w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: adminID})
+			method, path, _ := strings.Cut(c.request, " ")
+			header := []string{"Idempotency-Key", c.key}
+			if path == "/restore" {
+				header = []string{"Content-Type", "application/octet-stream"}
+			}
+			r := w.do(adminID, method, "/api/v1"+path, c.body, header...)
+			w.want(r, http.StatusUnauthorized, "unauthenticated")
+		})
+	}
 }
 
 func TestLostGroupOrDutyCountsOnANodeThatIsBehind(t *testing.T) {
@@ -169,85 +157,81 @@ func TestLostGroupOrDutyCountsOnANodeThatIsBehind(t *testing.T) {
 }
 
 func TestImportEndsWithThePermissionsThatStartedIt(t *testing.T) {
+	t.Parallel()
 	const file = "name,email,role,class\nDewi,dewi@sekolah.test,student,X-9\n"
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		for name, lost := range revocations {
-			if name == "one session" {
-				continue // see TestImportOutlivesItsSession
-			}
-			for _, running := range []bool{false, true} {
-				t.Run(fmt.Sprint(name, " running ", running), func(t *testing.T) {
-					w := newImportWorld(t)
-					prepare(w.world)
-					w.want(w.send(file, ""), http.StatusAccepted, "")
-					revoke, added := lost.body(w.world), uint64(0)
-					if running {
-						added = 1
-						w.node.set(func(n *fakeNode) {
-							n.onPropose = func(cluster.Request) error {
-								n.onPropose, n.lag.onLeader = nil, func() { n.setUp(t, revoke) }
-								return nil
-							}
-						})
-					} else {
-						w.decidedElsewhere(revoke)
-					}
-					if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
-						t.Errorf("the job ended with %v", err)
-					}
-					w.wantUsers(added)
-				})
-			}
+	for name, lost := range revocations {
+		if name == "one session" {
+			continue // see TestImportOutlivesItsSession
 		}
-	})
+		for _, running := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, " running ", running), func(t *testing.T) {
+				w := newImportWorld(t)
+				w.addAdmin()
+				w.want(w.send(file, ""), http.StatusAccepted, "")
+				revoke, added := lost.body(w.world), uint64(0)
+				if running {
+					added = 1
+					w.node.set(func(n *fakeNode) {
+						n.onPropose = func(cluster.Request) error {
+							n.onPropose, n.lag.onLeader = nil, func() { n.setUp(t, revoke) }
+							return nil
+						}
+					})
+				} else {
+					w.decidedElsewhere(revoke)
+				}
+				if err := w.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
+					t.Errorf("the job ended with %v", err)
+				}
+				w.wantUsers(added)
+			})
+		}
+	}
 }
 
 func TestImportOutlivesItsSession(t *testing.T) {
+	t.Parallel()
 	const file = "name,email,role\nDewi,dewi@sekolah.test,student\n"
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		w := newImportWorld(t)
-		prepare(w.world)
-		w.want(w.send(file, ""), http.StatusAccepted, "")
-		w.decidedElsewhere(endOfSession(w.world))
-		w.want(w.send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
+	w := newImportWorld(t)
+	w.addAdmin()
+	w.want(w.send(file, ""), http.StatusAccepted, "")
+	w.decidedElsewhere(endOfSession(w.world))
+	w.want(w.send(file, ""), http.StatusUnauthorized, "unauthenticated") // the ended session starts no other
 
-		if err := w.jobs.work(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-		w.wantUsers(1)
-	})
+	if err := w.jobs.work(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	w.wantUsers(1)
 }
 
 func TestRequestsThatEndTheirOwnPermissionsAreCompleted(t *testing.T) {
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		w := newWorld(t)
-		prepare(w)
-		file := "name,email,role,groups\nAdmin," + emails[adminID] + ",teacher,X-2\nDewi,dewi@x.test,student,X-2\n"
-		report, rows := w.importBasic(file, "")
-		if report.Updated != 1 || report.Created != 1 || report.Stopped != nil {
-			t.Errorf("an import that changes the caller's role: %s, %+v", rows, report)
-		}
-		w.want(w.get(adminID, "/api/v1/tokens"), http.StatusForbidden, "forbidden")
+	t.Parallel()
+	w := newWorld(t)
+	w.addAdmin()
+	file := "name,email,role,groups\nAdmin," + emails[adminID] + ",teacher,X-2\nDewi,dewi@x.test,student,X-2\n"
+	report, rows := w.importBasic(file, "")
+	if report.Updated != 1 || report.Created != 1 || report.Stopped != nil {
+		t.Errorf("an import that changes the caller's role: %s, %+v", rows, report)
+	}
+	w.want(w.get(adminID, "/api/v1/tokens"), http.StatusForbidden, "forbidden")
 
-		w.decidedElsewhere(attendance.PutUser{UserID: aniID, Role: attendance.Teacher})
-		w.want(w.do(aniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
-		change := `{"current_password":"` + testPassword + `","password":"kuda lumping 77"}`
-		w.want(w.do(budiID, "POST", "/api/v1/users/4/password", change), http.StatusOK, "")
-		w.want(w.do(citraID, "DELETE", "/api/v1/sessions?everybody=true", ""), http.StatusNoContent, "")
-	})
+	w.decidedElsewhere(attendance.PutUser{UserID: aniID, Role: attendance.Teacher})
+	w.want(w.do(aniID, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
+	change := `{"current_password":"` + testPassword + `","password":"kuda lumping 77"}`
+	w.want(w.do(budiID, "POST", "/api/v1/users/4/password", change), http.StatusOK, "")
+	w.want(w.do(citraID, "DELETE", "/api/v1/sessions?everybody=true", ""), http.StatusNoContent, "")
 }
 
 func TestCheckInsNeedNoStrongRead(t *testing.T) {
-	atBothLevels(t, func(t *testing.T, prepare func(*world)) {
-		w := newWorld(t)
-		prepare(w)
-		w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: aniID})
-		w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-		w.node.set(func(n *fakeNode) {
-			if n.lag.strongReads != 0 {
-				t.Errorf("%d strong reads", n.lag.strongReads)
-			}
-		})
+	t.Parallel()
+	w := newWorld(t)
+	w.addAdmin()
+	w.decidedElsewhere(attendance.BumpSessionEpoch{UserID: aniID})
+	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
+	w.node.set(func(n *fakeNode) {
+		if n.lag.strongReads != 0 {
+			t.Errorf("%d strong reads", n.lag.strongReads)
+		}
 	})
 }
 

@@ -106,22 +106,18 @@ func TestOwnPageOffersTheDirectionOfTheSchedule(t *testing.T) {
 
 func TestRetryOfACardGetsTheFirstDirection(t *testing.T) {
 	t.Parallel()
-	for _, level := range []uint32{attendance.DirectionLevel - 1, attendance.DirectionLevel} {
+	for _, firstType := range []string{"", `,"type":"in"`} {
 		s := newTwoShifts(t)
-		s.setLevel(level)
 		s.setClock(monday, "11:29")
-		_, told := s.get(kioskID, "/kiosk/state").doc["by_schedule"]
-		if told != (level == attendance.DirectionLevel) {
-			t.Errorf("level %d: by_schedule is %t", level, told)
+		if s.get(kioskID, "/kiosk/state").doc["by_schedule"] != true {
+			t.Error("the state lacks by_schedule, which an open kiosk page of the previous release reads")
 		}
+
 		key := uuid.NewString()
-		for _, clock := range []string{"11:29", "11:31", "11:32"} {
-			s.setClock(monday, clock)
-			if got := s.sendCard(key, aniID, ""); got != "late in" {
-				t.Errorf("level %d, %s: %s", level, clock, got)
-			}
-			if clock == "11:31" {
-				s.setLevel(attendance.Level)
+		for _, c := range []struct{ clock, more string }{{"11:29", firstType}, {"11:31", ""}, {"11:32", ""}} {
+			s.setClock(monday, c.clock)
+			if got := s.sendCard(key, aniID, c.more); got != "late in" {
+				t.Errorf("first type %q, %s: %s", firstType, c.clock, got)
 			}
 		}
 	}

@@ -169,16 +169,16 @@ func TestRollCallOfLevel15HasFoundARemotePupil(t *testing.T) {
 	wantNone(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), "not_in_class")
 }
 
-func TestCheckInsAreChosenOnlyAfterTheUpgrade(t *testing.T) {
+func TestTunnelThatWasStoredWithoutAChoiceAsksAboutCheckIns(t *testing.T) {
 	t.Parallel()
 	const question, choice = `id="remote-check-ins"`, `name="check_ins"`
 	s := newSchool(t)
-	s.setLevel(attendance.OutsideLevel)
-	s.form(adminID, fromHomePath, "way=tunnel&members=on&check_ins=at_school", http.StatusServiceUnavailable)
-	s.form(adminID, fromHomePath, "way=tunnel&members=on", http.StatusSeeOther)
-	wantNone(t, s.page(adminID, fromHomePath)+s.page(adminID, "/admin"), question, choice)
+	ofRelease040, err := home.Item.Put(home.Settings{IsOpen: true, AdmitsMembers: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.node.setUp(t, ofRelease040)
 
-	s.setLevel(attendance.Level)
 	wantParts(t, s.page(adminID, "/admin"), question)
 	wantParts(t, s.page(adminID, fromHomePath), choice+` value="anywhere" checked`)
 }

@@ -96,15 +96,3 @@ func TestLostTimeIsUnknownOnEveryPageAndIsAskedFor(t *testing.T) {
 	wantParts(t, s.letters("user_id=3&date="+monday), "present")
 	wantNoYear()
 }
-
-func TestReviewKeepsItsOldWayDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	s, body := newRestartedSchool(t)
-	s.setLevel(attendance.DoubtLevel - 1)
-	s.node.set(func(n *fakeNode) { n.level = attendance.DoubtLevel - 1 })
-	review := s.afterRestart(aniID, body)
-	page := s.page(adminID, "/reviews")
-	wantParts(t, wordsOf(page), "Time unknown", "If accepted, it counts at 23 Nov 2026 09:00:00")
-	wantAbsent(t, page, `name="timestamp"`)
-	s.form(adminID, review, "decision=accept", http.StatusSeeOther)
-}

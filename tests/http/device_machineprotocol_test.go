@@ -130,7 +130,7 @@ func TestInterruptedUploadKeepsTheRealLines(t *testing.T) {
 	w.wantChange(func() { w.request("POST", "cdata?table=ATTLOG", first+second) }, counts{events: 1, records: 1})
 }
 
-func TestMachineFromBelowTheLevelIsAskedOnlyOnDemand(t *testing.T) {
+func TestMachineStoredWithoutARequestIsAskedOnlyOnDemand(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()
 	w.touch("2026-11-02", "06:55", "13")
@@ -150,10 +150,6 @@ func TestMachineFromBelowTheLevelIsAskedOnlyOnDemand(t *testing.T) {
 		t.Errorf("commands %q and %q, want CHECK once", first, second)
 	}
 	w.wantWords("It refuses to send its memory")
-
-	w.setMeta(func(m *store.Meta) { m.Level = attendance.MemoryLevel - 1 })
-	shift := `{"decision":"accept","shift_minutes":5}`
-	w.want(w.send(adminID, "POST /machines/2/bundle", shift), http.StatusServiceUnavailable, "upgrading")
 }
 
 func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {

@@ -140,16 +140,6 @@ func TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson(t *testing.T) 
 	s.wantCard("07:06", aniCard, "again 07:02 Ani · X-1")
 }
 
-func TestPrintedCardIsUnreadableDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	s.pairKiosk()
-	s.setLevel(attendance.PrintedLevel - 1)
-	// A kiosk would repeat the card after a 503, and send no other.
-	r := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"900000000000000000000000007"}`)
-	s.want(r, http.StatusBadRequest, "invalid_body")
-}
-
 func TestOnlyTheWorkerOfTheCameraMayCompileCode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

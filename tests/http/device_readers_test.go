@@ -3,8 +3,6 @@ package http_test
 import (
 	"net/http"
 	"testing"
-
-	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestEnrolmentNeverGuessesTheBaseOfEightDigits(t *testing.T) {
@@ -35,17 +33,12 @@ func TestUntestedKioskFindsACardInEitherBase(t *testing.T) {
 	}
 }
 
-func TestLongCardCountsFromItsLevelOn(t *testing.T) {
+func TestLongCardsWithTheSameBeginningDiffer(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.pairKiosk()
-	s.setLevel(attendance.LongCardLevel - 1)
-	r := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"04A1B2C3D45E80"}`)
-	s.want(r, http.StatusBadRequest, "")
-	wantParts(t, string(r.body), "has more than 32 bits, which needs this version of hadir on all nodes")
 
 	// The number of one card begins with that of the other.
-	s.setLevel(attendance.LongCardLevel)
 	for _, card := range []string{"04A1B2C3D45E80", "04A1B2C3D4"} {
 		if got := s.readCard("07:00", "in", card); got != "unknown 07:00" {
 			t.Errorf("%s: %s", card, got)

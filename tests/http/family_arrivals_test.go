@@ -61,15 +61,3 @@ func TestTeacherSeesThatAConfirmationHasFailed(t *testing.T) {
 	wantParts(t, events, `"kind":"bulletin"`, `"topic":"request","note_id":1,"state":"failed"`)
 	wantNone(t, events, `"kind":"notice"`, anisPhone)
 }
-
-func TestOlderClusterTakesRequestsAsBeforeAndRefusesArrivals(t *testing.T) {
-	t.Parallel()
-	s, mother := newFamily(t)
-	atLevel(attendance.BulletinLevel - 1)(s)
-
-	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK, "Sent to the homeroom teacher.")
-	for _, field := range []string{"&arrivals=true", "&absent_text={name}+{absences}", "&late_text={name}+{page}"} {
-		s.form(adminID, "/admin/gateway", gatewayForm+field, http.StatusServiceUnavailable)
-	}
-	s.form(adminID, "/admin/gateway", gatewayForm, http.StatusSeeOther)
-}

@@ -120,18 +120,6 @@ func TestPrincipalSeesWhetherParentsWereToldAndDecidesNothing(t *testing.T) {
 	s.want(s.send(teacherID, "POST /notices/discard", `{"ids":[3]}`), http.StatusForbidden, "forbidden")
 }
 
-func TestToldWaitsForTheUpgradeOfAllServers(t *testing.T) {
-	t.Parallel()
-	s := newUntoldSchool(t)
-	s.setLevel(attendance.NoticeLevel)
-	refusal := s.send(teacherID, "POST /notices/answer", answerAbout(aniID, "told"))
-	s.want(refusal, http.StatusServiceUnavailable, "upgrading")
-	wantAbsent(t, strings.Join(s.audit(), "\n"), "notices.told")
-
-	s.setLevel(attendance.Level)
-	s.wantStatuses(teacherID, "Ani held", "Budi failed")
-}
-
 func TestMessageOfAnEarlierDayLinksToItOnlyForThoseWhoSeeThatDay(t *testing.T) {
 	t.Parallel()
 	s := newUntoldSchool(t, keepsOpenItems)

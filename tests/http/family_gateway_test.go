@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/parents/notices"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -174,34 +173,6 @@ func TestGatewayPageWarnsOfAPlainTextToTheCloudAPI(t *testing.T) {
 	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"url":"http://127.0.0.1:1/","body":%q}`,
 		`{"messaging_product":"whatsapp","to":"{phone}","text":{"body":"{text}"}}`))
 	wantParts(t, s.page(adminID, "/admin/gateway"), "WhatsApp drops a plain text")
-}
-
-func TestTrialAndNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
-	t.Parallel()
-	s, server := newSchool(t), gatewaytest.New(t)
-	s.must(adminID, "PUT /gateway",
-		fmt.Sprintf(`{"url":%q,"body":%q,"private":true,"enabled":true}`, server.Endpoint.URL, server.Endpoint.Body))
-	const levelOf040 = 15
-	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = levelOf040 })
-		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
-
-	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"),
-		texttest.Phrase(t, "adminhome.trial", "Confirm a test"),
-		texttest.Phrase(t, "gateway.needs_trial", "Send a test, and"))
-	s.form(adminID, "/admin/gateway/trial", "phone=081234567890", http.StatusSeeOther) // It asks nothing.
-	s.form(adminID, "/admin/gateway/arrived", "shape=a&arrived=yes", http.StatusServiceUnavailable)
-
-	for _, settings := range []string{
-		`{"preset":"whatsapp","url":"http://127.0.0.1:1/1/messages","token":"x"}`,
-		`{"url":"http://127.0.0.1:1/","body":"to={phone}&text={line}"}`,
-		`{"url":"http://127.0.0.1:1/{kind}","body":"to={phone}&text={text}"}`,
-	} {
-		s.want(s.send(adminID, "PUT /gateway", settings), http.StatusServiceUnavailable, "upgrading")
-	}
 }
 
 func TestLinkToTheDemosGatewayStaysAtTheLoadBalancer(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/outbound"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/site/home"
@@ -133,14 +132,4 @@ func TestHealthStatusReportsABrokenAddressOnSlips(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin"), `data-warning="home_exposed"`)
 	s.check(s.tunnel, http.StatusSeeOther)
 	wantNone(t, s.page(adminID, "/admin"), `data-warning="home_`)
-}
-
-func TestTunnelOpensOnlyAfterTheLastUpgrade(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	atLevel(attendance.OutsideLevel - 1)(s)
-
-	early := s.form(adminID, fromHomePath, "way=tunnel", http.StatusServiceUnavailable)
-	wantParts(t, string(early.body), "versi hadir yang sama")
-	s.form(adminID, fromHomePath, "way=direct", http.StatusSeeOther)
 }

@@ -25,15 +25,10 @@ func TestCAIsReplacedOnlyWithThePassword(t *testing.T) {
 	wantParts(t, string(wrong.body), "Kata sandi sekarang tidak benar")
 	stale := s.form(adminID, authorityPage, "version=6&current_password="+testPassword, http.StatusConflict)
 	wantParts(t, string(stale.body), "baru saja")
-
-	s.setLevel(attendance.AuthorityLevel - 1)
-	early := s.form(adminID, authorityPage, confirmed, http.StatusServiceUnavailable)
-	wantParts(t, string(early.body), "versi hadir yang sama")
 	if strings.Contains(s.page(adminID, "/admin/audit"), event) {
 		t.Error("a refused form has replaced the authority")
 	}
 
-	s.setLevel(attendance.AuthorityLevel)
 	next := s.form(adminID, authorityPage, confirmed, http.StatusSeeOther).Header.Get("Location")
 	wantParts(t, s.page(adminID, next), "The certificate is replaced", "http://192.168.1.5:8080/certificate")
 	wantParts(t, s.page(adminID, "/admin/audit"), event)

@@ -26,9 +26,6 @@ func (s serverPages) setStatus(change func(*cluster.Status)) {
 			s.Nodes[2].Reachable, s.MinFree = true, 256<<20
 			s.Time.Time = attendance.MillisOf(n.clock.Now())
 			s.Time.Machine = s.Time.Time
-			for i := range s.Nodes {
-				s.Nodes[i].Level = attendance.Level
-			}
 			change(s)
 		}
 	})
@@ -83,11 +80,6 @@ func TestDotStartPagesAndTextShowOneHealthStatus(t *testing.T) {
 		{
 			func(s *cluster.Status) { s.Time.Jumped = true },
 			"bad", "time_changes", "error: The server's clock is being corrected",
-		},
-		{
-			func(s *cluster.Status) { s.Time.Jumped, s.Nodes[2].Level = true, attendance.ClockLevel-1 },
-			"bad", "time_upgrade",
-			"error: The time cannot go back into an earlier day until these servers are upgraded: n3.",
 		},
 		{
 			func(s *cluster.Status) { s.Fresh.Stale = true },
@@ -306,26 +298,6 @@ func TestSearchFindsCheckInsAndRollCallsOfAnyYear(t *testing.T) {
 	offer := offerField.FindStringSubmatch(page)[1]
 	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:58")
 	wantParts(t, page, "The check-ins keep their times.")
-}
-
-func TestWrongYearIsRefusedWhileAServerIsBelowClockLevel(t *testing.T) {
-	t.Parallel()
-	s := newServerPages(t)
-	s.setStatus(func(s *cluster.Status) { s.Nodes[2].Level = attendance.ClockLevel - 1 })
-	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.ClockLevel - 1 })
-		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
-
-	for _, typed := range []string{"2025-11-23T07:00", "2027-11-23T07:00"} {
-		_, page := s.send("/admin/clock", "now", typed, "confirmed", "yes")
-		wantParts(t, page, "All servers have to run the same version")
-	}
-	if given := s.node.givenTime.Load(); given != 0 {
-		t.Errorf("the time %d is set", given)
-	}
 }
 
 func TestErrorForAnUnknownTimeNamesTheClock(t *testing.T) {

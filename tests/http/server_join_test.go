@@ -215,8 +215,6 @@ func TestAddServerSaysWhyNot(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)
 	wantParts(t, s.press("/admin/servers/add"), "works only on the same computer")
-	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
-	wantParts(t, s.press("/admin/servers/add"), "Upgrade and start all servers")
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUnknown })
 	wantAbsent(t, s.press("/admin/servers/add"), "HADIR1")
 	s.node.set(func(n *fakeNode) { n.guests.tokenErr = cluster.ErrNoKey })

@@ -545,13 +545,6 @@ var mutants = append([]mutant{
 		pkgs:  fsmTests, run: "TestChangeNeedsTheSessionAndRoleOfItsSender", simulated: true,
 	},
 	{
-		name: "sender-read-locally", breaks: "below level 14, a node that is behind accepts an ended session",
-		edits: []edit{{
-			"school/access/sender.go", "_, err = c.Read(ctx, Strong, ", "_, err = c.Read(ctx, cluster.Read{}, ",
-		}},
-		pkgs: []string{"./tests/http"}, run: "TestRevokedCallerChangesNothingThroughANodeThatIsBehind",
-	},
-	{
 		name: "action-unconfirmed", breaks: "a deactivated administrator restores through a node that is behind",
 		edits: []edit{{
 			"school/access/sender.go", "_, err := c.Read(ctx, Strong, ", "_, err := c.Read(ctx, cluster.Read{}, ",

@@ -315,7 +315,7 @@ func ofServers(s *source) map[string]values {
 		"replicas.status.*":   statuses,
 		"replicas.step.*":     s.from(replicas, "Step"),
 
-		"addserver.*":  s.among(pages, "no_key upgrading"),
+		"addserver.*":  s.among(pages, "no_key"),
 		"clock.*":      doubts,
 		"clockoff.*":   s.from("ui", "ClockOff"),
 		"findmiss.*":   s.from("school/site/servers", "Miss"),

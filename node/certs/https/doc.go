@@ -8,9 +8,7 @@
 // its own names and addresses, and renews it when they change or when a third of its lifetime remains. The node saves
 // the certificate in its data directory, because a browser's security exception applies to one specific certificate.
 //
-// An administrator can replace the CA. Each node picks up the new CA when it next reads the items. Creating or
-// replacing a CA waits until the cluster's command level (the version of the commands that all nodes understand) is
-// [attendance.AuthorityLevel]. From that level on, no node can roll back to 0.3.0.
+// An administrator can replace the CA. Each node picks up the new CA when it next reads the items.
 //
 // # A public domain
 //

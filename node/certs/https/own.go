@@ -47,17 +47,14 @@ func (m *Manager) findAuthority(tx *store.ReadTx) (found storedAuthority, err er
 	}
 }
 
-// createAuthority creates the school's CA if the cluster has none. It does nothing until the cluster's command level
-// shows that all nodes run a version of hadir that supports the new CA.
+// createAuthority creates the school's CA if the cluster has none.
 func (m *Manager) createAuthority(ctx context.Context) error {
 	var found storedAuthority
-	var level uint32
 	read := func(tx *store.ReadTx) (err error) {
-		level = tx.Meta().Level
 		found, err = m.findAuthority(tx)
 		return err
 	}
-	if err := m.Items.ViewLocal(ctx, read); err != nil || found.bundle != nil || level < attendance.AuthorityLevel {
+	if err := m.Items.ViewLocal(ctx, read); err != nil || found.bundle != nil {
 		return err
 	}
 

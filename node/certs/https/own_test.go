@@ -5,7 +5,6 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -52,18 +51,4 @@ func TestAddedKeyDoesNotRestoreAReplacedCA(t *testing.T) {
 		}
 		return nil
 	}))
-}
-
-func TestNoCAIsCreatedForNodesOfAnOlderRelease(t *testing.T) {
-	s := newSchool(t)
-	s.check(s.state.Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.AuthorityLevel - 1 })
-		return nil
-	}))
-
-	a := s.node("10.0.0.1", t.TempDir())
-	s.step(a)
-	if a.Served().Authority != nil {
-		t.Error("the node has created an authority")
-	}
 }

@@ -27,7 +27,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Headers of a check-in. They are outside its body, so that a node of an older version ignores them.
+// These headers carry the proofs of a check-in.
 const (
 	GateCodeHeader  = "Hadir-Gate-Code"
 	SignatureHeader = "Hadir-Device-Signature"

@@ -109,8 +109,7 @@ func missingRequests(s *access.Scope, c *access.Caller, key string, leaves []Lea
 		note := attendance.Note{
 			UserID: c.Child, Dates: l.Dates, Code: l.Code, Text: l.Text, State: attendance.Requested, ByGuardian: true,
 			From: l.From, Until: l.Until, Continuous: l.Continuous,
-			// Ask for a confirmation message to the guardians, once all nodes can store that.
-			Announced: s.Meta().Level >= attendance.BulletinLevel,
+			Announced: true, // The guardians get a confirmation message.
 		}
 		isRepeated, err := isAnswered(s, c, facts.RunKey(key, i), note)
 		if err != nil {
@@ -153,7 +152,7 @@ func isAnswered(s *access.Scope, c *access.Caller, key string, note attendance.N
 func checkRoom(recent []Request, note attendance.Note) (isOpen bool, _ error) {
 	open := 0
 	for _, r := range recent {
-		note.Announced = r.Announced // The open request may be from before an upgrade.
+		note.Announced = r.Announced // A request that release 0.3.0 or earlier has stored is not announced.
 		if r.Note == note {
 			return true, nil
 		}

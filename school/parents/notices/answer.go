@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
@@ -120,13 +119,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 	if a.Act == Send {
 		return Decision{}.changes(t.Unsent), nil
 	}
-	changed = a.settle(p, t)
-	// Refuse a change that a node with an older release could not apply.
-	needsUpgrade := func(n store.Notice) bool { return attendance.Command{Body: n.Put()}.Level() > s.Meta().Level }
-	if slices.ContainsFunc(changed, needsUpgrade) {
-		return nil, cluster.ErrUpgrading
-	}
-	return changed, nil
+	return a.settle(p, t), nil
 }
 
 // isSettledByHand reports whether a person has discarded the messages about an absence, or has told the parents. That

@@ -98,7 +98,7 @@ func confirms(n store.Notice, request uint64) bool {
 //
 // The pupil may know the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
 // for leave at 07:30 and the confirmation to the father fails, he gets the absence message at 08:00. A request from
-// before attendance.BulletinLevel has no confirmation, and counts without one.
+// release 0.3.0 or earlier has no confirmation, and counts without one.
 func (p plan) isAskedFor(key attendance.NoticeKey) bool {
 	return slices.ContainsFunc(p.requests(key, true), func(f attendance.Fact) bool {
 		request, _ := f.Content.(attendance.Note)

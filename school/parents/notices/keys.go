@@ -62,7 +62,7 @@ func CanSendKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, er
 	if err != nil {
 		return false, err
 	}
-	return settings.Enabled && way.Origin() != "" && tx.Meta().Level >= attendance.KeyLevel, nil
+	return settings.Enabled && way.Origin() != "", nil
 }
 
 // OffersKeys reports whether guardians may request a key.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
@@ -153,38 +152,11 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	if err := next.check(); err != nil {
 		return err
 	}
-	if err := next.checkLevel(ctx, c); err != nil {
-		return err
-	}
 	put, err := SettingsItem(keys).Put(next)
 	if err != nil {
 		return err
 	}
 	_, err = c.Change(ctx, key, put)
-	return err
-}
-
-// checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
-func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
-	switch {
-	case s.Gateway.HasNewPlaceholder():
-		return requireLevel(ctx, c, attendance.GatewayLevel)
-	case s.SentHome:
-		return requireLevel(ctx, c, attendance.SentHomeLevel)
-	case s.Arrivals || s.Texts.has(absencesPlaceholder) || s.Texts.has(pagePlaceholder):
-		return requireLevel(ctx, c, attendance.BulletinLevel)
-	}
-	return nil
-}
-
-// requireLevel returns cluster.ErrUpgrading unless all nodes understand the commands of the given level.
-func requireLevel(ctx context.Context, c *access.Caller, level uint32) error {
-	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		if tx.Meta().Level < level {
-			return cluster.ErrUpgrading
-		}
-		return nil
-	})
 	return err
 }
 

@@ -204,16 +204,3 @@ func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
 	s.wantStatuses("1 told", "11 told")
 	s.wantTaken()
 }
-
-func TestOnlyNoticesByHandNeedANewLevel(t *testing.T) {
-	key := attendance.NoticeKey{UserID: 1, Phone: phoneOf(1)}
-	n := attendance.Notice{NoticeKey: key, State: attendance.NoticeDiscarded}
-	told, numberless := n, n
-	told.State, numberless.Phone = attendance.NoticeTold, ""
-
-	for n, want := range map[attendance.Notice]uint32{n: 14, told: 15, numberless: 15} {
-		if got := (attendance.Command{Body: attendance.PutFact{Content: n}}).Level(); got != want {
-			t.Errorf("%+v has level %d, want %d", n, got, want)
-		}
-	}
-}

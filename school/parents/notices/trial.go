@@ -49,7 +49,6 @@ func TryGateway(
 ) (t Trial, err error) {
 	var s Settings
 	var sample Case
-	var canConfirm bool
 	// Read the settings and the values for the text. Settings that cannot be decrypted count as no gateway.
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
 		if err := backups.RefuseCopy(tx.ReadTx); err != nil { // A restored copy sends nothing.
@@ -63,8 +62,6 @@ func TryGateway(
 			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
 			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
 		}
-		// A trial can be confirmed only once all nodes are upgraded to a release that uses its shape.
-		canConfirm = tx.Meta().Level >= attendance.GatewayLevel
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
@@ -87,9 +84,6 @@ func TryGateway(
 	if t.Failure == nil {
 		t.Shape, err = endpoint.Try(ctx, m)
 	}
-	if !canConfirm {
-		t.Shape = ""
-	}
 	if errors.As(err, &t.Failure) {
 		return t, nil
 	}
@@ -98,10 +92,6 @@ func TryGateway(
 
 // ConfirmTrial records that a trial has arrived. From then on, only an answer with its shape counts as a success.
 func ConfirmTrial(ctx context.Context, c *access.Caller, keys items.Keys, shape string) error {
-	if err := requireLevel(ctx, c, attendance.GatewayLevel); err != nil {
-		return err
-	}
-
 	err := SettingsItem(keys).Update(ctx, items.For(c), func(s *Settings) error {
 		if !s.Gateway.Fits(shape) {
 			return errOldTrial
@@ -121,10 +111,5 @@ func NeedsTrial(tx *store.ReadTx, keys items.Keys) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return s.Enabled && s.NeedsTrial(tx), nil
-}
-
-// NeedsTrial reports whether the gateway's sign of a success is unknown, and a trial can be confirmed.
-func (s Settings) NeedsTrial(tx *store.ReadTx) bool {
-	return s.Gateway.NeedsTrial() && tx.Meta().Level >= attendance.GatewayLevel
+	return s.Enabled && s.Gateway.NeedsTrial(), nil
 }

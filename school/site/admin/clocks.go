@@ -3,7 +3,6 @@ package admin
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -65,11 +64,7 @@ func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g 
 	if !IsPossibleTime(t) {
 		return nil, problem.InvalidField("now", invalid.Malformed)
 	}
-	status := n.Status()
-	if err := checkUpgrade(ctx, c, status, t); err != nil {
-		return nil, err
-	}
-	if !g.IsConfirmed && g.isFarOff(status.Time) {
+	if !g.IsConfirmed && g.isFarOff(n.Status().Time) {
 		return nil, ErrFarOff
 	}
 
@@ -81,24 +76,4 @@ func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g 
 // TimeNote returns the entry of the audit log for a time that a person has given.
 func TimeNote(t attendance.Millis) attendance.Audit {
 	return attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
-}
-
-// checkUpgrade returns cluster.ErrUpgrading for a time that is unsafe while some server runs an older release. Such a
-// cluster cannot set its replicated clock back to an earlier day, so it also could not undo a large jump forward. A
-// jump of a week is allowed, because a clock may have stopped.
-func checkUpgrade(ctx context.Context, c *access.Caller, s cluster.Status, t attendance.Millis) error {
-	if !slices.ContainsFunc(s.Nodes, func(n cluster.NodeStatus) bool { return n.Level < attendance.ClockLevel }) {
-		return nil
-	}
-	// A jump is large if it exceeds a week. While the cluster's time is unknown (Doubt is set), the servers may have
-	// been off for a whole holiday, and the limit is MaxGap.
-	ahead := t - s.Time.Time
-	leaps := ahead > siteclock.MaxGap || s.Time.Doubt == "" && ahead > 7*attendance.DayMillis
-	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
-		if cluster.NeedsUpgrade(tx.ReadTx, t) || leaps && tx.Meta().Level < attendance.ClockLevel {
-			return cluster.ErrUpgrading
-		}
-		return nil
-	})
-	return err
 }

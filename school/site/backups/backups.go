@@ -230,11 +230,10 @@ func (b *Backups) Sheet(ctx context.Context, c *access.Caller) ([]Key, error) {
 		ids = append(ids, k.ID)
 	}
 	put, err := sheet.Put(ids)
-	if err == nil {
-		_, err = c.Step(ctx, put)
+	if err != nil {
+		return nil, err
 	}
-	// A cluster that is being upgraded may be unable to store the ids yet, and needs its sheet all the same.
-	if err != nil && !errors.Is(err, cluster.ErrUpgrading) {
+	if _, err := c.Step(ctx, put); err != nil {
 		return nil, err
 	}
 	return b.Keys, nil

@@ -38,8 +38,8 @@ type Restore struct {
 	Confirmed uint64            // sequence number of the confirmation's event; 0 before it
 }
 
-// MarkCopy makes a restored state a copy, before any node uses it. It writes the items directly, because a backup from
-// an old release may not yet allow the command that writes items.
+// MarkCopy makes a restored state a copy, before any node uses it. It writes the items directly, because no cluster
+// runs yet that could decide a command.
 func MarkCopy(tx *store.Tx) error {
 	m := tx.Meta()
 	put, err := copied.Put(copyMark{Cluster: m.Cluster.String(), Until: m.Clock})

@@ -5,11 +5,9 @@ import (
 	"errors"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
 )
 
 var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()),
@@ -22,19 +20,8 @@ func (s Service) ReplaceAuthority(ctx context.Context, c *access.Caller, version
 	if !s.Served().Managed {
 		return errNotManaged
 	}
-	w := items.For(c)
-	err := w.View(ctx, func(tx *store.ReadTx) error {
-		// All nodes must run a release that supports the replacement.
-		if tx.Meta().Level < attendance.AuthorityLevel {
-			return cluster.ErrUpgrading
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
 
-	err = s.Replace(ctx, w, version)
+	err := s.Replace(ctx, items.For(c), version)
 	if errors.Is(err, items.ErrChanged) {
 		return errReplaced
 	}

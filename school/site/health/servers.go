@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/servers"
@@ -53,10 +52,8 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	if s.Time.Doubt != "" { // The cluster does not know the time, and Doubt is the reason.
 		v.add("time_"+string(s.Time.Doubt), Stopping, s.Time.Machine)
 	}
-	// The clock has jumped, and the leader has yet to store that change. Nodes with an old binary may prevent it.
+	// The clock has jumped, and the leader has yet to store that change.
 	if s.Time.Doubt == "" && s.Time.Jumped {
-		isOld := func(n cluster.NodeStatus) bool { return n.Reachable && n.Level < attendance.ClockLevel }
-		about("time_upgrade", Stopping, isOld)
 		v.add("time_changes", Stopping)
 	}
 	v.addBlocked(s)

@@ -103,8 +103,7 @@ func (v *Verdict) addRestore(tx *store.ReadTx) error {
 // soon, has expired, or could not be obtained.
 func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
 	served := address.Served()
-	// The school's own CA signs with its root key, and all nodes are new enough to replace that CA.
-	if served.HasRootKey && tx.Meta().Level >= attendance.AuthorityLevel {
+	if served.HasRootKey { // The school's own CA is from release 0.3.0 or earlier.
 		v.add("old_authority", Warning)
 	}
 

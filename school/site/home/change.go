@@ -9,13 +9,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/items"
-	"github.com/hadir-school/hadir/store"
 )
 
 // This file changes how people reach the school from the internet: not at all (Closed), through a proxy that forwards
@@ -31,18 +28,7 @@ type Choice struct {
 	CheckIns CheckIns
 }
 
-// OffersCheckIns reports whether an administrator can choose where members may check in.
-func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= attendance.AtSchoolLevel }
-
 // Choose saves the remote-access settings. After a change of mode, the public URL must be verified again.
-//
-// During a rolling upgrade, the cluster's command level is that of its older nodes. Choose then returns
-// cluster.ErrUpgrading for settings that an older node would mishandle:
-//
-//   - A tunnel needs [attendance.OutsideLevel]. An older node would treat remote check-ins as local, and wrong digits
-//     entered from the internet would lock a guardian's link at school, too.
-//   - AtSchool needs [attendance.AtSchoolLevel]. A tunnel that opens below that level accepts check-ins from anywhere,
-//     and the administrator is asked to choose after the upgrade.
 func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	way := choice.Way
 	if way != Closed && way != Tunnel && way != Direct {
@@ -52,28 +38,11 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 		return invalid.New("check_ins", invalid.Unknown)
 	}
 
-	w := items.For(c)
-	var isOffered bool
-	err := w.View(ctx, func(tx *store.ReadTx) error {
-		isOffered = OffersCheckIns(tx)
-		needsOffer := choice.AdmitsMembers && choice.CheckIns == AtSchool
-		if way == Tunnel && (tx.Meta().Level < attendance.OutsideLevel || (needsOffer && !isOffered)) {
-			return cluster.ErrUpgrading
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-
 	if err := guardPasswords(ctx, c, way, choice.AdmitsMembers); err != nil {
 		return err
 	}
-	return Item.Update(ctx, w, func(s *Settings) error {
+	return Item.Update(ctx, items.For(c), func(s *Settings) error {
 		*s = s.with(choice)
-		if !isOffered {
-			s.CheckIns = "" // The administrator is asked after the upgrade.
-		}
 		return nil
 	})
 }

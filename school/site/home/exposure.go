@@ -3,8 +3,6 @@ package home
 import (
 	"context"
 
-	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
@@ -60,12 +58,9 @@ func CheckSession(tx *store.ReadTx, c *access.Caller) error {
 var ErrOwnPassword = problem.New(problem.CodeNotNow,
 	"This could lock you out. Sign out and in again, and change your password if you are asked to.")
 
-// CheckGuard returns ErrOwnPassword or cluster.ErrUpgrading if the caller may not turn settings.GuardPasswords on yet.
+// CheckGuard returns ErrOwnPassword if the caller may not turn settings.GuardPasswords on yet.
 func CheckGuard(ctx context.Context, c *access.Caller) error {
 	return items.For(c).View(ctx, func(tx *store.ReadTx) error {
-		if tx.Meta().Level < attendance.PasswordGuardLevel {
-			return cluster.ErrUpgrading
-		}
 		s, err := Stored(tx)
 		if err != nil {
 			return err
@@ -79,17 +74,16 @@ func CheckGuard(ctx context.Context, c *access.Caller) error {
 
 // guardPasswords runs before a choice of remote access is saved. It turns settings.GuardPasswords on if the choice
 // opens a closed school, or newly allows sign-ins from the internet. It returns ErrOwnPassword if that could lock the
-// caller out. During an upgrade it does nothing, and the school is asked later.
+// caller out.
 func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) error {
 	var before Settings
-	var isOn, isUpgrading bool
+	var isOn bool
 	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
 		isOn = settings.GuardPasswords.IsOn(tx)
-		isUpgrading = tx.Meta().Level < attendance.PasswordGuardLevel
 		before, err = Stored(tx)
 		return err
 	})
-	if err != nil || way == Closed || isUpgrading {
+	if err != nil || way == Closed {
 		return err
 	}
 

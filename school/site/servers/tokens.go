@@ -37,7 +37,7 @@ type token struct {
 	Hash    string            `json:"hash"`
 	Creator uint64            `json:"creator"`
 	Expires attendance.Millis `json:"expires"`
-	Grant   grant             `json:"grant,omitzero"` // zero if a node of version 0.3.0 has written the item
+	Grant   grant             `json:"grant,omitzero"` // zero in a token of release 0.3.0, which is refused
 	// These fields describe the server that has used the token.
 	Claim string `json:"claim,omitempty"` // hash of join.Request.Claim, which lets the same server retry
 	Name  string `json:"name,omitempty"`
@@ -71,9 +71,6 @@ func (t token) isGranted(tx *store.ReadTx) (bool, error) {
 	creator, err := tx.User(t.Creator)
 	if err != nil || !creator.Active || creator.Role != attendance.Admin {
 		return false, err
-	}
-	if t.Grant == (grant{}) { // An older node wrote the token, so it works only until the upgrade ends.
-		return tx.Meta().Level < attendance.JoinGrantLevel, nil
 	}
 
 	present, err := grantOf(tx, creator)
