@@ -357,11 +357,8 @@ var probes = map[string]probe{
 	"POST /family/sign-out":   {media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /family/{id}/report": {path: "/family/{user}/report"},
 	"POST /family/{id}/report": {
-		path: "/family/{user}/report", body: "code=sick&when=" + monday, media: formMedia,
+		path: "/family/{user}/report", body: tiles("sick", monday), media: formMedia,
 		want: []int{http.StatusSeeOther},
-	},
-	"POST /family/{id}": {
-		path: "/family/{user}", body: "code=sick&first=" + monday, media: formMedia, want: []int{http.StatusSeeOther},
 	},
 	"POST /family/{id}/arrivals": {
 		path: "/family/{user}/arrivals", body: "arrivals=stop", media: formMedia, want: []int{http.StatusSeeOther},

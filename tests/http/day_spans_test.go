@@ -72,8 +72,8 @@ func TestTeachersAndGuardiansRequestHours(t *testing.T) {
 		"Tuesday, 24 November 2026, 11:00 – Wednesday, 25 November 2026, 09:00")
 
 	s, mother := newFamily(t)
-	mother.post(anisPage, span+"&key="+key1, http.StatusOK,
-		"24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00")
+	mother.post(anisReport, span+"&form=leave&when=span&key="+key1, http.StatusOK)
+	mother.open(anisPage, http.StatusOK, "24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00")
 	s.wantWords(teacherID, "/groups/1", "24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00 · from a parent")
 }
 

@@ -47,7 +47,7 @@ func TestGuardianChoosesArrivalsOnThePage(t *testing.T) {
 func TestTeacherSeesThatAConfirmationHasFailed(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
-	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK)
+	mother.post(anisReport, tiles("sick", monday), http.StatusOK)
 	page := fmt.Sprintf("/people/%d/days/%s", aniID, monday)
 	wantNone(t, s.page(adminID, page), texttest.Phrase(t, "family.unconfirmed", "call the parents"))
 

@@ -216,14 +216,13 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 	t.Parallel()
 	s, father := newFamilyWithKeys(t)
 	father.post("/family/key", "k="+s.sendKey(1), http.StatusOK, "Ani X-1", "Sick Leave", "Citra X-2")
-	const report = anisPage + "/report"
 
-	father.post(report, tiles("sick")+"&first="+monday, http.StatusBadRequest, "Ani is sick")
-	father.post(report, "code=sick&when=2026-01-05", http.StatusBadRequest, "Ani is sick")
-	father.post(report, "code=sick&when="+monday+"&first="+monday+"&last=2026-11-26", http.StatusOK,
+	father.post(anisReport, tiles("sick")+"&first="+monday, http.StatusBadRequest, "Ani is sick")
+	father.post(anisReport, tiles("sick", "2026-01-05"), http.StatusBadRequest, "Ani is sick")
+	father.post(anisReport, tiles("sick", monday)+"&first="+monday+"&last=2026-11-26", http.StatusOK,
 		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Still sick tomorrow")
-	father.post("/family/5/report", "code=excused&when=span&first="+monday+"&last=2026-11-26&text=Nikah", http.StatusOK,
-		"Citra X-2 Leave requested")
+	father.post("/family/5/report", tiles("excused")+"&when=span&first="+monday+"&last=2026-11-26&text=Nikah",
+		http.StatusOK, "Citra X-2 Leave requested")
 	wantParts(t, string(s.must(adminID, "GET /notes?user_id=3", "").body), `"first":"2026-11-23","last":"2026-11-23"`)
 	wantParts(t, string(s.must(adminID, "GET /notes?user_id=5", "").body), `"first":"2026-11-23","last":"2026-11-26"`)
 
@@ -231,14 +230,15 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 	page := father.post(anisPage+"/withdraw", "delete=1&return=/family", http.StatusOK, "Refused. Please contact")
 	wantNone(t, page, texttest.English(t, "family.reported.sick"), texttest.English(t, "family.reported.leave"),
 		texttest.Phrase(t, "family.also.sick", "Still sick"))
-	s.newParent().post(report, "code=sick&when="+monday, http.StatusNotFound)
+	s.newParent().post(anisReport, tiles("sick", monday), http.StatusNotFound)
 }
 
 func TestCardClaimsNoMoreThanIsKnown(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
 	s.letGateWork()
-	mother.post(anisPage, "code=excused&from=11:00&until=12:00&first="+monday, http.StatusOK, "No arrival is recorded.")
+	mother.post(anisReport, tiles("excused", monday)+"&from=11:00&until=12:00", http.StatusOK)
+	mother.open(anisPage, http.StatusOK, "No arrival is recorded.")
 	wantNone(t, mother.open("/family", http.StatusOK, "Ani X-1 Absent"), texttest.English(t, "family.reported.leave"))
 
 	school{s.outside(forMembers)}.must(aniID, "POST /checkins", arrive)

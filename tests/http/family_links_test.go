@@ -25,9 +25,10 @@ import (
 )
 
 const (
-	linkPath  = "/api/v1/users/{user}/guardian-link"
-	anisPhone = "6281234567890"
-	anisPage  = "/family/3"
+	linkPath   = "/api/v1/users/{user}/guardian-link"
+	anisPhone  = "6281234567890"
+	anisPage   = "/family/3"
+	anisReport = anisPage + "/report"
 )
 
 var anisLink = attendance.Link{UserID: aniID, Change: attendance.LinkIssued, Secret: "0123456789abcdefghjkmnpqrs"}
@@ -188,7 +189,7 @@ func TestWithoutAQuorumOnlyKnownDevicesSeeTheChild(t *testing.T) {
 	s, mother := newFamily(t)
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
 	mother.open("/family?k="+anisLink.Code(), http.StatusOK, "Ani X-1")
-	mother.post(anisPage, "code=sick&text=Demam&first="+monday, http.StatusServiceUnavailable, "may not have arrived")
+	mother.post(anisReport, tiles("sick", monday)+"&text=Demam", http.StatusServiceUnavailable, "may not have arrived")
 
 	father := s.newParent()
 	right := father.try(anisLink.Code(), "7890", http.StatusServiceUnavailable, "cannot be checked now")
@@ -422,13 +423,13 @@ func TestLinkHasThePublicAddress(t *testing.T) {
 func TestGuardianRequestsLeave(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
-	request := "code=sick&text=Demam&first=" + monday
+	request := tiles("sick", monday) + "&text=Demam"
 	for _, key := range []string{key1, key1, key2} {
-		mother.post(anisPage, request+"&key="+key, http.StatusOK,
-			"Sent to the homeroom teacher.", "is waiting for a teacher's decision",
-			"Sick · awaiting a decision 23 Nov 2026 · Demam")
+		mother.post(anisReport, request+"&key="+key, http.StatusOK, "Sent to the homeroom teacher.")
 	}
-	mother.post(anisPage, "code=excused&first="+monday+"&key="+key1, http.StatusUnprocessableEntity, "sent before")
+	mother.open(anisPage, http.StatusOK, "is waiting for a teacher's decision",
+		"Sick · awaiting a decision 23 Nov 2026 · Demam")
+	mother.post(anisReport, tiles("excused", monday)+"&key="+key1, http.StatusUnprocessableEntity, "sent before")
 	notes := string(s.must(teacherID, "GET /notes?user_id=3", "").body)
 	if strings.Count(notes, `"by_guardian":true`) != 1 {
 		t.Errorf("the notes are %s", notes)
@@ -439,7 +440,7 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	for range 2 {
 		mother.post(anisPage+"/withdraw", "delete=1", http.StatusOK, "The request is withdrawn.", "Sick · withdrawn")
 	}
-	mother.post(anisPage, request, http.StatusOK)
+	mother.post(anisReport, request, http.StatusOK)
 	s.must(teacherID, "PATCH /notes/2", `{"text":"internal"}`)
 	wantNone(t, mother.open(anisPage, http.StatusOK, "awaiting a decision"), "internal")
 	s.press(teacherID, "/groups/1", "approved")
@@ -449,6 +450,19 @@ func TestGuardianRequestsLeave(t *testing.T) {
 
 	s.must(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)
 	mother.post(anisPage+"/withdraw", "delete=3", http.StatusNotFound)
+}
+
+// A page of release 0.7.0 or earlier may still be open on a phone.
+func TestLeaveFormOfAnOldPageIsRefused(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	before := s.node.proposals()
+
+	mother.post(anisPage, "code=sick&first=2026-11-24", http.StatusMethodNotAllowed)
+	mother.post(anisReport, "code=sick&when=2026-11-24&first="+monday, http.StatusBadRequest)
+	if s.node.proposals() != before {
+		t.Error("the request was proposed")
+	}
 }
 
 func TestRequestsOfGuardiansAreBounded(t *testing.T) {
@@ -463,7 +477,7 @@ func TestRequestsOfGuardiansAreBounded(t *testing.T) {
 		"code=on_duty&first=2026-11-24":              "Nothing was changed.",
 		"code=sick&first=2026-11-24&text=a%0Ab":      "One line",
 	} {
-		mother.post(anisPage, body, http.StatusBadRequest, want)
+		mother.post(anisReport, "form=leave&when=span&"+body, http.StatusBadRequest, want)
 	}
 	if s.node.proposals() != before {
 		t.Error("an invalid request was proposed")
@@ -471,15 +485,15 @@ func TestRequestsOfGuardiansAreBounded(t *testing.T) {
 
 	for id := 1; id <= 20; id++ {
 		s.clock.Advance(4 * time.Second)
-		mother.post(anisPage, fmt.Sprintf("code=excused&first=2026-12-%02d", id), http.StatusOK)
+		mother.post(anisReport, tiles("excused", fmt.Sprintf("2026-12-%02d", id)), http.StatusOK)
 		if id == 5 {
-			mother.post(anisPage, "code=sick&first="+monday, http.StatusConflict, "too many requests")
+			mother.post(anisReport, tiles("sick", monday), http.StatusConflict, "too many requests")
 		}
 		if id >= 5 {
 			mother.post(anisPage+"/withdraw", fmt.Sprint("delete=", id), http.StatusOK)
 		}
 	}
-	mother.post(anisPage, "code=sick&first="+monday, http.StatusConflict, "too many requests")
+	mother.post(anisReport, tiles("sick", monday), http.StatusConflict, "too many requests")
 }
 
 func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {

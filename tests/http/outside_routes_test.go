@@ -22,7 +22,7 @@ import (
 // the servers, and builds no address from the header Host.
 var (
 	openToAll = routeList(`
-		GET /family, POST /family, GET /family/{id}, POST /family/{id}, POST /family/{id}/withdraw,
+		GET /family, POST /family, GET /family/{id}, POST /family/{id}/withdraw,
 		GET /family/ask, POST /family/ask, GET /family/key, POST /family/key,
 		GET /family/{id}/report, POST /family/{id}/report, POST /family/sign-out,
 		GET /family/{id}/notes/{note}/photo, POST /family/{id}/notes/{note}/photo,

@@ -47,7 +47,7 @@ func TestStillSickNamesTheWeekdayAfterAWeekend(t *testing.T) {
 	const saturday = "2026-11-28"
 	s, mother := newFamily(t)
 	s.setClock(saturday, "06:00")
-	page := mother.post(anisPage+"/report", "code=sick&when="+saturday, http.StatusOK, "Still sick on Monday")
+	page := mother.post(anisPage+"/report", tiles("sick", saturday), http.StatusOK, "Still sick on Monday")
 	wantNone(t, page, "Still sick on Monday,")
 }
 
@@ -55,7 +55,7 @@ func TestStillSickIsNotOfferedForAChildWhoHasReturned(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
 	stillSick := texttest.Phrase(t, "family.also.sick", "Still sick")
-	mother.post(anisPage+"/report", "code=sick&when="+monday, http.StatusOK, stillSick)
+	mother.post(anisPage+"/report", tiles("sick", monday), http.StatusOK, stillSick)
 	s.must(adminID, "PATCH /notes/1", `{"state":"approved"}`)
 	mother.open("/family", http.StatusOK, stillSick)
 

@@ -22,7 +22,6 @@ var notOffered = map[string]string{
 
 	"POST /admin/people/{id}/password": "a form of release 0.6.0",
 	"POST /history/sick":               "a form of release 0.7.0",
-	"POST /family/{id}":                "a form of release 0.7.0",
 
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",

@@ -131,8 +131,15 @@ func (s *school) openLink() {
 	if !s.showsChild(s.link, s.guardiansPhone) {
 		s.t.Fatalf("the new link %s does not open", s.link)
 	}
-	s.submit(fmt.Sprint("/family/", pupil(told)), s.guardiansPhone,
-		url.Values{"first": {s.date(3)}, "last": {s.date(4)}, "code": {"sick"}, "text": {"operasi"}})
+	page := fmt.Sprint("/family/", pupil(told))
+	form := url.Values{"first": {s.date(3)}, "last": {s.date(4)}, "code": {"sick"}, "text": {"operasi"}}
+	// Releases up to 0.4.0 have the form only on the child's page.
+	if s.call(newRequest("GET "+page+"/report", nil, atPage(s.guardiansPhone))).status == http.StatusOK {
+		page += "/report"
+		form.Set("form", "leave")
+		form.Set("when", "span")
+	}
+	s.submit(page, s.guardiansPhone, form)
 	s.catchUp()
 }
 
