@@ -184,11 +184,8 @@ const (
 	EmptyFile    Code = "empty_file"
 	Encoding     Code = "encoding"
 	Quotes       Code = "quotes"
-	Columns      Code = "columns"      // number in the line, number in the header
-	TwoColumns   Code = "two_columns"  // name
-	OtherColumn  Code = "other_column" // title
-	NoColumn     Code = "no_column"    // name
-	NoGroup      Code = "no_group"     // name
+	Columns      Code = "columns"     // number in the line, number in the header
+	TwoColumns   Code = "two_columns" // name
 	NoHeader     Code = "no_header"
 	Workbook     Code = "workbook"
 	NoIdentifier Code = "no_identifier"
@@ -409,9 +406,6 @@ var texts = map[Code]string{
 	Quotes:       "has quotation marks that do not match",
 	Columns:      "has %v columns, and the header has %v",
 	TwoColumns:   "has two columns for %v",
-	OtherColumn:  "has the column %q, which is not known",
-	NoColumn:     "has no column for %v",
-	NoGroup:      "has %q, which is no group",
 	NoHeader:     "needs the column name: title one so, or state which one it is",
 	Workbook:     "cannot be read: save it as XLSX or CSV UTF-8",
 	NoIdentifier: "needs a NIS, NISN, NIP, login or email address, unless it names a teacher, or a pupil and a class",

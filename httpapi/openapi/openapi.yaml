@@ -4005,34 +4005,6 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/User'}}
         default: {$ref: '#/components/responses/Problem'}
-  /api/v1/users/import:
-    post:
-      operationId: postUsersImport
-      tags: [People]
-      summary: Import users and wait for the report
-      description: >-
-        Accepts a CSV file of up to 2 MiB and 5,000 people. The columns are name, email and role, and optionally
-        password and groups (or class), with group names separated by |. Other columns are refused. Users are matched by
-        email address. Invalid lines are skipped, and the other lines are applied. Groups must already exist. The import
-        only adds memberships, deactivates no one, and sets passwords only for users who have none. It stops after 20 s:
-        if the report contains stopped, send the same file again. POST /imports accepts larger files and more columns.
-      x-access: {admin: allowed}
-      x-problems: [out_of_time]
-      parameters:
-        - name: dry_run
-          in: query
-          description: Report what would change, without changing it.
-          schema: {type: boolean}
-      requestBody:
-        required: true
-        content:
-          text/csv: {schema: {type: string}, example: "name,email,role,groups\nAni,ani@sekolah.test,student,X-1\n"}
-      responses:
-        '200':
-          description: The outcome of each line.
-          content:
-            application/json: {schema: {$ref: '#/components/schemas/BasicImport'}}
-        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/users/{id}':
     get:
       operationId: getUsersId
@@ -7111,43 +7083,6 @@ components:
         properties:
           kind: {$ref: '#/components/schemas/IdentifierKind'}
           value: {$ref: '#/components/schemas/IdentifierValue'}
-    BasicImport:
-      type: object
-      required: [dry_run, rows, created, updated, unchanged, errors, unknown, skipped, items]
-      properties:
-        dry_run: {type: boolean, description: True if nothing was changed., examples: [false]}
-        rows: {type: integer, description: Number of lines with people., examples: [1]}
-        created: {type: integer, description: Number of users created., examples: [1]}
-        updated: {type: integer, description: Number of users changed.}
-        unchanged: {type: integer, description: Number of users who already matched the file.}
-        errors: {type: integer, description: Number of refused lines.}
-        unknown: {type: integer, description: Number of lines that may have been applied.}
-        skipped:
-          type: integer
-          description: Number of lines that were not applied, or were applied without their groups.
-        stopped: {$ref: '#/components/schemas/ImportStop'}
-        items:
-          type: array
-          description: Lines in the order of the file.
-          items:
-            type: object
-            required: [row, status]
-            properties:
-              row:
-                type: integer
-                description: Line number in the file, starting at 1 and counting the header.
-                examples: [2]
-              status: {type: string, enum: [created, updated, unchanged, error, unknown, skipped], description: Outcome.}
-              id: {type: integer, description: Id of the user., examples: [7]}
-              field: {type: string, description: Invalid column., examples: [email]}
-              reason: {type: string, description: Human-readable description of the error., examples: [is missing]}
-    ImportStop:
-      type: object
-      description: Why POST /users/import stopped early. Omitted if the import finished, and in the result of a job.
-      required: [code, detail]
-      properties:
-        code: {type: string, description: Code of the problem., examples: [out_of_time]}
-        detail: {type: string, description: What to do., examples: [The time was up. Send the same file again.]}
     Import:
       type: object
       required:
@@ -7162,7 +7097,6 @@ components:
         errors: {type: integer, description: Number of refused lines.}
         unknown: {type: integer, description: 'Always 0, because an interrupted job is run again.'}
         skipped: {type: integer, description: 'Always 0, because an interrupted job is run again.'}
-        stopped: {$ref: '#/components/schemas/ImportStop'}
         moved: {type: integer, description: Number of users who leave a class.}
         deactivated: {type: integer, description: Number of users deactivated.}
         kept_active: {type: integer, description: Number of missing users who stay active because of refused lines or ignored sheets.}
@@ -7296,8 +7230,8 @@ components:
           examples: [2]
         status:
           type: string
-          enum: [created, updated, moved, unchanged, deactivated, error, unknown, skipped]
-          description: Outcome. Only POST /users/import leaves lines unknown or skipped.
+          enum: [created, updated, moved, unchanged, deactivated, error]
+          description: Outcome.
         id: {type: integer, description: Id of the user., examples: [7]}
         field: {type: string, description: Invalid column., examples: [email]}
         sheet: {type: string, description: 'Sheet of the line, if the file has several.'}

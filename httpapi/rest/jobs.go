@@ -120,24 +120,6 @@ func (a *API) postImport(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
-// postBasicImport imports users from a small CSV file during the request, without a job.
-func (a *API) postBasicImport(r *auth.Request) error {
-	q := r.Query("dry_run")
-	dryRun := q.Flag("dry_run")
-	if err := q.Done(); err != nil {
-		return err
-	}
-	file, err := r.ReadBody(web.MediaCSV)
-	if err != nil {
-		return err
-	}
-	report, err := a.Importer.RunBasic(r.Context(), r.Caller, file, dryRun)
-	if err != nil {
-		return err
-	}
-	return r.SendJSON(http.StatusOK, report)
-}
-
 func (a *API) getJobs(r *auth.Request) error {
 	all, away := a.Jobs.List(r.Context())
 	out := jobsJSON{Items: []jobJSON{}, Away: append([]string{}, away...)}

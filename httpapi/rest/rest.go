@@ -200,7 +200,6 @@ func (a *API) Routes() []auth.Route {
 
 		get("/users", access.Staff.About(access.People), a.getUsers),
 		post("/users", access.Admins, a.postUser),
-		post("/users/import", access.Admins, a.postBasicImport).WithBody(roster.MaxBasicBytes), // before {id}
 		get("/users/{id}", access.SignedIn.About(access.Person), a.getUser),
 		patch("/users/{id}", access.Admins, a.patchUser),
 		del("/users/{id}", access.Admins.About(access.Person), a.deleteUser),

@@ -71,7 +71,6 @@ const (
 	CodeNoMembers       Code = "no_members"
 	CodeNoPromotion     Code = "no_promotion"
 	CodeJobAway         Code = "job_unavailable"
-	CodeOutOfTime       Code = "out_of_time"
 	CodeMonthClosed     Code = "month_closed"
 	CodeManyDays        Code = "too_many_days"
 	CodeLessonExists    Code = "lesson_exists"
@@ -141,7 +140,6 @@ var meanings = map[Code]meaning{
 	CodeNotDone:         {status: 409, title: "The job is not done"},
 	CodeUpgrading:       {status: 503, title: "The cluster is not upgraded yet", retry: 5 * time.Second},
 	CodeJobAway:         {status: 503, title: "The job cannot be reached", retry: 5 * time.Second},
-	CodeOutOfTime:       {status: 503, title: "The time was up", retry: time.Second},
 	CodeTarget:          {status: 503, title: "The export target cannot be reached", retry: 5 * time.Second},
 
 	// Refused changes: an attendance.Reason is the code.

@@ -19,7 +19,7 @@ func TestSlowRequestIsNotCutOff(t *testing.T) {
 	want := map[string]int{
 		"GET /recap": 3, "POST " + checkIns: 3, "POST /api/v1/notes": 3, "PATCH /api/v1/users/1": 3,
 		"GET /admin/clock": 1, "POST /admin/export/act": 1, "POST /api/v1/closings": 1, "POST /api/v1/restore": 1,
-		"POST /api/v1/imports": 1, "POST /api/v1/users/import": 1, "POST /api/v1/groups/promote": 1,
+		"POST /api/v1/imports": 1, "POST /api/v1/groups/promote": 1,
 	}
 	lb := startNginx(t)
 	lb.handleAll(respondSlowly)

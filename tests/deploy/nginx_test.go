@@ -234,7 +234,6 @@ func TestLargeBodiesAreRefused(t *testing.T) {
 		"/api/v1/users":           {97 << 10, 413},
 		checkIns:                  {97 << 10, 413},
 		"/check-in":               {70 << 10, 200}, // the page of the node explains the error
-		"/api/v1/users/import":    {2 << 20, 200},
 		"/api/v1/imports":         {8 << 20, 200},
 		"/admin/people/import":    {8<<20 + 1000, 200},
 		"/admin/calendar/import":  {9 << 20, 413},

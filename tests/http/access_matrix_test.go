@@ -242,7 +242,6 @@ var probes = map[string]probe{
 	"POST /api/v1/queue/dismiss":                                 {body: `{"reason":"no","note":"sent by a test"}`},
 	"POST /api/v1/queue/import":                                  {body: `{"entries":["bmV3"]}`},
 	"POST /api/v1/reports":                                       {body: `{"date":"2026-11-23"}`},
-	"POST /api/v1/users/import":                                  {body: "name,email,role\n", media: "text/csv"},
 	"POST /api/v1/imports":                                       {body: "name,email,role\nDewi,dewi@sekolah.test,student\n", media: "text/csv"},
 	"GET /api/v1/jobs/{job}":                                     {path: "/api/v1/jobs/" + jobID},
 	"GET /api/v1/jobs/{job}/result":                              {path: "/api/v1/jobs/" + jobID + "/result"},

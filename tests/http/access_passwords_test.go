@@ -7,7 +7,7 @@ import (
 
 func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newImportWorld(t)
 	w.tokenOf(adminID)
 	w.tokenOf(aniID)
 
@@ -30,8 +30,9 @@ func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
 			w.wantPage(r, http.StatusBadRequest, `aria-invalid="true"`)
 		}
 		file := "name,email,role,password\nKusumawati,k@sekolah.test,student," + text
-		r := w.do(adminID, "POST", "/api/v1/users/import", file, "Content-Type", "text/csv")
-		wantParts(t, string(r.body), `"errors":1`, `"field":"password"`)
+		if r := w.finish(w.send(file, "")); r.Errors != 1 || r.Items[0].Field != "password" {
+			t.Errorf("import of %s: %+v", text, r)
+		}
 	}
 	if w.node.proposals() != before {
 		t.Error("an easy password was proposed")

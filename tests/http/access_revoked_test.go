@@ -208,11 +208,7 @@ func TestRequestsThatEndTheirOwnPermissionsAreCompleted(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.addAdmin()
-	file := "name,email,role,groups\nAdmin," + emails[adminID] + ",teacher,X-2\nDewi,dewi@x.test,student,X-2\n"
-	report, rows := w.importBasic(file, "")
-	if report.Updated != 1 || report.Created != 1 || report.Stopped != nil {
-		t.Errorf("an import that changes the caller's role: %s, %+v", rows, report)
-	}
+	w.want(w.do(adminID, "PATCH", "/api/v1/users/1", `{"role":"teacher"}`), http.StatusOK, "")
 	w.want(w.get(adminID, "/api/v1/tokens"), http.StatusForbidden, "forbidden")
 
 	w.decidedElsewhere(attendance.PutUser{UserID: aniID, Role: attendance.Teacher})

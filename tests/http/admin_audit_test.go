@@ -67,11 +67,11 @@ func TestAuditPageHasOneRowForEachRequest(t *testing.T) {
 
 func TestImportIsOneRowOfTheAuditPage(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newImportWorld(t)
 	rows := func() int { return strings.Count(string(w.get(adminID, "/admin/audit").body), `<details class="act"`) }
 	before := rows()
-	w.importBasic("name,email,role,class\nDewi,dewi@x.test,student,X-1\nEka,eka@x.test,student,X-2\n", "")
-	w.importBasic("name,email,role\nFajar,fajar@x.test,student\nGita,gita@x.test,student\n", "")
+	w.importFile("name,email,role,class\nDewi,dewi@x.test,student,X-1\nEka,eka@x.test,student,X-2\n", "")
+	w.importFile("name,email,role\nFajar,fajar@x.test,student\nGita,gita@x.test,student\n", "")
 
 	if got := rows() - before; got != 2 {
 		t.Errorf("two imports have %d rows", got)

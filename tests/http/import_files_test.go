@@ -309,3 +309,10 @@ func TestHomeroomTeacherInAListOfPupilsIsNoPupil(t *testing.T) {
 		t.Errorf("got %s", outcomes(r))
 	}
 }
+
+func TestImportReadsLinesThatEndWithACarriageReturn(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	const file = "name,email,role\rDewi,dewi@sekolah.test,student\rEka,eka@sekolah.test,student\r"
+	w.wantOutcomes(w.importFile(file, ""), "created, created")
+}

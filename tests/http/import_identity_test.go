@@ -68,9 +68,6 @@ func TestGuardiansStayWithTheirChild(t *testing.T) {
 	reason := w.importFile(file, "").Items[0].Reason
 	wantParts(t, reason, `belongs to "Ani"`, `about "Rudi"`)
 	w.wantPage(w.get(adminID, w.preview(file)), http.StatusOK, "milik “Ani”, sedangkan baris ini tentang “Rudi”")
-	basic := w.do(adminID, "POST", "/api/v1/users/import", "name,email,role\nRudi,ani@sekolah.test,student",
-		"Content-Type", "text/csv")
-	w.wantPage(basic, http.StatusOK, `"errors":1`)
 	w.wantGuardians("map[Ani:[mother Sri +6280011112233]]")
 }
 
@@ -79,9 +76,6 @@ func TestPersonWithAHashGetsASlip(t *testing.T) {
 	w := newImportWorld(t)
 	hash := "$2y$10$" + strings.Repeat("a", 53)
 	file := "name,email,role,password\nDewi,dewi@sekolah.test,teacher," + hash
-	basic := w.do(adminID, "POST", "/api/v1/users/import", file, "Content-Type", "text/csv")
-	w.wantPage(basic, http.StatusOK, `"errors":1`, "is a hash")
-
 	r := w.importFile(file, "generate_passwords=true")
 	w.wantWarnings(r, "2 password is a hash from another program")
 	w.want(w.signIn("dewi@sekolah.test", hash), http.StatusUnauthorized, "unauthenticated")

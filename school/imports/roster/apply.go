@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -41,15 +40,9 @@ type run struct {
 	caller   *access.Caller
 	progress func(done, of int)
 	hashing  chan struct{} // a semaphore with maxHashing slots
-	until    time.Time     // no command begins after it; zero for never
-	changed  atomic.Bool   // a command has taken effect
 
 	ignoresSheets bool             // a sheet was not read, although the user did not exclude it
 	impact        classlist.Impact // how the plan changes the class lists of past days
-}
-
-func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
-	return &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
 }
 
 // makePlan compares the entries of a file with the state.
@@ -68,19 +61,9 @@ func (r *run) makePlan(ctx context.Context, entries []entry) error {
 
 // apply makes the planned changes, and completes the report. After an error some may have been made.
 func (r *run) apply(ctx context.Context, report *Report) error {
-	var first, last []*work
-	for _, w := range r.rows {
-		// A change of the caller's own role comes last, because it ends the permission to import.
-		if w.ID == r.caller.User.ID && w.put.Role != 0 {
-			last = append(last, w)
-		} else {
-			first = append(first, w)
-		}
-	}
-
 	// Store the users and their guardians, and then their groups.
 	var done atomic.Int64
-	if err := each(ctx, first, func(ctx context.Context, w *work) error {
+	if err := each(ctx, r.rows, func(ctx context.Context, w *work) error {
 		defer func() { r.progress(int(done.Add(1)), len(r.rows)) }()
 		if err := r.putUser(ctx, w); err != nil {
 			return err
@@ -90,9 +73,6 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 		return err
 	}
 	if err := r.move(ctx, r.rows, report); err != nil {
-		return err
-	}
-	if err := each(ctx, last, r.putUser); err != nil {
 		return err
 	}
 
@@ -140,7 +120,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 }
 
 // each calls f for the rows that are not refused, several at a time. If f returns a refusal, only that row is refused.
-// After any other error, no further call begins. The running calls finish, so that their outcome is known.
+// After any other error, no further call begins. The running calls finish.
 func each(ctx context.Context, rows []*work, f func(context.Context, *work) error) error {
 	group, going := errgroup.WithContext(ctx)
 	group.SetLimit(maxInFlight)
@@ -153,7 +133,6 @@ func each(ctx context.Context, rows []*work, f func(context.Context, *work) erro
 			p, refused := refusal(err)
 			switch {
 			case !refused:
-				w.uncertain = errors.Is(err, cluster.ErrUnknown)
 				return err
 			case len(p.Fields) > 0:
 				w.refuse(p.Fields[0])
@@ -181,13 +160,7 @@ func (r *run) step(ctx context.Context, body attendance.Body) (uint64, error) {
 	if r.DryRun {
 		return 0, nil
 	}
-	if !r.until.IsZero() && !r.Clock.Now().Before(r.until) {
-		return 0, errOutOfTime
-	}
 	result, err := r.caller.Step(ctx, body)
-	if err == nil {
-		r.changed.Store(true)
-	}
 	return result.Outcome.ID, err
 }
 
@@ -271,19 +244,16 @@ func (r *run) join(ctx context.Context, m move, rows []*work) (err error) {
 		}
 		slices.Sort(users)
 		_, err := r.step(ctx, m.command(users, r.On))
-		p, refused := refusal(err)
-		for _, w := range part {
-			switch {
-			case refused:
-				w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
-			case err == nil:
-				w.movesDone++
-			default:
-				w.uncertain = errors.Is(err, cluster.ErrUnknown)
-			}
+		if err == nil {
+			continue
 		}
-		if err != nil && !refused {
+
+		p, refused := refusal(err)
+		if !refused {
 			return err
+		}
+		for _, w := range part {
+			w.refuse(invalid.New(fieldOfKind[m.group.Kind], invalid.NotJoined, p.Title()))
 		}
 	}
 	return nil

@@ -18,10 +18,6 @@
 //	NUPTK    a teacher's national number, with 16 digits
 //	dapodik  a pupil's id in Dapodik
 //
-// A basic import (basic.go) follows the rules of release 0.1.0: the only columns are name, email, role, password and
-// groups; the email address identifies a user; and groups must already exist. It runs within its request, because its
-// report must state which rows were applied if it stops early.
-//
 // # Invariants
 //
 //   - An import changes only what differs from the file. It is therefore idempotent, and an interrupted job resumes
@@ -47,7 +43,7 @@
 //   - A phone number is imported only if its column title or the Mapping identifies its owner. An import never
 //     removes a phone number, and replaces a guardian only if the file contains the existing guardian's name.
 //   - New teachers, and teachers in a teacher list, join the staff department unless they have already belonged to a
-//     department. A basic import skips this step.
+//     department.
 //   - A list's default role applies only to new users, and is never administrator. The job title, which determines
 //     who teaches, also applies only to new users (posts.go).
 //

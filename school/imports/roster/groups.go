@@ -67,12 +67,8 @@ const staffName = "Guru"
 
 // findStaff sets p.staff, the department that teachers join. It prefers the department named staffName, and then the
 // one with the most teachers and no pupil. Otherwise it plans a new one, unless the school has deleted a department
-// named staffName. A basic import, which follows the rules of release 0.1.0, leaves p.staff nil.
+// named staffName.
 func (p *planner) findStaff() error {
-	if p.basic {
-		return nil
-	}
-
 	archived, err := p.tx.ArchivedGroups()
 	if err != nil {
 		return err

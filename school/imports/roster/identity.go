@@ -57,7 +57,7 @@ func (l likeness) isOnePerson() bool {
 
 // checkPerson returns an invalid.Field error if line e describes someone other than u, the user with whom it was
 // matched by an identifier of the kind by. If it accepts a new name but the line does not clearly confirm that this is
-// the same person, it adds a warning to e. A basic import (see the package comment) matches by email address.
+// the same person, it adds a warning to e.
 func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.IdentifierKind) error {
 	isRenamed := !sameName(u.Name, e.user.Name)
 	if !isRenamed && len(p.stored.byName[nameKey(u.Name)]) < 2 {
@@ -77,7 +77,6 @@ func (p *planner) checkPerson(e *entry, u attendance.User, by attendance.Identif
 	// number or the parents must also confirm it.
 	isConfirmed := l.numbers || l.parents == agrees
 	switch {
-	case p.basic && len(guardians) == 0: // The address alone identifies such a user.
 	case !isRenamed && l.parents == differs && !l.numbers:
 		return invalid.New(by.String(), invalid.OtherParents, u.Name)
 	case !isRenamed:

@@ -58,11 +58,10 @@ type Options struct {
 	// ConfirmedAdmins contains the adminKey of each change of administrators that a person has confirmed. Confirm sets
 	// it. It is nil without a preview.
 	ConfirmedAdmins map[string]bool `json:",omitzero"`
-
-	basic bool // follow the rules of release 0.1.0; see basic.go
 }
 
-// spec contains the parameters of a job.
+// spec contains the parameters of a job. Redis stores it as JSON, and a later release may run the job. So a field
+// keeps its name and its meaning, and the zero value of a new field must be right for an older job.
 type spec struct {
 	Options
 	Secret []byte            // from which the generated passwords are derived
@@ -245,7 +244,7 @@ func (m *Importer) Result(ctx context.Context, c *access.Caller, id string) (r R
 // Run runs the task of an import. progress is called concurrently, with numbers of rows. After an error, the next run
 // continues.
 func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progress func(done, of int)) (out jobs.Result, err error) {
-	r := m.newRun(c, progress)
+	r := &run{Importer: m, caller: c, progress: progress, hashing: make(chan struct{}, maxHashing)}
 	if err := json.Unmarshal(t.Spec, &r.spec); err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}

@@ -148,7 +148,7 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 
 		u = u.WithoutPlaceholders()
 		switch {
-		case p.basic || e.mayRename(u, kind):
+		case e.mayRename(u, kind):
 			return u, p.checkPerson(e, u, kind)
 		case e.canSpare(kind):
 			e.drop(id, invalid.Taken)

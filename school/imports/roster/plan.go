@@ -13,8 +13,7 @@ import (
 
 // This file compares the entries (parsed lines) of an imported list with the stored users, and plans the changes
 // without making them. For example, if the file has Budi in 8A and he is stored in 7A, his work contains two moves:
-// join 8A, and leave 7A. apply.go carries out the plan. A basic import is the restricted form that follows the rules of
-// release 0.1.0.
+// join 8A, and leave 7A. apply.go carries out the plan.
 
 // work contains the planned changes for one person, and their progress.
 type work struct {
@@ -31,9 +30,7 @@ type work struct {
 	guardians     []guardianChange // the changes that are yet to be made
 	guardiansDone int
 
-	isPut     bool // put is done
-	movesDone int
-	uncertain bool // a command has an unknown outcome
+	isPut bool // put is done
 }
 
 // move is a change of a membership on the day of the import.
@@ -62,7 +59,7 @@ type planner struct {
 	Options
 	groupIndex
 	tx      *store.ReadTx
-	stored  directory // empty in a basic import
+	stored  directory
 	caller  uint64
 	today   attendance.Day
 	keys    map[string]string          // place in the file, by key of an identifier
@@ -92,10 +89,8 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	}
 
 	// Read the stored users and groups.
-	if !o.basic {
-		if p.stored, err = readDirectory(tx); err != nil {
-			return nil, err
-		}
+	if p.stored, err = readDirectory(tx); err != nil {
+		return nil, err
 	}
 	if p.promotions, err = tx.Promotions(); err != nil {
 		return nil, err
@@ -201,12 +196,10 @@ func (p *planner) identify(w *work, e *entry) (err error) {
 	if w.old, err = p.match(e); err != nil {
 		return err
 	}
-	switch {
-	case p.basic:
-	case w.old.ID == 0:
+	if w.old.ID == 0 {
 		p.dropTaken(e, 0)
 		err = p.checkNew(e)
-	default:
+	} else {
 		p.keepStored(e, w.old)
 		p.dropTaken(e, w.old.ID)
 	}
@@ -272,7 +265,7 @@ func (p *planner) checkUser(w *work, e *entry, u attendance.User) error {
 		return invalid.New("role", invalid.Missing)
 	case u.Role == attendance.Student && e.isStaff():
 		return invalid.New("role", invalid.IsPupil)
-	case u.ID == p.caller && u.Role != w.old.Role && !p.basic:
+	case u.ID == p.caller && u.Role != w.old.Role:
 		return invalid.New("role", invalid.OwnAccount)
 	case teaches && u.Role == attendance.Student:
 		return invalid.New("role", invalid.Teaches)
@@ -328,9 +321,6 @@ func (p *planner) namedGroups(e *entry, role attendance.Role) (named, own []move
 		found := p.named(name)
 		if len(found) > 1 {
 			return nil, nil, invalid.New(field, invalid.ManyGroups, shorten(name))
-		}
-		if p.basic && found[0].ID == 0 {
-			return nil, nil, invalid.New("groups", invalid.NoGroup, shorten(name))
 		}
 		p.checkNewGroup(e, found[0])
 		m := move{group: found[0], part: store.Member}
