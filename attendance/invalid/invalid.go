@@ -126,7 +126,6 @@ const (
 	SharedPhone   Code = "shared_phone"   // number, lines
 	ReplacedPhone Code = "replaced_phone" // stored number, new number
 	ThirdGuardian Code = "third_guardian"
-	NeedsUpgrade  Code = "needs_upgrade"
 )
 
 // Codes about places, the geofences of the school.
@@ -247,7 +246,6 @@ const (
 	UnknownPost    Code = "unknown_post" // text
 	NoPost         Code = "no_post"
 	KeepsTeaching  Code = "keeps_teaching"   // post
-	TeachesForNow  Code = "teaches_for_now"  // post
 	TooManyMissing Code = "too_many_missing" // number now, number in the preview
 	NoSheet        Code = "no_sheet"         // name
 	FilledTwice    Code = "filled_twice"     // classes, first sheet, second sheet
@@ -293,7 +291,6 @@ var texts = map[Code]string{
 	SharedPhone:   "%v stands in %v lines: check that it belongs to a guardian of each of these pupils",
 	ReplacedPhone: "%v of a guardian is replaced by %v: check that the file is not older",
 	ThirdGuardian: "are two already, so this number has no place: change them on the pupil's page",
-	NeedsUpgrade:  "are not imported until all servers are upgraded: import the file again then",
 
 	Missing:    "is missing",
 	Unknown:    "is not known",
@@ -471,6 +468,5 @@ var texts = map[Code]string{
 	UnknownPost:    "is %q, which is unknown: the new account enters no lessons until you allow that",
 	NoPost:         "is empty: the new account has a teacher's permissions until you change that",
 	KeepsTeaching:  "is %q, but the account keeps a teacher's permissions until you change that",
-	TeachesForNow:  "is %q, but the new account has a teacher's permissions: upgrade all servers, then change that",
 	TooManyMissing: "lacks %v people now, and lacked %v in the preview: they stay active, so check the file again",
 }

@@ -16,8 +16,7 @@ type SheetChoice struct {
 // SheetChoices contains choices by the name of a sheet. The name "*" applies to every sheet.
 type SheetChoices map[string]SheetChoice
 
-// AddTo adds the choices to the options of [Client.StartImport]. Without choices it adds nothing, because nodes before
-// 0.8.0 refuse the parameter.
+// AddTo adds the choices to the options of [Client.StartImport]. Without choices it adds nothing.
 func (c SheetChoices) AddTo(options url.Values) error {
 	if len(c) == 0 {
 		return nil

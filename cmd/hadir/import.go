@@ -103,8 +103,7 @@ func (c *userImportCmd) Run(proc *process) error {
 	return nil
 }
 
-// addMapping adds the options that specify how to read the file's sheets and columns. It adds only those whose flags
-// are set, because a node of release 0.2.0 knows none of them.
+// addMapping adds the options that specify how to read the file's sheets and columns.
 func (c *userImportCmd) addMapping(options url.Values) error {
 	if c.Role != "" {
 		options.Set("role", c.Role)

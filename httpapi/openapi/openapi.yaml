@@ -4393,7 +4393,7 @@ paths:
             * applies to every sheet, and to a CSV file. read leaves a sheet out, or reads a sheet that lacks the
             identifiers of the others. class is the class of all its pupils; an empty class discards the class of its
             heading. no_header states that its first line is a person; its columns then have the titles #1, #2 and so
-            on. It needs every node to run 0.8.0 or later.
+            on.
           schema: {type: string}
         - name: role
           in: query

@@ -32,9 +32,6 @@ func TestImportTakesChoicesForSheets(t *testing.T) {
 	} {
 		w.wantPage(w.send(file, query(sheets)), http.StatusBadRequest, text)
 	}
-
-	w.setLevel(attendance.SheetChoiceLevel - 1)
-	w.want(w.send(file, query(long)), http.StatusServiceUnavailable, "upgrading")
 }
 
 func TestPreviewAppliesAChoiceForASheetOnlyAfterShowingIt(t *testing.T) {

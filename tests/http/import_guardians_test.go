@@ -90,17 +90,6 @@ func TestPreviewAsksWhoseNumberItIs(t *testing.T) {
 	w.wantGuardians("map[Dewi:[parent Budi / Siti +6280011112233] Eka:[father Joko]]")
 }
 
-func TestImportBelowTheLevelOfGuardiansStoresThePupils(t *testing.T) {
-	t.Parallel()
-	w := newImportWorld(t)
-	w.setLevel(attendance.GuardianLevel - 1)
-	w.node.set(func(n *fakeNode) { n.level = attendance.GuardianLevel - 1 })
-	r := w.importFile("nama,nis,HP Ibu\nDewi,260101,080011112233\nEka,260102,080099998888", "")
-	w.wantOutcomes(r, "created, created")
-	w.wantWarnings(r, "0 guardians are not imported until all servers are upgraded", "1 class is named by no column")
-	w.want(w.send(dapodikList, "phone_owner=mother"), http.StatusServiceUnavailable, "")
-}
-
 func TestImportWarnsOfAReplacedNumber(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)

@@ -210,15 +210,3 @@ func TestImportKeepsThePermissionsOfStoredAccounts(t *testing.T) {
 	wantWarnings(t, r, "Pegawai A keeps_teaching [Penjaga Sekolah]")
 	w.wantNonTeaching(first.Items[1].ID, first.Items[2].ID)
 }
-
-func TestImportBelowTheLevelOfNonTeachingWarns(t *testing.T) {
-	t.Parallel()
-	w := newImportWorld(t)
-	w.setLevel(attendance.NonTeachingLevel - 1)
-	w.node.set(func(n *fakeNode) { n.level = attendance.NonTeachingLevel - 1 })
-
-	r := w.importFile(staffList("Penjaga Sekolah", "Guru Mapel"), "")
-	w.wantOutcomes(r, "created, created")
-	wantWarnings(t, r, "Pegawai A teaches_for_now [Penjaga Sekolah]")
-	w.wantNonTeaching()
-}

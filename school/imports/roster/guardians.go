@@ -34,14 +34,6 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 	if len(e.guardians) == 0 {
 		return nil
 	}
-	// The cluster cannot store guardians until all its nodes are upgraded. Warn once.
-	if p.tx.Meta().Level < attendance.GuardianLevel {
-		if !p.lacksGuardians {
-			p.warnings = append(p.warnings, newDiagnostic("", 0, "", invalid.New(guardiansField, invalid.NeedsUpgrade)))
-		}
-		p.lacksGuardians = true
-		return nil
-	}
 	stored, err := p.tx.Guardians(w.ID)
 	if err != nil {
 		return err

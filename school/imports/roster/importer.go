@@ -185,9 +185,6 @@ func (m *Importer) start(ctx context.Context, c *access.Caller, file []byte, s s
 	if _, err := c.Read(ctx, s.consistency(), func(tx *access.Scope) error {
 		s.Began = cmp.Or(s.Began, tx.Meta().Clock)
 		switch {
-		// Any node may run the job, so every node must be new enough to understand the mapping.
-		case tx.Meta().Level < s.Mapping.level():
-			return cluster.ErrUpgrading
 		// A deactivation takes effect at once, so it cannot be planned for a later day.
 		case s.DeactivateMissing && s.On > m.today(tx):
 			return problem.InvalidQuery(invalid.New("deactivate_missing", invalid.Conflict, "a day in the future"))

@@ -82,19 +82,6 @@ func decodeStrictly(text string, into any) bool {
 	return json.Valid([]byte(text)) && decoder.Decode(into) == nil
 }
 
-// level returns the command level, the feature version that all nodes support, that the cluster needs for this mapping.
-// Any node may run the job, so all nodes must be new enough to understand it.
-func (m Mapping) level() uint32 {
-	statesNewRole := slices.Contains(slices.Collect(maps.Values(m.Columns)), newRoleField)
-	switch {
-	case len(m.Sheets) > 0 || statesNewRole:
-		return attendance.SheetChoiceLevel
-	case len(m.Columns) > 0 || m.Role != 0 || m.IgnoreHeadings || m.PhoneOwner != "":
-		return attendance.APILevel
-	}
-	return attendance.PeopleLevel
-}
-
 // Limits of a Mapping, which a job stores.
 const (
 	maxStated       = 200   // entries in Columns

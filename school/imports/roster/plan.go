@@ -75,8 +75,6 @@ type planner struct {
 
 	classless string // place of the last header that checkClass has warned of
 	needsRole bool   // The plan has a warning that rows lack their role.
-
-	lacksGuardians bool // The plan has a warning that the cluster cannot store guardians yet.
 }
 
 // newPlan plans the import of entries. caller is the id of the importing user.
