@@ -47,13 +47,9 @@ func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, ch
 	return m, changed || m.Role != checked.Mapping.Role || m.IgnoreHeadings != checked.Mapping.IgnoreHeadings
 }
 
-// readSheetChoice returns c with the choices that the user has changed for one sheet. input is the name of a hidden
-// field, and the prefix of the sheet's other fields. A browser omits an unchecked checkbox, so only the hidden field
-// shows that the form contained the sheet. Forms of release 0.7.0 lack that field.
+// readSheetChoice returns c with the choices that the user has changed for one sheet. input is the prefix of the
+// sheet's form fields.
 func readSheetChoice(values url.Values, input string, shown roster.Sheet, c roster.SheetChoice) roster.SheetChoice {
-	if !values.Has(input) {
-		return c
-	}
 	if isRead := values.Has(input + "-read"); isRead != shown.Read {
 		c.Read = &isRead
 	}

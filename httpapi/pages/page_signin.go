@@ -93,8 +93,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 		return nil, err
 	}
 	d.Next = s.returnURL(in.text("next"))
-	login := cmp.Or(in.text("login"), in.text("email")) // Forms of earlier releases name the field email.
-	secret := in.text("password")
+	login, secret := in.text("login"), in.text("password")
 	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
 		d.Error = "error.wrong"
 		return stay(http.StatusUnauthorized), nil

@@ -262,7 +262,7 @@ var probes = map[string]probe{
 	"GET /wall/counts":                   {shows: "X-{group}", noOwn: true},
 	"POST /wall":                         {body: "code=123456", media: formMedia, want: []int{http.StatusUnauthorized}},
 	"POST /check-in":                     {body: "type=out&key=" + key1, media: formMedia},
-	"POST /sign-in":                      {body: "email=ani@sekolah.test&password=rahasia", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /sign-in":                      {body: "login=ani@sekolah.test&password=rahasia", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /sign-out":                     {media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/servers/add":            button("", "current_password="+testPassword),
 	"POST /admin/servers/cancel":         {media: formMedia, want: []int{http.StatusSeeOther}},

@@ -226,7 +226,7 @@ func TestQueuedPage(t *testing.T) {
 	q := w.queue
 	q.set(func(q *fakeQueue) { q.queues = true })
 	b := w.browser()
-	postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {testPassword}})
+	postPage(w, b, "/sign-in", url.Values{"login": {emails[aniID]}, "password": {testPassword}})
 	r, page := postPage(w, b, "/check-in?lang=en", url.Values{"key": {key1}, "type": {"in"}})
 	wantParts(t, page, "Received at ", "No need to repeat.", "via n1", key1)
 	if r.StatusCode != http.StatusAccepted {

@@ -37,20 +37,19 @@ func TestImportTakesChoicesForSheets(t *testing.T) {
 func TestPreviewAppliesAChoiceForASheetOnlyAfterShowingIt(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	const sheet = "sheet-0=on&sheet-0-read=on&"
 	page := w.preview("Dewi\nEka\nFajar\n")
-	page = w.next(page, sheet+"column-0=name&sheet-0-class=X-2")
+	page = w.next(page, "column-0=name&sheet-0-class=X-2")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Impor 2 siswa", "“Dewi” dibaca sebagai judul kolom")
 
-	page = w.next(page, sheet+"column-0=name&sheet-0-class=X-2&sheet-0-person=on")
+	page = w.next(page, "column-0=name&sheet-0-class=X-2&sheet-0-person=on")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Pilih kolomnya di bawah")
-	page = w.next(page, sheet+"column-0=name&sheet-0-class=X-2&sheet-0-person=on")
+	page = w.next(page, "column-0=name&sheet-0-class=X-2&sheet-0-person=on")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "Impor 3 siswa")
 	if n := w.node.proposals(); n != 0 {
 		t.Fatalf("%d proposals before the choices were shown", n)
 	}
 
-	page = w.next(page, sheet+"column-0=name&sheet-0-class=X-2&sheet-0-person=on")
+	page = w.next(page, "column-0=name&sheet-0-class=X-2&sheet-0-person=on")
 	result := w.wantPage(w.get(adminID, page), http.StatusOK, "Lihat 3 orang yang baru")
 	wantAbsent(t, result, texttest.Phrase(t, "import.reading", "Kolom dan peran"))
 	link := regexp.MustCompile(`href="(/admin/people\?ids=.*?)"`).FindStringSubmatch(result)[1]
@@ -63,7 +62,7 @@ func TestChangeOfAdministratorsNeedsATick(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	page := w.preview("nama,email,level\nAni,ani@sekolah.test,admin\n")
-	w.wantPage(w.postForm(adminID, page, ""), http.StatusBadRequest, "Menjadi admin", `id="wrong-admins"`)
+	w.wantPage(w.postForm(adminID, page, readsSheet), http.StatusBadRequest, "Menjadi admin", `id="wrong-admins"`)
 	w.work()
 	if w.storedUser(aniID).Role != attendance.Student {
 		t.Fatal("a pupil has become an administrator without the tick")

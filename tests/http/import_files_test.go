@@ -211,7 +211,7 @@ func TestImportTakesAStatedMapping(t *testing.T) {
 // next sends the form of a preview, runs the job that it starts, and returns the address of its page.
 func (w importWorld) next(page, form string) string {
 	w.t.Helper()
-	response := w.postForm(adminID, page, form)
+	response := w.postForm(adminID, page, readsSheet+form)
 	w.want(response, http.StatusSeeOther, "")
 	w.work()
 	return response.Header.Get("Location")
@@ -230,7 +230,7 @@ func TestPreviewChangesTheMeaningOfColumns(t *testing.T) {
 	page := w.preview("Sekolah Contoh\nAnak,Kode,Sandi\nDewi,7,rahasia-sekali\n")
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "perlu kolom nama", "Dewi", `name="column-1"`)
 	wantAbsent(t, body, applyButton, "rahasia-sekali")
-	w.wantPage(w.postForm(adminID, page, ""), http.StatusBadRequest)
+	w.wantPage(w.postForm(adminID, page, readsSheet), http.StatusBadRequest)
 
 	page = w.next(page, "column-0=name&column-1=nisn&column-2=password&role=&check=on")
 	w.wantPage(w.get(adminID, page), http.StatusOK, "bukan nomor 10 digit", `<option value="nisn" selected>`)
@@ -258,7 +258,8 @@ func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
 	w.wantPage(w.get(adminID, w.next(fifth, "")), http.StatusOK, "kini tidak memuat 2 orang, saat diperiksa 1")
 
 	more := w.preview(ani, "deactivate_missing", "on")
-	w.wantPage(w.postForm(adminID, more, ""), http.StatusBadRequest, "menonaktifkan 3 dari 6", `id="wrong-confirm"`)
+	w.wantPage(w.postForm(adminID, more, readsSheet), http.StatusBadRequest,
+		"menonaktifkan 3 dari 6", `id="wrong-confirm"`)
 	w.work()
 	if !w.storedUser(budiID).Active || !w.storedUser(citraID).Active {
 		t.Fatal("pupils were deactivated without the confirmation")

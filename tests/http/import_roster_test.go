@@ -30,6 +30,8 @@ const (
 	importPath = "/api/v1/imports"
 	// applyButton starts the button that applies a preview.
 	applyButton = `<button class="main">`
+	// readsSheet starts every form that the preview of a file with one sheet sends.
+	readsSheet = "sheet-0-read=on&"
 )
 
 // importWorld is a world that runs imports.
@@ -334,7 +336,7 @@ func TestSecondImportKeepsThePasswordsThatPeopleHaveChosen(t *testing.T) {
 	} {
 		checked := w.upload(upload(file+"Eka,2,\n", "passwords", c.choice)).Header.Get("Location")
 		w.work()
-		w.want(w.postForm(adminID, checked, ""), http.StatusSeeOther, "")
+		w.want(w.postForm(adminID, checked, readsSheet), http.StatusSeeOther, "")
 		w.work()
 		w.want(w.signIn("1", c.password), http.StatusOK, "")
 	}
@@ -498,16 +500,17 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 	}
 
 	w.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
-	w.wantPage(w.postForm(adminID, checked, ""), http.StatusServiceUnavailable, "Terlalu sedikit server", applyButton)
+	w.wantPage(w.postForm(adminID, checked, readsSheet), http.StatusServiceUnavailable,
+		"Terlalu sedikit server", applyButton)
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
-	applied := w.postForm(adminID, checked, "").Header.Get("Location")
-	if again := w.postForm(adminID, checked, "").Header.Get("Location"); again != applied {
+	applied := w.postForm(adminID, checked, readsSheet).Header.Get("Location")
+	if again := w.postForm(adminID, checked, readsSheet).Header.Get("Location"); again != applied {
 		t.Errorf("pressing the button twice started %s and %s", applied, again)
 	}
 	w.work()
 	w.wantPage(w.get(adminID, applied), http.StatusOK, "Sudah diterapkan", applied+"/slips")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/people/import"), http.StatusOK, applied), checked)
-	w.wantPage(w.postForm(adminID, applied, ""), http.StatusNotFound)
+	w.wantPage(w.postForm(adminID, applied, readsSheet), http.StatusNotFound)
 	slips := w.get(adminID, applied+"/slips")
 	_, class, _ := strings.Cut(w.wantPage(slips, http.StatusOK, "Sari"), "<h2>X-1")
 	values := regexp.MustCompile(`<dd>(.*?)</dd>`).FindAllStringSubmatch(class, -1)

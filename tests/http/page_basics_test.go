@@ -61,12 +61,12 @@ func TestStudentPages(t *testing.T) {
 	}
 	w.want(w.get(0, "/assets/secret.css"), http.StatusNotFound, "not_found")
 
-	r, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {"wrong"}})
+	r, page = postPage(w, b, "/sign-in", url.Values{"login": {emails[aniID]}, "password": {"wrong"}})
 	wantParts(t, page, "Akun dan kata sandi tidak cocok.", emails[aniID])
 	if r.StatusCode != http.StatusUnauthorized {
 		t.Errorf("wrong password: %d", r.StatusCode)
 	}
-	_, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {testPassword}})
+	_, page = postPage(w, b, "/sign-in", url.Values{"login": {emails[aniID]}, "password": {testPassword}})
 	wantParts(t, page, "Ani · X-1", "Saya hadir", "Saya pulang", "Belum ada.")
 	if strings.Contains(page, `href="/cluster"`) || strings.Contains(page, "n1") || strings.Contains(page, "n2") {
 		t.Errorf("the page speaks of servers to a student:\n%s", page)
@@ -132,7 +132,7 @@ func TestStaffPages(t *testing.T) {
 		w.want(w.do(who, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
 	}
 	b := w.browser()
-	_, page := postPage(w, b, "/sign-in", url.Values{"email": {emails[teacherID]}, "password": {testPassword}})
+	_, page := postPage(w, b, "/sign-in", url.Values{"login": {emails[teacherID]}, "password": {testPassword}})
 	wantAbsent(t, page, `href="/cluster"`)
 	wantParts(t, page, `href="/groups/1"`)
 	_, page = getPage(w, b, "/groups/1")
@@ -146,7 +146,7 @@ func TestStaffPages(t *testing.T) {
 		t.Error("a teacher sees the actions of administrators")
 	}
 	admin := w.browser()
-	_, page = postPage(w, admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	_, page = postPage(w, admin, "/sign-in", url.Values{"login": {emails[adminID]}, "password": {testPassword}})
 	wantParts(t, page, "Layar penuh") // in a demo, the servers are the first page
 	_, page = getPage(w, admin, "/cluster")
 	wantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti pemimpin")

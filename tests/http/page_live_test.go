@@ -194,6 +194,6 @@ func TestOfflinePageHasNoPersonalData(t *testing.T) {
 func (w *world) signedIn(user int) *http.Client {
 	w.t.Helper()
 	b := w.browser()
-	postPage(w, b, "/sign-in", url.Values{"email": {emails[user]}, "password": {testPassword}})
+	postPage(w, b, "/sign-in", url.Values{"login": {emails[user]}, "password": {testPassword}})
 	return b
 }

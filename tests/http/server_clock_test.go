@@ -290,7 +290,7 @@ func TestSearchFindsCheckInsAndRollCallsOfAnyYear(t *testing.T) {
 	propose(attendance.PutFact{Content: call})
 	s.clock.Advance(400 * 24 * time.Hour)
 	propose(attendance.BeginDay{})
-	postPage(s.world, s.admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	postPage(s.world, s.admin, "/sign-in", url.Values{"login": {emails[adminID]}, "password": {testPassword}})
 
 	_, page := s.send("/admin/clock/suggest", "dated_from", "2026-11-23T06:58", "dated_until", "2026-11-23T07:30")
 	wantParts(t, page, "1 check-in may have a wrong time", "Roll calls: ", "right time is not known")

@@ -100,7 +100,7 @@ func TestStallIsReported(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.browser()
-	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	postPage(w, b, "/sign-in", url.Values{"login": {emails[adminID]}, "password": {testPassword}})
 	for _, c := range []struct {
 		node           int // n1 answers, n2 leads
 		stall          cluster.Stall
@@ -139,7 +139,7 @@ func TestDamageIsReported(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, func(c *httpapi.Config) { c.MetricsAllow = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")} })
 	b := w.browser()
-	postPage(w, b, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	postPage(w, b, "/sign-in", url.Values{"login": {emails[adminID]}, "password": {testPassword}})
 	wantParts(t, string(w.get(0, "/metrics").body), "hadir_damaged 0")
 	w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Nodes[0].Damaged = true } })
 

@@ -48,7 +48,7 @@ func newServerPages(t *testing.T) serverPages {
 	t.Helper()
 	w := newWorld(t, func(c *httpapi.Config) { c.Demo = nil })
 	s := serverPages{w, w.browser()}
-	postPage(w, s.admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+	postPage(w, s.admin, "/sign-in", url.Values{"login": {emails[adminID]}, "password": {testPassword}})
 	s.open("/cluster?lang=en")
 	return s
 }

@@ -258,10 +258,10 @@ func TestImportChangesNoMonthThatWasNotConfirmed(t *testing.T) {
 
 	beforeClosing := check()
 	o.closeNovember()
-	o.form(adminID, beforeClosing, "", http.StatusSeeOther)
+	o.form(adminID, beforeClosing, readsSheet, http.StatusSeeOther)
 	if err := o.importer.jobs.work(t.Context()); !errors.Is(err, jobs.ErrPermanent) {
 		t.Errorf("the import that was checked before the closing ends with %v", err)
 	}
-	wantParts(t, o.posted(check(), "", http.StatusBadRequest), "Tick each closed month")
+	wantParts(t, o.posted(check(), readsSheet, http.StatusBadRequest), "Tick each closed month")
 	o.wantListed("group_id=1&month=2026-11", 1, "Ani", "Budi")
 }

@@ -151,7 +151,7 @@ func (o *office) importList(changed *trueYear, file string, on attendance.Day, c
 	preview := o.open(job)
 	o.decide(preview, changed, complete != "", func() {
 		if len(preview.Texts("past")) == 0 {
-			o.form(adminID, job, "confirm=on", http.StatusSeeOther)
+			o.form(adminID, job, readsSheet+"confirm=on", http.StatusSeeOther)
 		}
 		o.importer.work()
 	})

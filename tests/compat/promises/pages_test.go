@@ -26,7 +26,7 @@ func cookiesOf(r response) string {
 
 // browser signs in with the form, and returns the cookies.
 func (s *site) browser(email, password string) string {
-	form := url.Values{"email": {email}, "password": {password}}
+	form := url.Values{"login": {email}, "email": {email}, "password": {password}} // 0.1.0 reads email.
 	return cookiesOf(s.call(newRequest("POST /sign-in", form, atPage(""))))
 }
 
