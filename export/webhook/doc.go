@@ -11,13 +11,12 @@
 //	X-Hadir-Event: attendance.accepted
 //	X-Hadir-Id: c7f2-1/10482            epoch of the history, and the event's seq
 //	X-Hadir-Timestamp: 1795388294      seconds since 1970
-//	X-Hadir-Signature: v1=<HMAC-SHA256 of timestamp, ".", body, in hexadecimal>
 //	Webhook-Id: c7f2-1/10482
 //	Webhook-Timestamp: 1795388294
 //	Webhook-Signature: v1,<HMAC-SHA256 of id, ".", timestamp, ".", body, in base64>
 //
-// The last three headers follow the Standard Webhooks specification. X-Hadir-Signature is kept for existing
-// receivers. The body is the event in the format of GET /logs. Any 2xx status acknowledges it.
+// The last three headers follow the Standard Webhooks specification. The body is the event in the format of
+// GET /logs. Any 2xx status acknowledges it.
 //
 // # Failures
 //

@@ -6,7 +6,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -32,17 +31,8 @@ var unavailable = []int{
 	http.StatusGatewayTimeout,
 }
 
-// Sign returns the signature of a body that is sent at a time, in seconds since 1970.
-func Sign(secret []byte, at string, body []byte) string {
-	h := hmac.New(sha256.New, secret)
-	h.Write([]byte(at))
-	h.Write([]byte("."))
-	h.Write(body)
-	return "v1=" + hex.EncodeToString(h.Sum(nil))
-}
-
-// SignStandard returns the signature of Standard Webhooks (standardwebhooks.com), which also covers the id. A secret in
-// the form of that specification, whsec_ and base64, stands for its decoded bytes. Any other secret is the key itself.
+// SignStandard returns the signature of Standard Webhooks (standardwebhooks.com). A secret in the form of that
+// specification, whsec_ and base64, stands for its decoded bytes. Any other secret is the key itself.
 func SignStandard(secret []byte, id, at string, body []byte) string {
 	if encoded, ok := strings.CutPrefix(string(secret), "whsec_"); ok {
 		if key, err := base64.StdEncoding.DecodeString(encoded); err == nil {
@@ -70,7 +60,7 @@ func newSender(h Hook, timeout time.Duration) *sender {
 	return &sender{hook: h, client: outbound.NewClient(reach, timeout)}
 }
 
-// send posts an event with its signatures. The id of the delivery contains epoch, which changes when the cluster is
+// send posts an event with its signature. The id of the delivery contains epoch, which changes when the cluster is
 // restored from a backup, because sequence numbers are then used again. errRefused concerns only this event. Any other
 // error means that the endpoint is unavailable.
 func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now time.Time) error {
@@ -83,7 +73,7 @@ func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now
 	id, at := epoch+"/"+strconv.FormatUint(e.Seq, 10), strconv.FormatInt(now.Unix(), 10)
 	for name, value := range map[string]string{
 		"Content-Type": "application/json", "User-Agent": "hadir", "X-Hadir-Event": e.Type.String(),
-		"X-Hadir-Id": id, "X-Hadir-Timestamp": at, "X-Hadir-Signature": Sign(s.hook.Secret, at, body),
+		"X-Hadir-Id": id, "X-Hadir-Timestamp": at,
 		"Webhook-Id": id, "Webhook-Timestamp": at, "Webhook-Signature": SignStandard(s.hook.Secret, id, at, body),
 	} {
 		r.Header.Set(name, value)

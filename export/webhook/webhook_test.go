@@ -2,9 +2,6 @@ package webhook
 
 import (
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -251,12 +248,6 @@ func (e *endpoint) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		e.t.Error(err)
 	}
 	at := r.Header.Get("X-Hadir-Timestamp")
-	sum := hmac.New(sha256.New, []byte(secret))
-	sum.Write([]byte(at + "."))
-	sum.Write(body)
-	if got, want := r.Header.Get("X-Hadir-Signature"), "v1="+hex.EncodeToString(sum.Sum(nil)); got != want {
-		e.t.Errorf("signature %s, want %s", got, want)
-	}
 	id := r.Header.Get("X-Hadir-Id")
 	got := [...]string{r.Header.Get("Webhook-Id"), r.Header.Get("Webhook-Timestamp"), r.Header.Get("Webhook-Signature")}
 	if want := [...]string{id, at, SignStandard([]byte(secret), id, at, body)}; got != want {

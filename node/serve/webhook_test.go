@@ -46,8 +46,9 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 	var refusals atomic.Int32 // remaining
 	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
-		want := webhook.Sign([]byte(strings.ReplaceAll(secret, " ", "-")), r.Header.Get("X-Hadir-Timestamp"), body)
-		if err != nil || r.Header.Get("X-Hadir-Signature") != want {
+		key := []byte(strings.ReplaceAll(secret, " ", "-"))
+		want := webhook.SignStandard(key, r.Header.Get("Webhook-Id"), r.Header.Get("Webhook-Timestamp"), body)
+		if err != nil || r.Header.Get("Webhook-Signature") != want {
 			t.Errorf("%v: %s", r.Header, body)
 		}
 		ids <- r.Header.Get("X-Hadir-Id")
