@@ -15,7 +15,7 @@ func (c Client) SignIn(ctx context.Context, login, password string) (Client, err
 	var out struct {
 		Token string `json:"token"`
 	}
-	in := map[string]string{"email": login, "password": password} // nodes of all versions know this field
+	in := map[string]string{"email": login, "password": password} // email accepts any login
 	if err := c.Call(ctx, http.MethodPost, "/api/v1/session", "", in, &out); err != nil {
 		return c, fmt.Errorf("sign in as %s: %w", login, err)
 	}

@@ -50,7 +50,7 @@ func (c *healthCmd) Run(proc *process) error {
 		return fmt.Errorf("the node does not answer: %w", err)
 	}
 	// /health lists what needs attention. Its text replaces the response of /healthz, or follows the response of
-	// /readyz. An older node, or a node that awaits setup, does not serve it.
+	// /readyz. A node that awaits setup does not serve it.
 	found, text, err := fetchText(ctx, client, base+"/health")
 	if err == nil && found == http.StatusOK {
 		body = choose(c.Ready, body+strings.TrimPrefix(text, "ok\n"), text)

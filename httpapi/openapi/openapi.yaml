@@ -10,8 +10,7 @@ info:
     A check-in reports that a person arrives or leaves. The cluster decides it: it commits an outcome, such as accepted
     or duplicate. An accepted check-in is a record. Each decision is stored as an event with a sequence number (seq). A
     school session is a block of school hours, for which each person gets one attendance code, such as present, late or
-    absent. A group is a class or a department. The command level is the version of the replicated commands that all
-    nodes understand; it rises after an upgrade.
+    absent. A group is a class or a department.
 
     Sign in at POST /api/v1/session and send the token as Authorization: Bearer, or let a browser keep the cookie. A
     script sends an API token instead (POST /tokens), which has the role admin. Each operation lists the roles that may
@@ -1173,11 +1172,11 @@ paths:
       summary: Close a month
       description: >-
         Stores a fixed copy of the month's attendance, called a revision, for each group whose results are new or have
-        changed. It is safe to repeat. Below command level 18, groups with more than 100 people stay open. In a closed
-        month, a note or a correction needs an administrator and a reason, and stores the next revision. With extended
-        permissions, the principal may also close a month, but can store only the first revision.
+        changed. It is safe to repeat. In a closed month, a note or a correction needs an administrator and a reason,
+        and stores the next revision. With extended permissions, the principal may also close a month, but can store
+        only the first revision.
       x-access: {admin: allowed}
-      x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]
+      x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome]
       requestBody:
         required: true
         content:
@@ -2662,8 +2661,7 @@ paths:
         Earlier totals are the days that a pupil missed before hadir counted the pupil's attendance, from the start of a
         semester to the day in last. Only the report card uses them, in place of the attendance codes of those days. A
         pupil has at most one entry in a semester. The sum cannot exceed the school days of the period. The teachers of
-        the pupil's current class may enter them, and so may the principal with extended permissions. Needs command
-        level 18.
+        the pupil's current class may enter them, and so may the principal with extended permissions.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, too_many, unknown_user]
       parameters:
@@ -5282,7 +5280,7 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
-          description: Evidence that the person was at school. Below command level 11, it is omitted from decisions.
+          description: Evidence that the person was at school. Omitted from decisions stored by version 0.1.0.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
@@ -5324,7 +5322,7 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
-          description: Evidence that the person was at school. Below command level 11, it is omitted from decisions.
+          description: Evidence that the person was at school. Omitted from decisions stored by version 0.1.0.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
@@ -6107,9 +6105,6 @@ components:
             examples: [9]
             description: Number of pupils who are missing or late, or who await a decision.
           of: {type: integer, examples: [36], description: Number of pupils in the class who are expected at school.}
-          not_taken:
-            type: boolean
-            description: Unused since 0.5.0, because an unconfirmed absence causes no notice.
     Telling:
       type: object
       description: Whether a pupil's parents were notified about one school session.
@@ -6122,18 +6117,16 @@ components:
         date: {$ref: '#/components/schemas/Date', description: Day of the school session.}
         session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
         status:
-          enum: [sent, told, discarded, asked, waiting, not_taken, held, stuck, failed, expired, retracted, no_number, sign]
+          enum: [sent, told, discarded, asked, waiting, not_taken, held, stuck, failed, expired, retracted, no_number]
           examples: [held]
           description: >-
             Notification status. asked: a guardian has requested leave. stuck: the gateway is failing. retracted: the
-            pupil is absent again after a retraction. not_taken: the absence is unconfirmed. sign: unused since 0.5.0.
+            pupil is absent again after a retraction. not_taken: the absence is unconfirmed.
         open: {type: boolean, examples: [true], description: True if a member of staff must follow up.}
         type: {enum: [absent, late, retraction], examples: [absent], description: Type of the most urgent message.}
         notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: Ids of the unsent messages.}
         holds: {$ref: '#/components/schemas/Holds'}
         fault: {type: string, examples: [number], description: Error code of the last failed attempt.}
-        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: Unused since 0.5.0.}
-        sign_at: {$ref: '#/components/schemas/Time', description: Unused since 0.5.0.}
         told_at:
           $ref: '#/components/schemas/Time'
           description: Time at which a message was sent, or a member of staff notified the parents.
@@ -6789,12 +6782,12 @@ components:
       description: >-
         True if the leave runs without interruption: the time from applies to the first day, and until to the last day.
         By default, both times apply on each day. The field is stored only if the note has a time and covers several
-        days. Responses omit it unless it is true. Needs command level 15.
+        days. Responses omit it unless it is true.
     NoteYields:
       type: boolean
       description: >-
-        True if the person's other approved notes take priority, even if they are older. From command level 15, this is
-        the default for a new batch; send false to override those notes. Responses omit the field unless it is true.
+        True if the person's other approved notes take priority, even if they are older. This is the default for a new
+        batch; send false to override those notes. Responses omit the field unless it is true.
     NoteReason:
       type: string
       enum: ['', annual_leave, official_travel, sent_home, permit]
@@ -7444,7 +7437,10 @@ components:
           type: integer
           description: Number of check-ins that the node has received since its start. Omitted if it is unknown.
         version: {type: string, description: Version of hadir., examples: ['1.0.0']}
-        level: {type: integer, description: Highest command level that the node understands., examples: [1]}
+        level:
+          type: integer
+          description: Highest command level that the node understands, which is the version of the replicated commands.
+          examples: [20]
         started_at:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: Start time; null when unknown.
@@ -7472,7 +7468,7 @@ components:
           type: number
           description: >-
             Typical duration of the node's recent synced log writes, in milliseconds. Omitted if it is unknown, such as
-            for a node that is unreachable, is idle, or runs 0.6.0 or earlier.
+            for a node that is unreachable or idle.
           examples: [1.85]
         slow_disk:
           type: boolean
