@@ -15,10 +15,7 @@ import (
 
 func (s *Site) meRoutes() []auth.Route {
 	p := newPage(s, "me", readMe)
-	return []auth.Route{
-		get(mePath, access.SignedIn.About(access.Self), p.show).FromHome(),
-		get("/more", access.Staff.About(access.Self), p.show).FromHome(), // its address up to release 0.3.0
-	}
+	return []auth.Route{get(mePath, access.SignedIn.About(access.Self), p.show).FromHome()}
 }
 
 // readMe reads the Me page, a menu with the user's own attendance and account. For a teacher, it also lists the work

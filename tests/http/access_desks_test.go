@@ -176,7 +176,7 @@ func TestWeeklyDutyAppliesOnItsWeekday(t *testing.T) {
 	s.wantWords(adminID, "/admin/duties", "Guru Front desk · Every Tuesday · 23 Nov 2026 – 1 Dec 2026")
 	for day, want := range map[string]bool{monday: false, tuesday: true, "2026-12-01": true, "2026-12-08": false} {
 		s.setClock(day, "07:00")
-		if got := strings.Contains(s.page(teacherID, "/more"), `href="/desk"`); got != want {
+		if got := strings.Contains(s.page(teacherID, "/me"), `href="/desk"`); got != want {
 			t.Errorf("%s: link to the front desk: %t", day, got)
 		}
 	}

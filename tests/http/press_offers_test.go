@@ -23,7 +23,6 @@ var notOffered = map[string]string{
 	"POST /admin/people/{id}/password": "a form of release 0.6.0",
 	"POST /history/sick":               "a form of release 0.7.0",
 
-	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
 	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
