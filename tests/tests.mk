@@ -69,7 +69,7 @@ cover: assets ## Common: report test coverage by top-level package, and write co
 	@rm .cache/coverage.raw
 	@echo "To see the uncovered lines, run: go tool cover -html=coverage.out"
 
-LONG    ?= $(SLOT)
+LONG    ?=
 SINCE   ?=
 RUNLONG := go run ./tests/tools/runlong -since '$(SINCE)'
 
@@ -162,14 +162,3 @@ screenshots: assets ## Generator: capture every page into screenshots/ (needs Ch
 .PHONY: pictures
 pictures: assets ## Generator: retake the screenshots in the manual and the README (needs Chromium and the font Roboto)
 	go run ./tests/browser/screenshots -manual -dir docs
-
-# Earlier releases have these targets and the variable SLOT, so they remain as aliases.
-.PHONY: slot slots slot-packages slot-names fuzz-rotating mutants-rotating
-slot: test-long
-slots: list-long
-slot-packages: long-packages
-slot-names:
-	@$(RUNLONG) -list $(or $(LONG),due) | cut -d ' ' -f 1
-fuzz-rotating mutants-rotating: SHARE = $(shell echo $$(($(HADIR_SEED) % 24 + 1)))/24
-fuzz-rotating: fuzz
-mutants-rotating: mutants

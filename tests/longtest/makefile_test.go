@@ -18,11 +18,10 @@ const printArguments = `#!/bin/sh
 printf '<%s>\n' "$@" "$GOBIN" "$HADIR_BIN" "$HADIR_MYSQLD"
 `
 
-// makefiles returns the paths of the Makefile and of the files that it includes.
-func makefiles(t *testing.T) []string {
-	t.Helper()
+// makefilesOf returns the paths of the Makefile and of the files that its text includes.
+func makefilesOf(makefile string) []string {
 	paths := []string{"Makefile"}
-	for _, include := range regexp.MustCompile(`(?m)^include (\S+)$`).FindAllStringSubmatch(read(t, "Makefile"), -1) {
+	for _, include := range regexp.MustCompile(`(?m)^include (\S+)$`).FindAllStringSubmatch(makefile, -1) {
 		paths = append(paths, include[1])
 	}
 	return paths
@@ -32,7 +31,7 @@ func makefiles(t *testing.T) []string {
 func readMakefiles(t *testing.T) string {
 	t.Helper()
 	var text strings.Builder
-	for _, path := range makefiles(t) {
+	for _, path := range makefilesOf(read(t, "Makefile")) {
 		text.WriteString(read(t, path))
 	}
 	return text.String()
@@ -44,7 +43,7 @@ func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
 	must(t, err)
 	clone := filepath.Join(temp, "Tugas Jum'at é (2)")
 	files := map[string]string{"internal/release/release.go": ""}
-	for _, name := range makefiles(t) {
+	for _, name := range makefilesOf(read(t, "Makefile")) {
 		files[name] = read(t, name)
 	}
 	for name := range strings.FieldsSeq("path/go path/micromamba path/install deploy/dist.sh") {
@@ -114,23 +113,41 @@ func commandTargets(makefile string) (names []string) {
 	return names
 }
 
-// Scripts may call any target, even one that make help-all does not list.
-func TestMakeTargetsOfReleasesStillExist(t *testing.T) {
-	current := commandTargets(readMakefiles(t))
-	for _, r := range release.Earlier() {
-		// In CI the clone belongs to another user. git cat-file executes nothing from it.
-		makefile, err := exec.CommandContext(t.Context(),
-			"git", "-C", root, "-c", "safe.directory=*", "cat-file", "blob", r.Commit+":Makefile").Output()
-		needs.Check(t, "history", err)
+// removedTargets contains the targets of the previous release that are gone. CHANGELOG.md gives their replacements.
+var removedTargets = []string{
+	"slot", "slots", "slot-packages", "slot-names", "fuzz-rotating", "mutants-rotating",
+	"check-cross", "check-darwin", "check-windows",
+}
 
-		released := commandTargets(string(makefile))
-		if !slices.Contains(released, "build") {
-			t.Fatalf("cannot parse the Makefile of %s: found the targets %q", r.Version, released)
+// releasedFile returns the text of a file in the previous release.
+func releasedFile(t *testing.T, path string) string {
+	t.Helper()
+	// In CI the clone belongs to another user. git cat-file executes nothing from it.
+	text, err := exec.CommandContext(t.Context(),
+		"git", "-C", root, "-c", "safe.directory=*", "cat-file", "blob", release.Previous().Commit+":"+path).Output()
+	needs.Check(t, "history", err)
+	return string(text)
+}
+
+// Scripts may call any target, even one that make help-all does not list.
+func TestMakeTargetsOfPreviousReleaseStillExist(t *testing.T) {
+	var released []string
+	for _, path := range makefilesOf(releasedFile(t, "Makefile")) {
+		released = append(released, commandTargets(releasedFile(t, path))...)
+	}
+	if !slices.Contains(released, "build") || !slices.Contains(released, "test") {
+		t.Fatalf("cannot parse the makefiles of the previous release: found the targets %q", released)
+	}
+
+	current := commandTargets(readMakefiles(t))
+	for _, target := range released {
+		if !slices.Contains(current, target) && !slices.Contains(removedTargets, target) {
+			t.Errorf("make %s is gone: restore it, or add it to removedTargets and the changelog", target)
 		}
-		for _, target := range released {
-			if !slices.Contains(current, target) {
-				t.Errorf("make %s of %s is gone: keep it as an alias", target, r.Version)
-			}
+	}
+	for _, target := range removedTargets {
+		if slices.Contains(current, target) || !slices.Contains(released, target) {
+			t.Errorf("make %s was not removed since the previous release: delete it from removedTargets", target)
 		}
 	}
 }

@@ -22,9 +22,6 @@ type Suite struct {
 	Tests  []string // the test functions that it runs at full size
 	Debian []string // packages that it needs beyond those of every run
 
-	// Aliases are other names that select the suite.
-	Aliases []string
-
 	// Folders has the paths of what the suite checks, from the top of the clone: folders with all that is below them,
 	// or files. A path may be a pattern of [path.Match]. The files of the long tests need not be named.
 	Folders []string
@@ -37,7 +34,7 @@ var otherBrowsers = []string{"firefox-esr", "webkit2gtk-driver", "gir1.2-webkit2
 var All = []Suite{
 	long("first-start", "./tests/system ./node/serve", "TestFirstStartLeadsToASignIn",
 		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer",
-		"TestSetupBehindNginxHasOnlyTheAdvertisedAddress").alias("proxy").
+		"TestSetupBehindNginxHasOnlyTheAdvertisedAddress").
 		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers " +
 			"httpapi/pages/servers_address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
@@ -106,7 +103,7 @@ var All = []Suite{
 		"TestCachedClassListsEqualFreshOnes", "TestCachedAttendanceCodesEqualFreshOnes",
 		"TestIndexesEqualFreshOnesAfterRestoresPruningAndTimeCorrections",
 		"TestNoAttendanceCodeChangesOutsideTheEffectOfAnEvent",
-		"TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater").alias("letters", "rolls", "effects").
+		"TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater").
 		checks("attendance/*.go school/register store/follow.go store/register.go store/turnouts.go fsm " +
 			"tests/schoolday"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
@@ -115,7 +112,7 @@ var All = []Suite{
 		"TestPhoneChecksInWhileAFrozenTabBlocksItsDisk", "TestKioskDeliversCardsWhileAFrozenTabBlocksItsDisk").
 		checks("ui/src school/checkin"),
 	long("browsers", "./tests/browser", "TestMorningWithOutagesInFirefox", "TestMorningWithOutagesInWebKit").
-		with(otherBrowsers...).alias("firefox", "webkit").
+		with(otherBrowsers...).
 		checks("ui/src ui/build httpapi/web/request.go tests/browser/webdriver"),
 	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(otherBrowsers...).
 		checks("ui/css ui/templates tests/browser/webdriver"),
@@ -161,10 +158,9 @@ var All = []Suite{
 	call("mysql", "mysql-test").
 		checks("export/*.go export/migrations tests/export"),
 	call("upgrades", "upgrade-test", "HADIR_UPGRADE_FROM=all").
-		alias("from-0.1.0", "from-0.2.0", "from-0.3.0", "from-0.4.0").
 		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
 			"tests/compat/promises tests/released"),
-	call("builds", "dist", "build-other-systems", "check-peers").alias("dist", "other-systems").
+	call("builds", "dist", "build-other-systems", "check-peers").
 		checks("deploy/dist.sh deploy/deploy.mk deploy/licenses.sh deploy/deb go.mod ui/package.json " +
 			"ui/build/licenses.mjs tests/bench/peers client/api client/bench tests/bench/slow " +
 			"tests/system/harness */*/*_other.go */*/*_unix.go"),
@@ -173,8 +169,8 @@ var All = []Suite{
 	call("date", "test", "DATE=future", "PKG=./...").
 		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
 
-	race("cluster", "./cluster").alias("race-cluster-1", "race-cluster-2").checks("cluster"),
-	race("http", "./tests/http").alias("race-httpapi-1", "race-httpapi-2").checks("httpapi tests/http"),
+	race("cluster", "./cluster").checks("cluster"),
+	race("http", "./tests/http").checks("httpapi tests/http"),
 	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
 	race("export", "./export/... ./tests/export").checks("export"),
 	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
@@ -215,11 +211,6 @@ func (s Suite) with(packages ...string) Suite {
 	return s
 }
 
-func (s Suite) alias(names ...string) Suite {
-	s.Aliases = names
-	return s
-}
-
 func (s Suite) set(variable string) Suite {
 	s.Make = append(s.Make, variable)
 	return s
@@ -234,9 +225,9 @@ func (s Suite) checks(folders string) Suite {
 // ErrUnknown means that no suite has a name.
 var ErrUnknown = errors.New("no such long test: make list-long lists them")
 
-// Named returns the step of [Full] with a name or an alias, or ErrUnknown.
+// Named returns the step of [Full] with a name, or ErrUnknown.
 func Named(name string) (Suite, error) {
-	i := slices.IndexFunc(Full, func(s Suite) bool { return s.Name == name || slices.Contains(s.Aliases, name) })
+	i := slices.IndexFunc(Full, func(s Suite) bool { return s.Name == name })
 	if i < 0 {
 		return Suite{}, fmt.Errorf("%q: %w", name, ErrUnknown)
 	}

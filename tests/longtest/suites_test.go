@@ -149,7 +149,7 @@ func TestSuitesShareNoNameOrTestAndCallExistingTargets(t *testing.T) {
 	makefile := readMakefiles(t)
 	seen := make(map[string]bool)
 	for _, s := range Full {
-		for _, name := range slices.Concat([]string{s.Name}, s.Aliases, s.Tests) {
+		for _, name := range slices.Concat([]string{s.Name}, s.Tests) {
 			if seen[name] {
 				t.Errorf("two suites contain %s", name)
 			}

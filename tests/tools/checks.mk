@@ -151,8 +151,3 @@ build-other-systems:
 .PHONY: check-peers
 check-peers: ## Check: vet the separate module of bench-peers
 	cd tests/bench/peers && go mod tidy -diff && go vet .
-
-# Earlier releases have these targets, so they remain as aliases.
-.PHONY: check-cross check-darwin check-windows
-check-cross: build-other-systems
-check-darwin check-windows: check-other-systems

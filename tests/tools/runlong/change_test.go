@@ -67,7 +67,7 @@ func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 
 func TestChooseKnowsNamesAndAll(t *testing.T) {
 	for words, want := range map[string]int{
-		"all": len(longtest.All), "full": len(longtest.Full), "mysql chaos": 2, "from-0.1.0 upgrades": 1,
+		"all": len(longtest.All), "full": len(longtest.Full), "mysql chaos": 2, "upgrades upgrades": 1,
 		"test mutants": 2, "": 0, "mysql nothing": 0,
 	} {
 		got, err := choose(strings.Fields(words), "")
