@@ -114,7 +114,7 @@ test-ui: assets
 .PHONY: upgrade-test
 upgrade-test: ## Test: test compatibility, upgrade and rollback (HADIR_UPGRADE_FROM: a version, or all)
 	@HADIR_TEST_REQUIRE=history,redis,mysql,zbarimg $(MAKE) --no-print-directory test-system PKG='./tests/compat/promises ./tests/system' \
-		RUN='Releases|ARelease|RollingUpgrade|NodesRollBack|AnotherProtocol'
+		RUN='Releases|ARelease|EachRelease|PreviousRelease|OlderRelease|RollingUpgrade|NodesRollBack'
 
 .PHONY: mysql-test
 mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## Test: test the export on real MySQL servers (needs micromamba)

@@ -159,7 +159,7 @@ var All = []Suite{
 		checks("export/*.go export/migrations tests/export"),
 	call("upgrades", "upgrade-test", "HADIR_UPGRADE_FROM=all").
 		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
-			"tests/compat/promises tests/released"),
+			"tests/compat/promises tests/released tests/system/upgrade*_test.go"),
 	call("builds", "dist", "build-other-systems", "check-peers").
 		checks("deploy/dist.sh deploy/deploy.mk deploy/licenses.sh deploy/deb go.mod ui/package.json " +
 			"ui/build/licenses.mjs tests/bench/peers client/api client/bench tests/bench/slow " +
