@@ -123,8 +123,8 @@ func (s *school) viewCommand(name string, args ...string) {
 	s.view("hadir "+name, v)
 }
 
-// runCommands runs commands of both binaries against the upgraded nodes.
-func (g *guard) runCommands() {
+// verifyCopies checks that the upgraded nodes agree with each other, and with their SQL exports.
+func (g *guard) verifyCopies() {
 	s := g.school
 	for _, args := range [][]string{{"cluster", "verify"}, {"export", "verify"}} {
 		s.await("hadir "+strings.Join(args, " "), func() error { // the result is incomplete while a node catches up
@@ -135,13 +135,16 @@ func (g *guard) runCommands() {
 			return nil
 		})
 	}
+}
 
+// runReleasedCommands runs commands of the released binary against the upgraded nodes.
+func (g *guard) runReleasedCommands() {
 	for _, args := range [][]string{
 		{"cluster", "status"},
 		{"user", "import", writeFile(g.t, "people.csv", "name,email,role\nFile,file@school.example,student\n")},
 		{"backup", filepath.Join(g.t.TempDir(), "new.backup")},
 	} {
-		if _, err := s.command(g.old, args...); err != nil {
+		if _, err := g.school.command(g.old, args...); err != nil {
 			g.add(programs, "hadir %s of the release fails at an upgraded node: %v", args[0], err)
 		}
 	}

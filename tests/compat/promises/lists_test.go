@@ -2,17 +2,12 @@ package promises_test
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 )
 
 // keptList is a list of people that a school imports again and again.
-type keptList struct {
-	name, file string
-	// remedy is the parameter columns that the changelog gives to users of releases before 0.7.0, or "".
-	remedy string
-}
+type keptList struct{ name, file string }
 
 // keptLists use the titles that have gained a meaning, or that could gain one. No two lists share a person.
 var keptLists = []keptList{
@@ -26,14 +21,8 @@ var keptLists = []keptList{
 	{name: accessList, file: "nip,nama guru,hak akses\n" +
 		"198501012010011002,Joko Contoh,Guru\n198501012010011003,Kirana Contoh,Admin\n"},
 	{name: "types of users", file: "username,nama,tipe pengguna\nlukman,Lukman Contoh,guru\nmaya,Maya Contoh,siswa\n"},
-	{
-		name: "level", file: "username,nama,level\nnanda,Nanda Contoh,admin\noka,Oka Contoh,siswa\n",
-		remedy: `{"level":"ignore"}`,
-	},
-	{
-		name: "parallel classes", file: "nis,nama,kelas,Kelas Paralel\n2651,Putri Contoh,1,A\n",
-		remedy: `{"Kelas Paralel":"ignore"}`,
-	},
+	{name: "level", file: "username,nama,level\nnanda,Nanda Contoh,admin\noka,Oka Contoh,siswa\n"},
+	{name: "parallel classes", file: "nis,nama,kelas,Kelas Paralel\n2651,Putri Contoh,1,A\n"},
 }
 
 // accessList names the list whose first person the school makes an administrator by hand.
@@ -60,11 +49,7 @@ func (g *guard) followLists(sv services) {
 	awaitUpkeep(s.site)
 	before := len(s.events())
 	for _, l := range keptLists {
-		line := "POST /imports"
-		if l.remedy != "" && !since(g.release, "0.7.0") {
-			line += "?columns=" + url.QueryEscape(l.remedy)
-		}
-		report := s.job(l.name+" again", line, l.file).body
+		report := s.job(l.name+" again", "POST /imports", l.file).body
 		if rows := number(report, "rows"); number(report, "unchanged") != rows || rows == 0 {
 			g.add(programs, "the list %q changes something after the upgrade: %v", l.name, list(report, "items"))
 		}

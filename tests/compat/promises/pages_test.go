@@ -153,6 +153,16 @@ func wordsOf(root *html.Node) (words []string) {
 	return words
 }
 
+// isQueuedPupil reports whether a name belongs to a pupil who checks in only while there is no quorum.
+func isQueuedPupil(name string) bool {
+	for n := firstQueued; n < students; n++ {
+		if name == fmt.Sprint("Student ", n) {
+			return true
+		}
+	}
+	return false
+}
+
 // crawl follows the links as each role, and returns one page of each kind.
 func (s *school) crawl() (pages []page) {
 	for role, cookie := range s.browsers {
@@ -173,6 +183,9 @@ func (s *school) crawl() (pages []page) {
 			p := page{role: role, path: path, media: r.media}
 			if printed.MatchString(path) || slices.Contains(s.prints, path) {
 				p.words = wordsOf(root)
+			}
+			if strings.HasPrefix(path, "/recap/absentees") { // The upgraded nodes decide the queued arrivals.
+				p.words = slices.DeleteFunc(p.words, isQueuedPupil)
 			}
 			pages = append(pages, p)
 			for n := range root.Descendants() {
@@ -211,6 +224,15 @@ func (g *guard) comparePages() {
 			if !slices.Contains(words, word) {
 				g.add(programs, "the page %s of the %s lacks %q", p.path, p.role, word)
 			}
+		}
+	}
+}
+
+// compareBrowsers checks that the cookies of the release still keep each role signed in.
+func (g *guard) compareBrowsers() {
+	for role, cookie := range g.school.browsers {
+		if r := g.school.call(newRequest("GET "+prefix+"/session", nil, atPage(cookie))); !r.ok() {
+			g.add(storage, "upgrade: the cookie of the %s gets %s", role, r)
 		}
 	}
 }

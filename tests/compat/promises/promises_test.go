@@ -1,21 +1,23 @@
-// Package promises_test verifies the two compatibility guarantees of every release:
+// Package promises_test verifies the two compatibility guarantees:
 //
-//  1. A client written for the release keeps working.
-//  2. All data that the release stored remains readable.
+//  1. A client written for the previous release keeps working.
+//  2. All data that any release has stored remains readable.
 //
-// The tests run the same scenario, called the story, against the released binary and the current binary, and compare
-// the responses. The current binary then restores the release's backup, and starts on the release's data directories.
-// Further tests upgrade a school that was set up in the browser, restore it from its nightly backup, upgrade a hosted
-// school that has sent one-time keys to a guardian, and upgrade a school after a time correction and after a restore.
-// Lists of people that the release has imported must change nothing when the current binary imports them again.
-// HADIR_UPGRADE_FROM selects the releases.
+// The tests run a scenario, called the story, against a released binary. The current binary then restores the release's
+// backup, and starts on the release's data directories. Further tests upgrade a school that was set up in the browser,
+// restore it from its nightly backup, upgrade a hosted school that has sent one-time keys to a guardian, and upgrade a
+// school after a time correction and after a restore. HADIR_UPGRADE_FROM selects the releases.
+//
+// For the previous release, the tests also run the story against the current binary, and compare the responses. They
+// compare the commands, flags, metrics, pages, stream, webhook headers and SQL columns. Lists of people that the
+// release has imported must change nothing when the current binary imports them again.
 //
 // Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
 // attendance codes may differ only between absent (A) and unknown (?).
 //
 // The story represents a client written for the releases. It uses no server types, and may only be extended: if a
 // request must change, compatibility is broken. The test fails if the story omits a route, event type or fact kind
-// that the newest release documents.
+// that the previous release documents.
 package promises_test
 
 import (
@@ -66,12 +68,14 @@ func since(r release.Release, version string) bool {
 	return slices.Contains(release.Earlier()[first:], r)
 }
 
+// isPrevious reports whether r is the previous release. Only its clients are promised to keep working.
+func isPrevious(r release.Release) bool { return r == release.Previous() }
+
 // run runs the independent parts at the same time, because each of them mostly waits. Then it compares the stories.
 func (g *guard) run(sv services) {
 	var old, again *school // nil unless the story has come to its end
 	described := make(chan *document, 1)
 	parts := map[string]func(*guard){
-		"commands": func(g *guard) { g.compareCommands(commandsOf(g.t, g.old), commandsOf(g.t, g.current)) },
 		"released": func(g *guard) {
 			g.liveWithRelease(sv, described)
 			old = g.school
@@ -81,16 +85,17 @@ func (g *guard) run(sv services) {
 				g.compareRestored(restored, g.expectedAfterRestore(reference))
 			}
 		},
-		"current": func(g *guard) { again = g.liveAgain(sv, described) },
+	}
+	if isPrevious(g.release) {
+		parts["commands"] = func(g *guard) { g.compareCommands(commandsOf(g.t, g.old), commandsOf(g.t, g.current)) }
+		parts["current"] = func(g *guard) { again = g.liveAgain(sv, described) }
+		parts["lists"] = func(g *guard) { g.followLists(sv) }
 	}
 	if since(g.release, "0.3.0") {
 		parts["setup"] = func(g *guard) { g.followSetup(sv.zone) }
 	}
 	if since(g.release, "0.5.0") {
 		parts["hosted"] = func(g *guard) { g.followKeys(sv.zone) }
-	}
-	if since(g.release, "0.6.0") {
-		parts["lists"] = func(g *guard) { g.followLists(sv) }
 	}
 	if since(g.release, "0.7.0") {
 		parts["lost time"] = func(g *guard) { g.followLostTime(sv) }
@@ -112,16 +117,19 @@ func (g *guard) run(sv services) {
 		})
 	}
 	running.Wait()
-	if old == nil || again == nil {
+	if old == nil {
 		return
 	}
+	g.t.Logf("compared %d reads, %d events and %d SQL tables",
+		len(old.stored.reads), len(old.stored.events), len(old.stored.tables[sqlite]))
 
-	g.compareDocuments(old.api, again.own)
-	g.compareStories(old, again)
+	if again != nil {
+		g.compareDocuments(old.api, again.own)
+		g.compareStories(old, again)
+		g.t.Logf("compared %d routes, %d responses, %d pages and %d metrics",
+			len(old.api.operations), len(old.responses), len(old.stored.pages), len(old.metrics))
+	}
 	g.complete = int(finished.Load()) == len(parts)
-	g.t.Logf("compared %d routes, %d responses, %d reads, %d events, %d pages, %d metrics and %d SQL tables",
-		len(old.api.operations), len(old.responses), len(old.stored.reads), len(old.stored.events),
-		len(old.stored.pages), len(old.metrics), len(old.stored.tables[sqlite]))
 }
 
 // liveWithRelease plays the story against the released binary. It sends that binary's OpenAPI document as soon as it is
@@ -134,7 +142,7 @@ func (g *guard) liveWithRelease(sv services, described chan<- *document) {
 	})
 	g.school.live()
 	g.checkFormats()
-	if g.release == release.Previous() {
+	if isPrevious(g.release) {
 		g.school.checkComplete()
 	}
 }
@@ -249,6 +257,7 @@ func (g *guard) compareRestored(node *site, reads object) {
 	g.compareFamilies("restore", node)
 	g.compareOutside("restore", node)
 	g.compareStandIn("restore", node, accessOnDuty)
+	g.comparePhoto("restore", node)
 	g.compareObservations("restore", node)
 	g.compareConfirmedEntries("restore", node, codesAfterRestore)
 	g.compareQueuedForm("restore", node)
@@ -268,18 +277,25 @@ func (g *guard) upgrade() {
 	g.compareReads("upgrade", s.site, s.stored.reads)
 	g.compareOpenMonth("upgrade", s.site)
 	g.compareFirstCounted("upgrade", s.site)
-	g.comparePages()
-	g.compareStream()
+	if isPrevious(g.release) {
+		g.comparePages()
+		g.compareStream()
+	}
+	g.compareBrowsers()
 	g.compareScreens()
 	g.compareMachine()
 	g.compareTables("upgrade")
-	g.compareHooks(delivered)
+	g.compareDeliveries()
+	if isPrevious(g.release) {
+		g.compareHookHeaders(delivered)
+	}
 	g.compareAccess("upgrade", s.site, s.device, s.pupilSession, s.teacherSession, s.script)
 	g.compareScript("upgrade", s.site, http.StatusOK)
 	g.compareGuardiansPhone()
 	g.compareFamilies("upgrade", s.site)
 	g.compareOutside("upgrade", s.site)
 	g.compareStandIn("upgrade", s.site, accessOnDuty)
+	g.comparePhoto("upgrade", s.site)
 	g.compareConfirmedEntries("upgrade", s.site, codesWithKeptEntries)
 
 	// A deletion is announced a week before it begins.
@@ -291,7 +307,10 @@ func (g *guard) upgrade() {
 	g.compareStandIn("a week later", s.site, accessOffDuty)
 	g.compareObservations("a week later", s.site)
 	g.compareQueuedForm("a week later", s.site)
-	g.runCommands()
+	g.verifyCopies()
+	if isPrevious(g.release) {
+		g.runReleasedCommands()
+	}
 	s.stop()
 }
 

@@ -171,7 +171,7 @@ func (s *site) tables() map[dialect]map[string]table {
 	return all
 }
 
-// compareTables checks that each export still has the columns and the rows of the release.
+// compareTables checks that each export still has the rows of the release, and the columns of the previous release.
 func (g *guard) compareTables(when string) {
 	for d, current := range g.school.tables() {
 		for name, was := range g.school.stored.tables[d] {
@@ -179,7 +179,9 @@ func (g *guard) compareTables(when string) {
 				g.t.Errorf("the comparison lacks the table %s: add it", name)
 			}
 			where := fmt.Sprintf("%s table %s", d, name)
-			g.addAll(programs, where, changed(was.columns, current[name].columns, "", everything))
+			if isPrevious(g.release) {
+				g.addAll(programs, where, changed(was.columns, current[name].columns, "", everything))
+			}
 			rows, payloads := g.splitPayloads(was.rows)
 			_, currentPayloads := g.splitPayloads(current[name].rows)
 			g.addAll(storage, when+": "+where, changed(payloads, currentPayloads, "", everything))

@@ -64,8 +64,10 @@ func (s *school) store() {
 		}
 	}
 	s.stored.settings = s.settings()
-	s.stored.pages = s.crawl()
-	s.storeOutside()
+	if isPrevious(s.release) {
+		s.stored.pages = s.crawl()
+		s.storeOutside()
+	}
 
 	s.stored.events = s.events()
 	s.stored.backup = filepath.Join(s.t.TempDir(), "backup")

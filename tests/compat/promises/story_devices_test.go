@@ -161,7 +161,7 @@ func (g *guard) compareConfirmedEntries(when string, at *site, want string) {
 
 	g.deliverForm(when, at, at.browser(homeroomEmail, password), k.confirmedForm)
 	if r := at.call(k.confirmedScan); r.status != http.StatusCreated || field(r.body, "receipt") == nil {
-		g.add(programs, "%s: a resent card scan gets no receipt: %s", when, r)
+		g.add(storage, "%s: a resent card scan gets no receipt: %s", when, r)
 	}
 	if got := at.lettersOf(k.class, k.date); got != want {
 		g.add(storage, "%s: resent entries give the attendance codes %s, want %s", when, got, want)
@@ -189,6 +189,6 @@ func (g *guard) compareQueuedForm(when string, at *site) {
 func (g *guard) deliverForm(when string, at *site, cookie string, form url.Values) {
 	r := at.call(newRequest("POST "+g.school.kept.rollCallPath(), form, atPage(cookie)))
 	if r.header.Get("X-Hadir-Receipt") == "" {
-		g.add(programs, "%s: a roll call from a phone gets no receipt: %s", when, r)
+		g.add(storage, "%s: a roll call from a phone gets no receipt: %s", when, r)
 	}
 }

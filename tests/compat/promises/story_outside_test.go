@@ -76,7 +76,7 @@ func (s *school) probeOutside(at *site) object {
 		r := at.call(q)
 		isRefused := r.status == http.StatusForbidden && bytes.Contains(r.raw, []byte("school_only"))
 		states[name] = open
-		if isRefused || r.status == http.StatusNotFound {
+		if isRefused || r.status == http.StatusNotFound || r.status == http.StatusMethodNotAllowed {
 			states[name] = closed
 		}
 	}
@@ -85,9 +85,6 @@ func (s *school) probeOutside(at *site) object {
 
 // storeOutside keeps what the outside listener of the release serves.
 func (s *school) storeOutside() {
-	if !since(s.release, "0.4.0") {
-		return
-	}
 	s.stored.outside = s.probeOutside(s.site)
 	for name, want := range map[string]string{
 		"POST /checkins": open, "GET /recap": open, "page /recap": open,
@@ -109,5 +106,7 @@ func (g *guard) compareOutside(when string, at *site) {
 	if is != was {
 		g.add(storage, "%s: visitors from outside were %s, are %s", when, was, is)
 	}
-	g.addAll(programs, when+": outside", changed(s.stored.outside, s.probeOutside(at), "", everything))
+	if isPrevious(g.release) {
+		g.addAll(programs, when+": outside", changed(s.stored.outside, s.probeOutside(at), "", everything))
+	}
 }

@@ -25,10 +25,14 @@ func (s *school) nameStandIn() {
 
 	leave := s.do("leave of a homeroom teacher", "POST /notes",
 		object{"user_id": teacher, "first": s.date(0), "last": s.date(2), "code": "on_duty"}).id()
-	duty := s.do("name a stand-in", "POST /duties", object{
+	body := object{
 		"user_id": s.room.standIn, "kind": "stand_in", "group_id": s.room.id, "note_id": leave,
 		"first": s.date(0), "last": s.date(30),
-	}).id()
+	}
+	if since(s.release, "0.8.0") {
+		body["runs_class"] = true
+	}
+	duty := s.do("name a stand-in", "POST /duties", body).id()
 	s.expect("access of a stand-in", s.standInAccess(s.site), accessOnDuty)
 	s.keep(fmt.Sprint("/duties/", duty))
 }

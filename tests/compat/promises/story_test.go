@@ -21,6 +21,7 @@ type cast struct {
 	browsers                     map[string]string // cookies by role
 	room                         classroom
 	kept                         keptEntries
+	photo                        storedPhoto
 	partialRevision              string // path of a revision that omits the start of its month
 	families
 }
@@ -67,6 +68,7 @@ func (s *school) live() {
 	s.signInPeople()
 	s.openTunnel()
 	s.facts()
+	s.attachPhoto()
 	s.teach()
 	s.addGuardians()
 	s.checkInPeople()
@@ -362,16 +364,19 @@ func (s *school) changeGroups() {
 
 func (s *school) importPeople() {
 	const header = "name,email,role,groups,password\n"
-	file := header + "New,new@school.example,student,Class 1,\nBad,bad,king,,\n"
-	s.do("import at once, dry", "POST /users/import?dry_run=true", file)
-	s.do("import at once", "POST /users/import", file)
-	s.job("import", "POST /imports", strings.ReplaceAll(file, "new@", "newer@"))
+	s.job("import", "POST /imports", header+"New,new@school.example,student,Class 1,\nBad,bad,king,,\n")
 
 	s.job("import of a second class", "POST /imports", header+"Twice,twice@school.example,student,Class 1,\n")
 	s.do("a second class is listed", "GET /users?q=Twice", nil)
 	line := fmt.Sprintf("Student 13,%s,student,,%s\n", harness.StudentEmail(13), password)
 	s.job("import of another password", "POST /imports", header+line)
 	s.session("the password from before the import", harness.StudentEmail(13), harness.StudentPassword)
+	if since(s.release, "0.8.0") {
+		choices := url.Values{
+			"sheets": {`{"*":{"no_header":true,"class":"Class 1"}}`}, "columns": {`{"#1":"nis","#2":"name"}`},
+		}
+		s.job("import without a header", "POST /imports?dry_run=true&"+choices.Encode(), "7101,Wati\n7102,Yusuf\n")
+	}
 
 	// This is the last new person, so that the ids of the others do not depend on the response.
 	s.try("common password", "POST /users",

@@ -3,7 +3,7 @@ package promises_test
 import (
 	"crypto/hmac"
 	"crypto/sha256"
-	"encoding/hex"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -83,12 +83,11 @@ func (l *listener) close() {
 
 // requestStatus requests the node's status over the stream, and keeps the frames as views.
 func (s *school) requestStatus() {
-	if since(s.release, "0.6.0") {
-		s.view("frame status", s.statusFrame(s.Admin.Token))
+	if !isPrevious(s.release) {
+		return
 	}
-	if since(s.release, "0.7.0") {
-		s.view("frame status of a pupil", s.statusFrame(s.pupilSession))
-	}
+	s.view("frame status", s.statusFrame(s.Admin.Token))
+	s.view("frame status of a pupil", s.statusFrame(s.pupilSession))
 }
 
 // statusFrame opens a stream with a token, and returns the response to a status request.
@@ -189,8 +188,8 @@ func (r *receiver) ServeHTTP(w http.ResponseWriter, q *http.Request) {
 		return
 	}
 	mac := hmac.New(sha256.New, []byte(hookSecret))
-	mac.Write([]byte(q.Header.Get("X-Hadir-Timestamp") + "." + string(body)))
-	signed := q.Header.Get("X-Hadir-Signature") == "v1="+hex.EncodeToString(mac.Sum(nil))
+	mac.Write([]byte(q.Header.Get("Webhook-Id") + "." + q.Header.Get("Webhook-Timestamp") + "." + string(body)))
+	signed := q.Header.Get("Webhook-Signature") == "v1,"+base64.StdEncoding.EncodeToString(mac.Sum(nil))
 
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -203,8 +202,8 @@ func (r *receiver) all() []delivery {
 	return slices.Clone(r.deliveries)
 }
 
-// compareHooks checks that the webhook goes on without a gap after the deliveries of the release, in the same form.
-func (g *guard) compareHooks(byRelease int) {
+// compareDeliveries checks that the webhook goes on without a gap after the deliveries of the release.
+func (g *guard) compareDeliveries() {
 	s := g.school
 	first := s.hooks.all()[0].seq // a new webhook begins with the next event
 	events := slices.DeleteFunc(s.events(), func(e any) bool { return number(e, "seq") < first })
@@ -220,8 +219,11 @@ func (g *guard) compareHooks(byRelease int) {
 	if skipped := slices.DeleteFunc(events, delivered); len(skipped) > 0 {
 		g.add(storage, "upgrade: the webhook has skipped %d events", len(skipped))
 	}
+}
 
-	all := s.hooks.all()
+// compareHookHeaders compares the last of the release's deliveries with the later ones.
+func (g *guard) compareHookHeaders(byRelease int) {
+	all := g.school.hooks.all()
 	was := all[byRelease-1].header
 	for _, d := range all[byRelease:] {
 		if !d.signed {
