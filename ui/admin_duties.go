@@ -12,10 +12,6 @@ type Duties struct {
 	Vacancies []Vacancy // the duties that need a teacher
 	// Coming lists the duties that are in force or begin later, and Past those that have ended.
 	Coming, Past []Duty
-
-	// OffersRunning reports whether the form can let a stand-in run the class; see Duty.RunsClass. It is false during
-	// an upgrade.
-	OffersRunning bool
 }
 
 // Duty is a row of Duties.

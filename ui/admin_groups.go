@@ -97,8 +97,6 @@ type GroupPage struct {
 	Offers     ReplaceOffers
 	HasGate    bool // pupils check in at a gate, and therefore need cards
 	HasHistory bool // the group has had members or lessons
-	// Archives reports whether deleting the group keeps its history. It is false until an upgrade is finished.
-	Archives bool
 }
 
 // Removing returns the list whose removal form was refused: member, teacher or planned. It returns "" for none.

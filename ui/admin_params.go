@@ -26,10 +26,8 @@ type Params struct {
 	// Loss describes the data that Changes would delete.
 	Loss Loss
 	// Held reports whether all data is kept because no administrator has chosen yet how long to keep it.
-	Held bool
-	// Upgrading reports whether that choice must wait until all servers are upgraded.
-	Upgrading bool
-	Removed   []string // SQL exports and webhooks that were removed, but still block deleting old school years
+	Held    bool
+	Removed []string // SQL exports and webhooks that were removed, but still block deleting old school years
 }
 
 // Setting is the form field of one setting. Package settings defines the values of Section and Kind.
@@ -43,9 +41,7 @@ type Setting struct {
 	// Was is the stored value of an on/off setting. The form sends it back in a hidden field.
 	Was        string
 	IsRequired bool
-	// IsLocked reports whether the setting cannot be changed until all servers are upgraded.
-	IsLocked bool
-	IsWrong  bool
+	IsWrong    bool
 }
 
 // Section returns the settings of one part of the page.

@@ -234,7 +234,6 @@ func adminPages() map[string]any {
 		},
 		"due deletion": ui.Params{FirstKept: at, DeleteOn: at},
 		"held data":    ui.Params{Held: true, Oldest: at},
-		"held upgrade": ui.Params{Held: true, Upgrading: true, Oldest: at},
 		"loss": ui.Params{
 			Changes: []ui.Change{{Name: "coordinate_days"}}, Loss: ui.Loss{Coordinates: at, Records: at},
 		},

@@ -201,7 +201,7 @@ func recapPages() map[string]any {
 			School: ui.SchoolRecap{Attendance: totals, Classes: 2, HasUnknown: true}, Warning: bad,
 			Count: 4, Reviews: 1,
 			Rolls: []ui.OpenThing{{Link: ui.Link{Name: bad, Href: "/"}}}, Gaps: []ui.OpenThing{{Link: totals.Link}},
-			Closed: 1, Waiting: 1, Changed: []ui.Link{{Name: bad, Href: "/"}}, NeedsReason: true, StoresAbsent: true,
+			Closed: 1, Waiting: 1, Changed: []ui.Link{{Name: bad, Href: "/"}}, NeedsReason: true,
 		},
 		"papers of a month":    ui.MonthPapers{Sheets: sheets, HasDrafts: true},
 		"recap of unknown age": ui.Recap{View: "totals", Sheets: sheets},

@@ -18,9 +18,6 @@ type NewBatch struct {
 	// OnlyToday reports whether the leave can only be for today, because the user enters it as the teacher on front
 	// desk duty.
 	OnlyToday bool
-	// MayYield reports whether people who already have leave can be picked, too. That requires all servers to be
-	// upgraded.
-	MayYield  bool
 	HasOthers bool // the user has more groups than Class
 }
 

@@ -78,15 +78,11 @@ type MonthEnd struct {
 	Changed         []Link // closed groups that differ from their revisions
 	// MaxPeople is the size of the largest group that can be closed. It is 0 unless a group is larger, and so stays
 	// open.
-	MaxPeople     int
-	AwaitsUpgrade bool // MaxPeople applies only until all nodes are upgraded
+	MaxPeople int
 
 	Unfinished bool // the month's last school day has not ended
 	// NeedsReason reports whether the form asks for a reason, because it also stores new revisions for Changed.
 	NeedsReason bool
-	// StoresAbsent reports whether closing would store attendance that was never taken as "absent". That happens while
-	// the cluster is being upgraded.
-	StoresAbsent bool
 	// HasMoreOpen reports whether closing was refused, because more items are unresolved than the form had shown.
 	HasMoreOpen bool
 	Seq         uint64 // the last event that the page includes

@@ -128,17 +128,13 @@ type Revision struct {
 
 // Close is the form that closes the month of a group, which stores a Revision. The zero value shows nothing.
 type Close struct {
-	Action        string // URL; "" if there is nothing to close
-	Unfinished    bool   // the month's last school day has not ended
-	NeedsReason   bool   // the closed month has changed, so the form stores a further revision
-	Asks          bool   // the form was sent without the confirmation that it needs, and nothing was closed
-	MaxPeople     int    // the largest group that can be closed; 0 unless this group exceeds it
-	AwaitsUpgrade bool   // MaxPeople applies only until all nodes are upgraded
+	Action      string // URL; "" if there is nothing to close
+	Unfinished  bool   // the month's last school day has not ended
+	NeedsReason bool   // the closed month has changed, so the form stores a further revision
+	Asks        bool   // the form was sent without the confirmation that it needs, and nothing was closed
+	MaxPeople   int    // the largest group that can be closed; 0 unless this group exceeds it
 
 	NotTaken []OpenRoll
-	// StoresAbsent reports whether closing would store attendance that was never taken as "absent". That happens while
-	// the cluster is being upgraded.
-	StoresAbsent bool
 }
 
 // OpenRoll is a session (a part of a school day, such as the morning) whose roll call is not taken.

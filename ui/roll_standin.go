@@ -29,8 +29,6 @@ type StandIn struct {
 	Open  Dates // the days that still need a stand-in; zero if all have one
 	// Candidates lists the first few teachers who could stand in, and Others the rest.
 	Candidates, Others []Candidate
-	// OffersRunning reports whether the form can also let the stand-in run the class; see Duty.RunsClass.
-	OffersRunning bool
 }
 
 // IsOtherPicked reports whether the chosen teacher is among Others, which the page then unfolds.

@@ -138,7 +138,6 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
 		}
-		d.Archives = tx.Meta().Level >= attendance.ListsLevel // Deleting a group keeps its history.
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
 		}

@@ -181,7 +181,7 @@ func readOwnHours(r *request, d *ui.OwnHours) error {
 		d.Name = described.Name
 		d.Kind, d.Href = described.Kind, ownHoursOf(owner)
 		d.Entries, d.MayEnd = uiEntries(entries, tx.Today()), len(entries.From(tx.Today())) > 0
-		d.MayReplace = d.Kind == attendance.Department.String() && tx.Meta().Level >= attendance.HoursLevel
+		d.MayReplace = d.Kind == attendance.Department.String()
 		d.NoGroup = owner.UserID != 0 && len(tx.GroupsOf(owner.UserID, store.Member)) == 0
 		return fillOwnHours(tx, entries, d)
 	})

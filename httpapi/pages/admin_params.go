@@ -62,10 +62,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 		d.Units = append(d.Units, unit.Name)
 	}
 	return r.readState(func(tx *access.Scope) error {
-		present, err := settings.Read(tx.ReadTx, tx.Now())
-		if err != nil {
-			return err
-		}
+		present := settings.Read(tx.ReadTx, tx.Now())
 		d.Now, d.Held = siteZone(present.Zone).local(tx.Now()), present.IsHeld
 		if d.Seen == "" {
 			d.Seen = fingerprint(present.Params)
@@ -78,7 +75,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 			}
 			_, isTyped := typed[setting.Name]
 			if isOnForm(tx, setting) || isTyped {
-				d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
+				d.Settings = append(d.Settings, uiSetting(setting, present, typed))
 			}
 		}
 		return describeRetention(tx.ReadTx, tx.Today(), d)
@@ -91,22 +88,18 @@ func isOnForm(tx *access.Scope, s settings.Setting) bool {
 	return s.Name != countsField && (s.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx))
 }
 
-func uiSetting(
-	tx *access.Scope, s settings.Setting, present settings.Values, typed map[string]settings.Value,
-) ui.Setting {
+func uiSetting(s settings.Setting, present settings.Values, typed map[string]settings.Value) ui.Setting {
 	value, isTyped := typed[s.Name]
 	if !isTyped {
 		value = present.Of(s)
 	}
 	// After an upgrade from a release that kept everything, deletion is suspended ("held"), and the retention fields
-	// may stay empty. A field is locked until all nodes run a release that supports it (its level).
+	// may stay empty.
 	isHeld := present.IsHeld && s.Section == settings.Retention
 	row := ui.Setting{
 		Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Min: s.Min, Max: s.Max,
-		Quantity: ui.Quantity(value), IsOn: value.IsYes(),
-		IsLocked: tx.Meta().Level < s.Level || (isHeld && tx.Meta().Level < attendance.ChoiceLevel),
+		Quantity: ui.Quantity(value), IsOn: value.IsYes(), IsRequired: !isHeld,
 	}
-	row.IsRequired = !isHeld && !row.IsLocked
 	if s.IsSwitch() {
 		row.Was = present.Of(s).Unit
 	}

@@ -22,8 +22,7 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) err
 	}
 
 	m := tx.Meta()
-	d.Upgrading = m.Level < attendance.ChoiceLevel // Some nodes run a release without this choice.
-	if m.FirstSeq > m.Seq {                        // No event is stored.
+	if m.FirstSeq > m.Seq { // No event is stored.
 		return nil
 	}
 	oldest, err := tx.Event(m.FirstSeq)

@@ -92,8 +92,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		}
 		day := cmp.Or(roll.Session().Day, tx.Today())
 		d.Path, d.Class = classPath(id)+"/notes", ui.Choice{ID: id, Name: roll.Group.Name}
-		// Notes can yield only once all nodes support it, which the cluster's command level shows.
-		d.OnlyToday, d.MayYield = !mayExcuseRoll(tx, roll, day+1), tx.Meta().Level >= attendance.SpanLevel
+		d.OnlyToday = !mayExcuseRoll(tx, roll, day+1)
 		d.HasOthers = tx.ToChange(tx.Today().Only()).Everyone() || len(tx.OwnGroups()) > 1
 		var group ui.BatchGroup
 		for _, m := range roll.Members {
@@ -101,7 +100,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 				continue
 			}
 			box := boxOf(d.Inputs, fmt.Sprint(m.ID), tx.NameInClass(m.ID, m.Name))
-			box.Picked = box.Picked || (ticksAll && (d.MayYield || !m.Excused()))
+			box.Picked = box.Picked || ticksAll
 			if m.Excused() { // The form asks whether the new note replaces that attendance code.
 				box.Code = codeOf(m.Mark)
 			}
@@ -185,7 +184,6 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 		omitClosedGroups(d.Groups)
 		// A teacher on duty at the front desk may enter leave for everyone, but not for tomorrow.
 		d.OnlyToday = mine.Everyone() && !tx.ToChange((tx.Today() + 1).Only()).Everyone()
-		d.MayYield = tx.Meta().Level >= attendance.SpanLevel
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}

@@ -130,7 +130,7 @@ func readNotePhoto(r *request, d *ui.NotePhoto) error {
 		// The note has no photo. If an upload would be refused, the page says why before the user chooses a file.
 		if err := photos.CheckAdd(tx, id); err != nil {
 			p := problem.Of(err)
-			if !p.IsRefusal() && p.Code != problem.CodeUpgrading {
+			if !p.IsRefusal() {
 				return err
 			}
 			d.Obstacle = problemKey(p)

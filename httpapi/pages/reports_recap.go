@@ -254,7 +254,7 @@ func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 // offered only if mayRevise is true.
 func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	if s.IsTooLong() {
-		c.MaxPeople, c.AwaitsUpgrade = s.MaxRows(), s.AwaitsUpgrade()
+		c.MaxPeople = attendance.MaxLines
 	}
 	if !s.NeedsClosing() || (s.HasChanged() && !mayRevise) {
 		return c
@@ -262,10 +262,7 @@ func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	if s.IsUnfinished() {
 		return ui.Close{Unfinished: true}
 	}
-	return ui.Close{
-		Action: recapOf(s.Selection), NeedsReason: s.HasChanged(),
-		NotTaken: uiOpenRolls(s), StoresAbsent: !s.CanStoreUnknown(),
-	}
+	return ui.Close{Action: recapOf(s.Selection), NeedsReason: s.HasChanged(), NotTaken: uiOpenRolls(s)}
 }
 
 // uiOpenRolls returns the sessions of a sheet in which attendance was not taken. They link to their roll calls only if

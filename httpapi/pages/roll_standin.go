@@ -57,9 +57,6 @@ func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, e
 	return standInPathOf(classes[0], max(n.First, tx.Today()), "note", fmt.Sprint(f.ID), "return", back), nil
 }
 
-// offersRunning reports whether all nodes run a version that can store a stand-in who runs her class.
-func offersRunning(tx *access.Scope) bool { return tx.Meta().Level >= attendance.RunsClassLevel }
-
 // readGap reads the gap that the URL selects: the days on which a class lacks its teacher.
 func readGap(r *request, tx *access.Scope) (facts.Gap, error) {
 	class, err := r.PathID()
@@ -85,7 +82,6 @@ func readStandIn(r *request, d *ui.StandIn) error {
 		d.Class, d.Dates = gap.Class.Name, uiDates(gap.Dates)
 		d.Path = classPath(gap.Class.ID) + "/stand-in"
 		d.Query = address("", "date", gap.First.String(), "note", r.query.Text("note"))
-		d.OffersRunning = offersRunning(tx)
 		for _, x := range gap.Named {
 			d.Named = append(d.Named, ui.Duty{
 				Dates: uiDates(x.Dates), ID: x.ID, Name: x.Teacher.Name,

@@ -189,7 +189,7 @@ func (d *Draft) undoPromotion(class uint64) error {
 	}
 
 	p := all[i]
-	users, err := d.tx.ReturningUsers(p, d.tx.Meta().Level)
+	users, err := d.tx.ReturningUsers(p, attendance.Level)
 	if err != nil {
 		return err
 	}

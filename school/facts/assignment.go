@@ -62,22 +62,22 @@ func (r reader) classWeek(to *attendance.ClassWeek, groups []uint64) {
 }
 
 // defaultClassWeek returns the ClassWeek for a change that does not specify it. The default is KeepClass. The result is
-// 0 (unset) in three cases: the change names no group; the stored version already named groups, and its effect must
-// stay the same; or some node is too old to know the field ([attendance.HoursLevel]).
-func defaultClassWeek(s *access.Scope, old, changed attendance.Content) attendance.ClassWeek {
+// 0 (unset) if the change names no group, or if the stored version already named groups, whose effect must stay the
+// same.
+func defaultClassWeek(old, changed attendance.Content) attendance.ClassWeek {
 	isOld := old != nil && len(old.NamedGroups()) > 0
-	if isOld || len(changed.NamedGroups()) == 0 || s.Meta().Level < attendance.HoursLevel {
+	if isOld || len(changed.NamedGroups()) == 0 {
 		return 0
 	}
 	return attendance.KeepClass
 }
 
 // completeAssignment fills in the default ClassWeek. c is nil for a deletion.
-func completeAssignment(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
+func completeAssignment(_ *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	a, ok := c.(attendance.Assignment)
 	if !ok {
 		return c, nil
 	}
-	a.ClassWeek = cmp.Or(a.ClassWeek, defaultClassWeek(s, old.Content, a))
+	a.ClassWeek = cmp.Or(a.ClassWeek, defaultClassWeek(old.Content, a))
 	return a, nil
 }

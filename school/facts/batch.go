@@ -180,8 +180,8 @@ func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r repl
 }
 
 // batchBase returns the batch that a request changes, with all its notes. For a retry, that is the result of the first
-// request. A new batch contains only the defaults. It is approved and, once all nodes support that
-// ([attendance.SpanLevel]), it yields: other notes, such as a sick note, take precedence over it.
+// request. A new batch contains only the defaults. It is approved, and it yields: other notes, such as a sick note,
+// take precedence over it.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil {
@@ -196,8 +196,7 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 
 	switch {
 	case id == 0:
-		yields := s.Meta().Level >= attendance.SpanLevel
-		return Batch{Note: attendance.Note{State: attendance.Approved, Yields: yields}, Notes: b.Notes}, nil
+		return Batch{Note: attendance.Note{State: attendance.Approved, Yields: true}, Notes: b.Notes}, nil
 	case b.ID == id:
 		return b, nil
 	}

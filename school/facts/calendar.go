@@ -149,7 +149,7 @@ func (change CalendarChange) put(
 			return err
 		}
 		special := day
-		special.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(s, old.Content, day))
+		special.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(old.Content, day))
 		if coversOnlyDaysOff(people, old.ID, special) {
 			return invalid.New("keep_days_off", invalid.NoChange)
 		}

@@ -17,8 +17,8 @@ import (
 // A correction sets a person's arrival, departure or attendance code by hand, for one session (period of school hours).
 // For example, a teacher enters 06:55 for a pupil who forgot to check in. This file reads and checks corrections.
 //
-// A correction is partial or whole. A partial one changes only the values that it sets. A whole one replaces the
-// earlier corrections, and is stored only until all nodes support partial ones ([attendance.SequenceLevel]).
+// A new correction is partial: it changes only the values that it sets. Release 0.2.0 stored whole corrections, which
+// replace the earlier ones. A whole correction stays whole when it is edited.
 
 var corrections = Kind{
 	Of:         attendance.CorrectionFact,
@@ -80,20 +80,18 @@ func (r reader) parts(field string, to *attendance.Parts) {
 // maxParts is the number of values that can be undone: in, out, code and discards.
 const maxParts = 4
 
-// completeCorrection fills in the fields that depend on the state. From [attendance.SequenceLevel] on, a new correction
-// is partial: it changes only the values that it sets, and leaves the rest of earlier corrections in effect. If the
-// correction sets the arrival or the departure to "none", the check-in that currently provides that time is added to
-// Discards.
+// completeCorrection fills in the fields that depend on the state. A new correction is partial: it changes only the
+// values that it sets, and leaves the rest of earlier corrections in effect. If the correction sets the arrival or the
+// departure to "none", the check-in that currently provides that time is added to Discards.
 func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	before := as[attendance.Correction](old.Content)
 	c, isPut := changed.(attendance.Correction)
-	isNew := old.Content == nil && s.Meta().Level >= attendance.SequenceLevel
 	switch {
 	case !isPut: // a deletion
 		return changed, nil
 	case old.Content != nil && !before.IsPartial() && c.Clears != 0: // A whole correction cannot undo single values.
 		return nil, problem.InvalidField("clear", invalid.Unknown)
-	case isNew || (old.Content == nil && c.Clears != 0): // Clears is refused below SequenceLevel.
+	case old.Content == nil:
 		c.After = s.Meta().Seq // This makes the correction partial, and orders it after the existing ones.
 	case !before.IsPartial(): // A whole correction needs no Discards.
 		return c, nil
@@ -172,8 +170,7 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 // for that day. discards lists the check-ins to discard; only a form can choose them, the API cannot.
 //
 // The form contains clock times, which are converted to times within the session: after a night session from 22:00 to
-// 06:00, a departure at 06:10 becomes 30:10. Unlike the API, a form refuses a departure before the arrival. Below
-// [attendance.SequenceLevel], a correction replaces earlier ones, so the result also contains their values.
+// 06:00, a departure at 06:10 becomes 30:10. Unlike the API, a form refuses a departure before the arrival.
 func (f Form) Correction(
 	s *access.Scope, person attendance.JudgeInput, discards []attendance.Discard,
 ) (attendance.Correction, error) {
@@ -196,10 +193,6 @@ func (f Form) Correction(
 	}
 	if err := checkOrder(person, c); err != nil {
 		return attendance.Correction{}, err
-	}
-
-	if s.Meta().Level < attendance.SequenceLevel {
-		c = person.Corrections(c.Day, c.Session).Whole(c)
 	}
 	return c, nil
 }

@@ -20,8 +20,7 @@ import (
 // checks and stores such a lesson. The command also carries reports, which are the teacher's statements that a missing
 // pupil is sick or excused, and observations, which record whom the teacher saw and so affect the day's attendance.
 //
-// A seq is the version of a stored lesson. A level is the version of the command format that all nodes understand, and
-// a field is filled in only from the level that introduced it.
+// A seq is the version of a stored lesson.
 
 // lessons has no Collection or Rights, because lessons have their own API routes. Package lessons reads them.
 var lessons = Kind{
@@ -190,15 +189,13 @@ func completeLesson(
 		return l, err
 	}
 
-	if form.TakenAt != 0 && s.Meta().Level >= attendance.SavedAtLevel {
+	if form.TakenAt != 0 {
 		l.At = form.savedAt(s, l.Slot, 0)
 	}
-	if s.Meta().Level < attendance.MentionLevel || l.Day != before.Day { // A new date applies to all pupils.
+	if l.Day != before.Day { // A new date applies to all pupils.
 		l.Unmentioned = nil
 	}
-	if s.Meta().Level >= attendance.ObservationLevel {
-		l.Observations, err = observeLesson(s, old, l, form)
-	}
+	l.Observations, err = observeLesson(s, old, l, form)
 	return l, err
 }
 

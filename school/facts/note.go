@@ -17,8 +17,7 @@ import (
 // and lists the actions that a page offers.
 //
 // A note's code is the attendance code that it sets. A session is one period of school hours. A continuous note is one
-// span over several days, rather than the same hours on each day. A level, such as attendance.LeaveLevel, is a version
-// of the command format, and applies once all nodes understand it.
+// span over several days, rather than the same hours on each day.
 
 var notes = Kind{
 	Of:         attendance.NoteFact,
@@ -83,8 +82,7 @@ func (r reader) leave(n *attendance.Note) {
 }
 
 // hoursOfLeave reads the fields from, until and continuous. For overnight leave, until may be an ordinary clock time:
-// 22:00 to 02:00 ends on the next day. Continuous is cleared unless it changes the meaning of the note, so that other
-// notes can be stored before the cluster reaches [attendance.SpanLevel].
+// 22:00 to 02:00 ends on the next day. Continuous is cleared unless it changes the meaning of the note.
 func (r reader) hoursOfLeave(n *attendance.Note) {
 	parse(r, &n.From, attendance.ParseBound, invalid.New("from", invalid.NotMinute))
 	parse(r, &n.Until, attendance.ParseBound, invalid.New("until", invalid.NotMinute))
@@ -123,16 +121,15 @@ func mayRequest(role attendance.Role, n attendance.Note) bool {
 }
 
 // movedEnd returns a note that covers only the days that a change adds to or removes from the end of a note. ok is
-// false for any other kind of change. It is also false while the cluster's command level is below
-// [attendance.LeaveLevel], because moving the end could then alter the attendance codes of earlier days as well.
-func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance.Note, ok bool) {
+// false for any other kind of change.
+func movedEnd(old, changed attendance.Content) (days attendance.Note, ok bool) {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	days = after
 	days.First, days.Last = min(before.Last, after.Last)+1, max(before.Last, after.Last)
 	if after.Until.Set && (before.Continuous || after.Continuous) { // The time of the end moves to another day.
 		days.First--
 	}
-	return days, before.MovesOnlyEnd(after) && s.Meta().Level >= attendance.LeaveLevel
+	return days, before.MovesOnlyEnd(after)
 }
 
 // checkStart returns an error if changing the last day of a note would also move its start. For example, in a night
@@ -176,7 +173,7 @@ func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []Not
 		acts = []NoteAct{{"approve", attendance.Approved}, {"refuse", attendance.Refused}}
 	case n.State == attendance.Refused:
 		acts = []NoteAct{{"approve", attendance.Approved}}
-	case n.State == attendance.Approved && mayHaveBeenEdited(s, n, change):
+	case n.State == attendance.Approved && n.Rank != 0: // Only an edit sets Rank, so there is no approval to undo.
 		acts = []NoteAct{{"withdraw", attendance.Withdrawn}}
 	case n.State == attendance.Approved && change.Type == attendance.FactUpdated && mayHaveBeenRequested(n):
 		acts = []NoteAct{{"undo", attendance.Requested}}
@@ -188,13 +185,6 @@ func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []Not
 		changed.State = act.State
 		return !MayChange(s, n, changed)
 	})
-}
-
-// mayHaveBeenEdited reports whether the last change to an approved note may have been an edit, rather than its creation
-// or approval. An edit sets the note's Rank, its precedence among overlapping notes. Below [attendance.LeaveLevel],
-// notes have no Rank, so any update may have been an edit.
-func mayHaveBeenEdited(s *access.Scope, n attendance.Note, change attendance.Event) bool {
-	return n.Rank != 0 || (change.Type == attendance.FactUpdated && s.Meta().Level < attendance.LeaveLevel)
 }
 
 // mayHaveBeenRequested reports whether a note may have begun as a request. Only staff enter leave for a group, or for a

@@ -51,7 +51,7 @@ func observeLesson(
 	if !x.mustStore && !x.rows.MissesMany() {
 		x.changes.Added = x.confirmed
 	}
-	return x.changes.AtLevel(s.Meta().Level), nil
+	return x.changes, nil
 }
 
 // lessonObserver collects the result of observeLesson.
@@ -193,7 +193,7 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 // see [attendance.JudgeInput.AtWork]. of is the group and time of the roll call or lesson, and at is when it was saved.
 // The time 0 and a future time both mean now. It adds nothing for an API client, or in a closed month.
 func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
-	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
+	if !s.IsInPerson() {
 		return nil
 	}
 	at = min(cmp.Or(at, s.Now()), s.Now())

@@ -169,7 +169,7 @@ func (h OwnerChange) Set(
 			}
 		}
 		added := Entry{Assignment: a, Schedule: schedule}
-		added.ScheduleID, added.ClassWeek = unsavedID, cmp.Or(a.ClassWeek, defaultClassWeek(s, nil, a))
+		added.ScheduleID, added.ClassWeek = unsavedID, cmp.Or(a.ClassWeek, defaultClassWeek(nil, a))
 		if err := checkReachesMember(s, added); err != nil {
 			return nil, err
 		}

@@ -25,14 +25,12 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 
 	// List the exceptions to try, from the weakest to the strongest. s.Viewer is the caller.
 	day, isAdmin := as[attendance.SpecialDay](changed), s.Viewer.Role == attendance.Admin
-	canExcept := s.Meta().Level >= attendance.HoursLevel // Older cluster versions cannot store an exception.
-	exceptions := []attendance.Exception{{}}             // The zero value stands for no exception.
+	exceptions := []attendance.Exception{{}} // The zero value stands for no exception.
 	switch {
-	case isAdmin && (len(day.Groups)+len(day.Sessions) == 0 || !canExcept):
-		// An administrator may delete any special day and give everyone a day off. While exceptions cannot be stored,
-		// an administrator may make every change.
+	case isAdmin && len(day.Groups)+len(day.Sessions) == 0:
+		// An administrator may delete any special day and give everyone a day off.
 		return changed, nil
-	case canExcept && changed != nil && (isAdmin || len(day.Groups) == 0):
+	case changed != nil && (isAdmin || len(day.Groups) == 0):
 		// A caller who is not an administrator gets an exception only from a special day for the whole school. The
 		// caller's earlier exception is tried first, and then an exception that covers all days that have begun.
 		if earlier := as[attendance.SpecialDay](old.Content).Except; earlier.UserID == s.Viewer.ID {

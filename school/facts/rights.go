@@ -43,7 +43,7 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 		return cmp.Or(checkRight(s, changed), error(errOwnNote))
 	}
 	// If only the last day of a note moves, the caller needs permission only for the days that are added or removed.
-	if days, ok := movedEnd(s, old, changed); ok {
+	if days, ok := movedEnd(old, changed); ok {
 		return cmp.Or(checkRight(s, days), checkStart(s, old, changed), checkClosed(s, old, changed))
 	}
 	// The principal may approve or reject a request of the staff without any further permission.

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/hex"
-	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -27,9 +25,6 @@ const maxRollAttempts = 8
 // PutRoll atomically stores a roll call with its observations, corrections and notes, and returns the roll call.
 // request is the hash of the caller's request. derive returns the command for a state, and checks the caller's
 // permission to take that roll call. It is called again if another change comes first.
-//
-// A cluster whose command level is below attendance.RollLevel lacks the atomic command, so the facts are stored one by
-// one. After an error, repeating the call stores the rest.
 func PutRoll(
 	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
 	derive func(*access.Scope) (attendance.PutRoll, error),
@@ -50,33 +45,25 @@ func attemptRoll(
 	derive func(*access.Scope) (attendance.PutRoll, error),
 ) (attendance.Fact, error) {
 	var roll attendance.PutRoll
-	var steps []attendance.Fact
 	var result cluster.Result
-	var isAtomic bool
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		s.MarkChecked() // Callers may see their own earlier decision.
-		isAtomic = s.Meta().Level >= attendance.RollLevel
-		if isAtomic {
-			result.Outcome, err = answered(s, c, key, attendance.PutRoll{Request: request})
-			if err != nil || result.Outcome.Replayed {
-				return err
-			}
+		result.Outcome, err = answered(s, c, key, attendance.PutRoll{Request: request})
+		if err != nil || result.Outcome.Replayed {
+			return err
 		}
 
 		if roll, err = derive(s); err != nil {
 			return err
 		}
 		roll.Request, roll.Seq = request, s.Meta().Seq
-		steps, err = checkRoll(s, roll)
-		return err
+		return checkRoll(s, roll)
 	})
-
-	switch {
-	case err != nil:
+	if err != nil {
 		return attendance.Fact{}, problem.NotDone(key, err)
-	case !isAtomic:
-		return putInSteps(ctx, c, key, roll, steps)
-	case !result.Outcome.Replayed:
+	}
+
+	if !result.Outcome.Replayed {
 		if result, err = c.Change(ctx, key, roll); err != nil {
 			return attendance.Fact{}, err
 		}
@@ -84,32 +71,30 @@ func attemptRoll(
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
-// checkRoll returns the notes and corrections that a roll call stores, or a problem unless the caller may store each.
-func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact, err error) {
+// checkRoll returns a problem unless the caller may store each note, correction and observation of a roll call.
+func checkRoll(s *access.Scope, roll attendance.PutRoll) error {
 	for _, id := range roll.Withdrawn {
 		f, err := s.Fact(attendance.NoteFact, id)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		note := as[attendance.Note](f.Content)
 		note.State = attendance.Withdrawn
 		if err := checkRollFact(s, f.Content, note); err != nil {
-			return nil, err
+			return err
 		}
-		all = append(all, attendance.Fact{ID: id, Content: note})
 	}
 
 	// A letter is the attendance code that the teacher chose for one member.
 	for _, letter := range roll.Letters {
 		for _, content := range roll.Facts(letter, 0) {
 			if err := checkRollFact(s, nil, content); err != nil {
-				return nil, err
+				return err
 			}
-			all = append(all, attendance.Fact{Content: content})
 		}
 	}
 
-	return all, checkTicks(s, roll.Observations)
+	return checkTicks(s, roll.Observations)
 }
 
 // checkTicks returns a problem if a roll call adds or deletes a present or late mark in a month that another of the
@@ -148,48 +133,3 @@ func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 
 // ErrClosedRoll refuses a roll call in a closed month.
 var ErrClosedRoll = problem.New(problem.CodeMonthClosed, "An administrator can correct each member, with a reason.")
-
-// putInSteps stores a roll call one fact at a time, for a cluster below attendance.RollLevel. A retry may derive
-// different facts from a newer state. So a step's idempotency key depends on the request and not on the fact's content,
-// and a step counts as done if any fact is stored under its key.
-func putInSteps(
-	ctx context.Context, c *access.Caller, key string, roll attendance.PutRoll, steps []attendance.Fact,
-) (attendance.Fact, error) {
-	put := func(f attendance.Fact) (attendance.Fact, error) {
-		sum := sha256.Sum256(fmt.Appendf(nil, "%s.%x.%d.%d.%d", key, roll.Request, f.Subject(), f.Kind(), f.ID))
-		return putOnce(ctx, c, hex.EncodeToString(sum[:]), f)
-	}
-
-	// Such a cluster cannot store these two fields.
-	roll.Call.Afterwards, roll.Call.ByName = false, false
-	stored, err := put(attendance.Fact{Content: roll.Call})
-	if err != nil {
-		return stored, problem.NotDone(key, err)
-	}
-
-	for _, f := range steps {
-		if _, err := put(f); err != nil {
-			const detail = "The roll call is stored. Send it again to store the rest."
-			return stored, problem.New(problem.CodePartlyDone, detail).Because(err)
-		}
-	}
-	return stored, nil
-}
-
-// putOnce stores f, unless a fact is already stored under the idempotency key. It then returns that fact, even if its
-// content differs.
-func putOnce(ctx context.Context, c *access.Caller, key string, f attendance.Fact) (attendance.Fact, error) {
-	var first attendance.Event
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		s.MarkChecked() // Callers may see their own earlier decision.
-		first, err = firstEvent(s, c.Principal(), key)
-		return err
-	}); err != nil {
-		return attendance.Fact{}, err
-	}
-
-	if stored, ok := first.Detail.(attendance.Fact); ok {
-		return stored, nil
-	}
-	return Replace(ctx, c, key, f.ID, f.Content)
-}

@@ -96,7 +96,7 @@ func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 // hours of its members' classes (ClassWeek), and the exception that keeps the caller's own attendance codes unchanged.
 func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	if day, ok := c.(attendance.SpecialDay); ok {
-		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(s, old.Content, day))
+		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(old.Content, day))
 		c = day
 	}
 	return keepOwnLetters(s, old, c)

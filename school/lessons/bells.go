@@ -8,7 +8,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
@@ -92,17 +91,6 @@ func SetBells(ctx context.Context, c *access.Caller, key string, b Bells) error 
 	put, err := storedBells.Put(b)
 	if err != nil {
 		return err
-	}
-
-	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		// The cluster cannot store lessons until all its nodes are upgraded.
-		if s.Meta().Level < attendance.LessonLevel {
-			return cluster.ErrUpgrading
-		}
-		return nil
-	})
-	if err != nil {
-		return problem.NotDone(key, err)
 	}
 
 	_, err = c.Change(ctx, key, put)

@@ -33,16 +33,15 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 }
 
 // asRoll returns the roll call that a lesson implies, or errNoRoll. The pupils' attendance codes follow from the marks
-// that the lesson has stored (its observations), so they change with the lesson. A cluster whose command level is below
-// ObservationLevel cannot store observations, so there the roll call sets the codes directly, as corrections.
+// that the lesson has stored (its observations), so they change with the lesson.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 	// For this roll call, the subject teacher gets the permissions of the homeroom teacher.
 	if err := s.AdoptClass(m.Lesson); err != nil {
 		return roll, err
 	}
 
-	roll.Reason, roll.Call = m.Title, attendance.RollCall{GroupID: m.GroupID, Day: m.Day, ByName: true}
-	roll.Call.IsObserved = s.Meta().Level >= attendance.ObservationLevel
+	roll.Reason = m.Title
+	roll.Call = attendance.RollCall{GroupID: m.GroupID, Day: m.Day, ByName: true, IsObserved: true}
 	members, err := s.MembersDuring(m.GroupID, m.Days())
 	if err != nil {
 		return roll, err
@@ -67,16 +66,12 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 		session = look.Session
 		e, saw := p.facts.Expect(look), m.Listed(id)
 		expected[e]++
-		switch {
-		case saw == attendance.Absent && e != attendance.ExpectInside:
+		if saw == attendance.Absent && e != attendance.ExpectInside {
 			// The pupil is missing, and is not known to be at school.
 			roll.Call.Missing = append(roll.Call.Missing, id)
-			if roll.Call.IsObserved && !m.HasPeriods { // An activity itself stores no absent mark.
+			if !m.HasPeriods { // An activity itself stores no absent mark.
 				roll.Observations.Added = append(roll.Observations.Added, look.Observation(id, m.GroupID, saw))
 			}
-		case saw != 0 && e == attendance.ExpectUnknown && !roll.Call.IsObserved:
-			// Only this lesson shows that the pupil came, and observations are unavailable. Store a correction.
-			roll.Letters = append(roll.Letters, attendance.RollLetter{UserID: id, Corrected: saw})
 		}
 	}
 

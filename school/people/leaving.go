@@ -61,8 +61,8 @@ func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 		b := leaving(m.Group, x.User, m.Part, x.LastDay+1)
 		if b.Since == s.Today() && m.Days.Overlaps(x.LastDay.Only()) {
 			b.Since = x.LastDay // A change that starts today would keep the absence that today already has.
-			// Starting a day earlier must not affect the person's other classes. The flag needs all nodes upgraded.
-			b.KeepsClasses = s.Meta().Level >= attendance.SecondClassLevel
+			// Starting a day earlier must not affect the person's other classes.
+			b.KeepsClasses = true
 		}
 		joins = append(joins, b)
 	}
@@ -164,18 +164,18 @@ type Return struct {
 	Since  attendance.Day
 }
 
-func (r Return) joins(level uint32) (all []attendance.Join) {
+func (r Return) joins() (all []attendance.Join) {
 	for i, group := range r.Groups {
 		all = append(all, attendance.Join{
 			GroupID: group, Users: []uint64{r.User}, DayRange: r.Since.Onwards(),
-			KeepsClasses: i > 0 && level >= attendance.SecondClassLevel, // Otherwise it would undo the earlier joins.
+			KeepsClasses: i > 0, // Otherwise it would undo the earlier joins.
 		})
 	}
 	return all
 }
 
-func (r Return) draft(s *access.Scope, d *classlist.Draft) error {
-	return classlist.Apply(d, r.joins(s.Meta().Level)...)
+func (r Return) draft(_ *access.Scope, d *classlist.Draft) error {
+	return classlist.Apply(d, r.joins()...)
 }
 
 // Readmit stores a return, and activates the user. After an error, a call with the same key continues.
@@ -184,15 +184,11 @@ func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error 
 		return err
 	}
 
-	var joins []attendance.Join
-	if err := c.Find(ctx, func(s *access.Scope) error {
-		joins = r.joins(s.Meta().Level)
-		return s.Need(r.User)
-	}); err != nil {
+	if err := c.Find(ctx, func(s *access.Scope) error { return s.Need(r.User) }); err != nil {
 		return problem.NotDone(key, err)
 	}
 
-	if err := joinAll(ctx, c, key, joins); err != nil {
+	if err := joinAll(ctx, c, key, r.joins()); err != nil {
 		return err
 	}
 	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: r.User, Active: new(true)})

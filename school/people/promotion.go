@@ -244,8 +244,7 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 				return nil, nil, err
 			}
 			b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
-			// The state machine checks this again, once all nodes are upgraded to support that.
-			b.Once = tx.Meta().Level >= attendance.OnceLevel
+			b.Once = true // The state machine checks this again.
 		}
 		commands = append(commands, b)
 	}

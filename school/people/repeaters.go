@@ -41,13 +41,11 @@ func addRepeaters(ctx context.Context, c *access.Caller, marks map[uint64]attend
 	if len(marks) == 0 {
 		return nil
 	}
-	// Nothing is stored while some node is too old for such values, as the command level shows.
 	var oldest attendance.Day
-	var level uint32
 	if err := c.Find(ctx, func(s *access.Scope) error {
-		oldest, level = s.Today()-recentDays+1, s.Meta().Level
+		oldest = s.Today() - recentDays + 1
 		return nil
-	}); err != nil || level < attendance.ItemLevel {
+	}); err != nil {
 		return err
 	}
 

@@ -24,9 +24,6 @@ func noteRequest(ctx context.Context, c *access.Caller, p Promotions) error {
 	marks := make(map[uint64]attendance.Day)
 	var needsNote bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if s.Meta().Level < attendance.ItemLevel { // Some node is too old to store such values.
-			return nil
-		}
 		change, err := ReadYearChange(s)
 		if err != nil {
 			return err

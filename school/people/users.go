@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -266,19 +265,6 @@ func DeactivateUser(ctx context.Context, c *access.Caller, key string, id uint64
 
 // EraseUser deletes the personal data of a deactivated user for good.
 func EraseUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	// An API token must not erase an administrator. The state machine checks that only from attendance.ReplaceLevel on.
-	if c.APIToken != 0 {
-		_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-			u, err := s.User(id)
-			if err == nil && u.Role == attendance.Admin {
-				return access.ErrNeedsSession
-			}
-			return err
-		})
-		if err != nil {
-			return problem.NotDone(key, err)
-		}
-	}
 	return actOnUser(ctx, c, key, id, attendance.EraseUser{UserID: id})
 }
 

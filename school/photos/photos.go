@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
@@ -38,19 +37,8 @@ type Letter struct {
 	MayAdd             bool // a limit may still refuse the photo; see [CheckAdd]
 }
 
-// AreOffered reports whether the school accepts photos now: the setting is on, and all nodes run a version that
-// supports photos.
-func AreOffered(tx *store.ReadTx) bool { return checkOffered(tx) == nil }
-
-func checkOffered(tx *store.ReadTx) error {
-	switch {
-	case !settings.Photos.IsOn(tx):
-		return errOff
-	case tx.Meta().Level < attendance.PhotoLevel:
-		return cluster.ErrUpgrading
-	}
-	return nil
-}
+// AreOffered reports whether the school accepts photos.
+func AreOffered(tx *store.ReadTx) bool { return settings.Photos.IsOn(tx) }
 
 // Of returns the letter of a note that the caller may see. s must be the scope of the request, and not one that
 // [access.Scope.ToView] has widened with further permissions, such as those of the front desk.
@@ -224,9 +212,8 @@ func CheckAdd(s *access.Scope, id uint64) error {
 		return errPrivate
 	case !takesPhoto(n):
 		return errNoLeave
-	}
-	if err := checkOffered(s.ReadTx); err != nil {
-		return err
+	case !AreOffered(s.ReadTx):
+		return errOff
 	}
 	reason, err := fsm.CheckPhoto(s.ReadTx, note, s.Principal(), attendance.MaxPhotoBytes, s.Today())
 	if err != nil || reason == attendance.NoReason {

@@ -37,11 +37,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		return attendance.PutRoll{}, err
 	}
 
-	// level is the newest command format that all nodes understand. Newer fields are set only from their level on.
-	level := s.Meta().Level
 	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
 	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
-	roll.Call.ByName, roll.Call.IsObserved = true, level >= attendance.ObservationLevel
+	roll.Call.ByName, roll.Call.IsObserved = true, true
 	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
 
 	// Convert each row that the answers cover.
@@ -55,7 +53,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		if isFormerStandIn || !row.shown.mayApprove {
 			c.Answer = cmp.Or(c.Answer, t.acceptedReport(row))
 		}
-		if t.TakenAt != 0 && level >= attendance.SavedAtLevel {
+		if t.TakenAt != 0 {
 			roll.Call.SavedAt = min(cmp.Or(roll.Call.SavedAt, row.person.now), row.person.now)
 		}
 
@@ -73,7 +71,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		}
 
 		row.list(&roll, isMissing)
-		if isMissing && row.isLeftPresent(c) && level >= attendance.BothListsLevel {
+		if isMissing && row.isLeftPresent(c) {
 			listPresent(&roll.Call, row.ID) // A time correction needs to know what the form showed.
 		}
 		handled = append(handled, row.ID)
@@ -81,12 +79,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 
 	// Members whom the answers do not cover stay missing if they were. Then normalize the lists.
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, handled))
-	if level >= attendance.MentionLevel {
-		roll.Call.Unmentioned = attendance.Minus(attendance.Union(roll.Call.Missing, roll.Call.Present), mentioned)
-	}
+	roll.Call.Unmentioned = attendance.Minus(attendance.Union(roll.Call.Missing, roll.Call.Present), mentioned)
 	slices.Sort(roll.Withdrawn)
 	roll.Observations.Deleted = attendance.Union(roll.Observations.Deleted, nil)
-	roll.Observations = roll.Observations.AtLevel(level)
 	// Taking the roll call also shows that the teacher is at work.
 	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)
 	return roll, err
@@ -165,9 +160,6 @@ func (s Row) needsMiss(c Change) bool {
 func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
 	if isMissing {
 		roll.Call.Missing = append(roll.Call.Missing, s.ID)
-		return
-	}
-	if !roll.Call.IsObserved {
 		return
 	}
 

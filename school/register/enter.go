@@ -21,11 +21,11 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	if answer == Never {
 		answer = Absent
 	}
-	// First an observation. IsObserved is false while some node is too old for observations.
+	// First an observation.
 	want, hasCode := attendance.ParseCode(string(answer))
-	if roll.Call.IsObserved && answer.isThere() {
+	if answer.isThere() {
 		s.tick(roll, want, c)
-	} else if roll.Call.IsObserved {
+	} else {
 		s.miss(roll, answer == Away, c)
 	}
 

@@ -143,7 +143,6 @@ const (
 	BeforeFirstDay Obstacle = "before_first_day"
 	TooOld         Obstacle = "too_old"
 	MonthClosed    Obstacle = "month_closed"
-	Upgrading      Obstacle = "upgrading"
 )
 
 var errNoSession = problem.InvalidField("date", invalid.Choice, "a day on which the group has that session")
@@ -155,7 +154,6 @@ var obstacleProblems = map[Obstacle]error{
 	TooOld: problem.Forbidden(problem.RuleRecentDays,
 		"That day is too long ago for a teacher's roll call. Ask an administrator."),
 	MonthClosed: facts.ErrClosedRoll,
-	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
 
 // ReadRollCall returns the roll call of a group for one session, or an error unless the caller may act for the group on
@@ -320,8 +318,8 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 }
 
 // impliesTick reports whether an old roll call has confirmed a member's remote check-in, by not listing the member as
-// missing. Before the cluster reached the feature level attendance.ObservationLevel, a roll call stored only the
-// missing members and no present marks, so the next save stores the mark.
+// missing. A roll call of release 0.4.0 or earlier contains only the missing members and no present marks, so the
+// next save stores the mark.
 func (r *RollCall) impliesTick(m Member) bool {
 	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At
@@ -385,9 +383,6 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 		return MonthClosed, nil
 	case day < s.EarliestDayOfGroup(r.Group):
 		return TooOld, nil
-	// A roll call for an earlier day needs a feature that some server's version may still lack.
-	case day != s.Today() && !isRunning && s.Meta().Level < attendance.RollLevel:
-		return Upgrading, nil
 	}
 	return "", nil
 }

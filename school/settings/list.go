@@ -10,14 +10,11 @@ import (
 // the rows. A new row needs only the texts param.NAME and explain.NAME.
 //
 // A value that the state machine reads in a decision is a field of [attendance.Params]. Any other is a [Switch]. Adding
-// a switch needs no new command level, the feature version that all nodes must support before a command is allowed.
+// a switch needs no new command level.
 var All = []Setting{
 	{Name: "school_name", Section: General, Kind: Text, get: getSchool, set: setSchool},
 	{Name: "time_zone", Section: General, Kind: Zone, get: getZone, set: setZone},
-	{
-		Name: "counts_from", Section: General, Kind: Date, Level: attendance.ChoiceLevel,
-		get: getCountsFrom, set: setCountsFrom,
-	},
+	{Name: "counts_from", Section: General, Kind: Date, get: getCountsFrom, set: setCountsFrom},
 
 	Gate.row(),
 	CheckOut.row(),
@@ -34,7 +31,7 @@ var All = []Setting{
 	},
 	{
 		Name: "coordinate_days", Section: Retention, Kind: Number, Min: 1, Max: attendance.MaxCoordinateDays,
-		Level: attendance.ChoiceLevel, get: getCoordinateDays, set: setCoordinateDays,
+		get: getCoordinateDays, set: setCoordinateDays,
 	},
 
 	duration("window", func(v *Values) *attendance.Millis { return &v.Window }),
@@ -56,7 +53,6 @@ type Setting struct {
 	Section  Section
 	Kind     Kind
 	Min, Max uint64 // the valid range, if Kind is Number
-	Level    uint32 // the lowest command level at which it can change
 	Switch   Switch // zero if the setting is a field of attendance.Params
 
 	get func(*Values) Value

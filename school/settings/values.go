@@ -38,37 +38,21 @@ type Values struct {
 
 // Read returns the stored settings. now matters only if [Values.With] later changes the time zone: the new zone stores
 // its UTC offsets for a range of years around now; see [attendance.SiteZone].
-func Read(tx *store.ReadTx, now attendance.Millis) (Values, error) {
-	isHeld, err := AwaitsChoice(tx)
-	if err != nil {
-		return Values{}, err
-	}
-
-	v := Values{Params: tx.Params(), IsHeld: isHeld, now: now}
+func Read(tx *store.ReadTx, now attendance.Millis) Values {
+	v := Values{Params: tx.Params(), IsHeld: tx.IsHeld(), now: now}
 	for _, s := range All {
 		if s.IsSwitch() && s.Switch.IsOn(tx) {
 			v.on = append(v.on, s.Switch)
 		}
 	}
-	return v, nil
-}
-
-// AwaitsChoice reports whether the school has yet to choose how long to keep old data; see [Values.IsHeld]. It is also
-// true during the upgrade that will suspend the deletion.
-func AwaitsChoice(tx *store.ReadTx) (bool, error) {
-	isOld, err := tx.PredatesRetention()
-	if err != nil {
-		return false, err
-	}
-	return isOld || tx.IsHeld(), nil
+	return v
 }
 
 // Of returns the value of a setting.
 func (v Values) Of(s Setting) Value { return s.get(&v) }
 
 // With returns the settings with the typed values applied, or a problem that lists all invalid values. typed is indexed
-// by the setting's name. A value that equals the current one is skipped. So a default stays unset in the parameters,
-// and older nodes can still decode the command.
+// by the setting's name. A value that equals the current one is skipped. So a default stays unset in the parameters.
 func (v Values) With(typed map[string]Value) (Values, error) {
 	// Typing any retention limit ends the suspension of deletion. All retention limits are then required.
 	isChoice := func(s Setting) bool { return s.Section == Retention && typed[s.Name].Text != "" }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -81,17 +80,6 @@ func TestSettingsShowTheNoticeUntilMoreYearsAreKept(t *testing.T) {
 	}
 }
 
-// setLevel changes the command level of the state, as a restore does.
-func (w *world) setLevel(level uint32) {
-	w.t.Helper()
-	if err := w.node.machine.State().Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = level })
-		return nil
-	}); err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 // settingsForm returns a form for the present settings, with another window and without the limits of retention.
 func (w *world) settingsForm() string {
 	w.t.Helper()
@@ -113,14 +101,13 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 	}
 	w.clock.Advance(5 * 366 * 24 * time.Hour)
 	wantNotice(false)
-	w.setLevel(1)
-	w.wantPage(w.get(adminID, settings), http.StatusOK, "sampai Anda memilih", "setelah semua server diperbarui")
+	w.setLevel(release010)
 	w.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
 	wantNotice(true)
 	if strings.Contains(w.wantPage(w.get(aniID, "/"), http.StatusOK), notice) {
 		t.Error("a pupil is asked")
 	}
-	w.wantPage(w.get(adminID, settings), http.StatusOK, "Isi kedua angka",
+	w.wantPage(w.get(adminID, settings), http.StatusOK, "sampai Anda memilih", "Isi kedua angka",
 		`max="50" step="1" value=""`, `max="3650" step="1" value=""`)
 	w.wantPage(w.get(adminID, "/admin/places"), http.StatusOK, "disimpan sampai lamanya dipilih")
 
@@ -158,18 +145,6 @@ func TestDaysForCoordinatesAreASetting(t *testing.T) {
 	if !strings.Contains(string(r.body), `"coordinate_days":7`) {
 		t.Errorf("%s", r.body)
 	}
-}
-
-func TestSettingsAreSavedDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.setLevel(attendance.ClaimLevel)
-	w.node.set(func(n *fakeNode) { n.level = attendance.ClaimLevel })
-	// Version 0.2.0 writes this fingerprint of the default parameters into its form.
-	form := paramsForm + "&seen=f03d047a317437df&step=apply&keep_years=5&coordinate_days="
-	w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, `value="30" readonly`)
-	w.wantPage(w.postForm(adminID, "/admin/params", form+"60"), http.StatusBadRequest) // no entry of that level has it
-	w.wantDone(w.postForm(adminID, "/admin/params", form+"30"), "/admin/params", "params_set")
 }
 
 func TestErasedCoordinatesAreNotReplayed(t *testing.T) {

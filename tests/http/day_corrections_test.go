@@ -63,10 +63,13 @@ func refuse(changes ...string) step {
 	return func(s school) { s.sendFix(s.fixForm(), http.StatusBadRequest, changes...) }
 }
 
-func atLevel(level uint32) step {
+// whole stores a correction of Ani's Monday as release 0.2.0 did: it replaces the earlier ones.
+func whole(in, out attendance.Minute) step {
 	return func(s school) {
-		s.setLevel(level)
-		s.node.set(func(n *fakeNode) { n.level = level })
+		s.node.setUp(s.t, attendance.PutFact{Content: attendance.Correction{
+			UserID: aniID, Day: weekStart, Session: 1, Reason: "kartu",
+			In: attendance.Override{Set: true, At: in}, Out: attendance.Override{Set: true, At: out},
+		}})
 	}
 }
 
@@ -165,14 +168,13 @@ func TestScenariosOfCorrections(t *testing.T) {
 			},
 			is("late 120 corrected"),
 		},
-		"during and after an upgrade": {
-			atLevel(attendance.ClaimLevel), in("06:50"), fill("in=07:30"), fill("out=14:00"),
-			is("late 30 -15 left_early corrected"), fill("in="), fill(box0650 + "=on"), is("absent corrected"),
+		"after whole corrections": {
+			in("06:50"), whole(7*60+30, 14*60), is("late 30 -15 left_early corrected"),
+			whole(attendance.NoTime, 14*60), is("absent corrected"),
 			func(s school) {
-				const clears = `{"user_id":3,"date":"2026-11-23","reason":"x","clear":["in"]}`
-				s.want(s.send(adminID, "POST /corrections", clears), http.StatusBadRequest, "")
+				s.want(s.send(adminID, "PATCH /corrections/2", `{"clear":["in"]}`), http.StatusBadRequest, "")
 			},
-			atLevel(attendance.Level), in("09:00"), is("absent corrected"), fill("out=14:15"), is("absent corrected"),
+			in("09:00"), is("absent corrected"), fill("out=14:15"), is("absent corrected"),
 			fill("pick.in.0=off"), is("present corrected"),
 		},
 	} {

@@ -365,11 +365,7 @@ func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing
 	t.Parallel()
 	const path = "/recap?" + november
 	s := newWeekWithout(t, withoutPowerOnTuesday)
-	s.setLevel(attendance.NotTakenLevel - 1)
-	wantParts(t, s.page(adminID, path), "is stored as A")
-	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
-
-	s.setLevel(attendance.Level)
+	s.closeAt(release030)
 	if got := s.sheet(november); got.Revision != 1 || got.Totals["absent"] != 10 || got.Totals["not_taken"] != 0 {
 		t.Errorf("revision %d with %v", got.Revision, got.Totals)
 	}

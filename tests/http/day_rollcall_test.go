@@ -437,31 +437,6 @@ func TestRollCallOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 	s.wantClass(monday, "present, absent, present, present, absent not_taken")
 }
 
-func TestRollCallWorksForTodayDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	s := newRollSchool(t)
-	s.setLevel(attendance.RollLevel - 1)
-	s.node.onPropose = func(req cluster.Request) error {
-		if req.Command.Level() >= attendance.RollLevel {
-			t.Errorf("%s needs level %d", req.Command.Body.Op(), req.Command.Level())
-		}
-		return nil
-	}
-
-	s.openRoll(teacherID, rollOfClass).all().set(budiID, "sick").save()
-	s.wantClass(monday, "present corrected, sick, present corrected")
-	form := s.openRoll(teacherID, rollOfClass).set(aniID, "never").set(budiID, "late").sure()
-	for range 2 {
-		form.save()
-	}
-	s.wantClass(monday, "not_yet corrected, late corrected, present corrected")
-
-	s.checkInAt("07:25", aniID, "in") // A retry now derives a roll call without her.
-	form.save()
-	s.wantClass(monday, "late 25 corrected, late corrected, present corrected")
-	s.wantWords(teacherID, rollOfFriday, "once all servers run the same version")
-}
-
 func TestRollCallGivesAttendanceCodesThroughTheAPI(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)

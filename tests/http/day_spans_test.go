@@ -56,12 +56,9 @@ func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
 	s.wantCodes(aniID, "not_taken excused excused")
 
 	s = newSchool(t)
-	s.setLevel(attendance.LeaveLevel)
-	s.node.set(func(n *fakeNode) { n.level = attendance.LeaveLevel })
 	s.must(teacherID, "POST /notes", note+`,"continuous":false,"yields":false}`)
 	s.form(teacherID, aniToday+"/notes", otherDates+"code=sick&from=11:00&continuous=true&first="+monday,
 		http.StatusSeeOther)
-	s.must(teacherID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-24","code":"sick"}`)
 	wantAbsent(t, string(s.must(teacherID, "GET /notes", "").body), "continuous", "yields")
 }
 

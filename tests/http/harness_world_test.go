@@ -56,6 +56,8 @@ type fakeNode struct {
 	// onPropose, if set, is called before each proposal is applied. It may apply others, and an error
 	// rejects the proposal.
 	onPropose func(cluster.Request) error
+	// rewrite, if set, replaces the body of each command, so that the node stores what an earlier release did.
+	rewrite func(attendance.Body) attendance.Body
 	// onRead, if set, is called before each read of an HTTP request. It is not called for reads of the
 	// stream, because a change by it would wake the stream again.
 	onRead func()
@@ -109,9 +111,12 @@ func (n *fakeNode) apply(req cluster.Request) (cluster.Result, error) {
 		b.Age = attendance.Millis(max(0, now.Sub(req.ReceivedAt).Milliseconds()))
 		req.Command.Body = b
 	}
+	if n.rewrite != nil {
+		req.Command.Body = n.rewrite(req.Command.Body)
+	}
 	data, err := attendance.EncodeEntry(attendance.Entry{
 		Level: n.level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1, 2, 3}, ProposedAt: attendance.MillisOf(now),
-		Commands: []attendance.Command{req.Command.AtLevel(n.level)},
+		Commands: []attendance.Command{req.Command},
 	})
 	if err != nil {
 		return cluster.Result{}, fmt.Errorf("%w: %w", cluster.ErrInvalid, err)
@@ -520,15 +525,6 @@ func (w *world) do(user int, method, path, body string, header ...string) reply 
 }
 
 func (w *world) get(user int, path string) reply { w.t.Helper(); return w.do(user, "GET", path, "") }
-
-// checkInAtLevel5 checks in as before the upgrade. An offline check-in then has a record at its time of receipt, and a
-// review.
-func (w *world) checkInAtLevel5(user int, key, body string) reply {
-	w.t.Helper()
-	w.node.set(func(n *fakeNode) { n.level = attendance.RetentionLevel })
-	defer w.node.set(func(n *fakeNode) { n.level = attendance.Level })
-	return w.checkIn(user, key, body)
-}
 
 // tokenOf returns the session token of a user.
 func (w *world) tokenOf(user int) string {

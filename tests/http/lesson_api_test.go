@@ -119,10 +119,6 @@ func TestLessonsAreOffWithoutBellTimes(t *testing.T) {
 	s.want(s.send(adminID, "DELETE /lessons/1", ""), http.StatusConflict, "lessons_off")
 	s.wantLessons(subjectTeacherID, "", "")
 	s.wantLessons(teacherID, "", "1")
-
-	s.setLevel(attendance.LessonLevel - 1)
-	s.want(s.send(adminID, "PUT /bells", usualBells, "Idempotency-Key", key2),
-		http.StatusServiceUnavailable, "upgrading")
 }
 
 func TestInvalidBellTimesNameTheirField(t *testing.T) {
@@ -336,16 +332,6 @@ func TestFirstLessonCanBeTheRollCall(t *testing.T) {
 	} {
 		s.want(s.send(subjectTeacherID, request, body), http.StatusForbidden, "forbidden")
 	}
-}
-
-func TestLessonAsTheRollCallEntersCorrectionsDuringAnUpgrade(t *testing.T) {
-	t.Parallel()
-	s := newLessonSchool(t)
-	s.addClassmates()
-	s.setLevel(attendance.ObservationLevel - 1)
-
-	wantParts(t, string(s.teach(`"present":[4],"late":[3,10],"missing":[11],"as_roll":true`).body), `"is_roll":true`)
-	s.wantClass(monday, "present, present corrected, absent not_taken, late corrected, absent, absent not_taken")
 }
 
 func TestOnlyTheFirstLessonOfAClassThatIsNotTakenIsTheRollCall(t *testing.T) {

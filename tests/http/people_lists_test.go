@@ -8,9 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi"
-	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const wednesday = "2026-11-25"
@@ -190,16 +188,6 @@ func TestChangeOfKindCountsFromTomorrow(t *testing.T) {
 	if got := s.letters("user_id=3&from=" + tuesday + "&to=" + thursday); got != want {
 		t.Errorf("Tuesday to Thursday: %q, want %q", got, want)
 	}
-}
-
-func TestPageWarnsThatADeletionDuringAnUpgradeLosesTheHistory(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	atLevel(attendance.ListsLevel - 1)(s)
-	page := s.page(adminID, "/admin/groups/1")
-	wantParts(t, page, "deleted with its attendance history")
-	wantAbsent(t, page, texttest.Phrase(t, "group.archive.hint", "it is archived"),
-		texttest.Phrase(t, "group.delete.hint", "has no history"))
 }
 
 func TestEvacuationListKeepsADeactivatedPupilOfADeletedClass(t *testing.T) {

@@ -2,6 +2,7 @@ package http_test
 
 import (
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -52,15 +53,21 @@ func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
 	t.Parallel()
 	const withoutHours = "H||14:20||||took a roll at school"
 	for level, want := range map[uint32]string{
-		attendance.MinutesLevel - 1: withoutHours,
-		attendance.MinutesLevel:     withoutHours,
-		attendance.Level:            "H|07:31|14:20|6:49|||took a roll at school",
+		release040:       withoutHours,
+		release050:       withoutHours,
+		attendance.Level: "H|07:31|14:20|6:49|||took a roll at school",
 	} {
 		s := newHomeroom(t)
 		s.rollAt("07:31")
 		s.checkInAt("14:20", sariID, "out")
 		s.setClock("2026-12-01", "09:00")
-		s.closeAt(level)
+		storeEdited(s, func(x *attendance.Closing) {
+			downgradeClosing(x, level)
+			i := slices.IndexFunc(x.Lines, func(l attendance.Line) bool { return l.UserID == sariID })
+			if level == release050 { // In that edition, a roll call began no hours.
+				x.Lines[i].Minutes = attendance.WorkMinutes{}
+			}
+		}, func() { s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`) })
 		check := func(revision string) {
 			t.Helper()
 			s.wantSarisRow(monday, want)

@@ -9,14 +9,6 @@ import (
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
-// closeAt closes November for group 3 as a cluster at a level does.
-func (s school) closeAt(level uint32) {
-	s.t.Helper()
-	s.setLevel(level)
-	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
-	s.setLevel(attendance.Level)
-}
-
 // leavesEarlier changes Sari's minutes, and none of her attendance codes.
 const leavesEarlier = `{"user_id":7,"date":"` + monday + `","out":"13:00","reason":"salah tombol"}`
 
@@ -82,7 +74,7 @@ func TestOlderTimesheetSaysThatItsMinutesAreComputed(t *testing.T) {
 	const note = "Hours and minutes are computed"
 	s := newStaffWeek(t)
 	wantAbsent(t, s.page(sariID, "/timesheets?"+sarisMonth), note)
-	s.closeAt(attendance.MinutesLevel - 1)
+	s.closeAt(release040)
 	s.must(adminID, "POST /corrections", leavesEarlier)
 
 	wantParts(t, s.page(sariID, "/timesheets?"+sarisMonth), "Revision 1", note)
@@ -112,9 +104,9 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 		return s
 	}
 
-	s := draftOf(attendance.MinutesLevel - 1)
+	s := draftOf(release040)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
-	s.setLevel(attendance.MinutesLevel - 1)
+	s.setLevel(release040)
 	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
 	s.wantWords(adminID, "/admin", "Open months follow new rules", "drafts again", "November 2026 has changed", "X/3")
 	s.wantWords(adminID, "/recap?group_id=3&month=2026-11&revision=1", "Rules from before edition 16")
@@ -128,33 +120,19 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	wantAbsent(t, draftOf(attendance.Level).page(adminID, "/admin"), notice)
 
 	s = newWeekWithout(t, withoutPowerOnTuesday)
-	s.closeAt(attendance.NotTakenLevel - 1)
+	s.closeAt(release030)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
 }
 
-func TestLargeGroupIsClosedOnceAllNodesAreUpgraded(t *testing.T) {
+func TestLargeGroupIsClosed(t *testing.T) {
 	t.Parallel()
-	const remedy, group = "Close it once all servers are upgraded.", `{"month":"2026-11","group_id":3}`
 	s := newSchool(t)
 	s.node.addStudents(t, 110)
 	s.must(adminID, "POST /groups", `{"name":"X-3","kind":"class"}`)
 	s.must(adminID, "POST /groups/3/join", `{"since":"2026-11-01","users":`+idList(10, 110)+`}`)
 	s.setClock("2026-12-01", "07:00")
 
-	s.setLevel(attendance.LargeClosingLevel - 1)
-	refusal := s.send(adminID, "POST /closings", group)
-	s.want(refusal, http.StatusConflict, "not_now")
-	wantParts(t, string(refusal.body), "until all nodes are upgraded")
-	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
-	for _, path := range []string{"/month-end/2026-11", "/recap?month=2026-11&group_id=3"} {
-		page := s.page(adminID, path)
-		wantParts(t, page, remedy)
-		wantAbsent(t, page, texttest.English(t, "did.closed"))
-	}
-
-	s.setLevel(attendance.Level)
-	wantAbsent(t, s.page(adminID, "/month-end/2026-11"), remedy)
-	s.must(adminID, "POST /closings", group)
+	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3}`)
 	if got := s.sheet("month=2026-11&group_id=3").Revision; got != 1 {
 		t.Errorf("got revision %d, want 1", got)
 	}

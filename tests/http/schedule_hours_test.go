@@ -104,14 +104,9 @@ func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
 	s := newSchool(t)
 	club := s.addDepartment("PKL", "3")
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
-	s.setLevel(attendance.ClaimLevel)
-	wantAbsent(t, s.page(adminID, "/admin/calendar/new"), "replaces_class")
-	first := s.must(adminID, "POST /special-days", off, "Idempotency-Key", key1)
-	s.setLevel(attendance.HoursLevel)
-	retry := s.must(adminID, "POST /special-days", off, "Idempotency-Key", key1)
-	if retry.doc["id"] != first.doc["id"] {
-		t.Errorf("the retry has %s, want %s", retry.body, first.body)
-	}
+	storeEdited(s, func(day *attendance.SpecialDay) { day.ClassWeek = 0 }, func() {
+		s.must(adminID, "POST /special-days", off)
+	})
 	wantAbsent(t, string(s.must(adminID, "PATCH /special-days/1", `{"name":"PKL"}`).body), "replaces_class")
 	s.wantAni(lastFriday, "no_school")
 }

@@ -27,28 +27,15 @@ var (
 	errMayNotClose = problem.Forbidden(problem.RulePrincipalOnly,
 		"Administrators close a month, and the principal if the school allows it.")
 	errRevision = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
+	errTooLong  = problem.New(problem.CodeNotNow,
+		fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
 // ErrNotTaken is returned by [CloseIfTaken] if attendance was not taken in some session (a block of school hours).
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
-// MaxRows returns the number of rows that a revision can store. It is lower until all nodes are upgraded.
-func (s Sheet) MaxRows() int { return attendance.MaxLinesAt(s.level) }
-
 // IsTooLong reports whether the sheet has more rows than a revision can store.
-func (s Sheet) IsTooLong() bool { return len(s.Rows) > s.MaxRows() }
-
-// AwaitsUpgrade reports whether the sheet is too long only until all nodes are upgraded.
-func (s Sheet) AwaitsUpgrade() bool { return s.IsTooLong() && len(s.Rows) <= attendance.MaxLines }
-
-// errTooLong returns the refusal to close a sheet that is too long.
-func (s Sheet) errTooLong() error {
-	detail := fmt.Sprintf("A group with more than %d people cannot be closed", s.MaxRows())
-	if s.AwaitsUpgrade() {
-		detail += " until all nodes are upgraded"
-	}
-	return problem.New(problem.CodeNotNow, detail+".")
-}
+func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
 
 // IsUnfinished reports whether the sheet includes a school day that is today or later.
 func (s Sheet) IsUnfinished() bool {
@@ -102,7 +89,7 @@ func closeMonth(
 		case s.HasChanged() && !mayRevise:
 			return nil, errRevision
 		case sel.GroupID != 0 && s.IsTooLong():
-			return nil, s.errTooLong()
+			return nil, errTooLong
 		case !s.NeedsClosing():
 		case s.IsUnfinished():
 			return nil, errUnfinished

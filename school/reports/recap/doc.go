@@ -25,8 +25,8 @@
 //     says so, and shows no revisions or signatures.
 //   - A sheet is always computed from the facts, even for a closed month. It shows a revision only if the computed
 //     results equal the stored results, so a printed revision and fingerprint always refer to stored data.
-//   - A revision stores attendance codes. From [attendance.MinutesLevel] on, the revision of a department with staff
-//     also stores the minutes of each timesheet.
+//   - A revision stores attendance codes. The revision of a department with staff also stores the minutes of each
+//     timesheet, unless it is from release 0.4.0 or earlier.
 //   - In a closed month, the last revision determines whether an absence is A or unknown, in every view; see
 //     [store.Turnouts].
 //   - Revisions are immutable. Closing an unchanged month stores nothing, so closing is idempotent.

@@ -16,9 +16,7 @@ import (
 // needsMinutes reports whether the minutes of a sheet must be computed: to compare them with its last revision, or to
 // store them for a department with staff. A club of pupils has no timesheet.
 func (r reader) needsMinutes(s Sheet, g attendance.Group) bool {
-	// A sheet that is read from a revision has its minutes already. Until all nodes are upgraded, no revision stores
-	// any.
-	if s.isStored || s.level < attendance.MinutesLevel {
+	if s.isStored { // A sheet that is read from a revision has its minutes already.
 		return false
 	}
 	if n := len(s.Revisions); n > 0 && s.Revisions[n-1].HasMinutes {
@@ -65,15 +63,11 @@ func (r reader) addMinutes(s *Sheet) error {
 	return nil
 }
 
-// editionAt returns the newest edition (version) of the attendance rules that all nodes support. level is the cluster's
-// command level, which rises after an upgrade of all nodes. See [attendance.Edition].
-func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
-
 // HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
 // of its first revision, so that neither an upgrade nor a colleague's correction changes signed hours. For a person in
 // several groups, the oldest edition applies.
 func (r *Revisions) HoursEdition(f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
-	edition := editionAt(r.tx.Meta().Level)
+	edition := attendance.Edition
 	// The editions differ only for a teacher who saved a roll call or lesson that day. Other days need no revision.
 	if _, ok := f.OwnObservation(day); !ok {
 		return edition, nil

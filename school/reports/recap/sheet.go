@@ -41,7 +41,6 @@ type Sheet struct {
 	isClass  bool
 	isStored bool // its rows are read from a revision
 	today    attendance.Day
-	level    uint32 // the feature level that all nodes support; it limits what a revision can store
 }
 
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
@@ -74,28 +73,17 @@ func (s Sheet) Closing() (x attendance.Closing, ok bool) {
 // HasChanged reports whether the month is closed, and the results differ from its last revision.
 func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
 
-// CanStoreUnknown reports whether a revision can store the attendance code Unknown. Until all nodes are upgraded, a
-// revision stores Absent instead.
-func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLevel }
-
-// next returns the sheet as the next revision. It leaves out what some node's version cannot store yet.
+// next returns the sheet as the next revision.
 func (s Sheet) next() attendance.Closing {
-	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
-	if s.level >= attendance.MinutesLevel {
-		x.Edition, x.HasMinutes = editionAt(s.level), s.HasMinutes
+	x := attendance.Closing{
+		GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name,
+		Edition: attendance.Edition, HasMinutes: s.HasMinutes,
 	}
-	if s.level >= attendance.FirstCountedLevel && s.Coverage.IsPartial() {
+	if s.Coverage.IsPartial() {
 		x.FirstCounted = s.Coverage.Since
 	}
 	for _, row := range s.Rows {
-		line := attendance.Line{UserID: row.ID, Days: row.Days, Minutes: row.Minutes}
-		if !s.CanStoreUnknown() {
-			line.Days = slices.Clone(row.Days)
-			for i, letters := range row.Days {
-				line.Days[i] = letters.Judged()
-			}
-		}
-		x.Lines = append(x.Lines, line)
+		x.Lines = append(x.Lines, attendance.Line{UserID: row.ID, Days: row.Days, Minutes: row.Minutes})
 	}
 	slices.SortFunc(x.Lines, func(a, b attendance.Line) int { return cmp.Compare(a.UserID, b.UserID) })
 	return x
@@ -255,7 +243,6 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, School: r.Params().School, IsExtract: r.isPupil(), today: r.Today()}
 	s.GroupID, s.HasRoll = g.ID, g.Kind == attendance.Class && !r.IsArchived(g.ID)
-	s.level = r.Meta().Level
 	if !s.IsExtract {
 		if err := r.readSignatures(&s); err != nil {
 			return s, err

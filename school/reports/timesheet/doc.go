@@ -19,6 +19,6 @@
 //   - A sheet may infer whether a check-in was an arrival or a departure, and marks it as inferred. Its times and
 //     early-departure minutes can then differ from the person's daily attendance.
 //   - A revision stores each person's total minutes, but no times of day. A revision from before
-//     [attendance.MinutesLevel] stores only attendance codes, and its sheets label their minutes as computed.
+//     release 0.5.0 stores only attendance codes, and its sheets label their minutes as computed.
 //   - A sheet shows the kind of leave, but never the text of a note.
 package timesheet

@@ -19,9 +19,9 @@ import (
 // SettingsToChange returns the current settings, read with strong consistency, as the basis of a change. Its errors
 // include key, the idempotency key of that change.
 func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v settings.Values, _ error) {
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		v, err = settings.Read(s.ReadTx, s.Now())
-		return err
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		v = settings.Read(s.ReadTx, s.Now())
+		return nil
 	}); err != nil {
 		return v, problem.NotDone(key, err)
 	}
