@@ -243,11 +243,7 @@ func adminPages() map[string]any {
 		},
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Inputs: ui.Inputs{Form: done("password_changed")}, Person: ani},
-		"bad password": ui.PersonPage{
-			PersonDay: ui.PersonDay{Name: bad}, Person: ani, Self: true, MayManage: true,
-			Account: ui.PersonAccount{PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("password", "")}}},
-		},
-		"import": ui.Import{},
+		"import":         ui.Import{},
 		"bad import": ui.Import{
 			Inputs: ui.Inputs{Form: ui.Form{Problem: "too_large"}}, FileError: ui.Reason{Text: bad},
 			Recent: []ui.RecentImport{{Href: "/x", At: at}},
@@ -356,7 +352,6 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 		id["export"]:    {"#10.482", "1 kejadian · 61 mnt", "Kosongkan dan salin ulang", "Berhenti menyalin ke sini"},
 		en["export"]:    {"1 event · 61 min", "1 row differs from the original data", "You have to decide.", "of_tomorrow", "The server that writes has all details"},
 		en["no export"]: {"--export-url", "The same as the original data"}, en["no queue"]: {"Nothing has failed."},
-		en["bad password"]: {`aria-describedby="wrong-current_password"`},
 	} {
 		for _, part := range parts {
 			if !strings.Contains(page, part) {

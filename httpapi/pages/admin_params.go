@@ -34,13 +34,13 @@ func (s *Site) paramsRoutes() []auth.Route {
 		get(paramsPath, access.Admins, p.show),
 		post(paramsPath, access.Admins, p.form(setParams)),
 	}
-	for _, sw := range append([]settings.Switch{settings.Gate, settings.CheckOut}, settings.Offered...) {
+	for _, sw := range settings.Offered {
 		routes = append(routes, post(switchPath(sw), access.Admins, p.form(setSwitch[ui.Params](sw, paramsPath))))
 	}
 	return routes
 }
 
-// switchPath returns the path of the form that sets one switch. Release 0.4.0 had such forms for two other switches.
+// switchPath returns the path of the form that sets one switch.
 func switchPath(s settings.Switch) string {
 	return paramsPath + "/" + strings.ReplaceAll(s.Name, "_", "-")
 }
@@ -73,8 +73,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 			if setting.Switch == settings.GuardPasswords && tx.Hosting().IsOn() { // Always on at a hosted school.
 				continue
 			}
-			_, isTyped := typed[setting.Name]
-			if isOnForm(tx, setting) || isTyped {
+			if isOnForm(tx, setting, typed) {
 				d.Settings = append(d.Settings, uiSetting(setting, present, typed))
 			}
 		}
@@ -82,10 +81,10 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 	})
 }
 
-// isOnForm reports whether a new form shows a setting. The day from which attendance counts has its own page, although
-// a form of release 0.7.0 still sends it. The check-out switch needs a gate.
-func isOnForm(tx *access.Scope, s settings.Setting) bool {
-	return s.Name != countsField && (s.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx))
+// isOnForm reports whether the form shows a setting. The check-out switch needs a gate, unless the user has changed it.
+func isOnForm(tx *access.Scope, s settings.Setting, typed map[string]settings.Value) bool {
+	_, isTyped := typed[s.Name]
+	return !s.IsReadOnly() && (s.Switch != settings.CheckOut || isTyped || settings.Gate.IsOn(tx.ReadTx))
 }
 
 func uiSetting(s settings.Setting, present settings.Values, typed map[string]settings.Value) ui.Setting {
@@ -106,9 +105,8 @@ func uiSetting(s settings.Setting, present settings.Values, typed map[string]set
 	return row
 }
 
-// typedSettings returns the values in a form. It omits a field that the form lacks, as a form from an older version
-// may. It also omits a switch that the user has left unchanged, because another page may have changed that switch
-// since.
+// typedSettings returns the values in a form. It omits a field that the form lacks. It also omits a switch that the
+// user has left unchanged, because another page may have changed that switch since.
 func typedSettings(form url.Values) map[string]settings.Value {
 	typed := make(map[string]settings.Value)
 	if !form.Has("time_zone") { // The settings form was not submitted.
@@ -176,7 +174,8 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 
 	// Build the preview: the changed settings, the data that they would delete, and their effect on past days.
 	for _, c := range before.Changes(after) {
-		d.Changes = append(d.Changes, uiSettingChange(c, langOf(r.Request)))
+		row := ui.Change{Name: c.Name, Before: ui.Quantity(c.Before), After: ui.Quantity(c.After)}
+		d.Changes = append(d.Changes, row)
 	}
 	d.Loss = lossOf(before, after, attendance.MillisOf(r.Began))
 	impact, err := admin.PreviewParams(r.Context(), r.Caller, after.Params)
@@ -212,17 +211,6 @@ func changedSettings(lang ui.Lang, changes []ui.Change) details {
 		names = append(names, lang.Text("param."+c.Name))
 	}
 	return details{name: joinSome(names, " · ")}
-}
-
-// uiSettingChange returns a row of the preview, with its dates in the user's language.
-func uiSettingChange(c settings.Change, lang ui.Lang) ui.Change {
-	format := func(v settings.Value) ui.Quantity {
-		if day, err := attendance.ParseDay(v.Text); err == nil && c.Kind == settings.Date {
-			v.Text = lang.Date(day.Time())
-		}
-		return ui.Quantity(v)
-	}
-	return ui.Change{Name: c.Name, Before: format(c.Before), After: format(c.After)}
 }
 
 // changeSettings stores the changes. Once a switch has changed, the pages no longer suggest changing it.

@@ -8,7 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The values are from version 0.3.0. During an upgrade, one version may render a form that the other version receives.
+// The previous release computes the same values. During an upgrade, one version may render a form that the
+// other version receives.
 func TestFingerprintIsThatOfTheReleases(t *testing.T) {
 	p := attendance.Params{
 		Window: 300_000, Skew: 5_000, Deferral: 86_400_000, KeyRetention: 604_800_000, ExportMargin: 10_000,

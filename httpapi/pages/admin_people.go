@@ -320,33 +320,6 @@ func endSessions(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return done(userPath(id), "sessions_ended"), people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)
 }
 
-// setPassword sets a typed password, which pages of earlier releases send. It uses a new key each time, because a
-// second attempt may have another password.
-func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error) {
-	d.Form.Act = "password"
-	id, err := r.PathID()
-	if err != nil {
-		return nil, err
-	}
-	change, err := people.ReadPasswordChange(in.Body, r.Caller, id)
-	if err != nil {
-		return nil, err
-	}
-	if err := r.Need(r.Context(), id); err != nil {
-		return nil, err
-	}
-	if err := refuseGuessable(r, change.Password, attendance.PutUser{UserID: id}); err != nil {
-		return nil, err
-	}
-
-	key, err := r.NewKey()
-	if err != nil {
-		return nil, err
-	}
-	_, err = s.Auth.SetPassword(r.Request, key, change)
-	return done(userPath(id), "password_set"), err
-}
-
 // moveUser moves a pupil to a class from a day on. If that cancels a planned move or departure, the response says so.
 func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "class"

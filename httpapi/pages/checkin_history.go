@@ -24,7 +24,6 @@ func (s *Site) historyRoutes() []auth.Route {
 		get(historyPath, self, p.show).FromHome(),
 		post(historyPath, self, p.form(requestLeave)).FromHome(),
 		get(sickReportPath, staff, sick.show).FromHome(),
-		post(sickReportPath, staff, p.form(requestLeave)).FromHome(),
 	}
 }
 

@@ -305,11 +305,7 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 }
 
 // refuseOtherDay refuses a check-in from a page that shows another day, as a page does that was left open overnight.
-// Pages of release 0.7.0 send no date.
 func refuseOtherDay(r *request, in *form, user uint64) error {
-	if in.text("date") == "" {
-		return nil
-	}
 	day, err := readDay(in.values, "date")
 	if err != nil {
 		return err

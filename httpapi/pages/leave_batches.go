@@ -34,7 +34,7 @@ func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 
 // batchRoutes returns the routes that create, show and change batches.
 func (s *Site) batchRoutes() []auth.Route {
-	ofClass, ofAll := newPage(s, "class", s.readClassBatch, "pick"), newPage(s, "desk", readNewBatch)
+	ofClass, ofAll := newPage(s, "class", s.readClassBatch), newPage(s, "desk", readNewBatch)
 	p, person := newPage(s, "", readBatch, ui.ExpandField), access.Staff.About(access.Person)
 	group := access.Staff.About(access.OneGroup)
 	return []auth.Route{
@@ -73,15 +73,14 @@ func chooseOthers(ofAll page[ui.NewBatch]) action[ui.NewBatch] {
 	}
 }
 
-// readClassBatch reads the form for one group. A new form selects all members, unless the URL has the parameter pick,
-// which links from earlier releases do. A member who already has leave is selected only if the new note can yield,
-// which means that it applies only where no other note does.
+// readClassBatch reads the form for one group. A new form selects all members, even those who already have leave,
+// because the new note can yield: it then applies only where no other note does.
 func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 	id, err := r.PathID()
 	if err != nil {
 		return err
 	}
-	ticksAll := d.Values == nil && r.query.Text("pick") == ""
+	ticksAll := d.Values == nil
 	return r.readState(func(tx *access.Scope) error {
 		roll, err := s.Rolls.Of(tx, id)
 		if err != nil {

@@ -71,16 +71,10 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 }
 
 // excuse stores the approved notes from the leave sheet on a person's page, and redirects to their first day.
-//
-// The form of release 0.7.0 and earlier did not show its first day. Such a form is not saved; the sheet shows its days,
-// so that the user can check them.
 func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, err := r.PathID()
 	if err != nil {
 		return nil, err
-	}
-	if adoptEarlierForm(r, in) {
-		return nil, invalid.New("when", invalid.Missing)
 	}
 	// Remove the unused date fields, which the question about changing past days would otherwise name.
 	if in.text("when") != ui.OtherDates {

@@ -168,7 +168,6 @@ func readOwnSheet(tx *access.Scope, code string, d *ui.History) error {
 
 // requestLeave creates the caller's own requests.
 func requestLeave(r *request, in *form, _ *ui.History) (next, error) {
-	adoptEarlierForm(r, in)
 	saved, err := createLeave(r, in, r.User.ID, attendance.Requested)
 	if err != nil {
 		return nil, err

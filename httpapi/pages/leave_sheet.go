@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -132,24 +131,6 @@ func pickedDays(values url.Values) (days []attendance.Day, _ error) {
 		days = append(days, day)
 	}
 	return days, nil
-}
-
-// adoptEarlierForm turns a form about leave from a page of release 0.7.0 or earlier into the form of the sheet, and
-// reports whether it did. Such a form has the fields first and last, or one day in the field when.
-func adoptEarlierForm(r *request, in *form) bool {
-	if in.text("form") == ui.LeaveSheetID {
-		return false
-	}
-	in.values.Set("form", ui.LeaveSheetID)
-	in.values.Set("kind", in.text("code"))
-	if when := in.text("when"); when != "" && when != ui.OtherDates {
-		in.values.Set(dayBox+when, when)
-		in.values.Del("when")
-	} else {
-		in.values.Set("when", ui.OtherDates)
-	}
-	r.inputs.Values = maps.Clone(in.values)
-	return true
 }
 
 // leaveNotes returns the notes of a submitted sheet, without their user and state. Consecutive checked days form one

@@ -283,7 +283,7 @@ func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 }
 
 // closeMonth closes the month of the group in the query. It first asks for confirmation if check-ins may be missing, or
-// if attendance was not taken in a session. A form of release 0.4.0 names no group, and closes all groups.
+// if attendance was not taken in a session.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.query
 	for _, name := range recapParams {
@@ -292,17 +292,16 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 		}
 	}
 	sel := recap.ReadSelection(q, 0)
-	if q.Text("month") == "" {
-		q.Wrong("month", invalid.Missing)
+	for _, name := range []string{"group_id", "month"} {
+		if q.Text(name) == "" {
+			q.Wrong(name, invalid.Missing)
+		}
 	}
 	if err := q.Done(); err != nil {
 		return errorPage(err), nil
 	}
 
 	ask := stay(http.StatusConflict)
-	if sel.GroupID == 0 {
-		ask = goTo(monthEndOf(sel.Days))
-	}
 	closeSheets := recap.CloseIfTaken
 	switch {
 	case in.text("anyway") != "":

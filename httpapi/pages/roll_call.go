@@ -242,8 +242,8 @@ func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 	}
 }
 
-// sentAnswers decodes a submitted roll call. A form from version 0.3.0 contains only the checked boxes, and means that
-// all other members are away.
+// sentAnswers decodes a submitted roll call. The field was.ID marks each row that the form showed. Members without a
+// row keep their attendance.
 func sentAnswers(v url.Values) (register.Answers, error) {
 	day, err := readDay(v, "date")
 	if err != nil {
@@ -261,7 +261,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 
 	t := register.Answers{
 		Day: day, Session: uint8(session), TakenAt: attendance.Millis(takenAt), Reason: v.Get("reason"),
-		Rest: register.Away, Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
+		Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
 		Opened: make(map[uint64]register.OpenedRow),
 	}
 	// Each field of a row, such as was.42 or pick.42, decodes the whole row. Decoding it again has the same result.
@@ -274,8 +274,8 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		if err != nil {
 			return register.Answers{}, invalid.New("marks", invalid.BadItem)
 		}
-		if field == "was" { // The form is newer than 0.3.0, so members without a row keep their attendance.
-			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
+		if field == "was" {
+			t.Shown = append(t.Shown, user)
 			t.Opened[user] = openedRow(v, id)
 		}
 		if seq := sentReport(v, id); seq != 0 {
@@ -290,12 +290,15 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 			t.Changes[user] = change
 		}
 	}
+	if len(t.Shown) == 0 {
+		return register.Answers{}, invalid.New("marks", invalid.Missing)
+	}
 	slices.Sort(t.Shown)
 	return t, nil
 }
 
-// openedRow returns a row as the form showed it. The name of the field evidence_ID has no dot, so that older versions
-// ignore it. A row is blank if the phone was offline, and so could not show the stored answer.
+// openedRow returns a row as the form showed it. A row is blank if the phone was offline, and so could not show the
+// stored answer.
 func openedRow(v url.Values, id string) register.OpenedRow {
 	return register.OpenedRow{
 		Answer: register.Answer(v.Get("was." + id)), Evidence: register.Evidence(v.Get("evidence_" + id)),
@@ -304,7 +307,7 @@ func openedRow(v url.Values, id string) register.OpenedRow {
 }
 
 // sentReport returns the seq of the report that a row accepts, or 0. The field report_ID contains its attendance code
-// and its seq, as in sick_120. Its name has no dot, so that version 0.4.0 ignores it.
+// and its seq, as in sick_120.
 func sentReport(v url.Values, id string) uint64 {
 	code, text, _ := strings.Cut(v.Get("report_"+id), "_")
 	seq, err := strconv.ParseUint(text, 10, 63)

@@ -26,8 +26,8 @@ type overruledAnswer struct {
 // The server does not store them, so they travel in the URL to which the saved form redirects. A phone that sends a
 // form in the background keeps that URL until the teacher opens it. The parameter kept lists the users whose stored
 // answer was kept. The parameter answers has one ANSWER_TIME_USERS for each distinct answer and time. For example,
-// 5_1800000000000_7-9 means that the teacher marked the users 7 to 9 absent. A URL from version 0.6.0 lacks that
-// parameter.
+// 5_1800000000000_7-9 means that the teacher marked the users 7 to 9 absent. A URL that a phone has kept from
+// version 0.6.0 lacks that parameter.
 type overruledAnswers map[uint64]overruledAnswer
 
 // urlAnswers numbers the answers, so that a proxy's log does not spell out who is sick. The list is append-only.

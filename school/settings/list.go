@@ -14,7 +14,7 @@ import (
 var All = []Setting{
 	{Name: "school_name", Section: General, Kind: Text, get: getSchool, set: setSchool},
 	{Name: "time_zone", Section: General, Kind: Zone, get: getZone, set: setZone},
-	{Name: "counts_from", Section: General, Kind: Date, get: getCountsFrom, set: setCountsFrom},
+	{Name: "counts_from", Section: General, Kind: Date, get: getCountsFrom}, // It has its own page.
 
 	Gate.row(),
 	CheckOut.row(),
@@ -56,8 +56,11 @@ type Setting struct {
 	Switch   Switch // zero if the setting is a field of attendance.Params
 
 	get func(*Values) Value
-	set func(*Values, Value) bool // reports whether the value is valid
+	set func(*Values, Value) bool // reports whether the value is valid; nil if the setting is read-only
 }
+
+// IsReadOnly reports whether [Values.With] refuses to change the setting. [Values.Changes] still lists it.
+func (s Setting) IsReadOnly() bool { return s.set == nil }
 
 // Section is a part of the settings page.
 type Section string

@@ -43,23 +43,6 @@ func getCountsFrom(v *Values) Value {
 	return Value{Text: text}
 }
 
-// setCountsFrom sets the first day on which attendance counts. An empty text removes the date, so that all days count.
-// A school that has not decided on its first day yet stays undecided.
-func setCountsFrom(v *Values, to Value) bool {
-	if to.Text == "" {
-		if v.CountsFrom != attendance.Undecided {
-			v.CountsFrom = 0
-		}
-		return true
-	}
-	day, err := attendance.ParseDay(to.Text)
-	if err != nil {
-		return false
-	}
-	v.CountsFrom = day
-	return attendance.CheckDay("", day) == nil
-}
-
 // getNoRequests returns whether pupils are barred from requesting leave themselves.
 func getNoRequests(v *Values) Value { return YesOrNo(v.NoRequests) }
 

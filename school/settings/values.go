@@ -65,7 +65,7 @@ func (v Values) With(typed map[string]Value) (Values, error) {
 		if s.Section == Retention && v.IsHeld {
 			isTyped = !next.IsHeld
 		}
-		if isTyped && value != v.Of(s) && !s.set(&next, value) {
+		if isTyped && value != v.Of(s) && (s.IsReadOnly() || !s.set(&next, value)) {
 			wrong = append(wrong, s.invalidField())
 		}
 	}
@@ -79,8 +79,6 @@ func (s Setting) invalidField() invalid.Field {
 	switch s.Kind {
 	case Number:
 		return invalid.New(s.Name, invalid.Range, s.Min, s.Max)
-	case Date:
-		return invalid.New(s.Name, invalid.NotDay)
 	case Zone:
 		return invalid.New(s.Name, invalid.Unknown)
 	}

@@ -110,7 +110,7 @@ func TestOpenPageResendsARollCallAndAnArrivalWhenTheEpochChanges(t *testing.T) {
 		class = s.classWithoutGate(t, time.Now().In(zone).Format(time.DateOnly))
 		p := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
 		p.signIn(s.account(t, "admin"))
-		value[any](p, `fetch("/admin/params/gate", {method: "POST", body: new URLSearchParams("gate=no")})
+		value[any](p, `fetch("/admin/checklist/gate", {method: "POST", body: new URLSearchParams("gate=no")})
 			.then((response) => (window.hasNoGate = response.ok)), null`)
 		p.await("window.hasNoGate")
 		return s, p

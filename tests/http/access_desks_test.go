@@ -201,7 +201,7 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-21","code":"present","reason":"x"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-19","code":"present","reason":"x"}`)
 	s.setClock(monday, "07:05")
-	s.form(citraID, "/history", "code=sick&text=demam&first="+monday, http.StatusSeeOther)
+	s.form(citraID, "/history", otherDates+"code=sick&text=demam&first="+monday, http.StatusSeeOther)
 	const class = "/groups/1"
 	before := []string{
 		"person-5: Citra reported sick 07:05 · demam – Approve",
@@ -223,7 +223,7 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 func TestRequestThatWasWithdrawnMeanwhileIsNotApproved(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
+	s.form(aniID, "/history", otherDates+"code=sick&first="+monday, http.StatusSeeOther)
 	path, body := s.buttonOf(s.page(teacherID, "/groups/1"), "approved")
 	s.press(aniID, "/history", "withdrawn")
 	s.wantPage(s.form(teacherID, path, body, http.StatusConflict), http.StatusConflict, "Orang lain baru saja mengubahnya")
@@ -254,7 +254,7 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), `name="pick.3" value="on" checked>`, `name="pick.4" value="on">`)
 	wantParts(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	for range 2 { // Budi has forgotten his card
-		s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday+"&key="+key1, http.StatusSeeOther)
+		s.form(teacherID, "/groups/1/roll-call", "was.5=&why.5=away&"+anisAway+monday+"&key="+key1, http.StatusSeeOther)
 	}
 	s.checkInAt("07:30", citraID, "in")
 	if got := s.letters("group_id=1"); got != "present not_in_class, present, late 30" {
@@ -431,7 +431,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-02","in":"07:15","reason":"x"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-27","in":"07:40","reason":"yet to come"}`)
 	s.checkInAt("07:11", aniID, "in")
-	s.form(aniID, "/history", "code=excused&first=2026-12-02&text=nikahan", http.StatusSeeOther)
+	s.form(aniID, "/history", otherDates+"code=excused&first=2026-12-02&text=nikahan", http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(aniID, "/history")),
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
 		"2 late ½ sick 16 excused ½ absent 26 minutes late this month.",
@@ -447,7 +447,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
+	s.form(aniID, "/history", otherDates+"code=sick&first="+monday, http.StatusSeeOther)
 	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.page(adminID, "/admin/params"))[1]
 	s.form(adminID, "/admin/params", paramsForm+"&no_requests=on&step=apply&seen="+seen, http.StatusSeeOther)
 	wantAbsent(t, s.page(aniID, "/history"), texttest.English(t, "leavesheet.ask"))

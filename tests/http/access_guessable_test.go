@@ -59,7 +59,6 @@ func TestPagesRefuseAPasswordOfOwnNames(t *testing.T) {
 	refused := func(r reply) { t.Helper(); w.wantPage(r, http.StatusBadRequest, `id="wrong-password"`) }
 	for _, text := range []string{teacherNIP, "12-03-1985", "TunasBangsa123", "20224113"} {
 		refused(w.postForm(teacherID, "/account/password", passwordForm(testPassword, text, text)))
-		refused(w.postForm(adminID, "/admin/people/2/password", "password="+text))
 	}
 	refused(w.postForm(adminID, "/admin/people", "name=Dewi+Lestari&role=student&nis=884213&password=Dewi884213"))
 

@@ -287,11 +287,9 @@ var probes = map[string]probe{
 	"POST /admin/checklist":              button("", "aside=cards"),
 	"POST /admin/not-taken":              button("", "school=yes&first=2026-11-20&last=2026-11-20"),
 	"POST /admin/checklist/gate":         button("", "gate=no"),
-	"POST /admin/params/check-out":       button("", "check_out=no"),
 	"POST /admin/params/guard-passwords": button("", "guard_passwords=no"),
 	"POST /admin/params/guardian-keys":   button("", "guardian_keys=no"),
 	"POST /admin/params/wider-rights":    button("", "wider_rights=no"),
-	"POST /admin/params/gate":            button("", "gate=no"),
 	"POST /admin/checklist/staff":        button("", "staff_attendance=no"),
 
 	"GET /admin/cards/{id}/print":          {path: printPage},
@@ -457,7 +455,6 @@ var probes = map[string]probe{
 
 	"GET /api/v1/timesheets": {path: "/api/v1/timesheets?user_id={user}"},
 	"GET /timesheets":        {path: "/timesheets?user_id={user}"},
-	"GET /admin/hours":       {want: []int{http.StatusSeeOther}},
 	"GET /admin/calendar":    {want: []int{http.StatusSeeOther}},
 	"GET /admin/hours/own":   {path: "/admin/hours/own?group_id=1"},
 	"POST /admin/hours/own":  button("/admin/hours/own?group_id=1", "usual_from=2099-07-12"),
@@ -517,7 +514,7 @@ var probes = map[string]probe{
 	"GET /groups/{id}/practice":   {path: "/groups/{group}/practice", noOwn: true},
 	"POST /groups/{id}/practice":  {path: "/groups/{group}/practice", body: "all=1", media: formMedia, noOwn: true},
 	"POST /groups/{id}/roll-call": { // The matrix has no school day; only a permitted caller is told that.
-		path: "/groups/{group}/roll-call", body: "session=1&date=" + monday, media: formMedia, noOwn: true,
+		path: "/groups/{group}/roll-call", body: "was.3=&session=1&date=" + monday, media: formMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
 	},
 	"POST /groups/{id}/arrivals": {
@@ -526,7 +523,7 @@ var probes = map[string]probe{
 	},
 	"POST /notes/{id}":                                 {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: formMedia},
 	"POST /people/{id}/notes":                          button("/people/{user}/notes", "code=sick&first="+monday),
-	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out", media: formMedia},
+	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out&date=" + monday, media: formMedia},
 	"GET /people/{id}/days/{date}":                     {path: personDay},
 	"GET /people/{id}/days/{date}/slip":                {path: personDay + "/slip"},
 	"GET /people/{id}/days/{date}/slip/sheet":          {path: personDay + "/slip/sheet"},
@@ -535,8 +532,7 @@ var probes = map[string]probe{
 	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", tiles("sick", monday)),
 	"POST /people/{id}/days/{date}/corrections":        button(personDay+"/corrections", "reason=x"),
 	"POST /people/{id}/days/{date}/corrections/delete": button(personDay+"/corrections/delete", "delete={user}"),
-	"POST /history/sick":                               button("", "code=sick&first="+monday),
-	"POST /history":                                    button("", "code=sick&first="+monday),
+	"POST /history":                                    button("", tiles("sick", monday)),
 	"POST /desk/hours":                                 {body: "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + monday, media: formMedia, want: []int{http.StatusBadRequest}}, // a day off
 	"POST /desk/hours/delete":                          button("", "delete=1"),
 	"POST /admin/duties":                               button("", "user_id=2&kind=principal&first="+monday),
@@ -608,7 +604,6 @@ var probes = map[string]probe{
 	"POST /admin/people":               {body: "name=Dewi&email=dewi@sekolah.test&role=student", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/people/{id}":           {path: "/admin/people/{user}"},
 	"POST /admin/people/{id}":          {path: "/admin/people/{user}", body: "name=Dewi&email=dewi@sekolah.test&role=student", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/people/{id}/password": {path: "/admin/people/{user}/password", body: "password=rahasia banget&current_password=rahasia", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/people/{id}/sessions": {path: "/admin/people/{user}/sessions", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/people/{id}/erase":    {path: "/admin/people/{user}/erase", body: "confirmed=on", media: formMedia, want: []int{http.StatusConflict}},
 	"POST /admin/people/{id}/active":   {path: "/admin/people/{user}/active", body: "active=true", media: formMedia, want: []int{http.StatusSeeOther}},

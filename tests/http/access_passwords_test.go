@@ -24,7 +24,6 @@ func TestEasyPasswordsAreRefusedWhereverTheyAreSet(t *testing.T) {
 		}
 		for _, r := range []reply{
 			w.postForm(adminID, "/admin/people", "name=Kusumawati&login=kus&role=student&password="+text),
-			w.postForm(adminID, "/admin/people/3/password", "password="+text),
 			w.postForm(aniID, "/account/password", passwordForm(testPassword, text, text)),
 		} {
 			w.wantPage(r, http.StatusBadRequest, `aria-invalid="true"`)

@@ -299,41 +299,20 @@ func TestPeoplePages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/people/99/active", "active=false"), http.StatusNotFound)
 	w.wantPage(w.postForm(adminID, "/admin/people/99", "name=X&email=x@x&role=student"), http.StatusNotFound)
 
-	// Sessions and passwords.
+	// Sessions.
 	ani := w.signedIn(aniID)
 	w.wantDone(w.postForm(adminID, "/admin/people/3/sessions", ""), "/admin/people/3", "sessions_ended")
 	if _, page := getPage(w, ani, "/history"); !strings.Contains(page, "Kata sandi") {
 		t.Error("the session has not ended")
 	}
-	w.wantPage(w.postForm(adminID, "/admin/people/3/password", "password=short"), http.StatusBadRequest, `id="wrong-password"`)
-	w.wantDone(w.postForm(adminID, "/admin/people/3/password", "key="+key3+"&password=+kata+baru+"), "/admin/people/3", "password_set")
-	w.want(w.signIn(emails[aniID], " kata baru "), http.StatusOK, "")
-	// The page sets each password under a new key, so the key of the form may repeat.
-	w.wantDone(w.postForm(adminID, "/admin/people/3/password", "key="+key3+"&password=kata+lain+lagi"), "/admin/people/3", "password_set")
-	w.want(w.signIn(emails[aniID], "kata lain lagi"), http.StatusOK, "")
-	w.wantPage(w.postForm(budiID, "/admin/people/3/password", "password=rahasia+sekali"), http.StatusForbidden)
 }
 
-// Administrators need their current password to change their own, and stay signed in.
-func TestOwnPasswordPage(t *testing.T) {
+func TestOwnPageLinksToTheAccount(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	b := w.signedIn(adminID)
 	_, page := getPage(w, b, "/admin/people/1")
 	wantParts(t, page, `class="row" href="/account"`)
-	r, page := postPage(w, b, "/admin/people/1/password", url.Values{"password": {"rahasia sekali"}})
-	if wantParts(t, page, `id="wrong-current_password"`); r.StatusCode != http.StatusBadRequest {
-		t.Errorf("without the current password: %d", r.StatusCode)
-	}
-	r, page = postPage(w, b, "/admin/people/1/password", url.Values{"password": {"rahasia sekali"}, "current_password": {"wrong"}})
-	if wantParts(t, page, "Kata sandi sekarang tidak benar"); r.StatusCode != http.StatusForbidden {
-		t.Errorf("with a wrong current password: %d", r.StatusCode)
-	}
-	r, page = postPage(w, b, "/admin/people/1/password", url.Values{"password": {"rahasia sekali"}, "current_password": {testPassword}})
-	if wantParts(t, page, "Kata sandi sudah diatur"); r.StatusCode != http.StatusOK {
-		t.Errorf("with the current password: %d", r.StatusCode)
-	}
-	w.want(w.signIn(emails[adminID], "rahasia sekali"), http.StatusOK, "")
 }
 
 func TestGroupAdminPages(t *testing.T) {
@@ -540,7 +519,6 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 	for path, form := range map[string]struct{ body, kept string }{
 		"/admin/people":            {"name=Dewi&email=dewi@x&role=teacher&password=rahasia+sekali", `value="dewi@x"`},
 		"/admin/people/3":          {"name=Anita&email=ani@x&role=student", `value="Anita"`},
-		"/admin/people/3/password": {"password=rahasia+sekali", `name="password"`},
 		"/admin/people/3/sessions": {"", `id="sign-out" open>`},
 		"/admin/people/3/active":   {"active=false", `id="leaving" open>`},
 		"/admin/people/6/active":   {"active=true", `id="leaving" open>`},

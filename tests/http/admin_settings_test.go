@@ -33,14 +33,14 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 	s := newSchool(t)
 	page := s.page(adminID, "/admin/params")
 	for _, setting := range settings.All {
-		if setting.Name != "counts_from" { // It has its own page.
+		if !setting.IsReadOnly() {
 			wantParts(t, page, `name="`+setting.Name+`"`)
 		}
 	}
 
 	// The form turns the gate off and the wider permissions on. Meanwhile, another page ends the check-out.
 	typed := s.settingsForm() + "&was.gate=yes&was.check_out=yes&check_out=on&was.wider_rights=no&wider_rights=on"
-	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.CheckOut.Put(false))
 	want := s.switches()
 	maps.Copy(want, map[string]bool{"gate": true, "check_out": false, "wider_rights": false})
 	asked := string(s.form(adminID, "/admin/params", typed, http.StatusOK).body)

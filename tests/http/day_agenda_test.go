@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -121,13 +122,12 @@ func TestPupilsWhoOnlyCheckInAreNotMarked(t *testing.T) {
 	const day = "/people/3/days/" + tuesday
 	s.wantWords(teacherID, day, "no check-out")
 
-	s.form(adminID, "/admin/params/check-out", "check_out=perhaps", http.StatusBadRequest)
-	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.CheckOut.Put(false))
 	s.wantWords(teacherID, day, "!"+texttest.English(t, "flag.no_check_out"))
 	s.wantWords(aniID, "/", "!"+texttest.English(t, "tap.out"))
 	s.wantWords(teacherID, "/check-in", "I'm leaving")
 	wantParts(t, s.page(adminID, "/admin/data"), `href="/admin/people"`)
 
-	s.form(adminID, "/admin/params/check-out", "check_out=yes", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.CheckOut.Put(true))
 	s.wantWords(teacherID, day, "no check-out")
 }

@@ -101,12 +101,12 @@ func TestFormAndAPIGiveTheSameFact(t *testing.T) {
 		},
 		"a request of a pupil": {
 			who: aniID, collection: "/notes",
-			page: "/history", form: "first=2026-11-24&last=2026-11-25&code=sick&text=demam",
+			page: "/history", form: otherDates + "first=2026-11-24&last=2026-11-25&code=sick&text=demam",
 			request: "POST /notes", body: `{"first":"2026-11-24","last":"2026-11-25","code":"sick","text":"demam"}`,
 		},
 		"a request of a teacher": {
 			who: teacherID, collection: "/notes",
-			page: "/history", form: "first=2026-11-24&last=&code=annual_leave&text=",
+			page: "/history", form: otherDates + "first=2026-11-24&last=&code=excused&kind=annual_leave&text=",
 			request: "POST /notes", body: `{"first":"2026-11-24","reason":"annual_leave"}`,
 		},
 		"a permit": {
@@ -164,7 +164,7 @@ func TestFormMarksTheFieldThatWasTyped(t *testing.T) {
 		{adminID, "/admin/calendar", hours + "&tolerance=&end=11:00", "tolerance"},
 		{adminID, "/admin/places", "name=A&corners=&radius_m=50", "corners"},
 		{adminID, "/admin/places", "name=A&corners=-6.2,106.8&radius_m=", "radius_m"},
-		{aniID, "/history", "first=0026-11-23&last=&code=sick", "first"},
+		{aniID, "/history", otherDates + "first=0026-11-23&last=&code=sick", "first"},
 	} {
 		s.wantPage(s.postForm(c.who, c.page, c.form), http.StatusBadRequest, `id="wrong-`+c.wrong+`"`)
 	}

@@ -58,12 +58,15 @@ func TestFrontDeskShowsTheNewestLateAndFoldsTheRest(t *testing.T) {
 		"!"+texttest.Phrase(t, "tallied.absent", "absent"))
 }
 
+// anisAway is a roll call without its date. Ani has checked in but is not in the room, and Budi is present.
+const anisAway = "was.3=present&why.3=away&was.4=&pick.4=on&session=1&date="
+
 func TestFrontDeskHasOneActionForAPupil(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("07:00", aniID, "in")
 	s.setClock(monday, "07:20")
-	s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday, http.StatusSeeOther)
+	s.form(teacherID, "/groups/1/roll-call", anisAway+monday, http.StatusSeeOther)
 	s.wantWords(adminID, "/desk", "Needs action 1 Ani X-1 · not in class 07:20 · came 07:00")
 	wantAbsent(t, s.page(adminID, "/desk?q=ani"), `class="letter present"`, `class="word present"`)
 
@@ -149,7 +152,7 @@ func TestArrivalSavesItsReasonWithThePrint(t *testing.T) {
 			t.Errorf("%s has %v after a double tap", list, got)
 		}
 	}
-	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in", http.StatusConflict), http.StatusConflict,
+	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in&date="+monday, http.StatusConflict), http.StatusConflict,
 		"sudah ada absen yang sama")
 }
 
@@ -158,7 +161,7 @@ func TestSlipTakesATypedReason(t *testing.T) {
 	s := newSchool(t)
 	s.assignDuty("front_desk")
 	s.checkInAt("07:20", citraID, "in")
-	s.form(teacherID, citrasSlip, "text=hujan", http.StatusSeeOther) // the form of release 0.4.0
+	s.form(teacherID, citrasSlip, "text=hujan", http.StatusSeeOther)
 	wantParts(t, s.page(teacherID, citrasSlip), `value="" checked`, `value="hujan"`)
 
 	saved := s.form(teacherID, citrasSlip, "reason=&text=ban bocor&then=back&return=/desk", http.StatusSeeOther)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -161,7 +162,7 @@ func TestStandInAcceptsASickReportForHerDayAlone(t *testing.T) {
 		sentOn, state string
 	}{{0, jan13, "approved"}, {1, jan13, "requested"}, {0, jan15, "requested"}, {1, jan15, "requested"}} {
 		s := newSmallSchool(t, false)
-		s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+		s.node.setUp(s.t, settings.Gate.Put(false))
 		s.want(s.nameBayu(adminID, `"first":"2027-01-13"`), http.StatusCreated, "")
 		s.reportSick(budiID, c.moreDays)
 		if page := s.page(theSubstitute, rollOfClass); strings.Contains(page, "fever") != (c.moreDays == 0) {

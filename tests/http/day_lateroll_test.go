@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -18,7 +19,7 @@ import (
 func newSchoolByRoll(t *testing.T) school {
 	t.Helper()
 	s := newRollSchool(t)
-	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.Gate.Put(false))
 	return s
 }
 

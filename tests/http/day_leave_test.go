@@ -27,8 +27,8 @@ func (s school) wantWords(who int, path string, parts ...string) {
 func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.form(aniID, "/history", "code=excused&from=10:00&until=07:00&first="+monday, http.StatusBadRequest)
-	s.form(aniID, "/history", "code=excused&from=07:00&until=10:00&first="+monday, http.StatusSeeOther)
+	s.form(aniID, "/history", otherDates+"code=excused&from=10:00&until=07:00&first="+monday, http.StatusBadRequest)
+	s.form(aniID, "/history", otherDates+"code=excused&from=07:00&until=10:00&first="+monday, http.StatusSeeOther)
 	s.wantWords(teacherID, "/groups/1", "Ani requests leave 06:58 · 07:00–10:00")
 	s.press(teacherID, "/groups/1", "approved")
 
@@ -91,7 +91,7 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	const ticked = `name="pick.3" value="on" checked`
 	s.wantWords(adminID, "/desk/inside", "!Ani")
 	wantAbsent(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
-	s.form(teacherID, "/groups/1/roll-call", "session=1&date="+monday, http.StatusSeeOther)
+	s.form(teacherID, "/groups/1/roll-call", "was.3=away&why.3=away&session=1&date="+monday, http.StatusSeeOther)
 	s.wantWords(teacherID, "/groups/1", "Ani Present 06:55", "Exit pass 09:00–10:00", "Mark returned",
 		"!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 
@@ -159,7 +159,6 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(monday, "08:30")
 	wantParts(t, s.page(teacherID, "/groups/1/notes"), `"pick.3" value="on" checked`, `"pick.4" value="on" checked`)
-	wantAbsent(t, s.page(teacherID, "/groups/1/notes?pick=none"), "checked")
 	const trip = "code=on_duty&text=Museum&first=" + monday
 	none := s.form(teacherID, "/groups/1/notes", trip, http.StatusBadRequest)
 	wantParts(t, string(none.body), "1.000", `value="Museum"`)

@@ -112,16 +112,6 @@ func TestQuestionAboutAClosedMonthOmitsTheUnusedDates(t *testing.T) {
 	s.wantAni("2026-11-17", "present corrected")
 }
 
-func TestFormWithAHiddenFirstDayIsShownAgainWithBothDays(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	const earlierForm = "code=on_duty&first=" + monday + "&last=" + tuesday
-	shown := s.form(teacherID, anisMonday+"/notes", earlierForm, http.StatusBadRequest)
-	wantParts(t, string(shown.body), `value="span" checked`, `name="first" type="date" value="`+monday,
-		`name="last" type="date" value="`+tuesday, `value="on_duty" checked`)
-	s.wantCount("notes", 0)
-}
-
 func TestSheetKnowsWhichAttendanceANoteWouldReplace(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

@@ -116,17 +116,17 @@ func TestRollCallActsOnTheSessionThatItShowed(t *testing.T) {
 	s := newNightSchool(t)
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"),
 		`name="date" value="`+monday, `name="pick.3" value="on" checked`)
-	s.form(teacherID, "/groups/1/roll-call", "pick.4=on&session=1&date="+monday, http.StatusSeeOther)
+	s.form(teacherID, "/groups/1/roll-call", anisAway+monday, http.StatusSeeOther)
 	s.wantNights(aniID, "present not_in_class, not_yet")
 	s.wantNights(budiID, "present, not_yet")
 
 	// Citra's Monday is over, and marking her present for it leaves Tuesday alone.
-	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+monday, http.StatusSeeOther)
+	s.form(adminID, "/groups/2/roll-call", "was.5=&pick.5=on&session=1&date="+monday, http.StatusSeeOther)
 	wantParts(t, s.page(adminID, "/groups/2/roll-call"), `name="pick.5" value="on">`)
 
 	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[[],`+splitDay+`,[],[],[],[],[]]}`)
 	s.setClock(tuesday, "12:01")
-	s.form(adminID, "/groups/2/roll-call", "pick.5=on&session=1&date="+tuesday, http.StatusSeeOther)
+	s.form(adminID, "/groups/2/roll-call", "was.5=&pick.5=on&session=1&date="+tuesday, http.StatusSeeOther)
 	s.wantNights(citraID, "present, present/not_yet")
 }
 

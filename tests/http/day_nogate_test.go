@@ -44,7 +44,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 		t.Errorf("the API has lost its flag: %s", r.body)
 	}
 
-	s.wantPage(s.postForm(adminID, "/admin/params/gate", "gate=perhaps"), http.StatusBadRequest)
-	s.wantDone(s.postForm(adminID, "/admin/params/gate", "gate=yes"), "/admin/params", "switch_on")
+	s.wantPage(s.postForm(adminID, "/admin/checklist/gate", "gate=perhaps"), http.StatusBadRequest)
+	s.wantDone(s.postForm(adminID, "/admin/checklist/gate", "gate=yes"), "/admin/checklist", "switch_on")
 	wantAsked(true)
 }

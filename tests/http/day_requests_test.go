@@ -11,19 +11,21 @@ import (
 // request sends a request for leave from the user's own page, and returns the words of the page that follows.
 func (s school) request(who int, fields string) string {
 	s.t.Helper()
-	return wordsOf(s.page(who, s.form(who, "/history", fields, http.StatusSeeOther).Header.Get("Location")))
+	sent := s.form(who, "/history", otherDates+fields, http.StatusSeeOther)
+	return wordsOf(s.page(who, sent.Header.Get("Location")))
 }
 
 func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	t.Parallel()
 	s := newStaff(t)
-	wantParts(t, s.request(sariID, "code=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
+	wantParts(t, s.request(sariID, "kind=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
 		"The principal will decide.", "Annual leave waiting for the principal")
-	wantParts(t, s.request(watiID, "code=official_travel&first="+tuesday), "The principal will decide.")
+	wantParts(t, s.request(watiID, "kind=official_travel&first="+tuesday), "The principal will decide.")
 	wantParts(t, s.request(principalID, "code=sick&first="+monday), "An admin will decide.")
 	wantParts(t, s.request(aniID, "code=sick&first="+monday), "Sent to the homeroom teacher.")
-	s.form(aniID, "/history", "code=annual_leave&first="+monday, http.StatusForbidden)
-	wantParts(t, string(s.form(sariID, "/history", "code=x&first="+monday, http.StatusBadRequest).body), "wrong-code")
+	s.form(aniID, "/history", otherDates+"kind=annual_leave&first="+monday, http.StatusForbidden)
+	refused := s.form(sariID, "/history", otherDates+"code=x&first="+monday, http.StatusBadRequest)
+	wantParts(t, string(refused.body), "wrong-code")
 
 	const sari = "request-1: Sari · Annual leave Tuesday, 1 December 2026 – Wednesday, 2 December 2026 · Umrah"
 	const wati = "request-2: Wati · Official travel Tuesday, 24 November 2026 Approve Refuse"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -18,7 +19,7 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRollCall(t *testing.T) {
 	s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "– Not here yet")
 	s.wantWords(teacherID, "/", "Ani Not here yet")
 
-	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.Gate.Put(false))
 	s.wantWords(teacherID, "/", "Roll not taken yet", "!"+texttest.English(t, "code.not_yet"))
 	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"),
 		texttest.English(t, "code.not_yet"))

@@ -23,7 +23,7 @@ func TestStaffReportSickInTwoTaps(t *testing.T) {
 		for who, first := range map[int]string{teacherID: "/", sariID: "/", principalID: "/dashboard", adminID: "/me"} {
 			wantParts(t, s.page(who, first), `href="`+sickReport+`"`)
 			s.wantSickDay(who, monday)
-			sent := s.form(who, sickReport, tiles("sick", monday), http.StatusSeeOther)
+			sent := s.form(who, "/history", tiles("sick", monday), http.StatusSeeOther)
 			s.wantWords(who, sent.Header.Get("Location"), "Request sent.", "Sick leave waiting for")
 
 			s.wantWords(who, sickReport, "already reported sick or requested leave for Monday")
@@ -47,7 +47,7 @@ func TestSickReportSuggestsTheNextDayThatCanBeMissed(t *testing.T) {
 func TestSickReportWithoutADayKeepsItsRemark(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
-	refused := s.form(sariID, sickReport, tiles("sick")+"&text=demam", http.StatusBadRequest)
+	refused := s.form(sariID, "/history", tiles("sick")+"&text=demam", http.StatusBadRequest)
 	wantParts(t, string(refused.body), `id="wrong-when"`, `value="demam"`)
 }
 

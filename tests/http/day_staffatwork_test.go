@@ -230,7 +230,7 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 	s.wantWords(adminID, "/timesheets?user_id=7&from="+tuesday+"&to="+tuesday, "staff attendance is switched off",
 		"!"+texttest.Phrase(t, "timesheets.no_group", "Not in any department"))
 
-	s.form(sariID, "/history", "code=sick&first="+tuesday, http.StatusSeeOther)
+	s.form(sariID, "/history", otherDates+"code=sick&first="+tuesday, http.StatusSeeOther)
 	s.wantWords(principalID, "/dashboard", "Sari")
 
 	s.setClock(wednesday, "13:00")

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -212,7 +213,7 @@ func TestArrivalMessagesAreOfferedWithAGateOrWhileTheyAreOn(t *testing.T) {
 	s, server := newSchool(t), gatewaytest.New(t)
 	const page, box = "/admin/gateway?preset=other", `name="arrivals"`
 	wantParts(t, s.page(adminID, page), box)
-	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.Gate.Put(false))
 	wantAbsent(t, s.page(adminID, page), box)
 	s.must(adminID, "PUT /gateway",
 		fmt.Sprintf(`{"url":%q,"body":%q,"arrivals":true}`, server.Endpoint.URL, server.Endpoint.Body))

@@ -37,7 +37,7 @@ var (
 
 		GET /sign-in/again,
 		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
-		GET /history/sick, POST /history/sick,
+		GET /history/sick,
 		GET /history, POST /history, GET /me, GET /offline, GET /offline/roll,
 		GET /offline/classes, POST /groups/{id}/arrivals, GET /sw.js,
 		GET /account, POST /account/password, POST /account/sessions, POST /account/nickname,

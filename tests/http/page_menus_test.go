@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -62,7 +63,7 @@ func TestMenusLeadToAtMostTwentyPages(t *testing.T) {
 	s := newSchool(t)
 	s.must(adminID, "PUT /bells", usualBells)
 	for _, gate := range []string{"yes", "no"} {
-		s.form(adminID, "/admin/params/gate", "gate="+gate, http.StatusSeeOther)
+		s.node.setUp(s.t, settings.Gate.Put(gate == "yes"))
 		pages := s.menuPages()
 		if len(pages) != 20 {
 			t.Errorf("with gate=%s the menus lead to %d pages, want the recap and 19: %v", gate, len(pages), pages)
@@ -96,7 +97,7 @@ func TestEachFormerPageLeadsToItsPlace(t *testing.T) {
 			}
 		}
 	}
-	for _, path := range []string{"/admin/schedule", "/admin/hours", "/admin/bells", "/admin/calendar"} {
+	for _, path := range []string{"/admin/schedule", "/admin/bells", "/admin/calendar"} {
 		if to := s.get(adminID, path).Header.Get("Location"); to != "" {
 			path, _, _ = strings.Cut(to, "#")
 		}
@@ -139,7 +140,7 @@ func TestMenuDescribesTheMachines(t *testing.T) {
 	w.setClock(tuesday, "10:00")
 	w.wantMenuRow("/admin/settings", "/admin/tokens", "warn: Lobi has been offline since yesterday at 15:00")
 
-	w.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	w.node.setUp(w.t, settings.Gate.Put(false))
 	wantParts(t, w.page(adminID, "/admin/tokens"), `id="machines"`, "Lobi")
 }
 
@@ -219,7 +220,7 @@ func TestMenuCountsActivePeopleAndServers(t *testing.T) {
 func TestSchoolWithoutAGateSeesNoCardsOrMachines(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, withoutDemo, withOwnHTTPS)
-	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.Gate.Put(false))
 	wantParts(t, s.page(adminID, "/admin/tokens"), `value="kiosk"`) // The school still has a reader.
 	s.form(adminID, "/admin/tokens/1/revoke", "", http.StatusSeeOther)
 	s.assignDuty("front_desk")

@@ -26,7 +26,8 @@ func TestTimesOfLeaveAreFoldedUnlessEntered(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	wantParts(t, s.page(aniID, "/history?leave=excused"), `<details class="part" id="leave-hours">`)
-	refused := s.form(aniID, "/history", "code=excused&from=10:00&until=07:00&first="+monday, http.StatusBadRequest)
+	refused := s.form(aniID, "/history", otherDates+"code=excused&from=10:00&until=07:00&first="+monday,
+		http.StatusBadRequest)
 	wantParts(t, string(refused.body), `<details class="part" id="leave-hours" open>`)
 }
 

@@ -46,7 +46,7 @@ func TestPasswordSlipCreatesAMissingUserNameOnce(t *testing.T) {
 	for _, want := range []string{"guru.contoh", "guru.contoh2"} {
 		id := s.must(adminID, "POST /users", `{"name":"Dra. Guru Contoh","role":"teacher"}`).at("id")
 		s.form(teacherID, fmt.Sprint("/people/", id, "/password"), "", http.StatusForbidden)
-		s.form(adminID, fmt.Sprint("/admin/people/", id, "/password"), "password="+soundPhrase, http.StatusSeeOther)
+		s.must(adminID, fmt.Sprint("POST /users/", id, "/password"), `{"password":"`+soundPhrase+`"}`)
 		s.wantWords(adminID, fmt.Sprint("/admin/people/", id), "no user name")
 
 		first, old := s.makeSlip(adminID, id)
@@ -119,7 +119,7 @@ func TestArrivalOfAPupilWhoWentHomeIllIsLabelled(t *testing.T) {
 	s := newSchool(t)
 	const day = "/people/3/days/" + tuesday
 	s.setClock(tuesday, "06:45")
-	s.form(teacherID, "/people/3/check-in", "type=in&back="+day, http.StatusSeeOther)
+	s.form(teacherID, "/people/3/check-in", "type=in&date="+tuesday+"&back="+day, http.StatusSeeOther)
 	s.wantWords(teacherID, day, "Present 06:45")
 
 	s.setClock(tuesday, "08:00")

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/tests/http/presstest"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/ui/texts"
@@ -63,7 +64,7 @@ func (s reader) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func newMorningWithoutAGate(t *testing.T) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, false)
-	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.node.setUp(s.t, settings.Gate.Put(false))
 	s.countFrom(mustDay(t, monday))
 	s.addStaff()
 	s.node.setUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class}, attendance.PutGroup{

@@ -20,17 +20,11 @@ var notOffered = map[string]string{
 	"GET /dashboard/changed":    "only a school with more closed sheets than one request checks polls it",
 	"GET /admin/not-taken/asks": "only a school with more open days than one request checks polls it",
 
-	"POST /admin/people/{id}/password": "a form of release 0.6.0",
-	"POST /history/sick":               "a form of release 0.7.0",
-
-	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
-	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",
+	"GET /admin/calendar":          "only the roll call of a day without school links to it",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
 	"GET /sign-in/again":           "only a script asks for it",
 	"GET /offline/classes":         "only a script asks for it",
 	"GET /admin/replicas/state":    "only a script asks for it",
-	"POST /admin/params/gate":      "a form of release 0.4.0",
-	"POST /admin/params/check-out": "a form of release 0.4.0",
 	"POST /family/ask":             "it needs a leader that answers",
 	"GET /family/key":              "only a message has its address",
 	"POST /family/key":             "only a message leads to its form",

@@ -186,7 +186,7 @@ func (s *livedSchool) setUpSite(t *testing.T) {
 		s.must(adminID, "PUT /bells", usualBells)
 		s.form(adminID, "/admin/address", "method=duckdns&domain=contoh&secret=token-of-a-test", http.StatusSeeOther)
 	} else {
-		s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+		s.node.setUp(s.t, settings.Gate.Put(false))
 	}
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom("2027-07-12", splitDay)+`}`) // So a version can be deleted.
 	s.must(adminID, "POST /places", campus)
@@ -261,7 +261,7 @@ func (s *livedSchool) takeRoll(class int, date string) {
 // addRequests adds leave that is requested or approved, a trip, a correction, a holiday and a planned promotion.
 func (s *livedSchool) addRequests() {
 	s.request(aniID, "code=excused&first=2026-12-04&text=Acara")
-	s.request(livedClerk, "code=annual_leave&first=2026-12-07&last=2026-12-08&text=Umrah")
+	s.request(livedClerk, "kind=annual_leave&first=2026-12-07&last=2026-12-08&text=Umrah")
 	today, ill := mustDay(s.t, livedToday), s.pupils[1][3]
 	days := attendance.Dates{First: today - 1, Last: today + 1}
 	trip := attendance.Note{Dates: days, Code: attendance.OnDuty, State: attendance.Approved, Text: "Lomba"}

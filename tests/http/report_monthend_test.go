@@ -172,16 +172,6 @@ func TestMonthEndClosesNothingOverARequestThatItHasNotShown(t *testing.T) {
 	s.wantWords(adminID, monthEnd, "Still to do")
 }
 
-func TestFormOfRelease040ClosesAllGroups(t *testing.T) {
-	t.Parallel()
-	s := newMonthEnd(t)
-	if to := s.form(adminID, "/recap?month=2026-11", "", http.StatusSeeOther).Header.Get("Location"); to != monthEnd {
-		t.Errorf("with a roll that is not taken, the form leads to %s", to)
-	}
-	s.form(adminID, "/recap?month=2026-11", "anyway=on", http.StatusSeeOther)
-	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!"+texttest.English(t, "sheet.draft"))
-}
-
 func TestMonthEndOfARunningMonthLinksToTheLastMonth(t *testing.T) {
 	t.Parallel()
 	s := newMonthEnd(t)

@@ -97,7 +97,7 @@ func TestEachFormOfHoursMovesAnUnchangedCutOffAndRefusesAnEarlyOne(t *testing.T)
 			refused := s.submit(adminID, c.action, early, http.StatusBadRequest)
 			wantParts(t, string(refused.body), `id="wrong-`+c.prefix+`absent_from"`, `value="08.10"`)
 
-			// A page of release 0.7.0 lacks the field shown.
+			// With JavaScript, the form lacks the field shown.
 			old := hoursFormOn(t, moved, fmt.Sprintf("%sabsent_from=08:00&%[1]sshown=", c.prefix))
 			s.submit(adminID, c.action, old, http.StatusBadRequest)
 			if s.node.proposals() != before {

@@ -209,22 +209,19 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	}
 
 	s.must(adminID, "PATCH /settings", `{"counts_from":"undecided"}`)
-	save("&counts_from=&school_name=A")
+	save("&school_name=A")
 	wantUncounted("Attendance does not count yet")
-	s.form(adminID, "/admin/params", s.settingsForm()+"&counts_from=besok", http.StatusBadRequest)
-	preview := s.form(adminID, "/admin/params", s.settingsForm()+"&counts_from="+tuesday, http.StatusOK)
-	wantParts(t, string(preview.body), "<strong>24 Nov 2026</strong>")
-	save("&counts_from=" + tuesday)
+	s.form(adminID, "/admin/first-day", "counts_from="+tuesday, http.StatusSeeOther)
 	save("&school_name=B")
 	wantUncounted("Attendance counts from")
 	wantParts(t, string(s.must(adminID, "GET /logs?event_type=params.set", "").body),
 		`"counts_from":"undecided"`, `"counts_from":"2026-11-24"`)
 
-	save("&counts_from=" + monday)
+	s.form(adminID, "/admin/first-day", "counts_from="+monday, http.StatusSeeOther)
 	s.wantLetters(budiID, monday, unknown)
 	s.wantLetters(budiID, lastFriday, "no_school")
 	wantAbsent(t, s.page(adminID, "/dashboard"), `id="counting"`)
-	save("&counts_from=&past_since=2026-11-01")
+	s.must(adminID, "PATCH /settings", `{"counts_from":"always"}`)
 	s.wantLetters(budiID, lastFriday, unknown)
 }
 

@@ -64,14 +64,14 @@ func TestLaterFirstDayThatCountsNeedsTheNameOfAClosedMonth(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.closeNovember()
-	form := s.settingsForm() + "&counts_from=2026-12-01&step=apply&past_since=2026-11-01"
-	wantParts(t, wordsOf(s.posted("/admin/params", form, http.StatusOK)), "closed month November 2026")
+	form := "counts_from=2026-12-01&past_since=2026-11-01"
+	wantParts(t, wordsOf(s.posted("/admin/first-day", form, http.StatusOK)), "closed month November 2026")
 	s.form(adminID, "/admin/first-day", "counts_from=2026-12-03", http.StatusOK)
 	if s.sheet("group_id=1&month=2026-11").Revision != 1 {
 		t.Fatal("November has changed without a confirmation")
 	}
 
-	s.form(adminID, "/admin/params", form+"&closed.2026-11=on", http.StatusSeeOther)
+	s.form(adminID, "/admin/first-day", form+"&closed.2026-11=on", http.StatusSeeOther)
 	s.wantLetters(aniID, monday, "no_school")
 }
 

@@ -154,16 +154,10 @@ func TestSchoolTimeMarksTheDaysAsTheyAreEvaluated(t *testing.T) {
 	}
 }
 
-func TestFormerListsLeadToTheirSectionOfSchoolTime(t *testing.T) {
+func TestCalendarLeadsToItsSectionOfSchoolTime(t *testing.T) {
 	t.Parallel()
-	s := newSchool(t)
-	for from, want := range map[string]string{
-		"/admin/hours":                      "/admin/time#others",
-		"/admin/hours?q=citra&lang=en":      "/admin/time?q=citra&lang=en#others",
-		"/admin/calendar?did=days_imported": "/admin/time?did=days_imported#days",
-	} {
-		if got := s.get(adminID, from).Header.Get("Location"); got != want {
-			t.Errorf("%s leads to %q, want %q", from, got, want)
-		}
+	const want = "/admin/time?did=days_imported#days"
+	if got := newSchool(t).get(adminID, "/admin/calendar?did=days_imported").Header.Get("Location"); got != want {
+		t.Errorf("the calendar leads to %q, want %q", got, want)
 	}
 }

@@ -163,7 +163,8 @@ func TestCheckInsAndValidCredentialsNeverWait(t *testing.T) {
 		},
 		"page": func() { w.want(w.postForm(teacherID, "/check-in", "type=in&key="+key1), http.StatusOK, "") },
 		"by hand": func() {
-			r := w.postForm(teacherID, fmt.Sprintf("/people/%d/check-in", aniID), "type=out&key="+key2)
+			form := "type=out&key=" + key2 + "&date=" + w.day(0)
+			r := w.postForm(teacherID, fmt.Sprintf("/people/%d/check-in", aniID), form)
 			w.want(r, http.StatusNoContent, "")
 		},
 		"kiosk": func() {
