@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -248,7 +249,7 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 
 // changeBatch changes the batch in the path. If the form has the field state, it withdraws or approves the batch.
 // Otherwise it changes the batch's code, days, hours and text.
-func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
+func changeBatch(r *request, in *form, d *ui.Batch) (next, error) {
 	id, errID := r.PathID()
 	seq, errSeq := in.number("seq", 63)
 	if err := cmp.Or(errID, errSeq); err != nil {
@@ -259,6 +260,12 @@ func changeBatch(r *request, in *form, _ *ui.Batch) (next, error) {
 		fields = in.fact("state")
 	}
 	batch, err := facts.PutBatchForm(r.Context(), r.Caller, in.keyFor(state), id, seq, fields)
+	if problem.IsCode(err, problem.CodeForbidden) {
+		// The caller may act for these people only on other days, as at the front desk, so show the form again with its
+		// input. If she may not see the batch itself, readBatch refuses that page.
+		d.Form.Problem = problemKey(problem.Of(err))
+		return stay(http.StatusForbidden), nil
+	}
 	if err != nil {
 		return nil, err
 	}

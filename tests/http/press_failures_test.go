@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/tests/http/presstest"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // A failed form is shown again at the address of its POST, which often lacks GET. An empty or relative link on that
@@ -46,6 +47,57 @@ func TestFailedFormsOfferOnlyExistingRoutes(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// answersOtherwise contains the routes that do not pass on cluster.ErrUpgrading, each with its reason.
+var answersOtherwise = map[string]string{
+	"POST /check-in":          "a check-in is never refused for the level",
+	"POST /sign-out":          "it removes the cookie in any case",
+	"POST /admin/clock":       "its command only logs a time that is already set",
+	"POST /admin/servers/add": "its page has its own text",
+}
+
+// Any command may need a level that the cluster has not reached. TestEveryLinkAndFormOfEveryPageWorks checks that each
+// form then keeps its input.
+func TestEveryRouteReportsACommandThatNeedsAnUpgrade(t *testing.T) {
+	t.Parallel()
+	m := newMatrix(t) // It stores nothing, so all routes share it.
+	m.tokenOf(adminID)
+	m.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
+	const message = "Semua server harus menyala dengan versi hadir yang sama"
+
+	var forms, calls int
+	for _, route := range m.routes() {
+		name, who := route.Method+" "+route.Path, adminID
+		if route.Method == http.MethodGet || answersOtherwise[name] != "" {
+			continue
+		}
+		if route.IsFamily() {
+			who = guardianID
+		}
+
+		before := m.node.proposals()
+		r := m.request(route, probes[name], who, aniID)
+		if m.node.proposals() == before {
+			continue
+		}
+
+		words := wordsOf(string(r.body))
+		isReported := r.code() == "upgrading"
+		if route.Page {
+			isReported = isReported || strings.Contains(words, message) ||
+				strings.Contains(words, texttest.English(t, "problem.upgrading"))
+			forms++
+		} else {
+			calls++
+		}
+		if r.StatusCode != http.StatusServiceUnavailable || !isReported {
+			t.Errorf("%s: status %d, want 503 with the cause: %.500s", name, r.StatusCode, words)
+		}
+	}
+	if forms < 100 || calls < 60 {
+		t.Errorf("only %d forms and %d API routes have proposed a command", forms, calls)
 	}
 }
 

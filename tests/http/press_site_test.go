@@ -58,9 +58,13 @@ func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // HasRoute implements presstest.Router.
 func (*pressedSite) HasRoute(method, path string) bool { return fullTable().HasRoute(method, path) }
 
+// Refusals implements presstest.Refuser. Without a leader, a strong read already fails. During an upgrade, a form gets
+// as far as its command.
+func (*pressedSite) Refusals() []error { return []error{cluster.ErrNoLeader, cluster.ErrUpgrading} }
+
 // Refuse implements presstest.Refuser.
-func (s *pressedSite) Refuse() {
-	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
+func (s *pressedSite) Refuse(why error) {
+	s.node.set(func(n *fakeNode) { n.proposeErr = why })
 }
 
 // MayReset implements presstest.Refuser.

@@ -19,13 +19,15 @@ type Refuser interface {
 	Site
 	// MayReset reports whether a refused form may come back with another value in a field.
 	MayReset(path, field string, sent url.Values) bool
-	// Refuse makes every later change fail. The crawler calls it only on a fork.
-	Refuse()
+	// Refusals returns the errors with which the site can refuse a change.
+	Refusals() []error
+	// Refuse makes every later change fail with one of these errors. The crawler calls it only on a fork.
+	Refuse(why error)
 }
 
-// checkRefusals submits a form with changed values to a site that refuses it, and then without cookies. It reports a
-// fault if the first response lacks a value, or if the second response lacks an element with the id "unsaved". It does
-// so once for each kind of form.
+// checkRefusals submits a form with changed values to a site that refuses it in each of its ways, and then without
+// cookies. It reports a fault if a refusal lacks a value, or if the last response lacks an element with the id
+// "unsaved". It does so once for each kind of form.
 func (c *crawler) checkRefusals(ctx context.Context, site Site, b browser, o offer) error {
 	if !c.Refusals {
 		return nil
@@ -50,11 +52,13 @@ func (c *crawler) checkRefusals(ctx context.Context, site Site, b browser, o off
 		if !ok {
 			return fmt.Errorf("%T cannot refuse changes", fork)
 		}
-		refuser.Refuse()
-		for _, edit := range []func(control) control{plausible, implausible} {
-			b := browser{site: fork, cookies: maps.Clone(b.cookies)}
-			if err := c.checkValuesKept(ctx, refuser, b, edited(o, c.answers, edit)); err != nil {
-				return err
+		for _, why := range refuser.Refusals() {
+			refuser.Refuse(why)
+			for _, edit := range []func(control) control{plausible, implausible} {
+				b := browser{site: fork, cookies: maps.Clone(b.cookies)}
+				if err := c.checkValuesKept(ctx, refuser, b, edited(o, c.answers, edit)); err != nil {
+					return err
+				}
 			}
 		}
 		if len(b.cookies) == 0 {

@@ -1,13 +1,16 @@
 package presstest
 
 import (
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
 	"testing"
 )
 
-func (*stage) Refuse() {}
+func (*stage) Refusals() []error { return []error{errors.ErrUnsupported} }
+
+func (*stage) Refuse(error) {}
 
 func (*stage) MayReset(_, field string, _ url.Values) bool { return field == "secret" }
 
