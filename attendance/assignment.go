@@ -8,8 +8,7 @@ import (
 
 // A school has several weekly schedules, and an assignment determines who follows which. For example, the whole school
 // (the "site") starts at 07:00, class XII-1 at 06:30, and the night guard at 22:00. An assignment is stored as a
-// [Fact]. A name that ends in Level is a command level: the version of the Raft log's commands that introduced a
-// feature.
+// [Fact].
 
 // Target is whom a schedule is assigned to: the whole school, a group or a person. A higher value takes precedence.
 type Target uint8
@@ -31,7 +30,7 @@ var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: 
 // append-only.
 type ClassWeek uint8
 
-// ClassWeek values. With the zero value, which all facts from below HoursLevel have, a department's fact applies in the
+// ClassWeek values. With the zero value, which all facts of 0.2.0 have, a department's fact applies in the
 // same way as a class's fact.
 const (
 	KeepClass    ClassWeek = 1 // the fact applies only to members without a class, as for a club
@@ -62,7 +61,7 @@ type Assignment struct {
 	ClassWeek ClassWeek // 0 without a group
 }
 
-var assignmentDescriptor = descriptor{name: "assignment", empty: Assignment{}, level: SchoolDayLevel}
+var assignmentDescriptor = descriptor{name: "assignment", empty: Assignment{}}
 
 // Kind implements Content.
 func (Assignment) Kind() FactKind { return AssignmentFact }

@@ -45,12 +45,3 @@ func TestBreakIsDeductedOnce(t *testing.T) {
 		}
 	}
 }
-
-func TestOnlyAScheduleWithABreakNeedsItsLevel(t *testing.T) {
-	for pause, want := range map[Break]uint32{{}: SchoolDayLevel, {12 * 60, 13 * 60}: 15} {
-		v := Version{Since: storyDay, Week: Week{oneSession}, Breaks: Breaks{pause}}
-		if got := (Command{Body: PutFact{Content: Schedule{"Guru", []Version{v}}}}).Level(); got != want {
-			t.Errorf("the break %v has level %d, want %d", pause, got, want)
-		}
-	}
-}

@@ -31,11 +31,6 @@ const MaxCardBytes = 10
 // cardSizes are the sizes of cards in bytes: EM4100 has 5, and ISO 14443 has the others.
 var cardSizes = []int{shortCardBytes, 5, 7, MaxCardBytes}
 
-// IsLongCard reports whether id is a card of more than 32 bits.
-func (id Identifier) IsLongCard() bool {
-	return id.Kind == Card && strings.HasPrefix(id.Value, longPrefix)
-}
-
 // CardFormat is the format in which a card reader outputs card numbers.
 type CardFormat string
 
@@ -46,26 +41,19 @@ const (
 	DecimalReversed CardFormat = "decimal_reversed"
 	Hex             CardFormat = "hex"
 	HexReversed     CardFormat = "hex_reversed"
-
-	// The formats below are known from LongCardLevel on.
-	DecimalTail CardFormat = "decimal_tail" // only the last four bytes of a five-byte card are used
-	HexTail     CardFormat = "hex_tail"
-	Wiegand     CardFormat = "wiegand" // 18824910 for 188,24910
+	DecimalTail     CardFormat = "decimal_tail" // only the last four bytes of a five-byte card are used
+	HexTail         CardFormat = "hex_tail"
+	Wiegand         CardFormat = "wiegand" // 18824910 for 188,24910
 )
 
-// CardFormats returns the formats that scanning a test card can detect, simplest first. level is the cluster's command
-// level, the version of the commands that all of its nodes support.
-func CardFormats(level uint32) []CardFormat {
-	formats := []CardFormat{Decimal, DecimalReversed, Hex, HexReversed}
-	if level >= LongCardLevel {
-		formats = append(formats, DecimalTail, HexTail, Wiegand)
-	}
-	return formats
+// CardFormats returns the formats that scanning a test card can detect, simplest first.
+func CardFormats() []CardFormat {
+	return []CardFormat{Decimal, DecimalReversed, Hex, HexReversed, DecimalTail, HexTail, Wiegand}
 }
 
 // IsKnown reports whether f is one of the formats.
 func (f CardFormat) IsKnown() bool {
-	return f == UntestedFormat || slices.Contains(CardFormats(Level), f)
+	return f == UntestedFormat || slices.Contains(CardFormats(), f)
 }
 
 // IsReversed reports whether f has the least significant byte first.

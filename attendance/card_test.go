@@ -73,24 +73,10 @@ func TestEveryFormatReadsTheStoredFormOfALongCard(t *testing.T) {
 		if written, err := ParseIdentifier(Card, card.Value); written != card || err != nil {
 			t.Errorf("%s is written %s, %v", card.Value, written.Value, err)
 		}
-		for _, format := range append(CardFormats(Level), UntestedFormat) {
+		for _, format := range append(CardFormats(), UntestedFormat) {
 			if got, err := format.Parse(strings.ToUpper(card.Value)); got != card {
 				t.Errorf("%s %s: %s, %v", format, card.Value, got.Value, err)
 			}
-		}
-	}
-}
-
-func TestOnlyLongCardsNeedTheirLevel(t *testing.T) {
-	for card, want := range map[Identifier][2]uint32{
-		{Card, "4294967295"}:       {CardLevel, PeopleLevel},
-		{MachinePIN, "0x01000000"}: {MachineLevel, PeopleLevel},
-		{Card, "0x0100000000"}:     {LongCardLevel, LongCardLevel},
-	} {
-		checkIn := Command{Body: CheckIn{Badge: card, Phone: 1}}.AtLevel(CardLevel)
-		enrol := Command{Body: PutUser{UserID: 1, Identifiers: []Identifier{card}}}
-		if got := [2]uint32{checkIn.Level(), enrol.Level()}; got != want {
-			t.Errorf("%v: levels %v, want %v", card, got, want)
 		}
 	}
 }
@@ -150,5 +136,14 @@ func TestKeyOfALineDependsOnMachinePINAndTime(t *testing.T) {
 func TestErasedBadgeAddsNothingToTheBodyHash(t *testing.T) {
 	if (Command{Body: CheckIn{Badge: Identifier{Kind: Card}}}).BodyHash() != (Command{Body: CheckIn{}}).BodyHash() {
 		t.Error("the hashes differ")
+	}
+}
+
+// The wire format has no field for another kind, so it would arrive as a card.
+func TestCheckInRefusesAnIdentifierThatIsNoBadge(t *testing.T) {
+	for kind, isValid := range map[IdentifierKind]bool{Card: true, NIS: false} {
+		if err := (CheckIn{Kind: In, Badge: Identifier{kind, "4294967295"}}).check(); (err == nil) != isValid {
+			t.Errorf("%s: %v", kind, err)
+		}
 	}
 }

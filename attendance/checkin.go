@@ -6,9 +6,8 @@ import (
 	"strconv"
 )
 
-// LostReceipt is a value of CheckIn.ReceivedAt that means "the time of receipt is unreliable". It is for a cluster
-// whose command level, the version of its commands, is below DoubtLevel, and so lacks CheckIn.InDoubt. The value lies
-// in the future, so the check-in waits for a review by staff.
+// LostReceipt is the value of CheckIn.ReceivedAt with which clusters below DoubtLevel stored that the time of receipt is
+// unreliable. The value lies in the future, so such a check-in waits for a review by staff.
 const LostReceipt = MaxMillis
 
 // CheckIn is the command that records an arrival or a departure.

@@ -15,8 +15,7 @@ import (
 // anew on each read, so a [Closing] stores what was signed, as a [Fact].
 //
 // An attendance code is the result for one person in one session, such as present, late or absent. A day has up to two
-// sessions, such as a morning and an afternoon, and [Letters] holds their codes. A name that ends in Level is a command
-// level: the version of the Raft log's commands that introduced a feature.
+// sessions, such as a morning and an afternoon, and [Letters] holds their codes.
 
 // MonthLayout is the form of a month in the API.
 const MonthLayout = "2006-01"
@@ -41,7 +40,7 @@ const (
 	// MaxLines is the maximum number of people in a closing. It allows a full group to replace all of its members
 	// within the month.
 	MaxLines = 2 * MaxGroupMembers
-	// maxSmallLines replaces MaxLines below LargeClosingLevel.
+	// maxSmallLines is the number of people that fit in maxFactCommand.
 	maxSmallLines = 100
 
 	// maxLineBytes bounds an encoded line: a user id, 31 days with their count, and three totals of minutes.
@@ -51,17 +50,12 @@ const (
 	maxClosingCommand = MaxCommandBytes + MaxLines*maxLineBytes
 )
 
-// MaxLinesAt returns the maximum number of people in a closing at a command level.
-func MaxLinesAt(level uint32) int {
-	if level < LargeClosingLevel {
-		return maxSmallLines
-	}
-	return MaxLines
-}
-
 // Edition is the version of the rules that compute attendance codes and hours worked. It equals the command level of
 // the last release that changed a result for previously stored data.
 const Edition uint32 = 17
+
+// firstEdition is the lowest edition that a closing can state. Closings of 0.4.0 and earlier state none.
+const firstEdition uint32 = 16
 
 // Closing is an immutable revision of a group's finalized monthly report. The school closes a month in order to print
 // and sign that report, and closing the month again adds a revision. A closing contains no names of people, so erasing
@@ -78,17 +72,17 @@ type Closing struct {
 	Reason   string // the explanation that was entered with the revision
 	Lines    []Line // ascending by user
 
-	Edition    uint32 // see [Edition]; 0 below MinutesLevel
+	Edition    uint32 // see [Edition]; 0 in a closing of 0.4.0 or earlier
 	HasMinutes bool   // the lines include minutes worked; requires an Edition
 
 	// FirstCounted is the first day that the report covers, if it leaves out the start of its month, as when the school
-	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 below FirstCountedLevel, so an older
-	// revision prints as it did when it was signed.
+	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 in a revision of 0.6.0 or earlier, which
+	// thus prints as it did when it was signed.
 	FirstCounted Day
 }
 
 var closingDescriptor = descriptor{
-	name: "closing", empty: Closing{}, level: RecapLevel, immutable: true, permanent: true,
+	name: "closing", empty: Closing{}, immutable: true, permanent: true,
 }
 
 // Kind implements Content.
@@ -119,26 +113,6 @@ func (x Closing) Line(user uint64) (l Line, ok bool) {
 func (x Closing) Coverage() Coverage { return Coverage{x.Days(), max(x.Month, x.FirstCounted)} }
 
 func (x Closing) isLarge() bool { return len(x.Lines) > maxSmallLines }
-
-// level returns the lowest command level that can store the closing.
-func (x Closing) level() uint32 {
-	if x.isLarge() {
-		return LargeClosingLevel
-	}
-	if x.hasLayout4() {
-		return FirstCountedLevel
-	}
-	if x.hasLayout3() {
-		return MinutesLevel
-	}
-	for _, l := range x.Lines {
-		// Judged replaces the code Unknown (attendance was not taken), so a difference means that a day has it.
-		if slices.ContainsFunc(l.Days, func(day Letters) bool { return day != day.Judged() }) {
-			return NotTakenLevel
-		}
-	}
-	return RecapLevel
-}
 
 // Line contains one person's attendance codes for consecutive days.
 type Line struct {
@@ -172,8 +146,8 @@ func (x Closing) check() error {
 		return invalid.New("group_id", invalid.TooMany, MaxLines)
 	case x.Month != days.Since || x.Revision == 0 || x.At != 0:
 		return errors.New("a closing needs the first day of its month, a revision and no time")
-	case x.hasLayout3() && x.Edition < MinutesLevel:
-		return fmt.Errorf("edition %d of a closing is below %d", x.Edition, MinutesLevel)
+	case x.hasLayout3() && x.Edition < firstEdition:
+		return fmt.Errorf("edition %d of a closing is below %d", x.Edition, firstEdition)
 	case x.hasLayout4() && (x.FirstCounted <= days.Since || x.FirstCounted > days.Until):
 		return fmt.Errorf("first counted day %v of a closing is not within its month", x.FirstCounted)
 	}

@@ -19,7 +19,7 @@ func TestPercentageIsRoundedAsOnPaper(t *testing.T) {
 	}
 }
 
-func TestClosingOfAHundredPeopleFitsInACommandOfItsLevel(t *testing.T) {
+func TestClosingOfAHundredPeopleFitsInACommand(t *testing.T) {
 	name := strings.Repeat("x", MaxName)
 	x := Closing{GroupID: 1 << 20, Month: 20_788, Revision: 1_000, Name: name, Reason: name} // December
 	for user := range uint64(maxSmallLines) {
@@ -34,7 +34,7 @@ func TestClosingOfAHundredPeopleFitsInACommandOfItsLevel(t *testing.T) {
 	}
 
 	const month = 31 * DayMinutes
-	x.Edition, x.HasMinutes = MinutesLevel, true
+	x.Edition, x.HasMinutes = firstEdition, true
 	for i := range x.Lines {
 		x.Lines[i].Minutes = WorkMinutes{month, month, month}
 	}
@@ -48,22 +48,21 @@ func TestClosingOfAHundredPeopleFitsInACommandOfItsLevel(t *testing.T) {
 	}
 }
 
-func TestLargeClosingNeedsItsLevelAndFitsInAnEntry(t *testing.T) {
+func TestLargeClosingFitsInAnEntry(t *testing.T) {
 	const month = 31 * DayMinutes
 	name, days := strings.Repeat("x", MaxName), slices.Repeat([]Letters{{Absent, Absent}}, 31)
 	for _, tt := range []struct {
 		people uint64
-		level  uint32
 		ok     bool
-	}{{100, 17, true}, {101, 17, false}, {101, 18, true}, {MaxLines, 18, true}, {MaxLines + 1, 18, false}} {
+	}{{100, true}, {101, true}, {MaxLines, true}, {MaxLines + 1, false}} {
 		x := Closing{GroupID: 1, Month: 20_788, Revision: 1, Name: name, Reason: name, Edition: 17, HasMinutes: true}
 		for user := range tt.people {
 			x.Lines = append(x.Lines, Line{1<<32 + user, days, WorkMinutes{month, month, month}})
 		}
 		c := SystemCommand(name[:MaxNodeID], name[:MaxKey], PutFact{Content: x})
-		b, err := EncodeEntry(Entry{Level: tt.level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
-		if (err == nil) != tt.ok || (len(x.Lines) <= MaxLinesAt(tt.level)) != tt.ok {
-			t.Fatalf("%+v: limit %d, error %v", tt, MaxLinesAt(tt.level), err)
+		b, err := EncodeEntry(Entry{Level: Level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
+		if (err == nil) != tt.ok {
+			t.Fatalf("%+v: %v", tt, err)
 		}
 		if !tt.ok {
 			continue
@@ -79,7 +78,7 @@ func TestLargeClosingNeedsItsLevelAndFitsInAnEntry(t *testing.T) {
 	}
 }
 
-// A node of an earlier level would halt at such a fact.
+// A node of the previous release would halt at such a fact.
 func TestOnlyAClosingWithAnEditionMayBeLonger(t *testing.T) {
 	for _, content := range []Content{Closing{}, Lesson{}, nil} {
 		if got := maxBytesOf(PutFact{Content: content}); got != MaxCommandBytes {
@@ -88,27 +87,27 @@ func TestOnlyAClosingWithAnEditionMayBeLonger(t *testing.T) {
 	}
 }
 
-func TestMinutesNeedTheirLevelAndAnEdition(t *testing.T) {
+func TestMinutesNeedAnEdition(t *testing.T) {
 	for _, c := range []struct {
 		edition    uint32
 		hasMinutes bool
 		minutes    WorkMinutes
-		level      uint32 // 0 for a refusal
+		isValid    bool
 	}{
-		{0, false, WorkMinutes{}, RecapLevel},
-		{MinutesLevel, false, WorkMinutes{}, MinutesLevel},
-		{MinutesLevel, true, WorkMinutes{Worked: 1}, MinutesLevel},
-		{0, true, WorkMinutes{}, 0},
-		{MinutesLevel - 1, false, WorkMinutes{}, 0},
-		{MinutesLevel, false, WorkMinutes{Worked: 1}, 0},
-		{MinutesLevel, true, WorkMinutes{Early: -1}, 0},
+		{0, false, WorkMinutes{}, true},
+		{firstEdition, false, WorkMinutes{}, true},
+		{firstEdition, true, WorkMinutes{Worked: 1}, true},
+		{0, true, WorkMinutes{}, false},
+		{firstEdition - 1, false, WorkMinutes{}, false},
+		{firstEdition, false, WorkMinutes{Worked: 1}, false},
+		{firstEdition, true, WorkMinutes{Early: -1}, false},
 	} {
 		put := PutFact{Content: Closing{
 			GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: []Line{{3, make([]Letters, 30), c.minutes}},
 			Edition: c.edition, HasMinutes: c.hasMinutes,
 		}}
-		if err := put.check(); (err != nil) != (c.level == 0) || (err == nil && put.level() != c.level) {
-			t.Errorf("%+v: level %d, %v", c, put.level(), err)
+		if err := put.check(); (err == nil) != c.isValid {
+			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }
@@ -124,7 +123,7 @@ func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 	if got := closing(func(x *Closing) { x.Revision, x.At, x.Name, x.Reason = 2, 1, "Y", "z" }); got != want {
 		t.Errorf("fingerprint %s, want %s: printed ones must stay valid", got, want)
 	}
-	if got := closing(func(x *Closing) { x.Edition = MinutesLevel }); got != want {
+	if got := closing(func(x *Closing) { x.Edition = firstEdition }); got != want {
 		t.Errorf("fingerprint %s with an edition, want %s", got, want)
 	}
 
@@ -142,15 +141,6 @@ func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 	} {
 		if closing(change) == want {
 			t.Errorf("change %d keeps the fingerprint", i)
-		}
-	}
-}
-
-func TestOnlyAClosingWithAnUnknownCodeNeedsItsLevel(t *testing.T) {
-	for day, want := range map[Letters]uint32{{Absent, NoSchool}: RecapLevel, {Present, Unknown}: NotTakenLevel} {
-		x := Closing{Lines: []Line{{UserID: 1, Days: []Letters{{Late}, day}}}}
-		if got := (Command{Body: PutFact{Content: x}}).Level(); got != want {
-			t.Errorf("%v needs level %d, want %d", day, got, want)
 		}
 	}
 }

@@ -12,8 +12,7 @@ import (
 // check-ins stay unchanged: the [Correction] is stored beside them as a [Fact], and is applied on each read.
 //
 // A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// present or late. A name that ends in Level is a command level: the version of the Raft log's commands that introduced
-// a feature.
+// present or late.
 
 // Override is the correction of an arrival or a departure. The zero value keeps the recorded time.
 type Override struct {
@@ -103,8 +102,8 @@ func ParsePart(name string) (Parts, bool) {
 // A partial correction changes only the parts that it sets; see [JudgeInput.Corrections]. For example, correcting the
 // departure to 11:00 keeps an earlier correction of the arrival.
 //
-// A whole correction is the form that clusters below SequenceLevel store. It replaces all earlier whole corrections,
-// and NoTime in it discards all check-ins of that kind.
+// A whole correction is the form that 0.2.0 stored. It replaces all earlier whole corrections, and NoTime in it
+// discards all check-ins of that kind.
 type Correction struct {
 	UserID       uint64
 	Day          Day
@@ -113,7 +112,7 @@ type Correction struct {
 	Code         Code // Present … Absent; with 0, the code is computed from the times
 	Reason, Text string
 
-	// The following fields are zero in a whole correction. All corrections from below SequenceLevel are whole.
+	// The following fields are zero in a whole correction. All corrections of 0.2.0 are whole.
 	After    uint64    // number of the newest event when the correction was entered; orders partial corrections
 	Clears   Parts     // the parts of earlier corrections to revert
 	Discards []Discard // check-ins to exclude, including those that a NoTime in In or Out stands for
@@ -122,7 +121,7 @@ type Correction struct {
 // IsPartial reports whether the correction changes only the parts that it sets.
 func (x Correction) IsPartial() bool { return x.After != 0 }
 
-var correctionDescriptor = descriptor{name: "correction", empty: Correction{}, level: SchoolDayLevel, personal: true}
+var correctionDescriptor = descriptor{name: "correction", empty: Correction{}, personal: true}
 
 // Kind implements Content.
 func (Correction) Kind() FactKind { return CorrectionFact }

@@ -89,21 +89,3 @@ func (t *correctedTime) apply(o Override, after uint64, clears bool) {
 		*t = correctedTime{}
 	}
 }
-
-// Whole converts c to a whole correction, for a cluster whose command level is below SequenceLevel, and so has no
-// partial corrections. The result includes the parts of s that c leaves unchanged. In such a cluster, discarding one
-// check-in discards all arrivals, or all departures.
-func (s Corrections) Whole(c Correction) Correction {
-	s.apply(c)
-	whole := func(kind Kind, requested, combined Override) Override {
-		discards := slices.ContainsFunc(c.Discards, func(d Discard) bool { return d.Kind == kind })
-		if !combined.Set && (requested.Set || discards) {
-			// No corrected time remains, and c requests NoTime or discards a check-in of this kind.
-			return Override{true, NoTime}
-		}
-		return combined
-	}
-	c.In, c.Out, c.Code = whole(In, c.In, s.In()), whole(Out, c.Out, s.Out()), s.Code
-	c.After, c.Clears, c.Discards = 0, 0, nil
-	return c
-}

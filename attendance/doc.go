@@ -75,8 +75,7 @@
 //
 // # Compatibility
 //
-// Operation codes, field numbers, event types, reasons and canonical layouts are append-only. A change that an older
-// binary would misread must raise [Level]. Commands of the new level are proposed only after a [SetLevel] command,
-// which every server must support. A node stops at an unknown level or operation, because its state would otherwise
-// diverge from the other nodes.
+// Operation codes, field numbers, event types, reasons and canonical layouts are append-only. A command that the
+// previous release would misread is a [NewBody], and is proposed only after every server supports [Level]. A node stops
+// at an unknown level or operation, because its state would otherwise diverge from the other nodes.
 package attendance

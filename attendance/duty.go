@@ -7,8 +7,7 @@ import (
 )
 
 // Some teachers need more permissions than their role has, for some time: for example, the teacher at the front desk on
-// Mondays deals with the late pupils of every class. A duty grants them, and is stored as a [Fact]. A name that ends in
-// Level is a command level: the version of the Raft log's commands that introduced a feature.
+// Mondays deals with the late pupils of every class. A duty grants them, and is stored as a [Fact].
 
 // DutyKind is the kind of a duty. Package school/access defines the permissions of each kind. The values are
 // append-only.
@@ -57,7 +56,7 @@ type Cover struct {
 	RunsClass bool
 }
 
-var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, changesNoCodes: true}
+var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, changesNoCodes: true}
 
 // Kind implements Content.
 func (Duty) Kind() FactKind { return DutyFact }
@@ -76,21 +75,6 @@ func (d Duty) NamedGroups() []uint64 {
 // AppliesOn reports whether the teacher has the duty on a day.
 func (d Duty) AppliesOn(day Day) bool {
 	return d.Days().Has(day) && (d.Weekday == 0 || int(d.Weekday) == day.Weekday()+1)
-}
-
-// level returns the lowest command level that can store the duty.
-func (d Duty) level() uint32 {
-	switch {
-	case d.RunsClass:
-		return RunsClassLevel
-	case d.Post == StandInDuty:
-		return StandInLevel
-	case d.Last-d.First >= MaxDates:
-		return LongDutyLevel
-	case d.Post == CounsellorDuty:
-		return CounsellorLevel
-	}
-	return DeskLevel
 }
 
 func (d Duty) check() error {

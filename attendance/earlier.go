@@ -36,7 +36,7 @@ type EarlierTotals struct {
 }
 
 var earlierTotalsDescriptor = descriptor{
-	name: "earlier_totals", empty: EarlierTotals{}, level: EarlierTotalsLevel, changesNoCodes: true, personal: true,
+	name: "earlier_totals", empty: EarlierTotals{}, changesNoCodes: true, personal: true,
 }
 
 // Kind implements Content.

@@ -10,8 +10,7 @@ import (
 //
 // In this file, a record is an accepted check-in. A review is a check-in that waits until staff accept or reject it. A
 // badge is a card or a PIN that a device has read. The replicated clock is the latest time at which a leader has
-// proposed a log entry. A name that ends in Level is a command level: the version of the Raft log's commands that
-// introduced a feature.
+// proposed a log entry.
 type Event struct {
 	Seq       uint64
 	Index     uint64 // index of the Raft log entry that contains the command

@@ -12,8 +12,7 @@ import (
 // also the detail of the events that change it.
 //
 // All kinds of fact share two commands, [PutFact] and [DeleteFact], and the encoding in this file. An attendance code
-// is a result such as present or late, which some names call a letter. A name that ends in Level is a command level:
-// the version of the Raft log's commands that introduced a feature.
+// is a result such as present or late, which some names call a letter.
 type Fact struct {
 	ID  uint64 // unique within its kind
 	Seq uint64 // sequence number of the event that last changed the fact
@@ -55,14 +54,7 @@ type erasable interface {
 	erase() Content
 }
 
-// extended is content that may need a higher command level than its kind does, because fields or values were added
-// later.
-type extended interface {
-	// level returns the lowest command level that supports the content's values.
-	level() uint32
-}
-
-// appended is content with fields in layout 2 of a fact, which exists from HoursLevel on.
+// appended is content with fields in layout 2 of a fact.
 //
 // A stored fact begins with a layout version. Layout 1 contains the fields of Content.canon, and each later layout
 // appends more fields, so that old facts keep their bytes. A fact is written in the lowest layout that holds all of its
@@ -74,8 +66,7 @@ type appended interface {
 	canonAppended(c codec) Content
 }
 
-// layout3 is content with fields that follow those of layout 2, from level 15 on. Its level method must return at least
-// 15 if any of them is set.
+// layout3 is content with fields that follow those of layout 2.
 type layout3 interface {
 	// hasLayout3 reports whether any field of layout 3 is set.
 	hasLayout3() bool
@@ -83,7 +74,7 @@ type layout3 interface {
 	canonLayout3(c codec) Content
 }
 
-// layout4 is content with fields that follow those of layout 3, from SavedAtLevel on.
+// layout4 is content with fields that follow those of layout 3.
 type layout4 interface {
 	// hasLayout4 reports whether any field of layout 4 is set.
 	hasLayout4() bool
@@ -91,7 +82,7 @@ type layout4 interface {
 	canonLayout4(c codec) Content
 }
 
-// layout5 is content with fields that follow those of layout 4, from MentionLevel on.
+// layout5 is content with fields that follow those of layout 4.
 type layout5 interface {
 	// hasLayout5 reports whether any field of layout 5 is set.
 	hasLayout5() bool
@@ -172,7 +163,6 @@ var descriptors = [...]descriptor{
 type descriptor struct {
 	name  string  // in the API
 	empty Content // the zero value of its type
-	level uint32  // lowest command level that supports the kind
 
 	changesNoCodes bool // no attendance code depends directly on a fact of this kind
 	personal       bool // a fact belongs to the user that it is about; see [FactKind.IsPersonal]
@@ -335,24 +325,6 @@ func (b PutFact) check() error {
 	}
 	return b.Content.check()
 }
-
-// level returns the lowest command level that supports the fact.
-func (b PutFact) level() uint32 {
-	if b.Content == nil { // check refuses it
-		return SchoolDayLevel
-	}
-	level := b.Kind().describe().level
-	if c, ok := b.Content.(extended); ok {
-		level = max(level, c.level())
-	}
-	if hasAppended(b.Content) {
-		level = max(level, HoursLevel)
-	}
-	return level
-}
-
-// level returns the lowest command level that supports the kind.
-func (b DeleteFact) level() uint32 { return max(SchoolDayLevel, b.Kind.describe().level) }
 
 func (b DeleteFact) check() error {
 	if d := b.Kind.describe(); d.empty == nil || d.permanent || (b.Since != 0 && b.Kind != ScheduleFact) {

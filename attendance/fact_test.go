@@ -70,50 +70,11 @@ func TestFactWithoutADescriptorCannotBeProposed(t *testing.T) {
 	}
 }
 
-func TestDutyOfMoreThanAYearNeedsLevel15(t *testing.T) {
-	for last, want := range map[Day]uint32{20647 + 365: 7, 20647 + 366: 15, NoEnd: 15} {
+func TestDutyMayLastMoreThanAYear(t *testing.T) {
+	for _, last := range []Day{20647 + 366, NoEnd} {
 		put := PutFact{Content: Duty{UserID: 7, Post: PrincipalDuty, Dates: Dates{20647, last}}}
-		if got := (Command{Body: put}).Level(); got != want || put.check() != nil {
-			t.Errorf("a duty until %s has level %d, want %d: %v", last, got, want, put.check())
-		}
-	}
-}
-
-func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
-	levels := map[DutyKind]uint32{FrontDeskDuty: 7, PrincipalDuty: 7, CounsellorDuty: 14, StandInDuty: 16}
-	for post, want := range levels {
-		if got := (Command{Body: PutFact{Content: Duty{Post: post}}}).Level(); got != want {
-			t.Errorf("the duty %s has level %d, want %d", post, got, want)
-		}
-	}
-}
-
-// A node of 0.7.0 cannot decode the flag.
-func TestStandInWhoRunsTheClassNeedsLevel19(t *testing.T) {
-	put := PutFact{Content: Duty{Post: StandInDuty, Cover: Cover{RunsClass: true}}}
-	if got := (Command{Body: put}).Level(); got != 19 {
-		t.Errorf("the duty has level %d, want 19", got)
-	}
-}
-
-// A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
-func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
-	const releasedLevel = 19
-	released := map[FactKind]uint32{
-		ScheduleFact: 6, AssignmentFact: 6, SpecialDayFact: 6, NoteFact: 6, CorrectionFact: 6,
-		DutyFact: 7, RollCallFact: 7, ClosingFact: 8, PlaceFact: 11,
-		GuardianFact: 14, NoticeFact: 14, LinkFact: 14,
-		LessonFact: 15, ObservationFact: 16, EarlierTotalsFact: 18,
-	}
-	for _, k := range FactKinds() {
-		put, del := Command{Body: PutFact{Content: k.Empty()}}.Level(), Command{Body: DeleteFact{Kind: k}}.Level()
-		switch want, isReleased := released[k]; {
-		case put != del:
-			t.Errorf("a %s is stored at level %d and deleted at level %d", k, put, del)
-		case isReleased && put != want:
-			t.Errorf("a %s has level %d, and was released with %d", k, put, want)
-		case !isReleased && (put <= releasedLevel || put > Level):
-			t.Errorf("a %s is new and has level %d, want %d … %d", k, put, releasedLevel+1, Level)
+		if err := put.check(); err != nil {
+			t.Errorf("a duty until %s: %v", last, err)
 		}
 	}
 }

@@ -11,24 +11,38 @@ type NewBody interface {
 	IsNew() bool
 }
 
-// ReducibleBody is a [NewBody] that must never wait for an upgrade: a check-in, a sign-in or a roll call. Its new fields
-// are optional.
+// ReducibleBody is a [NewBody] that must never wait for an upgrade: a check-in, a sign-in, or a roll call, also
+// in a lesson. Its new fields are optional.
 type ReducibleBody interface {
 	NewBody
-	// Reduced returns the body without the new fields. It must have the same [Command.BodyHash], because a retry may
-	// arrive after the level has risen.
+	// Reduced returns the body without its optional new fields. It must have the same [Command.BodyHash], because a
+	// retry may arrive after the level has risen.
 	Reduced() Body
+}
+
+// Level returns the lowest command level at which the command may be proposed.
+func (c Command) Level() uint32 {
+	if c.isNew() {
+		return Level
+	}
+	return MinLevel
+}
+
+func (c Command) isNew() bool {
+	body, ok := c.Body.(NewBody)
+	return ok && body.IsNew()
 }
 
 // Fit returns the command in the form that a cluster at the given level can apply, and reports whether there is one.
 func (c Command) Fit(level uint32) (Command, bool) {
-	if c.Level() <= max(level, MinLevel) {
+	if level >= Level {
 		return c, true
 	}
-	body, ok := c.Body.(ReducibleBody)
-	if !ok {
+	if body, ok := c.Body.(ReducibleBody); ok {
+		c.Body = body.Reduced()
+	}
+	if c.isNew() {
 		return Command{}, false
 	}
-	c.Body = body.Reduced()
 	return c, true
 }

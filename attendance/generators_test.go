@@ -359,7 +359,7 @@ func validContents(t *rapid.T) []Content {
 			Lines: []Line{{UserID: validID(t), Days: slices.Repeat([]Letters{{Late, Absent}}, 28)}},
 		},
 		Closing{
-			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: MinutesLevel,
+			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: firstEdition,
 			HasMinutes: true, Lines: []Line{{validID(t), make([]Letters, 28), WorkMinutes{9_000, 12, 3}}},
 		},
 		Closing{

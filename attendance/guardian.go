@@ -42,7 +42,7 @@ type Guardian struct {
 }
 
 // A guardian is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
-var guardianDescriptor = descriptor{name: "guardian", empty: Guardian{}, level: GuardianLevel, changesNoCodes: true}
+var guardianDescriptor = descriptor{name: "guardian", empty: Guardian{}, changesNoCodes: true}
 
 // Kind implements Content.
 func (Guardian) Kind() FactKind { return GuardianFact }
@@ -71,14 +71,6 @@ func (g Guardian) check() error {
 		return invalid.New("phone", invalid.NotPhone)
 	}
 	return cmp.Or(checkRange("relation", g.Relation, Parent, OtherRelation), CheckText("name", g.Name, MaxName))
-}
-
-// level returns the lowest command level, the version of the Raft log's commands, that can store the guardian.
-func (g Guardian) level() uint32 {
-	if g.hasLayout3() {
-		return BulletinLevel
-	}
-	return GuardianLevel
 }
 
 // hasLayout3 reports whether the stored form needs layout 3, which appends Choice to the fields that canon lists.

@@ -55,19 +55,3 @@ func TestIdentifiersOfAnEventCanBeErased(t *testing.T) {
 		t.Errorf("%+v, %v", got.Detail, err)
 	}
 }
-
-func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
-	for _, body := range []Body{
-		BeginDay{}, UndoPromotion{From: 1}, Promote{From: 1, On: 1},
-		Join{GroupID: 1, Users: []uint64{1}, DayRange: DayRange{1, 2}},
-		PutUser{Name: "Ani", Role: Student}, PutUser{UserID: 1, Sex: Female}, PutUser{UserID: 1, Identifiers: []Identifier{{Kind: Email}}},
-	} {
-		commands := []Command{{Principal: Principal{Kind: SystemPrincipal}, Node: "n1", Body: body}}
-		for level, want := range map[uint32]error{PeopleLevel - 1: ErrMalformed, PeopleLevel: nil} {
-			_, err := EncodeEntry(Entry{Level: level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: commands})
-			if !errors.Is(err, want) {
-				t.Errorf("%#v at level %d: %v", body, level, err)
-			}
-		}
-	}
-}

@@ -11,8 +11,8 @@ import (
 // SecretPrefix is the name prefix of items whose values are encrypted.
 const SecretPrefix = "secret/"
 
-// NoStaffItem is the name of the item that disables staff attendance. From the command level StaffLevel on, the state
-// machine records the days on which the item exists. On those days, staff are neither present nor absent.
+// NoStaffItem is the name of the item that disables staff attendance. The state machine records the days on which the
+// item exists. On those days, staff are neither present nor absent.
 const NoStaffItem = "no-staff-attendance"
 
 // Limits of items.
@@ -54,14 +54,6 @@ func (b PutItem) IfVersion(version uint64) PutItem {
 
 // Op implements Body.
 func (PutItem) Op() Op { return OpPutItem }
-
-// level returns the lowest command level, the version of the Raft log's commands, that supports the command.
-func (b PutItem) level() uint32 {
-	if b.Name == NoStaffItem {
-		return StaffLevel
-	}
-	return ItemLevel
-}
 
 func (b PutItem) check() error {
 	switch {

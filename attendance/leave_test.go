@@ -210,16 +210,6 @@ func TestContinuousLeaveFollowsTheCalendarOverNights(t *testing.T) {
 	}
 }
 
-func TestSpansAndYieldingNotesNeedTheirLevel(t *testing.T) {
-	for _, n := range []Note{{Continuous: true}, {Yields: true}} {
-		for _, b := range []Body{PutFact{Content: n}, PutBatch{Note: n}} {
-			if got := (Command{Body: b}).Level(); got != SpanLevel {
-				t.Errorf("%+v has level %d", b, got)
-			}
-		}
-	}
-}
-
 func TestPersonWhoIsSentHomeGetsTheCodeOfTheNote(t *testing.T) {
 	const home = "leave 0 09:00- sent_home"
 	for _, c := range []storyCase{

@@ -17,8 +17,7 @@ import (
 //
 // A period is a numbered hour of the timetable. A session is a block of school hours with one arrival, such as a
 // morning. An [Observation] is a teacher's mark about one pupil, and can change the pupil's attendance code, such as
-// late, for the session. A name that ends in Level is a command level: the version of the Raft log's commands that
-// introduced a feature.
+// late, for the session.
 
 // Limits of lessons.
 const (
@@ -108,7 +107,7 @@ func (r LeaveReport) day(s Slot) Day {
 	return s.Day
 }
 
-var lessonDescriptor = descriptor{name: "lesson", empty: Lesson{}, level: LessonLevel, changesNoCodes: true}
+var lessonDescriptor = descriptor{name: "lesson", empty: Lesson{}, changesNoCodes: true}
 
 // Kind implements Content.
 func (Lesson) Kind() FactKind { return LessonFact }
@@ -311,20 +310,6 @@ func (l Lesson) hasLayout5() bool { return len(l.Unmentioned) > 0 }
 func (l Lesson) canonLayout5(c codec) Content {
 	c.fields(&l.Unmentioned)
 	return l
-}
-
-// level returns the lowest command level that can store the lesson.
-func (l Lesson) level() uint32 {
-	if l.hasLayout5() {
-		return MentionLevel
-	}
-	if l.At != 0 || l.hasLayout4() {
-		return SavedAtLevel
-	}
-	if l.hasLayout3() {
-		return ObservationLevel
-	}
-	return LessonLevel
 }
 
 // chosen returns the lesson without the fields that the receiving node sets, so that a retry has the same

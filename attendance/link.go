@@ -81,7 +81,7 @@ type Link struct {
 func (l Link) IsIssued() bool { return l.Secret != "" }
 
 var linkDescriptor = descriptor{
-	name: "guardian_link", empty: Link{}, level: GuardianLevel, changesNoCodes: true, immutable: true, permanent: true,
+	name: "guardian_link", empty: Link{}, changesNoCodes: true, immutable: true, permanent: true,
 }
 
 // NewLinkSecret generates a secret for a link. random must be cryptographically secure.
@@ -259,14 +259,6 @@ func (l Link) canon(c codec) Content {
 	c.fields(&l.UserID, (*uint8)(&l.Change), &l.Wrong, (*int32)(&l.Day), &l.Tries)
 	c.personalFields(&l.Secret)
 	return l
-}
-
-// level returns the lowest command level, the version of the Raft log's commands, that can store the link.
-func (l Link) level() uint32 {
-	if l.hasLayout3() {
-		return OutsideLevel
-	}
-	return GuardianLevel
 }
 
 func (l Link) hasLayout3() bool { return l.Visitor != "" || l.Misses != "" }

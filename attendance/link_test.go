@@ -109,8 +109,8 @@ func TestGuardianCanSendOnlyTriesAndRequests(t *testing.T) {
 		"deletion":              {DeleteFact{Kind: NoteFact, ID: 1}, session, false},
 	} {
 		c := Command{Principal: Principal{GuardianPrincipal, 3}, Sender: tt.sender, Node: "n1", Body: tt.body}
-		if err := c.Check(); (err == nil) != tt.want || (tt.want && c.Level() != GuardianLevel) {
-			t.Errorf("%s: level %d, %v", name, c.Level(), err)
+		if err := c.Check(); (err == nil) != tt.want {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

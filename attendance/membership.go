@@ -11,8 +11,6 @@ import (
 // People join and leave groups on dates, and reports about the past must show who was a member then. This file defines
 // ranges and sets of days, and the commands that change memberships from a day on. For example, at the start of the
 // school year, a promotion moves the pupils of class VII-A to VIII-A.
-//
-// A name that ends in Level is a command level: the version of the Raft log's commands that introduced a feature.
 
 // Forever is the day after the last valid day. It marks a range without an end.
 const Forever = Day(MaxMillis/DayMillis + 1)
@@ -111,7 +109,7 @@ type Join struct {
 	AsTeachers bool
 	DayRange
 
-	// KeepsClasses leaves the users in their other classes, too. It requires SecondClassLevel.
+	// KeepsClasses leaves the users in their other classes, too.
 	KeepsClasses bool
 }
 
@@ -129,8 +127,7 @@ type Promote struct {
 	Except []uint64 // users who stay
 
 	// Once prevents a double promotion: it also excludes the users that a promotion on another day within NearDays has
-	// moved. The receiving node already adds such users to Except, but cannot see a concurrent promotion. Once is false
-	// below OnceLevel.
+	// moved. The receiving node already adds such users to Except, but cannot see a concurrent promotion.
 	Once bool
 }
 

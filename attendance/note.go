@@ -11,8 +11,7 @@ import (
 // may begin as a request, and affects attendance only once it is approved. A note is stored as a [Fact].
 //
 // A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Sick or Absent. A seq is the sequence number of an event. A name that ends in Level is a command level: the version
-// of the Raft log's commands that introduced a feature.
+// Sick or Absent. A seq is the sequence number of an event.
 
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300
@@ -130,7 +129,6 @@ type Note struct {
 	Rank        uint64 // precedence among overlapping notes; 0 means the seq of the last change
 	ByGuardian  bool   // a guardian has requested it
 
-	// The following fields are false below SpanLevel.
 	Continuous bool // From is on the first day and Until on the last; otherwise both apply on each day
 	Yields     bool // the note applies only to minutes that no other note covers, as for a class trip
 	Announced  bool // a confirmation of the guardian's request is to be sent to the guardians' phones
@@ -228,7 +226,7 @@ func (n Note) RankAfter(changed Note, seq, next uint64) uint64 {
 // HasHours reports whether the note has a start time or an end time.
 func (n Note) HasHours() bool { return n.From.Set || n.Until.Set }
 
-var noteDescriptor = descriptor{name: "note", empty: Note{}, level: SchoolDayLevel, personal: true}
+var noteDescriptor = descriptor{name: "note", empty: Note{}, personal: true}
 
 // Kind implements Content.
 func (Note) Kind() FactKind { return NoteFact }
@@ -250,17 +248,6 @@ func (n Note) excuses() bool { return n.State == Approved && n.Code != Late }
 // isRuling reports whether the note is a decision, which users may not make about themselves.
 func (n Note) isRuling() bool  { return n.State == Approved || n.State == Refused }
 func (n Note) setsCodes() bool { return n.excuses() }
-
-// level returns the lowest command level that can store the note.
-func (n Note) level() uint32 {
-	switch {
-	case n.hasLayout3():
-		return SpanLevel
-	case n.Code == Late:
-		return DeskLevel
-	}
-	return SchoolDayLevel
-}
 
 func (n Note) erase() Content {
 	n.Text = ""

@@ -10,8 +10,7 @@ import (
 // [Notice], a kind of [Fact], so that a new leader knows what was sent.
 //
 // A session is a block of school hours with one arrival, such as a morning. Its attendance code is the result, such as
-// Absent. A bulletin is a message about anything else, such as "your child has arrived". A name that ends in Level is a
-// command level: the version of the Raft log's commands that introduced a feature.
+// Absent. A bulletin is a message about anything else, such as "your child has arrived".
 
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8
@@ -111,7 +110,7 @@ type Notice struct {
 
 // A notice is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
 var noticeDescriptor = descriptor{
-	name: "notice", empty: Notice{}, level: NoticeLevel, changesNoCodes: true, permanent: true,
+	name: "notice", empty: Notice{}, changesNoCodes: true, permanent: true,
 }
 
 // Kind implements Content.
@@ -172,21 +171,6 @@ func (n Notice) checkContent() error {
 		return errors.New("a notice reports an absence or a lateness, and its retraction another code")
 	}
 	return checkRange("session", n.Session, 1, MaxSessions)
-}
-
-// level returns the lowest command level that can store the notice.
-func (n Notice) level() uint32 {
-	switch {
-	case n.Topic == KeyTopic:
-		return KeyLevel
-	case n.Topic == SentHomeTopic || n.Topic == StayedTopic:
-		return SentHomeLevel
-	case n.hasLayout3():
-		return BulletinLevel
-	case n.State == NoticeTold || (n.UserID != 0 && n.Phone == ""):
-		return ByHandLevel
-	}
-	return NoticeLevel
 }
 
 // hasLayout3 reports whether the stored form needs layout 3, which appends the fields of a bulletin.

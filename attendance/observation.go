@@ -10,8 +10,7 @@ import (
 // Teachers see what the gate does not: a pupil without a card may be in class, and a pupil who checked in may be
 // missing. Each such mark is stored as an [Observation], a kind of [Fact], and is an input of the pupil's attendance.
 //
-// A session is a block of school hours with one arrival, such as a morning. A name that ends in Level is a command
-// level: the version of the Raft log's commands that introduced a feature.
+// A session is a block of school hours with one arrival, such as a morning.
 
 // NewRulesItem is the name of the [Item] that marks a school with attendance data from below ObservationLevel. It
 // exists from the upgrade until an administrator acknowledges that new rules apply to the open months.
@@ -80,7 +79,7 @@ func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 
 func (o Observation) IsOwn() bool { return o.GroupID == 0 }
 
 var observationDescriptor = descriptor{
-	name: "observation", empty: Observation{}, level: ObservationLevel,
+	name: "observation", empty: Observation{},
 	personal: true, immutable: true, permanent: true,
 }
 
@@ -223,18 +222,6 @@ func (x ObservationChanges) Apply(user uint64, all Observations) Observations {
 	}
 	all.Sort()
 	return all
-}
-
-// AtLevel returns the changes without the fields that a command level lacks.
-func (x ObservationChanges) AtLevel(level uint32) ObservationChanges {
-	if level >= SavedAtLevel {
-		return x
-	}
-	x.Added = slices.Clone(x.Added)
-	for i := range x.Added {
-		x.Added[i].Origin = Origin{}
-	}
-	return x
 }
 
 func (x ObservationChanges) check() error {

@@ -79,20 +79,28 @@ func (op Op) maxBytes() int {
 	return MaxCommandBytes
 }
 
-// maxBytesOf returns the size limit of an encoded command with the body b. A PutFact whose command level is below
-// MinutesLevel keeps the limit MaxCommandBytes, because a node of an older release would refuse a longer command.
+// maxBytesOf returns the size limit of an encoded command with the body b. Among facts, only a closing or a lesson with
+// the fields of its later layouts may exceed MaxCommandBytes. The limits are part of the format: a node of the previous
+// release would stop at a longer command.
 func maxBytesOf(b Body) int {
 	put, isFact := b.(PutFact)
 	if !isFact {
 		return b.Op().maxBytes()
 	}
-	if put.level() < MinutesLevel {
-		return MaxCommandBytes
+	switch x := put.Content.(type) {
+	case Closing:
+		if x.isLarge() {
+			return maxClosingCommand
+		}
+		if x.hasLayout3() || x.hasLayout4() {
+			return maxFactCommand
+		}
+	case Lesson:
+		if x.At != 0 || x.hasLayout3() || x.hasLayout4() || x.hasLayout5() {
+			return maxFactCommand
+		}
 	}
-	if x, ok := put.Content.(Closing); ok && x.isLarge() {
-		return maxClosingCommand
-	}
-	return maxFactCommand
+	return MaxCommandBytes
 }
 
 // String returns the name of the operation, as in logs and audit events.

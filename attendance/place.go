@@ -14,7 +14,7 @@ type Place struct {
 	RadiusM uint32  // 0 for a polygon
 }
 
-var placeDescriptor = descriptor{name: "place", empty: Place{}, level: PlaceLevel, changesNoCodes: true}
+var placeDescriptor = descriptor{name: "place", empty: Place{}, changesNoCodes: true}
 
 // Kind implements Content.
 func (Place) Kind() FactKind { return PlaceFact }

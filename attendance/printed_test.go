@@ -21,7 +21,7 @@ func TestPrintedCodeIsNoNumberOfAnotherCard(t *testing.T) {
 	if card.Value != "900000000000000000000000007" || card.check() != nil {
 		t.Fatalf("code %q: %v", card.Value, card.check())
 	}
-	for _, format := range append(CardFormats(Level), UntestedFormat) {
+	for _, format := range append(CardFormats(), UntestedFormat) {
 		if other, err := format.Parse(card.Value); err == nil {
 			t.Errorf("%s reads it as %v", format, other)
 		}
@@ -44,16 +44,11 @@ func TestPrintedCardStaysUntilItIsRemoved(t *testing.T) {
 	}
 }
 
-func TestScannedBadgesNeedTheirLevelAndCannotBeEntered(t *testing.T) {
+func TestScannedBadgesCannotBeEntered(t *testing.T) {
 	for _, id := range []Identifier{printedCard(t, 1), {Barcode, "21.045"}, {Ambiguous, "21045"}} {
 		enrol := PutUser{UserID: 1, Identifiers: []Identifier{id}}
 		if isValid := enrol.check() == nil; isValid != (id.Kind == PrintedCard) {
 			t.Errorf("%v for a user: %v", id, enrol.check())
-		} else if isValid && (Command{Body: enrol}).Level() != PrintedLevel {
-			t.Errorf("%v for a user needs no new level", id)
-		}
-		if level := (Command{Body: CheckIn{Badge: id}}).Level(); level != PrintedLevel {
-			t.Errorf("check-in of %v has level %d", id, level)
 		}
 		if _, known := ParseIdentifierKind(id.Kind.String()); known {
 			t.Errorf("the API knows %s", id.Kind)

@@ -15,8 +15,7 @@ import (
 // that stores all of them, each as a [Fact].
 //
 // An observation is a teacher's mark about one person. An attendance code is a result such as present or sick, which
-// names in this file call a letter. A name that ends in Level is a command level: the version of the Raft log's
-// commands that introduced a feature.
+// names in this file call a letter.
 
 // maxRollCommand is the size limit of a PutRoll. It fits MaxMissing of the longest ids in each list, and their
 // observations.
@@ -78,25 +77,8 @@ func (b PutRoll) People() []uint64 {
 	return Union(b.Call.Missing, people)
 }
 
-// level returns the lowest command level that supports the command.
-func (b PutRoll) level() uint32 {
-	if b.Call.hasLayout5() {
-		return MentionLevel
-	}
-	if len(Minus(b.Call.Present, b.Call.Missing)) < len(b.Call.Present) {
-		// A member is listed as both present and missing.
-		return BothListsLevel
-	}
-	if b.needsSavedAtLevel() {
-		return SavedAtLevel
-	}
-	if b.Call.IsObserved {
-		return ObservationLevel
-	}
-	return RollLevel
-}
-
-func (b PutRoll) needsSavedAtLevel() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
+// hasSavedAtPart reports whether the encoding needs the part that SavedAtLevel has appended.
+func (b PutRoll) hasSavedAtPart() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
 
 // usersWithCodes returns the users in b.Letters.
 func (b PutRoll) usersWithCodes() (users []uint64) {
@@ -151,7 +133,7 @@ func (b *PutRoll) fields(c codec) {
 
 	// SavedAtLevel appends the time of saving and the origins of the observations.
 	hasMore := func() bool { return c.r != nil && len(c.r.b) > 0 }
-	if !b.needsSavedAtLevel() && !b.Call.hasLayout5() && !hasMore() {
+	if !b.hasSavedAtPart() && !b.Call.hasLayout5() && !hasMore() {
 		return
 	}
 	c.fields(&b.Call.SavedAt)
@@ -159,7 +141,7 @@ func (b *PutRoll) fields(c codec) {
 
 	// MentionLevel appends Call.Unmentioned, which is what hasLayout5 tests.
 	if !b.Call.hasLayout5() && !hasMore() {
-		c.requireExtension(b.needsSavedAtLevel())
+		c.requireExtension(b.hasSavedAtPart())
 		return
 	}
 	c.fields(&b.Call.Unmentioned)

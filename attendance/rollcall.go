@@ -71,7 +71,7 @@ func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
 }
 
 var rollCallDescriptor = descriptor{
-	name: "roll_call", empty: RollCall{}, level: DeskLevel, changesNoCodes: true, immutable: true,
+	name: "roll_call", empty: RollCall{}, changesNoCodes: true, immutable: true,
 }
 
 // Kind implements Content.

@@ -130,7 +130,7 @@ type Schedule struct {
 	Versions []Version // ascending by Since
 }
 
-var scheduleDescriptor = descriptor{name: "schedule", empty: Schedule{}, level: SchoolDayLevel}
+var scheduleDescriptor = descriptor{name: "schedule", empty: Schedule{}}
 
 // Kind implements Content.
 func (Schedule) Kind() FactKind { return ScheduleFact }
@@ -186,14 +186,6 @@ func (s Schedule) canon(c codec) Content {
 	c.fields(&s.Name)
 	items(c, &s.Versions, MaxVersions, (*Version).canon)
 	return s
-}
-
-// level returns the lowest command level, the version of the Raft log's commands, that can store the schedule.
-func (s Schedule) level() uint32 {
-	if s.hasAppended() {
-		return BreakLevel
-	}
-	return SchoolDayLevel
 }
 
 // hasAppended reports whether the stored form needs layout 2, which appends the breaks to the fields of canon.

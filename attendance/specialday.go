@@ -33,7 +33,7 @@ type Exception struct {
 	Until  Day
 }
 
-var specialDayDescriptor = descriptor{name: "special_day", empty: SpecialDay{}, level: SchoolDayLevel}
+var specialDayDescriptor = descriptor{name: "special_day", empty: SpecialDay{}}
 
 // Kind implements Content.
 func (SpecialDay) Kind() FactKind { return SpecialDayFact }
@@ -117,14 +117,6 @@ func (s SpecialDay) hasAppended() bool { return s.ClassWeek != 0 || s.Except != 
 func (s SpecialDay) canonAppended(c codec) Content {
 	c.fields((*uint8)(&s.ClassWeek), &s.Except.UserID, (*int32)(&s.Except.Until))
 	return s
-}
-
-// level returns the lowest command level, the version of the Raft log's commands, that can store the special day.
-func (s SpecialDay) level() uint32 {
-	if s.hasLayout3() {
-		return EndsLevel
-	}
-	return SchoolDayLevel
 }
 
 func (s SpecialDay) hasLayout3() bool { return s.Ends != Ends{} }

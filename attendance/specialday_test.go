@@ -23,23 +23,21 @@ func TestSpecialHoursEndAtTheTimeOfTheirWeekday(t *testing.T) {
 	}
 }
 
-func TestEndsOfWeekdaysNeedLevel16AndFollowTheStart(t *testing.T) {
+func TestEndsOfWeekdaysFollowTheStart(t *testing.T) {
 	for _, tt := range []struct {
 		sessions []Hours
 		end      Minute
-		level    uint32
 		isValid  bool
 	}{
-		{shifts(7), 0, SchoolDayLevel, true},
-		{shifts(7), 7*60 + 1, 16, true},
-		{shifts(7), 7 * 60, 16, false},
-		{shifts(7), 31*60 + 1, 16, false},
-		{nil, 11 * 60, 16, false},
+		{shifts(7), 0, true},
+		{shifts(7), 7*60 + 1, true},
+		{shifts(7), 7 * 60, false},
+		{shifts(7), 31*60 + 1, false},
+		{nil, 11 * 60, false},
 	} {
 		s := SpecialDay{Name: "Ramadan", Dates: Dates{aMonday, aSaturday}, Sessions: tt.sessions, Ends: Ends{4: tt.end}}
-		level, err := Command{Body: PutFact{Content: s}}.Level(), s.check()
-		if level != tt.level || (err == nil) != tt.isValid {
-			t.Errorf("an end at %s of %v has level %d and the error %v", tt.end, tt.sessions, level, err)
+		if err := s.check(); (err == nil) != tt.isValid {
+			t.Errorf("an end at %s of %v: %v", tt.end, tt.sessions, err)
 		}
 	}
 }

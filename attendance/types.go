@@ -293,13 +293,13 @@ type Record struct {
 	At           Millis // decision time; never changes
 	FirstSeenAt  Millis // ≤ At; decides whether the user was late
 	Location     Location
-	Evidence     Evidence // zero in an Outcome below the command level PlaceLevel
-	Node         string   // the node that received the check-in
-	Offline      bool     // the check-in was stored on the client, and sent later
-	ClaimedAt    Millis   // time claimed by the client for an offline check-in; else 0
-	ClaimTrusted bool     // the receiving node trusted the client's time
-	CreatedAt    Millis   // time of the decision
-	UpdatedAt    Millis   // time when FirstSeenAt was last lowered, else CreatedAt
+	Evidence     Evidence
+	Node         string // the node that received the check-in
+	Offline      bool   // the check-in was stored on the client, and sent later
+	ClaimedAt    Millis // time claimed by the client for an offline check-in; else 0
+	ClaimTrusted bool   // the receiving node trusted the client's time
+	CreatedAt    Millis // time of the decision
+	UpdatedAt    Millis // time when FirstSeenAt was last lowered, else CreatedAt
 }
 
 // Fold returns the form in which identifiers and names are compared. It folds only ASCII letters: the

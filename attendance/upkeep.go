@@ -61,9 +61,9 @@ type Audit struct {
 	Note    string
 }
 
-// FoundedAction is the action of the first event of a new cluster that starts at a low command level, below
-// RetentionLevel, because a founding node is down. The event distinguishes such a cluster from a cluster of an old
-// release, which never deleted data.
+// FoundedAction is the action of the first event of a cluster that an earlier release founded below RetentionLevel,
+// because a founding node was down. The event distinguishes such a cluster from a cluster of 0.1.0, which never deleted
+// data.
 const FoundedAction = "cluster.founded"
 
 func (b SetParams) check() error { return b.Params.Validate() }

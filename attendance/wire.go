@@ -189,8 +189,8 @@ func (e Entry) check() error {
 		return fmt.Errorf("%d commands, not 1 … %d", len(e.Commands), MaxCommands)
 	}
 	for _, c := range e.Commands {
-		if c.Level() > e.Level {
-			return fmt.Errorf("%s needs level %d, the entry has %d", c.Body.Op(), c.Level(), e.Level)
+		if c.isNew() && e.Level < Level {
+			return fmt.Errorf("%s needs level %d, the entry has %d", c.Body.Op(), Level, e.Level)
 		}
 	}
 	return nil

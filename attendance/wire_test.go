@@ -39,7 +39,9 @@ func TestEntryRoundTrip(t *testing.T) {
 				e.Cluster[0] |= 1
 				for range rapid.IntRange(1, 3).Draw(t, "commands") {
 					e.Commands = append(e.Commands, validCommand(t, op))
-					e.Level = max(e.Level, e.Commands[len(e.Commands)-1].Level())
+					if e.Commands[len(e.Commands)-1].isNew() {
+						e.Level = Level
+					}
 				}
 				if e.Level >= saltLevel {
 					e.Salt = anySalt(t)
@@ -236,7 +238,6 @@ func TestCheck(t *testing.T) {
 		{"card in another form", card(func(b *CheckIn) { b.Badge.Value = "7" }), false},
 		{"PIN with a key", pin("k"), true},
 		{"PIN without a key", pin(""), false},
-		{"badge of another kind", card(func(b *CheckIn) { b.Badge.Kind = NIS }), false},
 		{"badge without a kind", checkIn(func(b *CheckIn) { b.Badge.Value = "7" }), false},
 		{"machine", token(func(b *PutToken) { b.Scope, b.Serial = MachineScope, "A1" }), true},
 		{"machine without a serial number", token(func(b *PutToken) { b.Scope = MachineScope }), false},

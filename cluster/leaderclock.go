@@ -48,14 +48,6 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 	return false
 }
 
-// NeedsUpgrade reports whether all nodes must be upgraded before the replicated clock can be set to t. That is the case
-// if t is on an earlier day and the version of the cluster's command format is below [attendance.ClockLevel]. The
-// change would then rewrite who belongs to which class or group.
-func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
-	day, _ := tx.Params().Zone.Day(t)
-	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)
-}
-
 // correctClock writes the pending steps (starts and jumps) of the cluster time to the log, together with the time
 // corrections that they suggest (offers.go). If the replicated clock is ahead of the cluster time, correctClock also
 // sets it back. The leader refuses ordinary commands until this is done.

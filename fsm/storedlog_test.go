@@ -95,12 +95,6 @@ func TestStoredLogCopiesCoordinatesToTheDecisionOfAReview(t *testing.T) {
 	})
 }
 
-func TestStoredLogHasOutcomesWithoutEvidence(t *testing.T) {
-	wantRuleChange(t, attendance.PlaceLevel, "false", "true", func(level uint32) any {
-		return newGateAt(t, level).do(arrivalOf(2))[0].Record.Evidence != attendance.Evidence{}
-	})
-}
-
 func TestStoredLogCountsLostTimeTowardsTheAgeOfACheckIn(t *testing.T) {
 	wantRuleChange(t, attendance.LostTimeLevel, "review", "accepted", func(level uint32) any {
 		c := newGateAt(t, level)

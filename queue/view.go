@@ -39,7 +39,7 @@ type View struct {
 	Wait99     time.Duration // 99th percentile of their waiting times
 	Unusable   string        // why the outbox refuses new entries; empty if it accepts them
 	Mirror     *MirrorView   // nil without Redis
-	Cache      *CacheView    // nil if unknown, as for a node of 0.6.0 or older
+	Cache      *CacheView    // nil if unknown
 	FailedList []Failed      // the oldest failed entries, up to MaxListed
 }
 

@@ -46,20 +46,6 @@ func AppendData(dst []byte, e attendance.Event) []byte {
 	return w.b
 }
 
-// AppendUnmasked is like AppendData, but leaves card numbers and PINs unmasked, as releases up to 0.3.0 did.
-func AppendUnmasked(dst []byte, e attendance.Event) []byte {
-	change, isAboutUser := e.Detail.(attendance.UserChange)
-	if !isAboutUser {
-		return AppendData(dst, e)
-	}
-
-	w := writer{dst}
-	w.open()
-	w.user(change.User)
-	w.close()
-	return w.b
-}
-
 // UserID returns the user that an event is about; 0 for none. The sender is the event's principal,
 // and the users that a group gained or lost are in its data.
 func UserID(e attendance.Event) uint64 {

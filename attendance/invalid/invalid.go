@@ -91,7 +91,6 @@ const (
 	Email      Code = "email"
 	NotWord    Code = "not_word"
 	NotCard    Code = "not_card"
-	LongCard   Code = "long_card"
 	Masked     Code = "masked"
 	Common     Code = "common"
 	Taken      Code = "taken"
@@ -337,7 +336,6 @@ var texts = map[Code]string{
 	Email:      "needs the form name@domain",
 	NotWord:    "has a space or a character outside ASCII",
 	NotCard:    "is not the number of a card, such as 0563537489",
-	LongCard:   "has more than 32 bits, which needs this version of hadir on all nodes",
 	Masked:     "is masked by asterisks: send the whole number",
 	Common:     "is among the most common passwords",
 	Taken:      "belongs to another person",

@@ -138,12 +138,12 @@ func TestRollbackWaitsForCheckInsThatTheOlderBinaryCannotRead(t *testing.T) {
 	noError(t, err)
 	_, err = outbox.Put(store.OutboxEntry{Command: attendance.Command{
 		Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}, Key: "k", Node: "n1",
-		Body: attendance.CheckIn{UserID: 1, Kind: attendance.In, Phone: 7},
+		Body: attendance.CheckIn{UserID: 1, Kind: attendance.In},
 	}})
 	noError(t, errors.Join(err, node.Close()))
 
-	if err := checkOutbox(path, Formats{Level: attendance.PhoneLevel - 1}); !errors.Is(err, ErrQueued) {
+	if err := checkOutbox(path, Formats{Level: attendance.MinLevel - 1}); !errors.Is(err, ErrQueued) {
 		t.Errorf("below the level of the check-in: %v", err)
 	}
-	noError(t, checkOutbox(path, Formats{Level: attendance.PhoneLevel}))
+	noError(t, checkOutbox(path, Formats{Level: attendance.MinLevel}))
 }

@@ -87,7 +87,7 @@ var errNoTestCard = invalid.New("test_card", invalid.Unknown)
 // invalid.Field unless the text matches exactly one user whom the caller may see, in one byte order. If the text
 // reveals no format, as with a printed card, the result is current, the format that the reader is set to.
 func LearnFormat(s *access.Scope, current attendance.CardFormat, text string) (attendance.CardFormat, error) {
-	formats := slices.DeleteFunc(attendance.CardFormats(attendance.Level), func(f attendance.CardFormat) bool {
+	formats := slices.DeleteFunc(attendance.CardFormats(), func(f attendance.CardFormat) bool {
 		return !f.Writes(text)
 	})
 	if len(formats) == 0 {

@@ -19,7 +19,6 @@ var replayMutants = []mutant{
 	fold("inactive-days", people, "a.level < attendance.SchoolDayLevel"),
 	fold("review-location", "fsm/review.go", "a.level >= attendance.PlaceLevel"),
 	fold("location-expiry", "store/locations.go", "r.meta.Level < attendance.PlaceLevel"),
-	fold("outcome-evidence", read, "r.meta.Level < attendance.PlaceLevel"),
 	fold("claim-expiry", checkin, "a.level < attendance.ClaimLevel"),
 	fold("future-claim", checkin, "a.level >= attendance.ClaimLevel"),
 
