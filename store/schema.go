@@ -94,9 +94,7 @@ var (
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
 		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets, bucketMarks,
 	}
-	// datedBuckets are created by a command of attendance.PeopleLevel. A command level is a version of the cluster's
-	// rules, and is used only once all nodes support it. During an upgrade, old and new binaries therefore have the
-	// same state and can read each other's snapshots.
+	// datedBuckets are created by the first command of attendance.PeopleLevel or higher.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{
