@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// LostReceipt is the value of CheckIn.ReceivedAt with which clusters below DoubtLevel stored that the time of receipt is
-// unreliable. The value lies in the future, so such a check-in waits for a review by staff.
+// LostReceipt is the value of CheckIn.ReceivedAt with which clusters below DoubtLevel stored that the time of receipt
+// is unreliable. The value lies in the future, so such a check-in waits for a review by staff.
 const LostReceipt = MaxMillis
 
 // CheckIn is the command that records an arrival or a departure.

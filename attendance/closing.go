@@ -76,8 +76,8 @@ type Closing struct {
 	HasMinutes bool   // the lines include minutes worked; requires an Edition
 
 	// FirstCounted is the first day that the report covers, if it leaves out the start of its month, as when the school
-	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 in a revision of 0.6.0 or earlier, which
-	// thus prints as it did when it was signed.
+	// began to record attendance on the 15th. Otherwise it is 0. It is always 0 in a revision of 0.6.0 or earlier,
+	// which thus prints as it did when it was signed.
 	FirstCounted Day
 }
 

@@ -61,8 +61,8 @@ func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	}
 }
 
-// fieldsAtMinLevel has the result of countFields for each body and each kind of fact of the previous release. It changes
-// only when MinLevel rises.
+// fieldsAtMinLevel has the result of countFields for each body and each kind of fact of the previous release. It
+// changes only when MinLevel rises.
 var fieldsAtMinLevel = map[string]int{
 	"CheckIn": 25, "PutUser": 11, "DeactivateUser": 1, "SetPassword": 2, "PutGroup": 7, "DeleteGroup": 1,
 	"SetParams": 13, "SetClock": 1, "SetLevel": 1, "RotateSecret": 3, "BumpSessionEpoch": 1, "ExportMark": 3,

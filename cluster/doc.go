@@ -186,8 +186,8 @@
 //   - A data directory that was refused as an outdated copy never starts again. Each start increases the generation, so
 //     repeated starts would eventually make the copy appear to be the newest.
 //   - Autopilot's changes are validated again under the lock that guards all configuration changes.
-//   - The command level never falls, even in a restore. The leader raises it above attendance.MinLevel only if all other
-//     servers, including non-voters, have recently reported that they support the new level.
+//   - The command level never falls, even in a restore. The leader raises it above attendance.MinLevel only if all
+//     other servers, including non-voters, have recently reported that they support the new level.
 //   - The leader loop of one term ends before the loop of the next term begins.
 //   - When [Node.Shutdown] returns, all goroutines of the node have exited, except those that wait for a future that
 //     Raft has abandoned.

@@ -29,18 +29,21 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 		usual := c.Genesis
 		c.Genesis = func() ([]Dated, error) {
 			all, err := usual()
+			if err != nil {
+				return nil, err
+			}
 			out, secret := slices.Clone(all[:len(all)-1]), all[len(all)-1]
 			for i := range out {
 				out[i].At = first
 			}
 			for i, at := range times {
 				if i == 2*interruptedAfter && !resumed.Load() {
-					return out, err
+					return out, nil
 				}
 				out = append(out, Dated{At: at, Command: checkIn(1, fmt.Sprint("past-", i)).Command})
 				out[len(out)-1].Node = "receiver"
 			}
-			return append(out, secret), err
+			return append(out, secret), nil
 		}
 	})
 	for i := range g.nodes {

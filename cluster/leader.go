@@ -17,7 +17,8 @@ import (
 // term's loop begins.
 //
 // The loop keeps the cluster's time, gives up leadership if this node's disk is unfit, sets up a new cluster, and
-// verifies the replicas. It also raises the command level (level.go). The replicated clock is the newest time in the log.
+// verifies the replicas. It also raises the command level (level.go). The replicated clock is the newest time in the
+// log.
 type leaderLoop struct {
 	*Node
 	pilot atomic.Pointer[autopilot.Autopilot] // nil unless this node leads

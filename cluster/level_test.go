@@ -77,7 +77,8 @@ func TestOldLevelIsRaisedBeforeOtherCommandsWhileAMemberIsDown(t *testing.T) {
 	g.start(1)
 	g.checkIn(0, 1, "at once")
 	entries := entriesAfter(t, g.nodes[g.leader()], last)
-	if first := entries[0].Commands; len(first) != 1 || first[0].Body != (attendance.SetLevel{Level: attendance.MinLevel}) {
+	raise := attendance.SetLevel{Level: attendance.MinLevel}
+	if first := entries[0].Commands; len(first) != 1 || first[0].Body != raise {
 		t.Errorf("first commands: %+v", first)
 	}
 	for _, e := range entries[1:] {

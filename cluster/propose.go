@@ -90,8 +90,8 @@ func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 	return result, err
 }
 
-// pendingOf prepares a request for the log. It fails with ErrUpgrading or ErrInvalid. Every command passes through it on
-// the node that submits the command.
+// pendingOf prepares a request for the log. It fails with ErrUpgrading or ErrInvalid. Every command passes through it
+// on the node that submits the command.
 func (n *Node) pendingOf(req Request) (*pending, error) {
 	c, err := n.fit(req.Command)
 	if err != nil {

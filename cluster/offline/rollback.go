@@ -58,8 +58,8 @@ func CheckRollback(ctx context.Context, dir string, to Formats) error {
 			ErrNoRollback, err, restoreEarlierBackup)
 	}
 	if level > to.Level {
-		return fmt.Errorf("%w: the cluster has begun to use command level %d, but the older binary supports only %d: %s",
-			ErrNoRollback, level, to.Level, restoreEarlierBackup)
+		return fmt.Errorf("%w: the cluster has begun to use command level %d, "+
+			"but the older binary supports only %d: %s", ErrNoRollback, level, to.Level, restoreEarlierBackup)
 	}
 	return checkOutbox(in.path(datadir.Node), to)
 }

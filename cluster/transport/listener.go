@@ -56,8 +56,8 @@ type Config struct {
 	// Identity supplies the part of the identity that changes when the node bootstraps or joins a cluster.
 	Identity Identity
 	// Admit is called for each inbound or outbound peer that has passed all other checks. It returns nil to accept the
-	// peer. ErrStaleGeneration and ErrVersion refuse the peer with their codes, and any other error with CodeNotAdmitted.
-	// Admit is called concurrently, and the handshake waits for it, so it must return quickly.
+	// peer. ErrStaleGeneration and ErrVersion refuse the peer with their codes, and any other error with
+	// CodeNotAdmitted. Admit is called concurrently, and the handshake waits for it, so it must return quickly.
 	Admit func(Peer) error
 	// Lost is called when an inbound Raft connection closes. A running leader keeps its connections open, so this may
 	// indicate that the leader has exited. Lost is called concurrently and must not block. Optional.

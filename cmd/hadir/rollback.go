@@ -24,7 +24,8 @@ func (c *rollbackCmd) Run(proc *process) error {
 	}
 
 	ctx, _ := proc.untilSignal()
-	if err := offline.CheckRollback(ctx, c.Dir, offline.Formats{Schema: uint64(to.Schema), Level: to.Level}); err != nil {
+	formats := offline.Formats{Schema: uint64(to.Schema), Level: to.Level}
+	if err := offline.CheckRollback(ctx, c.Dir, formats); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(proc.stdout, "%s is ready for hadir %s: install that version and start the node\n",

@@ -46,9 +46,12 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 	var refusals atomic.Int32 // remaining
 	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
+		if err != nil {
+			t.Error(err)
+		}
 		key := []byte(strings.ReplaceAll(secret, " ", "-"))
 		want := webhook.SignStandard(key, r.Header.Get("Webhook-Id"), r.Header.Get("Webhook-Timestamp"), body)
-		if err != nil || r.Header.Get("Webhook-Signature") != want {
+		if r.Header.Get("Webhook-Signature") != want {
 			t.Errorf("%v: %s", r.Header, body)
 		}
 		ids <- r.Header.Get("X-Hadir-Id")

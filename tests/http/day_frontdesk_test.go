@@ -152,8 +152,8 @@ func TestArrivalSavesItsReasonWithThePrint(t *testing.T) {
 			t.Errorf("%s has %v after a double tap", list, got)
 		}
 	}
-	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in&date="+monday, http.StatusConflict), http.StatusConflict,
-		"sudah ada absen yang sama")
+	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in&date="+monday, http.StatusConflict),
+		http.StatusConflict, "sudah ada absen yang sama")
 }
 
 func TestSlipTakesATypedReason(t *testing.T) {

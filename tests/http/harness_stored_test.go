@@ -8,7 +8,12 @@ import (
 // The helpers in this file store data as earlier releases did, for the tests of its readers.
 
 // The command levels of the releases whose data these tests read.
-const release010, release030, release040, release050 = 1, 14, 15, 16
+const (
+	release010 = 1
+	release030 = 14
+	release040 = 15
+	release050 = 16
+)
 
 // setLevel changes the command level of the state, as if an earlier release had stored it.
 func (w *world) setLevel(level uint32) {

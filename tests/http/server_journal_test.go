@@ -66,7 +66,8 @@ func TestJournalHasRejectedRequests(t *testing.T) {
 	w.want(w.checkIn(aniID, "", `{"type":"`+strings.Repeat("x", 65<<10)+`"}`), http.StatusRequestEntityTooLarge, "too_large")
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.get(aniID, "/api/v1/attendances?page=2"), http.StatusBadRequest, "invalid_query")
-	form := w.do(0, "POST", "/sign-in", url.Values{"login": {"Budi@sekolah.test"}, "password": {"hunter2"}}.Encode(), "Content-Type", "application/x-www-form-urlencoded")
+	fields := url.Values{"login": {"Budi@sekolah.test"}, "password": {"hunter2"}}
+	form := w.do(0, "POST", "/sign-in", fields.Encode(), "Content-Type", "application/x-www-form-urlencoded")
 	if form.StatusCode != http.StatusUnauthorized {
 		t.Errorf("sign-in on the page: %d", form.StatusCode)
 	}

@@ -161,7 +161,10 @@ func (r *run) step(ctx context.Context, body attendance.Body) (uint64, error) {
 		return 0, nil
 	}
 	result, err := r.caller.Step(ctx, body)
-	return result.Outcome.ID, err
+	if err != nil {
+		return 0, err
+	}
+	return result.Outcome.ID, nil
 }
 
 // putUser creates or changes a user.
