@@ -4,7 +4,6 @@ package released
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -15,7 +14,6 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
@@ -88,7 +86,7 @@ func checkOut(t *testing.T, r release.Release) string {
 
 func buildRelease(t *testing.T, r release.Release, tree, program string) {
 	t.Helper()
-	build(t, tree, program, shiftedTime(t), fmt.Sprintf("-X main.version=%s -X main.commit=%s", r.Version, r.Commit))
+	build(t, tree, program, fmt.Sprintf("-X main.version=%s -X main.commit=%s", r.Version, r.Commit))
 }
 
 // shared returns the path of a program in .cache/releases, where all tests and later runs share it. Each process calls
@@ -123,50 +121,16 @@ func Current(t *testing.T) string {
 	needs.NotShort(t, "a built hadir")
 	must(t, harness.DependOnSources())
 	program := filepath.Join(t.TempDir(), "hadir")
-	build(t, root(t), program, shiftedTime(t), "")
+	build(t, root(t), program, "")
 	return program
 }
 
-// Next builds the program of this source with the next command level, and returns its path. Its clock cannot be
-// shifted.
-func Next(t *testing.T) string {
-	t.Helper()
-	needs.NotShort(t, "a built hadir")
-	must(t, harness.DependOnSources())
-	return shared(t, "next", func(program string) { build(t, root(t), program, nextLevel(t), "") })
-}
-
-// nextLevel returns the overlay that raises the command level.
-func nextLevel(t *testing.T) string {
-	t.Helper()
-	source := filepath.Join(root(t), "attendance", "levels.go")
-	text, err := os.ReadFile(source)
-	must(t, err)
-	declaration := fmt.Sprintf("\nconst Level uint32 = %d", attendance.Level)
-	if !strings.Contains(string(text), declaration) {
-		t.Fatalf("%s lacks %q", source, declaration)
-	}
-
-	dir := t.TempDir()
-	changed := filepath.Join(dir, "levels.go")
-	must(t, os.WriteFile(changed, []byte(strings.Replace(string(text), declaration, declaration+" + 1", 1)), 0o600))
-	replaced, err := json.Marshal(map[string]any{"Replace": map[string]string{source: changed}})
-	must(t, err)
-	overlay := filepath.Join(dir, "overlay.json")
-	must(t, os.WriteFile(overlay, replaced, 0o600))
-	return overlay
-}
-
-// shiftedTime returns the overlay that lets [timeshift.Env] shift the clock.
-func shiftedTime(t *testing.T) string {
+// build builds the program of a source tree with the overlay that lets [timeshift.Env] shift the clock.
+func build(t *testing.T, tree, program, linkerFlags string) {
 	t.Helper()
 	overlay, err := timeshift.Overlay(t.TempDir())
 	must(t, err)
-	return overlay
-}
 
-func build(t *testing.T, tree, program, overlay, linkerFlags string) {
-	t.Helper()
 	// With -trimpath all copies of a source share the build cache.
 	must(t, run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
 		"-ldflags", "-w "+harness.Undated+" "+linkerFlags, "-o", program, "./cmd/hadir"))

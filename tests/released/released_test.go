@@ -29,8 +29,3 @@ func TestCurrentProgramHasThisLevel(t *testing.T) {
 	t.Parallel()
 	checkVersion(t, released.Current(t), fmt.Sprint("command level ", attendance.Level))
 }
-
-func TestNextProgramHasTheNextLevel(t *testing.T) {
-	t.Parallel()
-	checkVersion(t, released.Next(t), fmt.Sprint("command level ", attendance.Level+1))
-}

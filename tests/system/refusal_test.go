@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/released"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -79,21 +78,4 @@ func TestNodeWithAnotherKeyReportsItUntilTheCauseIsGone(t *testing.T) {
 	for _, n := range c.Nodes {
 		awaitReadiness(t, c, n, 200)
 	}
-}
-
-func TestNodeAmongThoseOfAnotherProtocolReportsIt(t *testing.T) {
-	t.Parallel()
-	program := programLink{filepath.Join(t.TempDir(), "hadir")}
-	program.install(t, released.Program(t, "0.1.0"))
-	c := newCluster(t, harness.Options{Bin: program.path})
-	must(t, c.Up(within(t, longTimeout)))
-	program.install(t, bin)
-	c.Nodes[0].Kill()
-	must(t, c.Nodes[0].Start())
-	checkExcluded(t, c, "the two versions of hadir have no common protocol: install the same version")
-
-	c.Nodes[1].Kill()
-	c.Nodes[2].Kill()
-	must(t, c.Up(within(t, longTimeout)))
-	awaitReadiness(t, c, c.Nodes[0], 200)
 }

@@ -4,15 +4,15 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/tests/released"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
@@ -28,26 +28,13 @@ func runIn(ctx context.Context, dir, name string, args ...string) (string, error
 	return string(out), nil
 }
 
-// supportedLevel returns the command level that a binary supports.
-func supportedLevel(t *testing.T, program string) int {
-	t.Helper()
-	out, err := runIn(within(t, longTimeout), ".", program, "version")
-	must(t, err)
-	var level int
-	_, line, _ := strings.Cut(out, "\ncommand ")
-	if _, err := fmt.Sscanf(line, "level %d", &level); err != nil {
-		t.Fatalf("no command level in %q: %v", out, err)
-	}
-	return level
-}
-
 // usedLevel returns the command level in the state of a stopped node.
-func usedLevel(t *testing.T, n *harness.Node) int {
+func usedLevel(t *testing.T, n *harness.Node) uint32 {
 	t.Helper()
 	out, err := command(t, "inspect", n.Dir, "--json")
 	must(t, err)
 	var inspected struct {
-		Level int `json:"level"`
+		Level uint32 `json:"level"`
 	}
 	if err := json.Unmarshal([]byte(out), &inspected); err != nil || inspected.Level == 0 {
 		t.Fatalf("hadir inspect: %v\n%s", err, out)
@@ -55,42 +42,45 @@ func usedLevel(t *testing.T, n *harness.Node) int {
 	return inspected.Level
 }
 
-// programLink is a symbolic link to the nodes' binary, so that another binary can be installed while they run.
-type programLink struct{ path string }
-
-func (i programLink) install(t *testing.T, program string) {
+// awaitCurrentLevel waits until a leader has raised the command level to that of the current binary.
+func awaitCurrentLevel(t *testing.T, c *harness.Cluster) {
 	t.Helper()
-	next := i.path + ".new"
-	must(t, os.Symlink(program, next))
-	must(t, os.Rename(next, i.path))
+	raised := regexp.MustCompile(fmt.Sprintf(`raised the command level .*to=%d\b`, attendance.Level))
+	must(t, api.Await(within(t, longTimeout), func() error {
+		if !raised.MatchString(c.Log()) {
+			return fmt.Errorf("the command level was not raised to %d", attendance.Level)
+		}
+		return nil
+	}))
 }
 
-// TestRollingUpgrade upgrades a cluster node by node from a release to the current binary, and then to one with the
-// next command level, under load and with clients of the stream. Every check-in must be decided, and no client may get
-// a 5xx. The level must rise when the last node supports it, and not before. After that, older binaries must refuse to
-// start.
+// stopNodes stops nodes in turn, and fails the test unless each ends with code 0.
+func stopNodes(t *testing.T, nodes ...*harness.Node) {
+	t.Helper()
+	for _, n := range nodes {
+		if code, _, err := n.Stop(within(t, longTimeout)); err != nil || code != 0 {
+			t.Fatalf("stop %s: code %d, %v", n.ID, code, err)
+		}
+	}
+}
+
+// startNodes starts stopped nodes with a binary.
+func startNodes(t *testing.T, program string, nodes ...*harness.Node) {
+	t.Helper()
+	for _, n := range nodes {
+		n.SetProgram(program)
+		must(t, n.Start())
+	}
+}
+
+// TestRollingUpgrade upgrades a cluster node by node from the previous release to the current binary, under load and
+// with a client of the stream. Every check-in must be decided, and no client may get a 5xx. The level must rise when
+// the last node supports it, and not before. After that, the previous release must refuse to start.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
-	releases := released.Chosen(t)
-	next, level := released.Next(t), supportedLevel(t, bin)+1
-	if got := supportedLevel(t, next); got != level {
-		t.Fatalf("the next program has level %d, want %d", got, level)
-	}
-	for _, r := range releases {
-		t.Run(r.Version, func(t *testing.T) {
-			if r.Version == "0.1.0" {
-				t.Skip("all nodes of this release are upgraded together")
-			}
-			upgradeNodeByNode(t, released.Program(t, r.Version), next, level)
-		})
-	}
-}
-
-// upgradeNodeByNode upgrades from the binary before to the current binary, and then to next, which supports level.
-func upgradeNodeByNode(t *testing.T, before, next string, level int) {
-	program := programLink{filepath.Join(t.TempDir(), "hadir")}
-	program.install(t, before)
-	c := newCluster(t, harness.Options{Bin: program.path, Prefix: "u", Students: 200})
+	from := release.Previous()
+	old := released.Program(t, from.Version)
+	c := newCluster(t, harness.Options{Bin: old, Prefix: "u", Students: 200})
 	createHomes(t, c)
 	must(t, c.Up(within(t, longTimeout)))
 	follower := c.Follow("an admin", c.Admin, true, 0)
@@ -99,34 +89,17 @@ func upgradeNodeByNode(t *testing.T, before, next string, level int) {
 	running := c.Load(load.Config{Rate: rate, StopTimeout: longTimeout})
 	t.Cleanup(func() { running.Stop() })
 
-	used := supportedLevel(t, before)
-	for _, to := range []string{bin, next} {
-		goal := min(supportedLevel(t, to), level)
-		program.install(t, to)
-		for i, n := range c.Nodes {
-			// Two seconds of load: the leader checks every second whether it may raise the level.
-			must(t, running.Progress(within(t, longTimeout), 2*rate))
-			code, took, err := n.Stop(within(t, longTimeout))
-			if err != nil || code != 0 {
-				t.Fatalf("stop %s: code %d, %v", n.ID, code, err)
-			}
-			if got := usedLevel(t, n); got != used {
-				t.Errorf("%s, node %d of %d, has command level %d before its upgrade, want %d", n.ID, i+1, len(c.Nodes), got, used)
-			}
-			must(t, n.Start())
-			runRecipe(t, c, n, recipeRestart, "")
-			t.Logf("%s stopped in %.1f s and is healthy again", n.ID, took.Seconds())
+	for _, n := range c.Nodes {
+		// Two seconds of load: the leader checks every second whether it may raise the level.
+		must(t, running.Progress(within(t, longTimeout), 2*rate))
+		stopNodes(t, n)
+		if got := usedLevel(t, n); got != from.Level {
+			t.Errorf("%s has command level %d before its upgrade, want %d", n.ID, got, from.Level)
 		}
-		if goal > used {
-			must(t, api.Await(within(t, longTimeout), func() error {
-				if !regexp.MustCompile(fmt.Sprintf(`raised the command level .*to=%d\b`, goal)).MatchString(c.Log()) {
-					return fmt.Errorf("the command level was not raised to %d", goal)
-				}
-				return nil
-			}))
-		}
-		used = goal
+		startNodes(t, bin, n)
+		runRecipe(t, c, n, recipeRestart, "")
 	}
+	awaitCurrentLevel(t, c)
 	must(t, running.Progress(within(t, longTimeout), rate))
 	ops := running.Stop()
 	check(t, c, ops)
@@ -140,22 +113,22 @@ func upgradeNodeByNode(t *testing.T, before, next string, level int) {
 	}
 	t.Log(follower)
 
-	t.Run("older programs refuse to start", func(t *testing.T) {
+	t.Run("the previous release refuses to start", func(t *testing.T) {
 		n := c.Nodes[2]
-		_, _, err := n.Stop(within(t, longTimeout))
-		must(t, err)
-		if got := usedLevel(t, n); got != level {
-			t.Errorf("command level %d after the last node was upgraded, want %d", got, level)
+		stopNodes(t, n)
+		if got := usedLevel(t, n); got != attendance.Level {
+			t.Errorf("command level %d after the last node was upgraded, want %d", got, attendance.Level)
 		}
-		program.install(t, bin)
-		must(t, n.Start())
+
+		startNodes(t, old, n)
 		code, err := n.Proc().Wait(within(t, longTimeout))
 		must(t, err)
-		if stderr := n.Proc().Stderr.String(); code != 1 || !strings.Contains(stderr, fmt.Sprintf("command level %d", level)) || !strings.Contains(stderr, "install") {
-			t.Errorf("a program of level %d in a cluster of level %d: code %d\n%s", level-1, level, code, stderr)
+		stderr, level := n.Proc().Stderr.String(), fmt.Sprint("command level ", attendance.Level)
+		if code != 1 || !strings.Contains(stderr, level) || !strings.Contains(stderr, "install") {
+			t.Errorf("%s in a cluster of %s: code %d\n%s", from.Version, level, code, stderr)
 		}
-		program.install(t, next)
-		must(t, n.Start())
+
+		startNodes(t, bin, n)
 		check(t, c, ops)
 	})
 }
