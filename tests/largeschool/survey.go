@@ -88,7 +88,7 @@ func (s *School) Walk(ctx context.Context, admin api.Client, rules presstest.Rul
 		if err != nil {
 			return err
 		}
-		v.Answers = s.answers()
+		v.Answers = s.Answers()
 		err = presstest.Walk(ctx, presstest.Remote(admin.HTTP), v, rules, func(step presstest.Step) {
 			if slices.ContainsFunc(decisions, func(text string) bool { return strings.HasPrefix(step.Fault, text) }) {
 				step.Fault = ""
@@ -131,8 +131,8 @@ func skips(method string, to *url.URL) bool {
 	return strings.HasPrefix(to.Path, "/guide/") || to.Query().Has("lang") || to.Path == "/admin/servers/find"
 }
 
-// answers returns what a visitor types into blank fields.
-func (s *School) answers() map[string]string {
+// Answers returns what a visitor types into blank fields.
+func (s *School) Answers() map[string]string {
 	return map[string]string{
 		"current_password": harness.AdminPassword, "name": "Baru", "q": "Siswa 1", "who": nisnOf(2),
 		"text": "Demam", "reason": "Keliru", "note": "Keliru", "subject": "IPA", "phone": "081000009999",

@@ -89,6 +89,8 @@ var All = []Suite{
 	long("open-pages", "./tests/browser", "TestDevicesStayRightFromAnUpgradeToALateRestore").
 		checks("ui/src ui/page_assets.go school/resend school/checkin school/register store/losses.go " +
 			"store/turnouts.go httpapi/pages/offline_resend*.go httpapi/pages/devices_*.go"),
+	long("new-forms", "./tests/system", "TestFormsStoreTheSameOnPreviousRelease").
+		checks("httpapi/pages ui/templates internal/release tests/http/presstest tests/largeschool"),
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),

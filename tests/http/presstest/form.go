@@ -111,6 +111,7 @@ type submission struct {
 	controls     []control
 	isFilled     bool     // the visitor has filled in blank fields
 	choice       *control // replaces the control of its name; nil for none
+	variation    string   // names the change that a walk has made to one field; "" for none
 }
 
 // submissions returns the ways to send the form: each button with the form's own values and with the answers, and

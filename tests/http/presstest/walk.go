@@ -20,6 +20,10 @@ type Rules struct {
 	Keywords []string
 	// Changes replaces the values that a posted form proposes, by the field's name.
 	Changes map[string]string
+	// Varies also posts each form once for each change of one field: another choice, a toggled box or another text. A
+	// blank date then gets BlankDate.
+	Varies    bool
+	BlankDate string
 	// Skips reports whether an offer is left out.
 	Skips func(method string, to *url.URL) bool
 	// Rank orders the forms by the path of their action. A form waits until no form of a lower rank is left.
@@ -97,6 +101,15 @@ func (w *walker) explore(ctx context.Context, first offer) error {
 	return nil
 }
 
+// offersOf returns the offers of a page, with their variations if the rules ask for them.
+func (w *walker) offersOf(page *url.URL, doc *html.Node) ([]offer, error) {
+	found, err := offersOf(page, doc, nil, false)
+	if err != nil || !w.Varies {
+		return found, err
+	}
+	return withVariations(found, w.BlankDate), nil
+}
+
 func (w *walker) skips(o offer) bool {
 	return (w.OnlyLinks && o.method == http.MethodPost) || (w.Skips != nil && w.Skips(o.method, o.url))
 }
@@ -118,7 +131,7 @@ func (w *walker) take(ctx context.Context, o offer) (found []offer, isQuestion b
 	if o.isPart {
 		page = o.page
 	}
-	if found, err = offersOf(page, r.doc, nil, false); err != nil {
+	if found, err = w.offersOf(page, r.doc); err != nil {
 		return nil, false, err
 	}
 	if o.isPart {
@@ -148,7 +161,7 @@ func (w *walker) post(ctx context.Context, o offer) error {
 
 	var found []offer
 	if !isGone && r.doc != nil {
-		if found, err = offersOf(o.page, r.doc, nil, false); err != nil {
+		if found, err = w.offersOf(o.page, r.doc); err != nil {
 			return err
 		}
 	}
@@ -156,6 +169,9 @@ func (w *walker) post(ctx context.Context, o offer) error {
 	i := slices.IndexFunc(found, func(now offer) bool { return now.kind(w.Keywords) == kind })
 	if i < 0 {
 		w.report(Step{Page: o.page.RequestURI(), Offer: o.String(), IsStale: true})
+		if w.Varies { // An earlier variation may have changed the hidden fields, and so the kind of the form.
+			return w.explore(ctx, reload)
+		}
 		return nil
 	}
 	return w.explore(ctx, found[i])
@@ -226,7 +242,7 @@ func (o offer) kind(keywords []string) string {
 	}
 	parts := []string{o.method, shapeOfPath(o.url.Path), shapeOfValues(query), lengthOfPeriod(query)}
 	if o.form != nil {
-		parts = append(parts, o.form.shape())
+		parts = append(parts, o.form.shape(), o.form.variation)
 	}
 
 	values := strings.Split(o.url.Path, "/")

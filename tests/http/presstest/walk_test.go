@@ -40,6 +40,29 @@ func TestWalkTakesOneOfferOfEachKind(t *testing.T) {
 	}
 }
 
+func TestWalkVariesOneFieldAtATime(t *testing.T) {
+	var requests []string
+	site := &stage{requests: &requests, page: `
+		<form method="post" action="/save">
+			<input type="checkbox" name="a.1" checked> <input type="checkbox" name="a.2">
+			<input type="checkbox" name="a.3"> <select name="b"><option>sick<option>excused</select>
+			<input type="date" name="c"> <input name="d" value="7"> <button>Save</button>
+		</form>`}
+	walk(t, site, "https://school.test/", Rules{Varies: true, BlankDate: "2029-06-29"})
+
+	want := []string{
+		"POST /save b=sick&c=&d=7",
+		"POST /save a.1=on&a.2=on&b=sick&c=&d=7",
+		"POST /save a.1=on&b=excused&c=&d=7",
+		"POST /save a.1=on&b=sick&c=2029-06-29&d=7",
+		"POST /save a.1=on&b=sick&c=&d=8",
+		"POST /save a.1=on&b=sick&c=&d=7",
+	}
+	if !slices.Equal(requests, want) {
+		t.Errorf("got %q, want %q", requests, want)
+	}
+}
+
 func TestWalkTellsRefusalsFromQuestions(t *testing.T) {
 	const alert = `<p role="alert">Too much</p>`
 	const field = `<form method="post" action="/400"><input name="why"><button>Save</button></form>`
