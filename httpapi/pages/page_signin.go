@@ -93,7 +93,8 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 		return nil, err
 	}
 	d.Next = s.returnURL(in.text("next"))
-	login, secret := in.text("login"), in.text("password")
+	login := cmp.Or(in.text("login"), in.text("email")) // The API accepts both names, too.
+	secret := in.text("password")
 	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
 		d.Error = "error.wrong"
 		return stay(http.StatusUnauthorized), nil

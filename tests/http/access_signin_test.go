@@ -32,6 +32,14 @@ func TestSignInPageKeepsTheRequestedPage(t *testing.T) {
 	w.wantPage(w.postForm(0, "/sign-in", wrong), http.StatusUnauthorized, field)
 }
 
+func TestSignInFormAcceptsTheFieldEmail(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	if r := w.postForm(0, "/sign-in", "email=ani@sekolah.test&password=rahasia"); r.StatusCode != http.StatusSeeOther {
+		t.Errorf("status %d, want %d", r.StatusCode, http.StatusSeeOther)
+	}
+}
+
 func TestSignInReturnsOnlyToAPageOfThisSite(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
