@@ -222,7 +222,7 @@ func (g *guard) comparePages() {
 		words := wordsOf(root)
 		for _, word := range p.words {
 			if !slices.Contains(words, word) {
-				g.add(programs, "the page %s of the %s lacks %q", p.path, p.role, word)
+				g.add(storage, "the page %s of the %s lacks %q", p.path, p.role, word)
 			}
 		}
 	}

@@ -277,8 +277,8 @@ func (g *guard) upgrade() {
 	g.compareReads("upgrade", s.site, s.stored.reads)
 	g.compareOpenMonth("upgrade", s.site)
 	g.compareFirstCounted("upgrade", s.site)
+	g.comparePages()
 	if isPrevious(g.release) {
-		g.comparePages()
 		g.compareStream()
 	}
 	g.compareBrowsers()

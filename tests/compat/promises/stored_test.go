@@ -64,9 +64,11 @@ func (s *school) store() {
 		}
 	}
 	s.stored.settings = s.settings()
+	s.stored.pages = s.crawl()
 	if isPrevious(s.release) {
-		s.stored.pages = s.crawl()
 		s.storeOutside()
+	} else { // Only the prints remain comparable, because they show stored data.
+		s.stored.pages = slices.DeleteFunc(s.stored.pages, func(p page) bool { return len(p.words) == 0 })
 	}
 
 	s.stored.events = s.events()
