@@ -28,13 +28,16 @@ func (n *Node) Move(to Addresses) error {
 	return nil
 }
 
-// addressBook stores the peer address at which each server was last seen. Raft's configuration contains only the
-// address at which a server was admitted, and the router may have assigned another address since.
+// addressBook stores one kind of address of the other servers, as they were last seen.
 type addressBook struct {
 	changed chan struct{} // signals storeAddresses that there is a change to write
 
 	mu   sync.Mutex
 	byID map[string]string
+}
+
+func newAddressBook() *addressBook {
+	return &addressBook{changed: make(chan struct{}, 1), byID: make(map[string]string)}
 }
 
 func (b *addressBook) get(id string) (addr string, known bool) {
@@ -71,24 +74,24 @@ func (b *addressBook) keep(servers []server) map[string]string {
 	return maps.Clone(b.byID)
 }
 
-// storeAddresses writes the address book to node.db, this node's unreplicated database, after each change. A failure
+// storeAddresses writes an address book to node.db, this node's unreplicated database, after each change. A failure
 // does not stop the node: the addresses matter only for its next start.
-func (n *Node) storeAddresses(ctx context.Context) {
+func (n *Node) storeAddresses(ctx context.Context, book *addressBook, write func(byID map[string]string) error) {
 	const retryAfter = time.Minute
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-n.book.changed:
+		case <-book.changed:
 		}
 
 		servers := n.servers()
 		if len(servers) == 0 { // raft has ended, or has no configuration yet
 			continue
 		}
-		if err := n.nodeDB.SetAddresses(n.book.keep(servers)); err != nil {
+		if err := write(book.keep(servers)); err != nil {
 			n.log.Warn("cannot store the addresses of the other servers", "error", err)
-			n.book.markChanged()
+			book.markChanged()
 			if n.pause(ctx, retryAfter, nil) != nil {
 				return
 			}

@@ -21,7 +21,11 @@ type membership struct {
 	clock  clock.Clock
 	gossip Gossip
 	peers  peers // each member's last response to a probe, the regular status request
-	book   addressBook
+	// book contains each server's peer address. Raft's configuration contains only the address at which a server was
+	// admitted, and the router may have assigned another address since.
+	book *addressBook
+	// urls contains each server's URL, so that browsers also learn of a server that was down when this node started.
+	urls *addressBook
 
 	raft      *raft.Raft // set once, before joined is closed
 	transport *transport.RaftTransport
@@ -41,7 +45,7 @@ type membership struct {
 func newMembership(c clock.Clock) *membership {
 	m := &membership{
 		clock: c, joined: make(chan struct{}), ended: make(chan struct{}), leaders: newSignal(), changing: make(chan struct{}, 1),
-		book: addressBook{changed: make(chan struct{}, 1), byID: make(map[string]string)},
+		book: newAddressBook(), urls: newAddressBook(),
 	}
 	m.changing <- struct{}{}
 	return m

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/latency"
 )
 
@@ -135,6 +136,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	// Record the response, with the address that has worked and the round trip.
 	trip := now.Sub(start)
 	n.book.put(s.target)
+	n.urls.put(transport.Target{ID: s.target.ID, Addr: p.http})
 	n.outdated.remove(s.target.ID)
 	n.peers.contacts.note(s.target.ID, outbound)
 	trips := cmp.Or(n.peers.get(s.target.ID).trips, new(latency.Window))

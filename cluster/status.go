@@ -47,6 +47,7 @@ func (n *Node) Status() Status {
 		} else {
 			p := n.peers.get(member.target.ID)
 			node.fill(p.probe)
+			node.HTTP, _ = n.urls.get(node.ID)
 			node.Reachable = p.reachable(now)
 			node.Blocked = obstacles.of(node.ID) == BlockedTo
 			node.LastContact = -1 // it has never responded

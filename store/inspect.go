@@ -136,7 +136,7 @@ func InspectAddresses(path string) (map[string]string, error) {
 		if identity == nil {
 			return corrupt(path, "not a hadir node file")
 		}
-		return readAddresses(identity, byID)
+		return readByServer(identity, rowAddresses, byID)
 	})
 }
 

@@ -43,6 +43,7 @@ var (
 	rowEpoch       = []byte("epoch")
 	rowPurged      = []byte("purged")
 	rowAddresses   = []byte("addresses")
+	rowURLs        = []byte("urls")
 )
 
 const incarnationBytes = 8
@@ -236,26 +237,36 @@ func (n *Node) SetSeen(server string, generation uint64) error {
 }
 
 // Addresses returns where each other server was last seen, by server id. The map is never nil.
-func (n *Node) Addresses() (map[string]string, error) {
+func (n *Node) Addresses() (map[string]string, error) { return n.getByServer(rowAddresses) }
+
+// SetAddresses durably stores the addresses of the other servers, by server id.
+func (n *Node) SetAddresses(byID map[string]string) error { return n.putByServer(rowAddresses, byID) }
+
+// URLs returns the URL that each other server last advertised to browsers, by server id. The map is never nil.
+func (n *Node) URLs() (map[string]string, error) { return n.getByServer(rowURLs) }
+
+// SetURLs durably stores the URLs of the other servers, by server id.
+func (n *Node) SetURLs(byID map[string]string) error { return n.putByServer(rowURLs, byID) }
+
+func (n *Node) getByServer(row []byte) (map[string]string, error) {
 	byID := make(map[string]string)
-	return byID, n.db.View(func(tx *bbolt.Tx) error { return readAddresses(tx.Bucket(bucketIdentity), byID) })
+	return byID, n.db.View(func(tx *bbolt.Tx) error { return readByServer(tx.Bucket(bucketIdentity), row, byID) })
 }
 
-func readAddresses(identity *bbolt.Bucket, byID map[string]string) error {
-	raw := identity.Get(rowAddresses)
+func readByServer(identity *bbolt.Bucket, row []byte, byID map[string]string) error {
+	raw := identity.Get(row)
 	if raw == nil {
 		return nil
 	}
 	return json.Unmarshal(raw, &byID)
 }
 
-// SetAddresses durably stores the addresses of the other servers, by server id.
-func (n *Node) SetAddresses(byID map[string]string) error {
+func (n *Node) putByServer(row []byte, byID map[string]string) error {
 	raw, err := json.Marshal(byID)
 	if err != nil {
 		return err
 	}
-	return n.put(rowAddresses, raw)
+	return n.put(row, raw)
 }
 
 // Close closes the file.
