@@ -14,7 +14,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -31,12 +30,13 @@ const atNode = `(/n/[a-z0-9-]+)?`
 var phoneRoutes = regexp.MustCompile(`^(` + strings.Join([]string{
 	`GET ` + atNode + `/check-in`,
 	`POST ` + atNode + `/check-in`, // without JavaScript
+	`GET ` + atNode + `/check-in/nodes`,
 	`GET ` + atNode + `/today`,
 	`POST ` + atNode + `/api/v1/checkins`,
 	`GET ` + atNode + `/api/v1/checkins/[0-9A-Za-z-]+`,
 	`GET ` + atNode + `/api/v1/stream`,
-	`GET /pulse`,
-	`GET /readyz`,
+	`GET ` + atNode + `/pulse`,
+	`GET ` + atNode + `/readyz`,
 	`GET ` + unansweredPath + atNode + `/check-in`, // shown after a form got no response
 }, "|") + `)$`)
 
@@ -199,7 +199,6 @@ func (a audienceRoutes) forward(w http.ResponseWriter, r *http.Request) {
 		Rewrite: func(p *httputil.ProxyRequest) { a.rewrite(p, s.token) },
 		ModifyResponse: func(resp *http.Response) error {
 			dropSessions(resp)
-			leaveRemovedNode(resp)
 			return nil
 		},
 		Transport: a.front.HTTP.Transport,
@@ -231,19 +230,6 @@ func dropSessions(resp *http.Response) {
 	resp.Header["Set-Cookie"] = slices.DeleteFunc(resp.Header["Set-Cookie"], func(cookie string) bool {
 		return !strings.HasPrefix(cookie, langCookie+"=")
 	})
-}
-
-// leaveRemovedNode replaces the load balancer's 404 for an unknown node with a redirect to the same path without the
-// node. For example, /n/n4/check-in leads to /check-in after n4 was removed, so the phone can still check in. A 404
-// from a node has nodeHeader, and stays unchanged.
-func leaveRemovedNode(resp *http.Response) {
-	_, path, namesNode := front.SplitNode(resp.Request.URL)
-	if !namesNode || resp.StatusCode != http.StatusNotFound || resp.Header.Get(nodeHeader) != "" {
-		return
-	}
-	anyNode := url.URL{Path: path, RawQuery: resp.Request.URL.RawQuery}
-	resp.StatusCode = http.StatusTemporaryRedirect // It keeps the method and the body.
-	resp.Header.Set("Location", anyNode.String())
 }
 
 // refuse responds with an HTML page if the request accepts one, and otherwise with a JSON error. code is the error

@@ -88,9 +88,10 @@ func TestAudienceReachesOnlyTheDeclaredRoutes(t *testing.T) {
 	if diff := cmp.Diff(public, r.walk("stranger", targets)); diff != "" {
 		t.Errorf("routes that are open to a phone that has not joined (-want +got):\n%s", diff)
 	}
-	want := append(slices.Clone(public), "GET /", "GET /pulse", "GET /readyz", "GET /demo/unanswered/check-in")
+	want := append(slices.Clone(public), "GET /", "GET /demo/unanswered/check-in")
 	for _, node := range []string{"", "/n/n2"} {
 		want = append(want, "GET "+node+"/check-in", "POST "+node+"/check-in", "GET "+node+"/today",
+			"GET "+node+"/check-in/nodes", "GET "+node+"/pulse", "GET "+node+"/readyz",
 			"POST "+node+"/api/v1/checkins", "GET "+node+"/api/v1/checkins/1", "GET "+node+"/api/v1/stream")
 	}
 	slices.Sort(want)

@@ -60,10 +60,6 @@ func newRoom(t *testing.T) *room {
 func (r *room) serveFront(w http.ResponseWriter, req *http.Request) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if strings.HasPrefix(req.URL.Path, "/n/removed/") {
-		http.NotFound(w, req)
-		return
-	}
 	if req.Header.Get(pages.AudienceHeader) != "" {
 		r.forwarded = append(r.forwarded, req)
 		http.SetCookie(w, &http.Cookie{Name: sessionCookie, Value: "extended"})
@@ -195,15 +191,6 @@ func TestPhoneWhoseSessionHasEndedGetsAnotherPupil(t *testing.T) {
 	r.open("a", "/", http.StatusUnauthorized, "Scan the QR code")
 	if r.scan("a") == first {
 		t.Errorf("the phone still has pupil %d", first)
-	}
-}
-
-func TestPhoneThatHasChosenARemovedNodeUsesAnyNode(t *testing.T) {
-	r := newRoom(t)
-	r.scan("a")
-	w := r.send("a", "POST", "/n/removed/api/v1/checkins")
-	if to := w.Header().Get("Location"); w.Code != http.StatusTemporaryRedirect || to != "/api/v1/checkins" {
-		t.Errorf("status %d with the location %q, want 307 to any node", w.Code, to)
 	}
 }
 

@@ -95,7 +95,8 @@ type Config struct {
 	Shifted func() incomplete.Shifted
 	// BackupKey encrypts backups.
 	BackupKey []byte
-	// ItemKeys encrypt secret settings in the replicated state, such as the token of the message gateway.
+	// ItemKeys encrypt secret settings in the replicated state, such as the token of the message gateway. The
+	// keys of failover tokens derive from them.
 	ItemKeys items.Keys
 	// Address provides the school's domain and its TLS certificates. Optional: without it, the node serves plain HTTP.
 	Address domain.Service
@@ -216,7 +217,7 @@ func New(c Config) (*API, error) {
 	var err error
 	a.auth, err = auth.New(auth.Config{
 		Cluster: node, Peers: c.Node, Log: c.Log, SignedIn: c.Metrics.SignedIn, Hashers: c.Hashers,
-		Cost: c.PasswordCost,
+		Cost: c.PasswordCost, Keys: c.ItemKeys,
 	})
 	if err != nil {
 		return nil, err

@@ -102,6 +102,12 @@ func beforeResponse(r *auth.Request, status int, applied uint64) error {
 
 // handle finds the route of a request, admits the caller and calls the handler.
 func (a *API) handle(routes router, r *auth.Request) error {
+	if err := a.admitOrigin(r); err != nil {
+		return err
+	}
+	if isPreflight(r) {
+		return sendPreflight(r)
+	}
 	m, vars := routes.match(r.HTTP)
 	if m == nil {
 		if page, ok := routes.pageWithoutSlash(r.HTTP); ok {
@@ -130,6 +136,9 @@ func (a *API) handle(routes router, r *auth.Request) error {
 	var err error
 	if r.Caller, err = a.auth.Admit(r.Request, route); err != nil {
 		return err
+	}
+	if r.IsFailover() && !route.Failover {
+		return auth.ErrOwnServer
 	}
 	// Note when the login session or the device was last active.
 	if r.HasSession() {

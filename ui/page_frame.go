@@ -40,6 +40,14 @@ type Frame struct {
 	Warnings      []Warning // for an administrator
 	Snapshot      bool      // the page shows attendance without refreshing it, and is safe to reload
 
+	// Directory tells the page's JavaScript where to turn when the server fails, in JSON. It is "" on a page that the
+	// browser caches.
+	Directory string
+	// OtherServers are the origins of the servers other than the page's own.
+	OtherServers []string
+	// OffersServers shows the links to OtherServers from the start, instead of when no server responds.
+	OffersServers bool
+
 	// HasShiftedDays reports whether a day on the page has data that a wrong server clock may have dated, and whose
 	// correction is still pending. It is false while Pulse shows a warning.
 	HasShiftedDays bool

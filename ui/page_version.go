@@ -35,11 +35,12 @@ func (p *Pages) hashAssets() (string, error) {
 func (p *Pages) AssetsVersion() string { return p.version }
 
 // ServiceWorker returns the code of the service worker, or nil if the JavaScript was not built. The code contains
-// [Pages.AssetsVersion], because a browser installs a worker again only if its bytes have changed.
-func (p *Pages) ServiceWorker() []byte {
+// [Pages.AssetsVersion] and the origins of the other servers, because a browser installs a worker again only if its
+// bytes have changed. Until then, the worker and its cached pages may connect only to the earlier origins.
+func (p *Pages) ServiceWorker(origins []string) []byte {
 	worker, ok := p.assets["sw.js"]
 	if !ok {
 		return nil
 	}
-	return fmt.Appendf(nil, "const assetsVersion=%q;%s", p.version, worker.Content)
+	return fmt.Appendf(nil, "const assetsVersion=%q;%s// %q\n", p.version, worker.Content, origins)
 }

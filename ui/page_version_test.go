@@ -5,13 +5,13 @@ import (
 	"testing/fstest"
 )
 
-func TestServiceWorkerChangesExactlyWhenAnAssetChanges(t *testing.T) {
-	worker := func(kiosk string) string {
+func TestServiceWorkerChangesExactlyWhenAnAssetOrAServerChanges(t *testing.T) {
+	worker := func(kiosk string, origins ...string) string {
 		p, err := newPages(fstest.MapFS{"sw.js": {Data: []byte("work()")}, "kiosk.js": {Data: []byte(kiosk)}}, false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return string(p.ServiceWorker())
+		return string(p.ServiceWorker(origins))
 	}
 
 	first := worker("old()")
@@ -20,5 +20,8 @@ func TestServiceWorkerChangesExactlyWhenAnAssetChanges(t *testing.T) {
 	}
 	if worker("fixed()") == first {
 		t.Errorf("two releases serve the same worker %q", first)
+	}
+	if worker("old()", "https://192.0.2.2") == first {
+		t.Errorf("an added server leaves the worker %q unchanged", first)
 	}
 }

@@ -236,7 +236,7 @@ func TestAssetsAreServedByHashedName(t *testing.T) {
 	links := regexp.MustCompile(`/assets/([^"]+)`).FindAllStringSubmatch(page, -1)
 	want := 3 // style sheet, icon and emblem; the JavaScript only if it was built
 	if ui.HasScripts() {
-		want = 5
+		want = 6
 	}
 	if len(links) != want {
 		t.Errorf("links: %v", links)

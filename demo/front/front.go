@@ -35,6 +35,7 @@ type Config struct {
 
 const (
 	checkInsPath = "/api/v1/checkins"
+	checkInPage  = "/check-in"
 
 	// maxBody is the size up to which a body is kept for a retry.
 	maxBody = 64 << 10
@@ -119,6 +120,12 @@ func (f *Front) handleError(w http.ResponseWriter, r *http.Request, err error) {
 	}
 	status, code, detail := http.StatusBadGateway, "no_node", "No node responded. Reads and check-ins with a key were tried on every node; other requests may have been carried out."
 	if errors.Is(err, errUnknownNode) {
+		// A phone that has chosen a removed node can still check in. The requests of an open page move by themselves.
+		if _, path, _ := SplitNode(r.URL); path == checkInPage {
+			anyNode := url.URL{Path: path, RawQuery: r.URL.RawQuery}
+			http.Redirect(w, r, anyNode.String(), http.StatusTemporaryRedirect) // It keeps the method and the body.
+			return
+		}
 		status, code, detail = http.StatusNotFound, "not_found", "There is no node with this name."
 	}
 	f.cfg.Log.Debug("request failed", "method", r.Method, "path", r.URL.Path, "error", err)

@@ -483,3 +483,14 @@ func TestAddedNodeTakesTurnsOnlyWhileItIsServing(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckInPageOfARemovedNodeLeadsToAnyNode(t *testing.T) {
+	f := newFront(t, Config{}, newBackend(t, "n1")).Config.Handler
+	for _, method := range []string{http.MethodGet, http.MethodPost} {
+		w := httptest.NewRecorder()
+		f.ServeHTTP(w, httptest.NewRequest(method, "/n/removed/check-in?lang=en", nil))
+		if to := w.Header().Get("Location"); w.Code != http.StatusTemporaryRedirect || to != "/check-in?lang=en" {
+			t.Errorf("%s: status %d with the location %q, want 307 to any node", method, w.Code, to)
+		}
+	}
+}

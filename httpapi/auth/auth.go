@@ -36,6 +36,8 @@ type Config struct {
 	// Hashers is the number of passwords that are hashed at a time.
 	Hashers int
 	Cost    password.Cost
+	// Keys derive from the cluster key, and protect failover tokens. The first key encrypts, and any key decrypts.
+	Keys [][]byte
 }
 
 // Authenticator recognises callers and signs users in. Its methods may be called
@@ -58,6 +60,7 @@ type Authenticator struct {
 	keyRequests  *rateLimiter[visitor]  // guardians' requests for a sign-in code by message
 	sessionQueue *access.SessionQueue   // replicates sign-ins and sign-outs in the background
 	queueUses    *rateLimiter[queueUse] // commands that each user adds to sessionQueue
+	failoverKeys []failoverKey
 }
 
 // New starts an Authenticator. End it with Close.
@@ -66,11 +69,15 @@ func New(c Config) (*Authenticator, error) {
 	if err != nil {
 		return nil, err
 	}
+	failoverKeys, err := newFailoverKeys(c.Keys)
+	if err != nil {
+		return nil, fmt.Errorf("cannot derive the failover keys: %w", err)
+	}
 
 	a := &Authenticator{
 		Config: c, callers: access.Callers{Cluster: c.Cluster}, hashers: newHashers(c.Hashers, c.Clock),
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
-		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
+		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser, failoverKeys: failoverKeys,
 		failures: newFailures(), outside: newFailures(), rescues: newRateLimiter[attendance.SessionID](),
 		guesses: newRateLimiter[visitor](), tries: newRateLimiter[linkUse](), keyRequests: newRateLimiter[visitor](),
 		sessionQueue: access.StartSessionQueue(c.Cluster, c.Log), queueUses: newRateLimiter[queueUse](),

@@ -17,6 +17,8 @@
 //   - The listener that received a request determines which routes and accounts are available
 //     (web.Request.IsOutside). The server's exposure to the internet determines the limits on wrong passwords and
 //     phone number digits, and whether a guessable password is accepted ([home.MayBeStranger]).
+//   - The only credential that a page's JavaScript can read is its failover token, which opens only the routes with
+//     [Route.Failover].
 //   - Passwords, tokens and keys are never logged.
 //
 // # Trade-offs

@@ -30,6 +30,9 @@ type Route struct {
 	Part bool
 	// Ticket allows a ticket, a single-use credential for a WebSocket, in the query instead of a session token.
 	Ticket bool
+	// Failover opens the route to the pages of the school's other servers. Their credential can be read by JavaScript,
+	// so the route must neither hand out a wider credential nor change accounts or settings.
+	Failover bool
 	// Rescue marks a route with which a user can end sessions, such as signing out or changing the password. It stays
 	// available when a thief with a stolen session has used up the user's rate limit.
 	Rescue bool
@@ -50,6 +53,12 @@ func (r Route) ForRescue() Route {
 // ForCheckIn returns the route with CheckIn set.
 func (r Route) ForCheckIn() Route {
 	r.CheckIn = true
+	return r
+}
+
+// ForFailover returns the route with Failover set.
+func (r Route) ForFailover() Route {
+	r.Failover = true
 	return r
 }
 

@@ -46,8 +46,8 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 		return nil, nil // such as health checks, which work without a readable state
 	}
 	c, err := a.caller(r, route)
-	// An expired cookie does not matter on a page that needs none.
-	if err != nil && (!route.Access.Public() || !errors.Is(err, access.ErrNoSession)) {
+	// An expired cookie does not matter on a page that needs none. But nobody can sign in through another server.
+	if err != nil && (!route.Access.Public() || r.IsFailover() || !errors.Is(err, access.ErrNoSession)) {
 		return nil, err
 	}
 	if err := route.Access.Check(c); err != nil {
@@ -63,22 +63,28 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 	return c, a.checkRate(r, route, c)
 }
 
-// caller identifies who sent a request, from this node's state; nil for a guest.
-func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, error) {
-	token, bearer, ok := credentials(r.HTTP)
-	inCookie := !bearer
+// credentialOf returns the session token or the secret that a request presents. inCookie reports whether it is the
+// credential of a cookie, and ok is false if the request presents none.
+func (a *Authenticator) credentialOf(r *web.Request, route *Route) (token string, inCookie, ok bool, err error) {
+	if r.IsFailover() {
+		token, err = a.failoverCredential(r)
+		return token, true, true, err
+	}
 	if route.Ticket {
 		if query := r.HTTP.URL.Query(); query.Has("ticket") {
-			redeemed, err := a.redeemTicket(r.Context(), query.Get("ticket"))
-			if err != nil {
-				return nil, err
-			}
-			token, ok = redeemed, true
-			inCookie = false
+			token, err = a.redeemTicket(r.Context(), query.Get("ticket"))
+			return token, false, true, err
 		}
 	}
-	if !ok {
-		return nil, nil
+	token, isBearer, ok := credentials(r.HTTP)
+	return token, !isBearer, ok, nil
+}
+
+// caller identifies who sent a request, from this node's state; nil for a guest.
+func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, error) {
+	token, inCookie, ok, err := a.credentialOf(r, route)
+	if err != nil || !ok {
+		return nil, err
 	}
 	purpose := access.Purpose{
 		Name: route.Method + " " + route.Path, Request: r.ID, Access: route.Access,

@@ -153,6 +153,9 @@ func (l *Live) upgrade(r *auth.Request, sub stream.Subscriber) error {
 		header.Set(name, r.Header().Get(name))
 	}
 	header.Set("X-Hadir-Index", fmt.Sprint(l.Node.Applied()))
+	if r.IsFailover() { // A browser that has offered subprotocols needs one in the response.
+		header.Set("Sec-WebSocket-Protocol", auth.FailoverProtocol)
+	}
 	conn, err := upgrader.Upgrade(r.Hijacker(), r.HTTP, header)
 	switch {
 	case refused != nil:
@@ -188,7 +191,7 @@ func (l *Live) limitProblem(err error) error {
 // the origin of the page. Other clients send no origin.
 func checkOrigin(r *web.Request) error {
 	origin, ok := r.HTTP.Header["Origin"]
-	if !ok {
+	if !ok || r.IsFailover() {
 		return nil
 	}
 	u, err := url.Parse(origin[0])

@@ -31,6 +31,7 @@ func (s *Site) homeRoutes() []auth.Route {
 		get(checkInPath, self, s.home).FromHome(),
 		post(checkInPath, self, result.form(s.checkIn)).ForCheckIn().FromHome(),
 		part("/today", self, newPage(s, "", readLatestToday).part("today")).FromHome(),
+		part(checkInPath+"/nodes", access.Browsers, newPage(s, "", s.readNodeChoice).part("nodechoice")).AboutMachine(),
 		part("/pulse", access.Browsers, s.pulsePart).FromAnywhere(),
 	}
 }
@@ -48,7 +49,7 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 	if d.Today, err = ownToday(r, cluster.Read{}); err != nil {
 		return err
 	}
-	d.Node, d.Nodes = s.chosenNode(r)
+	d.Node, d.Nodes = s.chosenNode(r.Request)
 	d.Taps = tapsFor(d.Today.Next)
 	if d.Today.NoCheckOut {
 		d.Taps = d.Taps[:1]
@@ -91,11 +92,11 @@ func (s *Site) isAudience(r *auth.Request) bool {
 
 // chosenNode returns the name of this node, if the load balancer of a demo has received the request under /n/NODE/. For
 // such a request, and for a phone of the audience, it also returns the nodes to choose from.
-func (s *Site) chosenNode(r *request) (chosen string, all []string) {
+func (s *Site) chosenNode(r *auth.Request) (chosen string, all []string) {
 	if s.Operator.Demo != nil && r.HTTP.Header.Get("X-Forwarded-Prefix") != "" {
 		chosen = s.Node.Name()
 	}
-	if chosen == "" && !s.isAudience(r.Request) {
+	if chosen == "" && !s.isAudience(r) {
 		return "", nil
 	}
 
@@ -106,6 +107,12 @@ func (s *Site) chosenNode(r *request) (chosen string, all []string) {
 	}
 	slices.Sort(all)
 	return chosen, all
+}
+
+// readNodeChoice reads the nodes that a demo's check-in page offers.
+func (s *Site) readNodeChoice(r *request, d *ui.Home) error {
+	d.Node, d.Nodes = s.chosenNode(r.Request)
+	return nil
 }
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
@@ -327,7 +334,11 @@ func classOf(tx *store.ReadTx, user uint64) (string, error) {
 // pulsePart serves the line about the cluster's state that every page polls. An administrator's line also shows the
 // health status.
 func (s *Site) pulsePart(r *auth.Request) error {
-	f := s.frame(r)
+	status := s.Node.Status()
+	if err := s.sendDirectory(r, status); err != nil {
+		return err
+	}
+	f := s.frameWith(r, status)
 	f.Pulse.OnlyTime = r.HTTP.URL.Query().Get("only") == "time"
 	if !f.Pulse.OnlyTime {
 		s.addVerdict(r, &f)

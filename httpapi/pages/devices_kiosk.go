@@ -33,7 +33,8 @@ func (s *Site) kioskRoutes() []auth.Route {
 // kioskStateJSON is what a kiosk needs to work without a connection.
 type kioskStateJSON struct {
 	pairedJSON
-	Format     attendance.CardFormat  `json:"format"`
+	// Format is the reader's format, from the kiosk's cookie. Another server than the kiosk's own omits it.
+	Format     attendance.CardFormat  `json:"format,omitempty"`
 	Departures [][2]attendance.Millis `json:"departures,omitempty"`
 	// BySchedule is always true. An open kiosk page of the previous release needs it to leave a scan's direction (in
 	// or out) to the holder's schedule.
@@ -102,8 +103,12 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	for _, loss := range losses {
 		former[loss.History] = loss.Seq
 	}
+	var format attendance.CardFormat
+	if !r.IsFailover() {
+		format = keepReader(r)
+	}
 	return kioskStateJSON{
-		pairedJSON: common, Format: keepReader(r), Departures: f.Departures(days, classes...),
+		pairedJSON: common, Format: format, Departures: f.Departures(days, classes...),
 		BySchedule: true, Barcodes: barcodes,
 		School: resend.SchoolOf(tx.ReadTx), Epoch: tx.Meta().History(), FormerEpochs: former,
 		RestoredAt: lost.RestoredAt(attendance.Span{Until: tx.Now()}),

@@ -81,6 +81,9 @@ func (s *Site) sendState(read stateReader) handler {
 			return err
 		}
 
+		if err := s.sendDirectory(r, status); err != nil {
+			return err
+		}
 		s.noteCertificate(r)
 		if !hasMixedVersions(status) { // A screen that reloaded now could get its files from two releases.
 			r.Header().Set("X-Hadir-Assets", s.ui.AssetsVersion())

@@ -24,7 +24,7 @@ const keptDays = 7
 
 // offlineRoll sends the empty roll call form that a phone caches. It is the same for all users, without personal data.
 func (s *Site) offlineRoll(r *auth.Request) error {
-	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r), IsOffline: true}, ui.BlankRoll())
+	return s.sendShell(r, "offlineroll", ui.BlankRoll())
 }
 
 // keptClassesJSON contains everything that a phone stores about its teacher's classes; see ui/src/lib/classes.ts.

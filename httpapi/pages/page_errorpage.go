@@ -15,7 +15,7 @@ import (
 )
 
 // SendProblem shows a problem to a person. Without a session the browser goes to the sign-in page; JavaScript that
-// fetches a part of a page receives the HTTP status.
+// fetches a part of a page, or asks another server than its own, receives the HTTP status.
 func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	// Too many requests come from outside the school's network.
 	if errors.Is(p, auth.ErrOverShare) { // A flood must cost neither a read nor a template.
@@ -29,7 +29,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		return
 	}
 	isPart := r.Route != nil && r.Route.Part && r.HTTP.Method == http.MethodGet
-	if p.Status() == http.StatusUnauthorized && r.Route != nil && !isPart {
+	if p.Status() == http.StatusUnauthorized && r.Route != nil && !isPart && !r.IsFailover() {
 		_ = r.Redirect(s.signInURL(r))
 		return
 	}
@@ -55,6 +55,9 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 
 var errDuplicate = errors.New("check-in is a duplicate")
 
+// ownServerKey selects the text of auth.ErrOwnServer.
+const ownServerKey = "own_server"
+
 // problemKey selects the text of a problem. It is more specific than the code if the causes need different remedies.
 // For example, an unknown time has the same code as a missing leader.
 func problemKey(p *problem.Problem) string {
@@ -66,6 +69,9 @@ func problemKey(p *problem.Problem) string {
 	}
 	if errors.Is(p, home.ErrOwnPassword) {
 		return "own_password"
+	}
+	if errors.Is(p, auth.ErrOwnServer) {
+		return ownServerKey
 	}
 	if errors.Is(p, resend.ErrLost) {
 		return "lost_in_restore"

@@ -19,16 +19,24 @@ import (
 // contains no personal data.
 func (s *Site) offline(r *auth.Request) error {
 	d := ui.Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().OffersAuthority() && !r.IsOutside}
-	return s.send(r, http.StatusOK, "offline", ui.Frame{Lang: langOf(r), IsOffline: true}, d)
+	return s.sendShell(r, "offline", d)
+}
+
+// sendShell sends a page that a phone caches for use without a connection.
+func (s *Site) sendShell(r *auth.Request, template string, data any) error {
+	f := ui.Frame{Lang: langOf(r), IsOffline: true, OtherServers: s.directory(r, s.Node.Status()).origins()}
+	return s.send(r, http.StatusOK, template, f, data)
 }
 
 // worker sends the service worker. Its URL is at the root, because a service worker controls only the paths below its
 // own.
 func (s *Site) worker(r *auth.Request) error {
-	script := s.ui.ServiceWorker()
+	origins := s.directory(r, s.Node.Status()).origins()
+	script := s.ui.ServiceWorker(origins)
 	if script == nil {
 		return problem.NotFound("The JavaScript was not built.")
 	}
+	r.AllowConnections(origins)
 	return r.Send(http.StatusOK, "text/javascript; charset=utf-8", script)
 }
 

@@ -124,7 +124,15 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	return goTo(cmp.Or(d.Next, firstPath)), nil
 }
 
+// signOut signs the browser out. Another server than the browser's own cannot delete the cookie, so it succeeds only
+// once the cluster has ended the session.
 func (s *Site) signOut(r *auth.Request) error {
-	s.Auth.SignOutBrowser(r)
-	return r.Redirect(firstPath)
+	if !r.IsFailover() {
+		s.Auth.SignOutBrowser(r)
+		return r.Redirect(firstPath)
+	}
+	if err := r.SignOutOnce(r.Context()); err != nil {
+		return err
+	}
+	return r.SendNothing()
 }

@@ -137,8 +137,10 @@ func keepChoice(r *auth.Request, cookie, value string) {
 }
 
 // frame returns the data for the layout around a page: the language, the user, the navigation and the cluster's status.
-func (s *Site) frame(r *auth.Request) ui.Frame {
-	status := s.Node.Status()
+func (s *Site) frame(r *auth.Request) ui.Frame { return s.frameWith(r, s.Node.Status()) }
+
+// frameWith is like frame, for a caller that also needs the cluster's status.
+func (s *Site) frameWith(r *auth.Request, status cluster.Status) ui.Frame {
 	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
 	f.IsSinglePC, f.HasOneServer = s.isSinglePC(status), hasOneServer(status)
 	f.IsAudience = s.isAudience(r)
@@ -192,14 +194,18 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 		}
 		r.Header().Set("Content-Encoding", "gzip")
 	}
-	return r.SendPage(status, page)
+	return r.SendPage(status, page, f.OtherServers...)
 }
 
 // screen sends a whole page inside its frame. active is the key of its navigation tab. days are the days whose
 // attendance the page shows, if they are other than today.
 func (s *Site) screen(r *auth.Request, status int, active string, days attendance.DayRange, page any) error {
+	servers := s.Node.Status()
+	f := s.frameWith(r, servers)
+	if err := s.addDirectory(r, servers, &f); err != nil {
+		return err
+	}
 	// Add the health status. Warn if times on the page's days await correction after a wrong server clock.
-	f := s.frame(r)
 	s.addVerdict(r, &f)
 	f.HasShiftedDays = f.Pulse.Incomplete == "" && s.Doubts().Shifted.Days.Overlaps(days)
 	// Read the school's name and settings, and a teacher's tabs. hidden lists the pages that the school does not use.
@@ -241,6 +247,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	case ui.Home:
 		f.Here = page.Prefix() + f.Here
 	case ui.ErrorPage:
+		f.OffersServers = page.Code == ownServerKey
 		if status >= http.StatusInternalServerError { // Reload then retries the form with its idempotency key.
 			f.FormPage = ""
 		}

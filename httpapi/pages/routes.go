@@ -121,6 +121,7 @@ func (s *Site) Routes() []auth.Route {
 	// Pages first make a user replace a temporary password. Forms are refused if another user has signed in since they
 	// were opened. The first check applies only to GET, so no route gets both.
 	for i, route := range table {
+		table[i].Failover = failsOver(route)
 		if needsOwnPassword(route) {
 			table[i].Do = s.withOwnPassword(route.Do)
 		}

@@ -163,10 +163,11 @@ func del(path string, access access.Access, do handler) auth.Route {
 //
 //   - FromHome: teachers and pupils may also use the route from outside the school's network.
 //   - AboutMachine: the route is about the servers, so a school that an operator hosts does not have it.
+//   - ForFailover: the pages of the school's other servers may use the route when their own server fails.
 //   - ForRescue: the route can end sessions, so it works even if a thief has used up the user's rate limit.
 //   - ForSessions: the route needs a user's session, and refuses an API token.
 func (a *API) Routes() []auth.Route {
-	subscribe := get("/stream", access.SignedIn, a.Live.Subscribe)
+	subscribe := get("/stream", access.SignedIn, a.Live.Subscribe).ForFailover()
 	subscribe.Ticket = true // A ticket in the query may replace the session.
 
 	table := []auth.Route{
@@ -175,8 +176,8 @@ func (a *API) Routes() []auth.Route {
 		del("/session", access.SignedIn.About(access.Self), a.deleteSession).ForRescue().ForSessions().FromHome(),
 		del("/sessions", access.Admins, a.deleteSessions).ForRescue().ForSessions(),
 
-		post("/checkins", access.Registrars.About(access.Person), a.postCheckIn).ForCheckIn().FromHome(),
-		get("/checkins/{key}", access.Registrars.About(access.Person), a.getCheckIn).FromHome(),
+		post("/checkins", access.Registrars.About(access.Person), a.postCheckIn).ForCheckIn().FromHome().ForFailover(),
+		get("/checkins/{key}", access.Registrars.About(access.Person), a.getCheckIn).FromHome().ForFailover(),
 
 		get("/attendances", access.SignedIn.About(access.People), a.getAttendances).FromHome(),
 		get("/attendances/{id}", access.SignedIn.About(access.Record), a.getAttendance),
@@ -227,7 +228,7 @@ func (a *API) Routes() []auth.Route {
 		post("/machines/{id}/read-again", access.Admins, postReadAgain),
 		post("/machines/{id}/files", access.Admins, a.postMachineFile).WithBody(table.MaxBytes),
 
-		get("/cluster", access.Staff, a.getCluster).AboutMachine(),
+		get("/cluster", access.Staff, a.getCluster).AboutMachine().ForFailover(),
 		get("/cluster/health", access.Anyone, a.getClusterHealth).AboutMachine(),
 		post("/cluster/transfer", access.Admins, a.postTransfer).AboutMachine(),
 		post("/cluster/remove", access.Admins, a.postRemove).AboutMachine(),
@@ -268,7 +269,8 @@ func (a *API) Routes() []auth.Route {
 	table = append(table, a.riskRoutes()...)
 	scrape := get("/metrics", access.Admins, a.getMetrics).AboutMachine()
 	scrape.OpenTo = a.MetricsAllow
-	for _, probe := range []auth.Route{get("/healthz", access.Anyone, getHealth), get("/readyz", access.Anyone, a.getReady), scrape} {
+	ready := get("/readyz", access.Anyone, a.getReady).ForFailover()
+	for _, probe := range []auth.Route{get("/healthz", access.Anyone, getHealth), ready, scrape} {
 		table = append(table, probe)
 		probe.Path = strings.TrimPrefix(probe.Path, web.Prefix) // also at the root, where probes look
 		table = append(table, probe)

@@ -15,8 +15,11 @@ const (
 )
 
 // SetCookie stores a cookie in the browser, where neither JavaScript nor other sites can read it. Its path has at most
-// one segment.
+// one segment. A failover request gets no cookie, because a cookie may contain a wider credential than the request's.
 func (r *Request) SetCookie(c http.Cookie) {
+	if r.IsFailover() {
+		return
+	}
 	c.HttpOnly, c.Secure = true, r.Secure()
 	c.SameSite = http.SameSiteLaxMode
 	if r.config.Hosting.IsOn() {

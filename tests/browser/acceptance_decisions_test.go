@@ -16,6 +16,7 @@ func TestAcceptanceLaggingNodeBecomesConsistent(t *testing.T) {
 	leader, followers := d.roles(t)
 	current := d.livePage(t, d.url(followers[0]), "/records")
 	lagging := d.livePage(t, d.url(followers[1]), "/records")
+	lagging.forgetOtherServers()
 
 	process, err := d.process(followers[1])
 	must(t, err)
@@ -141,6 +142,7 @@ func (d *deployment) lastNodeQueuesCheckIns(t *testing.T) {
 func (d *deployment) streamReconnects(t *testing.T) {
 	leader, followers := d.roles(t)
 	p := d.livePage(t, d.url(followers[0]), "/records")
+	p.forgetOtherServers()
 	d.kill(t, followers[0])
 	p.await(syncState("reconnecting"))
 	p.awaitMatch("#sync", `Reconnecting · as of \d\d:\d\d:\d\d`)

@@ -102,14 +102,15 @@ func TestCheckInNeedsNoStorage(t *testing.T) {
 	onlyRecord(t, demo, user)
 }
 
-// TestPageOpensOffline opens the page while its node is down. The page must accept a check-in and
-// send it when the node is back.
+// TestPageOpensOffline opens the page while it reaches no node. The page must accept a check-in and
+// send it when its node is back.
 func TestPageOpensOffline(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	user := demo.student(t)
 	p := newPhone(t, b, demo.node(2), user)
 	p.await("navigator.serviceWorker?.controller")
+	p.forgetOtherServers()
 	demo.kill(t, "n3")
 	t.Cleanup(func() { demo.restart(t) })
 	p.open("/")

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-func TestPupilsPhoneQueuesAtACutOffNodeBesideTheAdministrator(t *testing.T) {
+func TestPupilsPhoneLeavesAFailedNodeBesideTheAdministrator(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
 	s := startDemo(t, harness.DemoOptions{})
@@ -34,16 +34,40 @@ func TestPupilsPhoneQueuesAtACutOffNodeBesideTheAdministrator(t *testing.T) {
 	openBoth(strings.Replace(s.Client.Base, "127.0.0.1", "localhost", 1))
 	admin, phone := openBoth(s.Client.Base)
 
-	must(t, s.admin.Call(within(t, time.Minute), "PUT", "/demo/cuts/n3", "", nil, nil))
 	phone.click(`nav.via a[href^="/n/n3/"]`)
 	phone.awaitText("nav.via [aria-current]", "n3")
 	phone.awaitScript()
-	phone.click(checkInButton)
-	phone.awaitReceipt("recorded")
-
+	value[bool](phone, "navigator.serviceWorker.ready.then(() => true)")
+	must(t, s.admin.Call(within(t, time.Minute), "PUT", "/demo/cuts/n3", "", nil, nil))
 	admin.awaitText(".story", "was cut off")
+	phone.click(checkInButton)
+	phone.await(isDecided)
+	phone.awaitText("#detour", "n3 ")
+
 	admin.click("[data-end=n3][data-role=cut] button")
 	admin.awaitText(".story", "n3 caught up")
-	phone.awaitReceipt("accepted")
-	phone.awaitText("#receipt", "via n3")
+	phone.awaitStreamFrom("n3")
+	s.kill(t, "n3")
+	phone.click("[data-kind=out] button")
+	phone.awaitText("#detour", "n3 did not answer, so n")
+	phone.base = value[string](phone, "location.origin")
+	phone.open("/n/n3/check-in")
+	phone.awaitScript()
+}
+
+// A server that is cut off cannot learn of a sign-out through another one, and still accepts the cookie.
+func TestSignOutThroughAnotherServerDropsTheCookie(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	s := startDemo(t, harness.DemoOptions{})
+	defer s.Close()
+	p := newPhone(t, b, s.node(2), s.student(t))
+	p.open("/me")
+	must(t, s.admin.Call(within(t, time.Minute), "PUT", "/demo/cuts/n3", "", nil, nil))
+	p.await("!hadirFailover.isAtHome")
+
+	p.click("form[action='/sign-out'] button")
+	p.await("document.querySelector('#login')")
+	p.signIn(s.student(t))
+	p.awaitScript()
 }

@@ -178,6 +178,12 @@ func TestPageAtANodeTellsARealFailover(t *testing.T) {
 
 	p.await(verdict + " === 'fragile'")
 	demo.kill(t, demo.info.Nodes[serving].ID)
+	p.await(verdict + " === 'stopped'") // The page has moved to the last node.
+	for _, n := range demo.info.Nodes {
+		if n.ID != view.LeaderID && n.ID != demo.info.Nodes[serving].ID {
+			demo.kill(t, n.ID)
+		}
+	}
 	p.awaitText(".outcome h1", "No server is responding.")
 	p.await("document.querySelectorAll('.machine[data-role=unknown] a').length === 2")
 }

@@ -34,11 +34,9 @@ func TestCheckInIsRecordedOnceWhenItsNodeDies(t *testing.T) {
 		must(t, node.Freeze(within(t, 10*time.Second)))
 		t.Cleanup(func() { demo.restart(t) })
 		p.click(checkInButton)
-		p.awaitReceipt("sending") // to a node that does not respond
+		p.awaitReceipt("accepted") // by another node
 		demo.kill(t, "n2")
-		p.awaitReceipt("waiting")
 		demo.restart(t)
-		p.awaitReceipt("accepted")
 		onlyRecord(t, demo, user)
 	})
 	t.Run("after it was decided", func(t *testing.T) {
@@ -57,11 +55,29 @@ func TestCheckInIsRecordedOnceWhenItsNodeDies(t *testing.T) {
 		before := onlyRecord(t, demo, user)
 		demo.kill(t, "n2")
 		must(t, response.Drop())
-		p.awaitReceipt("waiting")
-		demo.restart(t)
 		p.awaitReceipt("accepted")
+		demo.restart(t)
 		if after := onlyRecord(t, demo, user); after.ID != before.ID {
 			t.Errorf("the record was %+v and is %+v", before, after)
 		}
 	})
+}
+
+// forgetOtherServers makes the open page and the service worker depend on their own server, as in a browser that cannot
+// reach the others.
+const forgetOtherServers = `new Promise((done) => {
+	hadirFailover.learn({});
+	hadirFailover.learn = () => {};
+	const request = indexedDB.open("hadir-servers");
+	request.onsuccess = () => {
+		const tx = request.result.transaction("directories", "readwrite");
+		tx.objectStore("directories").clear();
+		tx.oncomplete = () => done(true);
+	};
+})`
+
+func (p *tab) forgetOtherServers() {
+	p.t.Helper()
+	p.await("window.hadirFailover")
+	value[bool](p, forgetOtherServers)
 }

@@ -11,8 +11,8 @@ import (
 // hangRequests makes the page's check-ins hang. They fail when the page wakes up, and later attempts get through.
 const hangRequests = `{
 	const realFetch = fetch;
-	window.fetch = (request, ...options) => {
-		if (request.method !== "POST") return realFetch(request, ...options);
+	window.fetch = (url, options) => {
+		if (options?.method !== "POST") return realFetch(url, options);
 		window.isHanging = true;
 		return new Promise((_, reject) => document.addEventListener("resume", () => {
 			window.fetch = realFetch;
@@ -58,6 +58,7 @@ func phoneWithHangingCheckIn(t *testing.T, b *chromium.Browser, base string, use
 	p := newTab(t, phone, base)
 	p.signIn(user)
 	p.awaitScript()
+	p.forgetOtherServers()
 	value[any](p, hangRequests)
 	p.click(checkInButton)
 	p.await("window.isHanging")

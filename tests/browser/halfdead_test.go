@@ -58,6 +58,9 @@ func TestEveryPageWithAStreamReportsAFrozenNodeAndReconnects(t *testing.T) {
 	must(t, err)
 
 	const warns = `document.body.innerText.includes("Reconnecting")`
+	for _, p := range pages {
+		p.forgetOtherServers()
+	}
 	must(t, node.Freeze(within(t, patience)))
 	for _, p := range pages {
 		p.await(warns)

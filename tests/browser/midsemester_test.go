@@ -3,7 +3,9 @@ package browser_test
 import (
 	"errors"
 	"fmt"
+	"net"
 	"regexp"
+	"strconv"
 	"slices"
 	"strings"
 	"syscall"
@@ -92,18 +94,30 @@ type lateSchool struct {
 
 func newLateSchool(t *testing.T) *lateSchool {
 	t.Helper()
-	port, err := ports.Free(3)
-	must(t, err)
-	b, err := chromium.Start(chromedp.IgnoreCertErrors) // A new school signs its own certificate.
+	return newEmptyServer(t, newSetupBrowser(t), released.Current(t), "127.0.0.1")
+}
+
+// newSetupBrowser starts a browser that accepts every certificate, because a new school signs its own.
+func newSetupBrowser(t *testing.T) *chromium.Browser {
+	t.Helper()
+	b, err := chromium.Start(chromedp.IgnoreCertErrors)
 	must(t, err)
 	t.Cleanup(b.Close)
+	return b
+}
 
+// newEmptyServer prepares a server at a loopback address, and does not start it.
+func newEmptyServer(t *testing.T, b *chromium.Browser, program, host string) *lateSchool {
+	t.Helper()
+	port, err := ports.Free(3)
+	must(t, err)
+	address := func(i int) string { return net.JoinHostPort(host, strconv.Itoa(port+i)) }
 	return &lateSchool{
-		tab:     newTab(t, newDevice(t, b, chromium.Desktop), "https://"+ports.Loopback(port)),
-		program: released.Current(t),
+		tab:     newTab(t, newDevice(t, b, chromium.Desktop), "https://"+address(0)),
+		program: program,
 		args: []string{
-			"serve", "--data-dir", t.TempDir(), "--http-addr", ports.Loopback(port),
-			"--peer-addr", ports.Loopback(port + 1), "--gossip-addr", ports.Loopback(port + 2),
+			"serve", "--data-dir", t.TempDir(), "--http-addr", address(0),
+			"--peer-addr", address(1), "--gossip-addr", address(2),
 		},
 	}
 }
@@ -151,13 +165,17 @@ func (s *lateSchool) follow(selector string) {
 	s.await(`!window.isLeft && document.readyState === "complete"`)
 }
 
-// setUp creates a school without a gate, and accepts the proposed school hours.
-func (s *lateSchool) setUp() {
+// openSetup opens the link that an empty server prints.
+func (s *lateSchool) openSetup() {
 	link, err := s.server.Stdout.Await(within(s.t, time.Minute), regexp.MustCompile(`http://\S+/setup\?\S+`))
 	must(s.t, err)
 	_, err = s.Open(link[0])
 	must(s.t, err)
+}
 
+// setUp creates a school without a gate, and accepts the proposed school hours.
+func (s *lateSchool) setUp() {
+	s.openSetup()
 	s.follow(`a[href="/setup/new"]`)
 	s.click("#gate [value=no]")
 	s.click("#staff_attendance [value=no]")

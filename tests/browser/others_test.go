@@ -50,7 +50,7 @@ func (m morning) withOutages() {
 	t := m.t
 	m.signIn(m.account(t, "admin"))
 	m.enterRoll()
-	m.kill(t, "n3")
+	m.killOnlyNode()
 	m.click(saveRoll)
 	m.awaitText(".roll .unsent", "when the connection is back")
 	m.restart(t)
@@ -59,7 +59,7 @@ func (m morning) withOutages() {
 
 	m.signIn(m.account(t, "teacher"))
 	m.enterLesson()
-	m.kill(t, "n3")
+	m.killOnlyNode()
 	m.click(saveLesson)
 	m.awaitText(lessonStatus, "when the connection is back")
 	m.restart(t)
@@ -75,7 +75,7 @@ func (m morning) withOutages() {
 	pupil := m.student(t)
 	m.signIn(pupil)
 	m.awaitWorker("/")
-	m.kill(t, "n3")
+	m.killOnlyNode()
 	m.open("/")
 	m.await(clockRuns)
 	m.click(checkInButton)
@@ -87,7 +87,7 @@ func (m morning) withOutages() {
 
 	m.pairKiosk()
 	m.awaitWorker("/kiosk")
-	m.kill(t, "n3")
+	m.killOnlyNode()
 	pupils := []person{m.student(t), m.student(t)}
 	for i, pupil := range pupils {
 		m.readCard(pupil)
@@ -100,6 +100,26 @@ func (m morning) withOutages() {
 	for _, pupil := range pupils {
 		m.awaitRecord(t, pupil)
 	}
+
+	// A page that knows the other nodes opens through one of them.
+	pupil = m.student(t)
+	m.signIn(pupil)
+	m.awaitWorker("/")
+	m.kill(t, "n3")
+	m.open("/")
+	m.awaitText("h1", pupil.Name)
+	m.await(clockRuns)
+	m.click(checkInButton)
+	m.awaitText("#detour", "n3 did not answer")
+	m.awaitText(".proof h2", "Stored on 2 servers")
+}
+
+// killOnlyNode kills the node of the page, which knows no other.
+func (m morning) killOnlyNode() {
+	m.await("window.hadirFailover")
+	m.eval(forgetOtherServers+`.then(() => (window.hasForgotten = true)), true`, new(bool))
+	m.await("window.hasForgotten")
+	m.kill(m.t, "n3")
 }
 
 // enterRoll marks all pupils present except one, who is sick. It uses yesterday's roll call, because today the pupils

@@ -106,7 +106,7 @@ func TestIdleKioskReloadsAfterAnUpgradeAndKeepsItsCards(t *testing.T) {
 	value[bool](p, `{
 		document.querySelector("meta[name=assets]").content = "earlier";
 		const request = fetch;
-		window.fetch = (to, init) => (to.method === "POST" ? Promise.reject(new TypeError()) : request(to, init));
+		window.fetch = (to, init) => (init.method === "POST" ? Promise.reject(new TypeError()) : request(to, init));
 		window.isOld = true;
 	}`)
 	p.show(typed(pupil), "stored")

@@ -279,7 +279,8 @@ func TestPrintIsBlackAndHasNoControls(t *testing.T) {
 	}
 }
 
-// TestPagesStayWithinSizeLimits checks the compressed size of a page's JavaScript and CSS.
+// TestPagesStayWithinSizeLimits checks the compressed size of a page's JavaScript and CSS. failover.js has a limit of
+// its own, because only a school with several servers loads it, once for all pages.
 func TestPagesStayWithinSizeLimits(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
@@ -297,13 +298,19 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 	} {
 		p.open(page.path)
 		files := value[[]string](p, "[...new Set(performance.getEntriesByType('resource').map((r) => new URL(r.name).pathname))].filter((n) => /[.](js|css)$/.test(n))")
-		script, css := 0, 0
+		script, failover, css := 0, 0, 0
 		for _, file := range files {
-			if size := compressedSize(t, demo.Client.Base+file); strings.HasSuffix(file, ".css") {
+			switch size := compressedSize(t, demo.Client.Base+file); {
+			case strings.HasSuffix(file, ".css"):
 				css += size
-			} else {
+			case strings.Contains(file, "/failover."):
+				failover += size
+			default:
 				script += size
 			}
+		}
+		if failover == 0 || failover > 3500 {
+			t.Errorf("%s: failover.js has %d bytes", page.path, failover)
 		}
 		t.Logf("%s: %d bytes of scripts, %d bytes of style", page.path, script, css)
 		if script == 0 || css == 0 || script > page.script || css > page.css {

@@ -98,6 +98,8 @@ func TestLivePagesWarnWhileTheirNodeIsFrozen(t *testing.T) {
 	desk.open("/desk")
 	const isQuiet = "document.querySelector('#sync[hidden]')?.dataset.state === 'live'"
 	desk.await(isQuiet)
+	records.forgetOtherServers()
+	desk.forgetOtherServers()
 
 	node, err := demo.process(demo.info.Nodes[0].ID)
 	must(t, err)

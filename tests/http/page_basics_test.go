@@ -68,7 +68,8 @@ func TestStudentPages(t *testing.T) {
 	}
 	_, page = postPage(w, b, "/sign-in", url.Values{"login": {emails[aniID]}, "password": {testPassword}})
 	wantParts(t, page, "Ani · X-1", "Saya hadir", "Saya pulang", "Belum ada.")
-	if strings.Contains(page, `href="/cluster"`) || strings.Contains(page, "n1") || strings.Contains(page, "n2") {
+	_, shown, _ := strings.Cut(page, "<body")
+	if strings.Contains(shown, `href="/cluster"`) || strings.Contains(shown, "n1") || strings.Contains(shown, "n2") {
 		t.Errorf("the page speaks of servers to a student:\n%s", page)
 	}
 	keys := hiddenKey.FindAllStringSubmatch(page, -1)

@@ -24,6 +24,7 @@ var notOffered = map[string]string{
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
 	"GET /sign-in/again":           "only a script asks for it",
 	"GET /offline/classes":         "only a script asks for it",
+	"GET /check-in/nodes":          "only a page below a demo's /n/NODE polls it",
 	"GET /admin/replicas/state":    "only a script asks for it",
 	"POST /family/ask":             "it needs a leader that answers",
 	"GET /family/key":              "only a message has its address",

@@ -86,6 +86,10 @@ var All = []Suite{
 	long("untrusted", "./tests/browser", "TestScreensReportAMissingCertificateUntilItIsInstalled").with("chromium").
 		checks("ui/src/lib/certificate.ts ui/src/lib/upkeep.ts ui/src/lib/paired.ts ui/src/sw.ts ui/src/pairing.ts " +
 			"httpapi/pages/devices_paired.go school/access/activity"),
+	long("three-servers", "./tests/browser", "TestScreensRollCallAndLivePageMoveToAnotherServer",
+		"TestOpenPageFollowsAnAdditionAndARemoval", "TestPageOffersTheServersThatItsBrowserDistrusts",
+		"TestPhonesKeepTheirFirstReceiptThroughALostQuorum").
+		checks("ui/src httpapi/failover.go httpapi/*/failover.go httpapi/pages/page_failover.go queue fsm/checkin.go"),
 	long("open-pages", "./tests/browser", "TestDevicesStayRightFromAnUpgradeToALateRestore").
 		checks("ui/src ui/page_assets.go school/resend school/checkin school/register store/losses.go " +
 			"store/turnouts.go httpapi/pages/offline_resend*.go httpapi/pages/devices_*.go"),

@@ -2,6 +2,7 @@
 //
 // Two terms appear throughout these scripts. A part is an element with data-poll, whose content is refreshed from the
 // server; see lib/poll.ts. The pulse is the part that shows the state of the servers on every page.
+import { lacksServer } from "./lib/ask";
 import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
@@ -42,6 +43,15 @@ if (pulse) {
     else refreshSoon();
   });
 }
+
+// A page that stays open for hours is reloaded after a server was added, once its user has left it alone.
+const idleTime = 10_000;
+let usedAt = 0;
+for (const type of ["keydown", "pointerdown", "scroll"]) addEventListener(type, () => (usedAt = performance.now()), true);
+pulse?.addEventListener("hadir:shown", () => {
+  const isBusy = hasInput() || performance.now() - usedAt < idleTime || document.querySelector("dialog[open], [data-no-reload]");
+  if (lacksServer() && !isBusy && document.querySelector(".checkin, [data-live]")) location.reload();
+});
 
 // A form with data-once is sent only once, however often its button is pressed.
 document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => {

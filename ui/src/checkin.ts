@@ -6,6 +6,7 @@
 // "recorded" until the cluster has decided it. A gate code is the QR code at the gate, which proves that the phone was
 // there.
 import Alpine from "@alpinejs/csp";
+import { ask, canOpenPages, failover } from "./lib/ask";
 import { browser } from "./lib/browser";
 import { pageClock } from "./lib/clock";
 import { differs, watchClock } from "./lib/compare";
@@ -15,14 +16,15 @@ import { type Profile, recall, remember, watchUser } from "./lib/profile";
 import { locationOf, type Place, watchWhileVisible } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
 import {
-  codeOf, type Decision, decisionOf, detailsOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
+  codeOf, type Decision, decisionOf, detailsOf, detourOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
 } from "./lib/receipt";
 import { currentServer } from "./lib/school";
 import { SpareStore } from "./lib/spare";
-import { follow, followNode, type Watcher } from "./lib/stream";
+import { follow, type Watcher } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 
+const checkIns = "/api/v1/checkins";
 const responseTimeout = 8000;
 const recent = 10_000; // how long after a response the server counts as reachable
 const maxAccuracy = 100; // metres; above it the location is shown as poor
@@ -48,6 +50,7 @@ Alpine.data("checkin", () => ({
   heading: "",
   detail: "",
   via: "",
+  detour: "", // names the server that has failed
   proof: "",
   details: "",
   code: "",
@@ -88,6 +91,8 @@ Alpine.data("checkin", () => ({
     const progress = new Map<number, Progress>();
     // Keys of this person's check-ins that wait on a node, from any device.
     const recorded = new Set<string>();
+    // detours explains, by key, why another server than the page's own has taken a check-in.
+    const detours = new Map<string, string>();
 
     /** look sets the receipt's state, icon and texts. detail is the key of a text. */
     const look = (kind: Direction, now: Look, detail: string, ...values: string[]): void => {
@@ -122,6 +127,7 @@ Alpine.data("checkin", () => ({
       const madeAt = clock.now() - (Date.now() - current.madeAt);
       const copies = progress.get(d.attendance?.seq ?? 0);
       this.via = viaOf(current, format);
+      this.detour = detours.get(current.key) ?? "";
       this.steps = stepsOf(current, madeAt, copies, format);
       this.details = detailsOf(current, format);
       const stored = d.status === "accepted" && !format.hasOneServer ? (copies?.applied_on ?? 0) : 0;
@@ -138,8 +144,6 @@ Alpine.data("checkin", () => ({
       this.pending = keys.size === 0 ? "" : texts.count("checkin.pending", keys.size, keys.size);
     };
 
-    const chosenNode = data["node"]; // only in a demo
-    const checkIns = `${chosenNode ? `/n/${chosenNode}` : ""}/api/v1/checkins`;
     const deps = browser(checkIns, responseTimeout, proofHeaders);
     const store = new SpareStore(deps.store, () => performance.now());
     const outbox = new Outbox(
@@ -153,6 +157,8 @@ Alpine.data("checkin", () => ({
           const reply = await deps.send(checkIn);
           if (reply) lastResponse = clock.now();
           if (reply?.status === 401) location.assign("/");
+          const detour = reply?.node && detourOf(checkIn, reply, failover().detourTo(reply.node), format);
+          if (detour) detours.set(checkIn.key, detour);
           if (!reply) sending = false; // After a reply, the receipt waits until the outbox has stored it.
           broken = false;
           sendPlainly = undefined;
@@ -195,7 +201,7 @@ Alpine.data("checkin", () => ({
       sending = reachable;
       wasPressed = true;
       progress.clear();
-      Object.assign(this, { via: "", proof: text("proof.heading"), steps: [], details: "", code: "" });
+      Object.assign(this, { via: "", detour: "", proof: text("proof.heading"), steps: [], details: "", code: "" });
       look(type, "sending", ""); // it is not on the disk yet
       const added = outbox.add(body, scan?.code);
       sendPlainly = async () => {
@@ -224,7 +230,7 @@ Alpine.data("checkin", () => ({
     // fetchDecision fetches the decision of a check-in that waits on a node.
     const fetchDecision = async (key: string): Promise<void> => {
       if (!(await outbox.undecided()).some((checkIn) => checkIn.key === key && checkIn.state === "recorded")) return;
-      const response = await fetch(`${checkIns}/${key}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
+      const response = await ask(`${checkIns}/${key}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
       if (!response?.ok) return; // the outbox sends it again
       const answer: unknown = await response.json();
       if (decisionOf(answer)) await outbox.settle(key, answer);
@@ -265,14 +271,13 @@ Alpine.data("checkin", () => ({
     };
     const topics = ["attendance", "progress", "pending"];
     const position = { epoch: data["epoch"] ?? "", seq: Number(data["seq"]) };
-    if (chosenNode) followNode(chosenNode, topics, position, watcher);
-    else follow(topics, online ? position : undefined, watcher);
+    follow(topics, online ? position : undefined, watcher);
 
     // Send what earlier visits have left in the outbox, and try again whenever the phone may have a connection.
     document.querySelector(".today")?.addEventListener("hadir:shown", show);
     optional(() => navigator.storage?.persist());
     optional(() => outbox.drain().then(count));
-    for (const [target, name] of [[document, "visibilitychange"], [window, "pageshow"], [window, "online"]] as const) {
+    for (const [target, name] of [[document, "visibilitychange"], [document, "hadir:moved"], [window, "pageshow"], [window, "online"]] as const) {
       target.addEventListener(name, () => void outbox.drain());
     }
     setInterval(() => void outbox.drain(), drainInterval * (0.75 + Math.random() / 2));
@@ -319,7 +324,7 @@ Alpine.data("checkin", () => ({
       this.gate = !scan || this.look ? "" : this.gateLeft > 0 ? "fresh" : "expired";
       const next = document.querySelector<HTMLElement>("[data-next]")?.dataset["next"] ?? this.first;
       const turned = next !== this.first && (next === "out" || !this.look); // the page has other buttons now
-      if (turned) return location.reload();
+      if (turned && canOpenPages()) return location.reload();
       setTimeout(tick, 1000 - (now % 1000));
     };
     tick();

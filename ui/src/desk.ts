@@ -1,6 +1,7 @@
 // The script of the staff's live lists of pupils, such as a teacher's class, or the front desk's list of late and
 // missing pupils. It submits the buttons in a row without leaving the page. While the user works on the list, it holds
 // the rows in place, so that a refresh cannot move another pupil under the user's finger.
+import { ask } from "./lib/ask";
 import { isSignedOut, pageOf, reasonIn } from "./lib/deliver";
 import { encode, type Fields, read } from "./lib/fields";
 import { submitOnce } from "./lib/once";
@@ -98,7 +99,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   show();
   // Send the form until a server has decided it.
   const response = await withSession(() => send({
-    post: () => fetch(asViewer(action), { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
+    post: () => ask(asViewer(action), { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
     waiting: () => {
       waiting.add(id);
       show();

@@ -1,5 +1,6 @@
 // Protects the input of every form that the browser submits itself. Such a form is held back until a server has confirmed
 // the session, so it stays on the page, with its files and passwords, if the session has ended or the server is unreachable.
+import { offerServers } from "./lib/ask";
 import { markSent, unmarkSent } from "./lib/once";
 import { ensureSession, guardTexts, openDialog } from "./lib/session";
 
@@ -45,6 +46,7 @@ function showOffline(form: HTMLFormElement): void {
   notice.textContent = guardTexts().get("guard.offline");
   notice.addEventListener("click", () => notice.remove());
   (form.closest("dialog") ?? document.body).append(notice);
+  offerServers(true);
 }
 
 /**

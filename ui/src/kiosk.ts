@@ -23,7 +23,6 @@ const owner = -1; // the outbox owner of all cards, so that they are still sent 
 
 /** KioskState is the response to /kiosk/state. */
 interface KioskState extends State, History {
-  format: string;
   departures?: Array<[number, number]>; // the time ranges in which most cards are departures
   barcodes?: boolean; // the barcode of a pupil's school number or national number counts as a card
 }

@@ -6,18 +6,14 @@ import { pageClock } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { loadFormsIfAny } from "./lib/formloader";
-import { keepCutOff } from "./lib/hours";
 import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
-import { showSums } from "./lib/sums";
 import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
-document.querySelectorAll<HTMLInputElement>('input[name$="absent_from"]').forEach(keepCutOff);
-document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);
 
 document.addEventListener("click", (event) => {
   const target = event.target as HTMLElement;

@@ -41,6 +41,6 @@ setInterval(() => {
 }, 500);
 
 // lib/poll.ts refreshes the counts. This separate request only checks the certificate, and reloads after an upgrade.
-const screen = new Paired("wall", {}, false);
+const screen = new Paired("wall", {});
 void onResume(() => screen.refresh());
 setInterval(() => void screen.refresh(), refreshInterval);

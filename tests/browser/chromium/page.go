@@ -73,8 +73,9 @@ func (p *Page) handleEvent(event any) {
 		}
 		p.faults = append(p.faults, "exception: "+text)
 	case *log.EventEntryAdded:
-		// Failed requests are expected.
-		if e.Entry.Level == log.EntryLevelError && e.Entry.Source != log.EntrySourceNetwork {
+		// Failed requests are expected. That includes one to a server that is starting, which allows no other origin.
+		isBlocked := strings.Contains(e.Entry.Text, "Access-Control-Allow-Origin")
+		if e.Entry.Level == log.EntryLevelError && e.Entry.Source != log.EntrySourceNetwork && !isBlocked {
 			p.faults = append(p.faults, fmt.Sprintf("%s: %s %s", e.Entry.Source, e.Entry.Text, e.Entry.URL))
 		}
 	case *network.EventWebSocketFrameReceived:

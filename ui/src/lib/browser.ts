@@ -1,8 +1,9 @@
 // Connects an Outbox to the browser's IndexedDB, fetch and timers.
+import { ask, failover } from "./ask";
 import { disk } from "./disk";
 import { isFromNode } from "./node";
 import type { CheckIn, Deps } from "./outbox";
-import { abortAfter } from "./timeout";
+import { abortAfter, later } from "./timeout";
 
 /** unlessOffline throws an error of fetch again, unless it stands for a lost network or a timeout. */
 function unlessOffline(error: Error): undefined {
@@ -14,20 +15,22 @@ export function browser(path: string, timeout: number, headers?: (checkIn: Check
   return {
     store: disk(),
     send: async (checkIn: CheckIn) => {
-      // An invalid request is a TypeError like a lost network, so it has to fail before fetch.
-      const request = new Request(path, {
+      const request = {
         method: "POST",
-        headers: { "Content-Type": "application/json", "Idempotency-Key": checkIn.key, ...(await headers?.(checkIn)) },
+        // An invalid header is a TypeError like a lost network, so it has to fail before fetch.
+        headers: new Headers({ "Content-Type": "application/json", "Idempotency-Key": checkIn.key, ...(await headers?.(checkIn)) }),
         body: JSON.stringify(checkIn.body),
         signal: abortAfter(timeout),
-      });
-      const response = await fetch(request).catch(unlessOffline);
+      };
+      const response = await ask(path, request).catch(unlessOffline);
       if (!response || !isFromNode(response)) return undefined;
       const answer: unknown = await response.json().catch(() => undefined);
-      return { status: response.status, retryAfter: Math.min(30, Number(response.headers.get("Retry-After")) || 0), answer };
+      const retryAfter = Math.min(30, Number(response.headers.get("Retry-After")) || 0);
+      return { status: response.status, retryAfter, answer, node: response.headers.get("X-Hadir-Node") ?? "" };
     },
+    recover: () => failover().recover(),
     now: () => Date.now(),
     random: () => Math.random(),
-    later: (ms, work) => setTimeout(work, ms),
+    later,
   };
 }

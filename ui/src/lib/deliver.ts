@@ -1,5 +1,6 @@
 // Sends the form of a roll call or a lesson until a server has decided it, and interprets the response. A confirmation
 // is the response to a form that was stored: usually a redirect to a URL with the parameter did.
+import { ask } from "./ask";
 import { encode, type Fields } from "./fields";
 import { isUndecided, send } from "./send";
 import { abortAfter, growing } from "./timeout";
@@ -13,7 +14,7 @@ const timeout = 5000; // of the first attempt
 export function deliver(url: string, fields: () => Fields, waiting: () => void): Promise<Response> {
   let failed = 0;
   const post = async (): Promise<Response> =>
-    fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(growing(timeout, failed++)) });
+    ask(url, { method: "POST", body: encode(fields()), signal: abortAfter(growing(timeout, failed++)) });
   return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random }, isUndecided);
 }
 

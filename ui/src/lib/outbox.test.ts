@@ -23,6 +23,7 @@ let disk: Disk;
 let sent: CheckIn[];
 let replies: Array<Reply | Promise<Reply>>;
 let timers: Array<() => void>;
+let recoveries: Array<(node: string) => void>;
 let states: string[];
 let stored: boolean; // whether each check-in was on disk when it was sent
 
@@ -38,6 +39,7 @@ function page(later = 0, seemsOffline = false, school?: string): Outbox {
         if (reply instanceof Error) throw reply;
         return { retryAfter: 0, answer: undefined, ...reply };
       },
+      recover: () => new Promise((done) => recoveries.push(done)),
       now: () => Date.UTC(2026, 10, 23) + later + sent.length,
       seemsOffline: () => seemsOffline,
       school: () => school,
@@ -56,6 +58,7 @@ async function settled(): Promise<void> {
 
 beforeEach(() => {
   disk = new Disk();
+  recoveries = [];
   [sent, replies, timers, states, stored] = [[], [], [], [], true];
 });
 
@@ -262,4 +265,14 @@ test("a page gets the decision of a check-in that another page has sent as offli
   await settled();
   expect(sent.map((c) => c.body.offline)).toEqual([undefined, true]);
   expect(checkIn.answer).toEqual({ status: "review" });
+});
+
+test("a queued check-in is sent again as soon as a node is ready, but only once", async () => {
+  replies = [{ status: 202 }, { status: 202 }];
+  await page().add(body);
+  await settled();
+  expect([sent.length, recoveries.length]).toEqual([1, 1]);
+  recoveries[0]!("n2");
+  await settled();
+  expect([sent.length, recoveries.length]).toEqual([2, 1]);
 });

@@ -51,11 +51,13 @@ export interface Reply {
   status: number;
   retryAfter: number; // seconds
   answer: unknown;
+  node?: string; // that has responded
 }
 
 export interface Deps {
   store: Store;
   send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined unless a node has responded
+  recover?(): Promise<unknown>; // resolves when requests reach a node that can get decisions
   school?(): string | undefined; // the school that has last responded at this address
   seemsOffline?(): boolean; // only a hint, because a server on the same machine is reachable without a network
   now(): number;
@@ -170,6 +172,8 @@ export class Outbox {
       if (state !== "refused") this.failed = 0;
       await this.finish(checkIn, state, reply.answer);
       if (state !== "recorded") continue;
+      // The node may be cut off. A resend that is queued again waits, or a node that only seems ready would get a flood.
+      if (!wasRecorded) void this.deps.recover?.().then(() => this.drain());
       this.retry(2000); // the stream may be down
       if (wasRecorded) return; // the cluster still has no quorum
     }

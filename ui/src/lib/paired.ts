@@ -1,6 +1,7 @@
 // The code that the school's unattended devices share: the tablet that reads cards (the kiosk), the screen with the
 // gate's QR code, and the wall display. Such a browser is paired: it has signed in as a device, with a pairing code. It
 // stores its last state and the server's time, so that it also works offline.
+import { ask } from "./ask";
 import { keepAwake } from "./awake";
 import { Clock } from "./clock";
 import { isFromNode } from "./node";
@@ -18,6 +19,7 @@ export interface State {
   now: number;
   offset: number;
   time_is_checked?: boolean; // by a time source
+  format?: string; // of a kiosk's card reader. Only the kiosk's own server knows it.
 }
 
 /** Paired keeps the server's last state S, and the page's own fields M, in localStorage. */
@@ -27,15 +29,12 @@ export class Paired<S extends State, M = object> {
   readonly upkeep: Upkeep;
   private serverClock: Clock;
 
-  /**
-   * name is the path of the page, without its slash. hasShell is true if a service worker caches the page for offline
-   * use.
-   */
-  constructor(private readonly name: string, initial: M, hasShell = true) {
+  /** name is the path of the page, without its slash. */
+  constructor(private readonly name: string, initial: M) {
     this.memory = { ahead: 0, ...initial, ...recall(name) };
     this.serverClock = this.startClock();
-    this.upkeep = new Upkeep(hasShell ? `/${name}` : undefined);
-    if (hasShell) optional(() => navigator.storage?.persist());
+    this.upkeep = new Upkeep(`/${name}`);
+    optional(() => navigator.storage?.persist());
   }
 
   private startClock(): Clock {
@@ -59,12 +58,14 @@ export class Paired<S extends State, M = object> {
   async refresh(query = ""): Promise<S | undefined> {
     void this.upkeep.check();
     const headers = { "X-Hadir-Certificate": this.upkeep.certificate ?? "unknown" };
-    const response = await fetch(`/${this.name}/state${query}`, { headers, signal: abortAfter(responseTimeout) }).catch(() => undefined);
+    const response = await ask(`/${this.name}/state${query}`, { headers, signal: abortAfter(responseTimeout) }).catch(() => undefined);
     this.isTimeUnknown = response?.headers.get("X-Hadir-Time") === "unknown";
     if (!response || !isFromNode(response)) return undefined;
     if (response.status === 401 || response.status === 403) return void location.replace(`/${this.name}`); // the pairing form
-    const state = response.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
-    if (!state) return undefined;
+    const sent = response.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
+    if (!sent) return undefined;
+    const { format } = this.memory.state ?? {};
+    const state = { ...(format && { format }), ...sent };
     Object.assign(this.memory, { state, ahead: state.now - Date.now() });
     this.serverClock = this.startClock();
     this.remember();
@@ -74,13 +75,13 @@ export class Paired<S extends State, M = object> {
 }
 
 /**
- * onResume calls work now, and again after a lost connection, a hidden page or a change of the certificate.
- * It keeps the screen on.
+ * onResume calls work now, and again after a lost connection, a hidden page, or a change of the server or the
+ * certificate. It keeps the screen on.
  */
 export function onResume<T>(work: () => T): T {
   keepAwake();
   for (const type of ["online", "hadir:certificate"]) addEventListener(type, work);
-  document.addEventListener("visibilitychange", work);
+  for (const type of ["visibilitychange", "hadir:moved"]) document.addEventListener(type, work);
   return work();
 }
 

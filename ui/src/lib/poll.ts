@@ -4,6 +4,7 @@
 // A part gets the event hadir:fresh before a response is shown, and hadir:shown afterwards. The pulse is the part that
 // shows the state of the servers on every page.
 import morphdom from "morphdom";
+import { ask } from "./ask";
 import { isFromNode } from "./node";
 import { abortAfter, growing } from "./timeout";
 
@@ -49,8 +50,10 @@ export function poll(part: HTMLElement): void {
     // A request for a known change adds data-since, with which a script can ask for less than the whole content.
     const query = [`min_index=${index}`, part.dataset["since"]].filter(Boolean).join("&");
     const address = index ? `${url}${url.includes("?") ? "&" : "?"}${query}` : url;
-    const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(growing(timeout, failed)) });
-    if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
+    const isFromDemo = url.startsWith("/demo/"); // No node serves it.
+    const request = { headers: { Accept: "text/html" }, signal: abortAfter(growing(timeout, failed)) };
+    const response = await (isFromDemo ? fetch(address, request) : ask(address, request));
+    if (!isFromNode(response) && !isFromDemo) throw new Error("a proxy has responded");
     if (response.status === 401) return leaveToSignIn(part);
     const refused = response.status === 403; // the user has lost the permission, and the response says so
     if (!response.ok && !refused) throw new Error(String(response.status));
@@ -107,7 +110,7 @@ export function poll(part: HTMLElement): void {
     void refresh();
   };
   if (!part.matches(".pulse")) [document, part].forEach((target) => target.addEventListener("hadir:changed", changed));
-  document.addEventListener("visibilitychange", () => void refresh());
+  for (const type of ["visibilitychange", "hadir:moved"]) document.addEventListener(type, () => void refresh());
 }
 
 /** leaveToSignIn opens the sign-in page. It throws if a listener keeps the page open, so the part counts as outdated. */

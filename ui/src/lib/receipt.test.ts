@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { CheckIn } from "./outbox";
-import { codeOf, decisionOf, detailsOf, lookOf, type Progress, stepsOf, viaOf } from "./receipt";
+import { codeOf, decisionOf, detailsOf, detourOf, lookOf, type Progress, stepsOf, viaOf } from "./receipt";
 
 const base: CheckIn = { key: "k", owner: 1, body: { type: "in", client_time: "" }, madeAt: 0, tries: 1, state: "waiting", status: 0 };
 const text = (key: string, ...values: Array<string | number>) => [key, ...values].join(" ");
@@ -120,4 +120,14 @@ test("the receipt shows neither the node nor the times of a retry", () => {
     expect(detailsOf(retried, format)).toBe("proof.number 9");
   }
   expect(viaOf({ ...duplicate, wasQueued: true }, format)).toBe("proof.first n3");
+});
+
+test("the receipt says why another server than the page's own has taken a check-in", () => {
+  const line = (checkIn: CheckIn, status: number, isHomeSilent: boolean) =>
+    detourOf(checkIn, { status, retryAfter: 0, answer: {}, node: "n3" }, { home: "n1", isHomeSilent }, format);
+  const queuedAt = (where: string): CheckIn => ({ ...base, state: "recorded", wasQueued: true, answer: { copies: [{ where }] } });
+  expect([line(base, 201, true), line(base, 202, true)]).toEqual(["proof.moved n1 n3", "proof.moved n1 n3"]);
+  expect([line(base, 201, false), line(queuedAt("n1"), 201, true)]).toEqual(["proof.moved_queued n1 n3", "proof.moved_queued n1 n3"]);
+  expect([line(base, 503, true), line(base, 403, true), line(queuedAt("n2"), 201, true)]).toEqual([undefined, undefined, undefined]);
+  expect(detourOf(base, { status: 201, retryAfter: 0, answer: {}, node: "n1" }, undefined, format)).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 // The receipt is the panel that a phone shows after a check-in. This module computes its content: the check-in's state
 // (its look), and its path from the phone to all nodes.
-import type { CheckIn } from "./outbox";
+import type { Detour } from "./failover";
+import { type CheckIn, outcome, type Reply } from "./outbox";
 
 /** Decision has the fields that are read from the response to POST /checkins. */
 export interface Decision {
@@ -133,6 +134,18 @@ export function viaOf(checkIn: CheckIn, f: Format): string {
     return joined(sync ? f.text("proof.first_now", attendance.node_id, sync.handled_by) : f.text("proof.first", attendance.node_id), latency);
   }
   return joined(place, receiver && f.text("proof.via", receiver), latency);
+}
+
+/**
+ * detourOf returns the line that says which server has taken a check-in in place of the page's own. It returns undefined
+ * if the reply does not change that line.
+ */
+export function detourOf(checkIn: CheckIn, { status, answer, node = "" }: Reply, detour: Detour | undefined, f: Format): string | undefined {
+  const state = outcome(status, answer);
+  if (!detour || (state !== "decided" && state !== "recorded")) return undefined;
+  if (detour.isHomeSilent && !checkIn.wasQueued) return f.text("proof.moved", detour.home, node);
+  const wasQueuedElsewhere = checkIn.wasQueued && answerOf(checkIn).receiver !== detour.home;
+  return state === "decided" && !wasQueuedElsewhere ? f.text("proof.moved_queued", detour.home, node) : undefined;
 }
 
 /** Step is one stage on the path of a check-in: the phone, the receiving node, the leader, or the copies. */

@@ -3,6 +3,7 @@
 // The server ignores a form that the backup contains, so resending too often does no harm.
 import { addConfirmed, type Confirmed, confirmed, type Owner, type SavedForm, updateConfirmed } from "./confirmedforms";
 import { deliver, isOverruled, isSignedOut, isStored, lostRowsOf, pageOf, reasonIn, receiptOf } from "./deliver";
+import { localURL } from "./directory";
 import type { Server } from "./school";
 
 /** noteConfirmed keeps a form that a response has confirmed. server is that of the page that has sent it. */
@@ -17,7 +18,7 @@ export const outdated = (owner: Owner): Confirmed[] => confirmed(owner).filter((
 
 async function outcomeOf(response: Response): Promise<Partial<Confirmed>> {
   if (!isStored(response)) return { refusal: reasonIn(await pageOf(response)) };
-  const overruledURL = isOverruled(response) ? response.url : undefined;
+  const overruledURL = isOverruled(response) ? localURL(response) : undefined;
   return { refusal: undefined, overruledURL, receipt: receiptOf(response), lostRows: lostRowsOf(response) };
 }
 

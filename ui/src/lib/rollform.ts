@@ -6,8 +6,10 @@
 // Each pupil's row has an answer, such as "present" or "sick". The form's origin states for which school and user, and
 // when, its page was read. A server needs that if the form is resent after a restore from a backup.
 import { type Answer, readAnswers } from "./answers";
+import { canOpenPages, offerServers } from "./ask";
 import type { SavedForm } from "./confirmedforms";
 import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
+import { localURL } from "./directory";
 import { answerIn, changeTimes, type Fields, read, restore } from "./fields";
 import { flushForms } from "./keptforms";
 import { noteConfirmed } from "./resend";
@@ -199,8 +201,7 @@ class OutboxForm {
     }
     if (isStored(response)) {
       this.list.noteStored(this.url, this.saved(), response);
-      await flushForms();
-      return location.replace(response.url);
+      return this.confirm(response, this.saved().title);
     }
     await this.showRefusal(response);
     this.isSending = false;
@@ -219,9 +220,18 @@ class OutboxForm {
 
     const { user, title } = this.saved();
     this.discard();
-    noteConfirmed(urlOf(form), { user, title: this.texts.get("unsent.deletion", title), fields }, this.sender, response);
+    const deletion = this.texts.get("unsent.deletion", title);
+    noteConfirmed(urlOf(form), { user, title: deletion, fields }, this.sender, response);
+    await this.confirm(response, deletion);
+  }
+
+  /** confirm opens the confirmation. If that would end at the browser's error page, a line replaces the form instead. */
+  private async confirm(response: Response, title: string): Promise<void> {
     await flushForms();
-    location.replace(response.url);
+    if (canOpenPages()) return location.replace(localURL(response));
+    Object.assign(this.status, { className: "done", textContent: this.texts.get("unsent.sent", title) });
+    this.form.replaceWith(this.status);
+    offerServers(true);
   }
 
   /** showRefusal replaces the form by the one that the server has sent back, or else shows the reason. */

@@ -25,7 +25,7 @@ let sockets: Fake[];
 let timers: Array<{ ms: number; work: () => void; off: boolean }>;
 let hidden: boolean;
 let readyNode: string | undefined;
-let searchedAt: number[];
+let watching: ((ready: string | undefined) => void) | undefined;
 let now = 0;
 let seen: Array<number | string>;
 
@@ -54,9 +54,10 @@ function open(position?: Position, more: Watcher = {}, topic = "attendance"): St
       },
       hidden: () => hidden,
       now: () => now,
-      readyNode: () => {
-        searchedAt.push(now);
-        return Promise.resolve(readyNode);
+      recover: () => Promise.resolve(readyNode),
+      watch: (searched) => {
+        watching = searched;
+        return () => (watching = undefined);
       },
     },
   );
@@ -68,7 +69,7 @@ const last = () => sockets.at(-1)!;
 const waits = () => timers.filter(({ off }) => !off).map(({ ms }) => ms);
 
 beforeEach(() => {
-  searchedAt = [];
+  watching = undefined;
   [sockets, timers, hidden, seen] = [[], [], false, []];
   readyNode = undefined;
 });
@@ -241,14 +242,35 @@ test.each([
   expect(last().closed).toBe(leaves);
 });
 
-test("searches for a ready node back off until the node has recovered", () => {
-  readyNode = undefined;
+test("a search is due only while a frame is, also across failed connections", () => {
   open();
+  const first = watching;
+  last().drop(1006);
+  elapse();
+  expect(watching).toBe(first);
   last().receive(hello);
-  for (now = 0; now <= 56_000; now += 2000) {
-    last().receive({ t: "status", data: { has_leader: true, stale: now !== 50_000 } });
-  }
-  expect(searchedAt).toEqual([0, 2000, 6000, 14_000, 30_000, 46_000, 52_000, 54_000]);
+  expect(watching).toBeDefined();
+  last().receive({ t: "status", data: { has_leader: true } });
+  expect(watching).toBeUndefined();
+});
+
+test("a node that is slower than a later probe of another node is left, but a slow handshake is not", () => {
+  open();
+  watching!("n2");
+  expect(last().closed).toBe(false);
+  last().receive(hello);
+  watching!("n1");
+  watching!(undefined);
+  expect(last().closed).toBe(false);
+  watching!("n2");
+  expect(last().closed).toBe(true);
+});
+
+test("a hidden page searches for no server", () => {
+  const stream = open();
+  hidden = true;
+  stream.drop();
+  expect(watching).toBeUndefined();
 });
 
 test("a late answer about a ready node does not drop the next connection", async () => {

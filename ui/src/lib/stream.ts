@@ -4,9 +4,10 @@
 //
 // A connection also counts as lost if it falls silent, or if its node is cut off while another node is ready. A hidden
 // page closes its connection, because a node allows each user only a few.
+import { failover, oneServer } from "./ask";
 import { wait } from "./backoff";
 import { optional } from "./optional";
-import { abortAfter, growing } from "./timeout";
+import { growing, later, now } from "./timeout";
 
 export interface Frame {
   t: string;
@@ -42,7 +43,8 @@ export interface Deps {
   later(ms: number, work: () => void): () => void; // returns a function that cancels work
   hidden(): boolean;
   now(): number; // monotonic, in milliseconds
-  readyNode(): Promise<string | undefined>; // the node that a request reaches now, if it can get decisions
+  recover(): Promise<string>; // see Failover
+  watch(searched: (ready: string | undefined) => void): () => void; // see Failover
 }
 
 export interface Watcher {
@@ -65,16 +67,16 @@ const forbidden = 4003; // close code: the user may not read the stream
 const abnormal = 1006; // close code: the connection has ended without a close frame
 const probeInterval = 2000; // A silent node is noticed within two intervals, so a page has recovered within 5 s.
 const helloTimeout = 2 * probeInterval; // of the first attempt
-const maxSearchPause = 16_000; // 1,500 open pages then send under 100 requests per second.
 
 export class Stream {
   private socket: Socket | undefined;
   private cancelRetry: (() => void) | undefined;
   private cancelProbe: (() => void) | undefined;
-  private node = ""; // that serves the socket
+  private stopWatch: (() => void) | undefined; // set while a frame is due
+  private node: string | undefined; // that serves the socket, once it has said hello
+  private isCutOff = false; // by that node's last status
   private heard = false; // a frame has arrived since the last probe
   private askedAt: number[] = []; // of the status messages without an answer, oldest first
-  private search = { at: 0, pause: 0 }; // the next search for a ready node, and the pause before it
   private failed = 0;
   private ended = false;
 
@@ -126,28 +128,25 @@ export class Stream {
   close(): void {
     this.drop();
     this.ended = true;
+    this.endWatch();
   }
 
   /** expectFrame drops the connection unless a frame arrives within a time. A frozen node keeps its connections open. */
   private expectFrame(ms: number): void {
     this.cancelProbe?.();
     this.heard = false;
+    this.stopWatch ??= this.deps.watch((ready) => this.leaveFor(ready));
     this.cancelProbe = this.deps.later(ms, () => (this.heard ? this.probe() : this.drop()));
   }
 
-  /**
-   * leaveForReadyNode drops the connection if a load balancer offers another node that is ready.
-   * The searches back off: without a quorum, the pages of a whole school would use up its rate limit for check-ins.
-   */
-  private async leaveForReadyNode(): Promise<void> {
-    const now = this.deps.now();
-    if (now < this.search.at) return;
-    const pause = Math.min(2 * this.search.pause + probeInterval / 2, maxSearchPause);
-    this.search = { at: now + pause, pause };
+  private endWatch(): void {
+    this.stopWatch?.();
+    this.stopWatch = undefined;
+  }
 
-    const { socket } = this;
-    const ready = await this.deps.readyNode();
-    if (ready && ready !== this.node && this.socket === socket) this.drop();
+  /** leaveFor drops the connection if another node than its own is ready. */
+  private leaveFor(ready: string | undefined): void {
+    if (ready && this.node !== undefined && ready !== this.node) this.drop();
   }
 
   /** probe asks the node for its status. */
@@ -159,12 +158,13 @@ export class Stream {
 
   /** lose reports the end of the connection, and schedules the next one. */
   private lose(code: number): void {
-    this.socket = undefined;
+    this.socket = this.node = undefined;
+    this.isCutOff = false;
     this.cancelProbe?.();
     this.watcher.connected?.(undefined);
     this.ended = code === forbidden;
     if (this.ended) this.watcher.ended?.();
-    if (this.ended || this.deps.hidden()) return; // wake reconnects when the page is visible again
+    if (this.ended || this.deps.hidden()) return this.endWatch(); // wake reconnects when the page is visible again
     this.cancelRetry = this.deps.later(wait(this.failed++, maxWait, this.deps.random()), () => this.start());
   }
 
@@ -172,6 +172,7 @@ export class Stream {
     if (typeof data !== "string") return;
     const frame = JSON.parse(data) as Frame;
     this.heard = true;
+    this.endWatch();
     switch (frame.t) {
       case "hello":
         this.failed = 0;
@@ -196,8 +197,8 @@ export class Stream {
   private status(status: NodeStatus): void {
     const askedAt = this.askedAt.shift();
     if (askedAt !== undefined) this.watcher.status?.({ ...status, roundTrip: this.deps.now() - askedAt });
-    if (status.stale || !status.has_leader) void this.leaveForReadyNode();
-    else this.search = { at: 0, pause: 0 };
+    this.isCutOff = status.stale || !status.has_leader;
+    if (this.isCutOff) void this.deps.recover().then((ready) => this.isCutOff && this.leaveFor(ready));
   }
 
   /**
@@ -215,25 +216,22 @@ export class Stream {
   }
 }
 
+const openSocket = (url: string, protocols?: string[]): Socket =>
+  new WebSocket(new URL(url, location.href).href.replace(/^http/, "ws"), protocols) as Socket;
+
 /** browser has the dependencies of a Stream in a page. */
 const browser: Deps = {
-  open: (url) => new WebSocket(new URL(url, location.href.replace(/^http/, "ws"))) as Socket,
+  open: (path) => openSocket(...failover().socket(path)),
   random: () => Math.random(),
-  later: (ms, work) => {
-    const id = setTimeout(work, ms);
-    return () => clearTimeout(id);
-  },
+  later,
   hidden: () => document.hidden,
-  now: () => performance.now(),
-  readyNode: async () => {
-    const response = await fetch("/readyz?decide", { signal: abortAfter(probeInterval) }).catch(() => undefined);
-    return response?.ok ? (response.headers.get("X-Hadir-Node") ?? undefined) : undefined;
-  },
+  now,
+  recover: () => failover().recover(),
+  watch: (searched) => failover().watch(searched),
 };
 
-/** follow starts a stream that is connected while the page is visible and online. */
-export function follow(topics: string[], position: Position | undefined, watcher: Watcher, deps = browser): Stream {
-  const stream = new Stream(topics, position, watcher, deps);
+/** connect starts a stream that is connected while the page is visible and online. */
+function connect(stream: Stream): Stream {
   stream.start();
   document.addEventListener("visibilitychange", () => (document.hidden ? stream.drop() : stream.wake()));
   addEventListener("online", () => stream.wake());
@@ -241,8 +239,18 @@ export function follow(topics: string[], position: Position | undefined, watcher
   return stream;
 }
 
-/** followNode follows one node behind the demo's load balancer, and stays with that node when it is cut off. */
+/** follow starts a stream at the server that receives the page's requests. */
+export function follow(topics: string[], position: Position | undefined, watcher: Watcher): Stream {
+  const stream = connect(new Stream(topics, position, watcher, browser));
+  document.addEventListener("hadir:moved", () => {
+    stream.drop();
+    stream.wake();
+  });
+  return stream;
+}
+
+/** followNode follows one node behind the demo's load balancer, and stays with that node when it fails. */
 export function followNode(node: string, topics: string[], position: Position, watcher: Watcher): Stream {
-  const open = (url: string): Socket => browser.open(`/n/${node}${url}`);
-  return follow(topics, position, watcher, { ...browser, open, readyNode: () => Promise.resolve(undefined) });
+  const open = (path: string): Socket => openSocket(`/n/${node}${path}`);
+  return connect(new Stream(topics, position, watcher, { ...browser, open, recover: oneServer.recover, watch: oneServer.watch }));
 }

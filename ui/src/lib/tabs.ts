@@ -26,3 +26,27 @@ export function clearOnSignOut(account: Account, path: string): void {
   addEventListener("pageshow", check);
   document.addEventListener("visibilitychange", () => document.hidden || check());
 }
+
+const cookieLeft = "cookie-left";
+
+/** noteCookieLeft records that another server has signed the user out, so that this origin still has the cookie. */
+export const noteCookieLeft = (): unknown => remember(cookieLeft, { isSet: true });
+
+/**
+ * dropLeftCookie completes such a sign-out. A server that is cut off has not learned of it, and would show the page to
+ * the next person. The sign-in form shows that no cookie is valid any longer.
+ */
+export function dropLeftCookie(): void {
+  if (!recall<{ isSet: boolean }>(cookieLeft).isSet) return;
+  const finish = (): unknown => remember(cookieLeft, {});
+  if (!document.body.dataset["viewer"]) return void (document.querySelector("#login") && finish());
+
+  document.body.hidden = true;
+  const signOut = async (): Promise<void> => {
+    const response = await fetch("/sign-out", { method: "POST", body: new URLSearchParams() }).catch(() => undefined);
+    if (!response?.redirected) return void setTimeout(signOut, 2000);
+    finish();
+    location.replace("/");
+  };
+  void signOut();
+}

@@ -7,6 +7,7 @@ import { readAnswers } from "./answers";
 import { markTaken } from "./classes";
 import { type Confirmed, confirmed, needsAttention, removeConfirmed, type SavedForm, updateConfirmed } from "./confirmedforms";
 import { deliverWhile, isOverruled, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
+import { localURL } from "./directory";
 import { flushForms, recoverForms } from "./keptforms";
 import { noteConfirmed, outdated, resend } from "./resend";
 import { originOf, type Sender } from "./sender";
@@ -72,7 +73,7 @@ export class UnsentList {
       else await noteRefused(this.sender, url, form, response);
       if (isStored(response) && !isOverruled(response)) {
         this.status.push(element("p", "done", this.texts.get("unsent.sent", form.title)));
-        confirmation = response.url;
+        confirmation = localURL(response);
       }
       this.show();
     }
@@ -84,7 +85,7 @@ export class UnsentList {
   /** noteStored moves a form to the confirmed ones. Overruled answers stay listed until the teacher has seen them. */
   noteStored(url: string, form: SavedForm, response: Response): void {
     const { user, title } = form;
-    keep(this.sender, url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: response.url } : undefined);
+    keep(this.sender, url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: localURL(response) } : undefined);
     noteConfirmed(url, form, this.sender, response);
     markTaken(url);
   }

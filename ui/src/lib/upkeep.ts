@@ -1,5 +1,6 @@
-// Maintains an unattended screen, such as the tablet that reads cards at the gate. It reloads the screen after the
-// server was upgraded, and checks that its browser trusts the server's certificate.
+// Maintains an unattended screen, such as the tablet that reads cards at the gate. It reloads the screen after a
+// server was upgraded or added, and checks that its browser trusts the server's certificate.
+import { canOpenPages, lacksServer } from "./ask";
 import { type Certificate, checkCertificate } from "./certificate";
 import { optional } from "./optional";
 
@@ -11,8 +12,8 @@ export class Upkeep {
   private checkedAt = 0;
   private usedAt = performance.now();
 
-  /** scope is the scope of the screen's service worker, if it has one. */
-  constructor(private readonly scope: string | undefined) {
+  /** scope is the scope of the screen's service worker. */
+  constructor(private readonly scope: string) {
     for (const type of ["keydown", "input", "pointerdown"]) addEventListener(type, () => this.noteUse(), true);
   }
 
@@ -29,18 +30,19 @@ export class Upkeep {
     const { scope, certificate: before } = this;
     if (before === "trusted" && performance.now() - this.checkedAt < checkInterval) return;
     this.checkedAt = performance.now();
-    if (scope) optional(async () => (await navigator.serviceWorker?.register("/sw.js", { scope }))?.update());
+    optional(async () => (await navigator.serviceWorker?.register("/sw.js", { scope }))?.update());
     this.certificate = (await checkCertificate()) ?? before;
     if ((this.certificate === "missing") !== (before === "missing")) dispatchEvent(new Event("hadir:certificate"));
   }
 
   /**
-   * reloadIfOutdated reloads an idle screen whose assets differ from the version that a server has just reported.
-   * A screen without the certificate stays, because a reload could stop at the browser's warning.
+   * reloadIfOutdated reloads an idle screen that lacks a server, or whose assets differ from the version that a server has
+   * just reported. A screen without the certificate stays, because a reload could stop at the browser's warning.
    */
   reloadIfOutdated(version: string | null): void {
     const own = document.querySelector<HTMLMetaElement>('meta[name="assets"]')?.content;
-    if (!version || version === own || this.certificate === "missing") return;
+    const isOutdated = (version && version !== own) || lacksServer();
+    if (!isOutdated || this.certificate === "missing" || !canOpenPages()) return;
     if (performance.now() - this.usedAt >= idleTime) location.reload();
   }
 }

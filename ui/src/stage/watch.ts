@@ -4,6 +4,7 @@
 //
 // Responses and frames of the stream may arrive late and in any order. Each view is therefore dated by the time at which
 // its node made it, and is dropped if something newer is known of that node.
+import { ask } from "../lib/ask";
 import { isFromNode } from "../lib/node";
 import { abortAfter } from "../lib/timeout";
 import { type Poll, type View, viewsFromOne } from "./summary";
@@ -88,7 +89,7 @@ export class Watch {
     // The first request may fail because the phone has just changed its network.
     for (let tries = 0; tries < 2; tries++) {
       try {
-        const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
+        const response = await (id ? fetch : ask)(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
         // A node itself answers 204: there is no front.
         if (id && response.status === 204 && isFromNode(response)) this.hasFront = false;
         const view = response.status === 200 ? ((await response.json()) as View) : undefined;

@@ -1,0 +1,4 @@
+// The forms for school hours.
+import { keepCutOff } from "./lib/hours";
+
+document.querySelectorAll<HTMLInputElement>('input[name$="absent_from"]').forEach(keepCutOff);
