@@ -33,6 +33,10 @@ bench-grow: build ## Benchmark: measure how soon a server that is added to the d
 bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
 	go run ./tests/bench/faults $(FAULTS)
 
+.PHONY: bench-phones
+bench-phones: build ## Benchmark: measure how soon pages leave a failed node (PHONES: arguments; needs Chromium, nginx)
+	go run ./tests/bench/phones $(PHONES)
+
 .PHONY: bench-photos
 bench-photos: build ## Benchmark: measure the cost of the photos of letters (PHOTOS: arguments)
 	go run ./tests/bench/photos $(or $(PHOTOS),size checkins memory)
