@@ -21,6 +21,22 @@ func (c Command) BodyHash() BodyHash {
 	return BodyHash(sum[:16])
 }
 
+// WithOtherMark returns a check-in with the opposite value of CheckIn.Offline, and any other command unchanged. A
+// client sets that mark when a check-in has waited for long, so the copies of one check-in may differ in it.
+func (c Command) WithOtherMark() Command {
+	if b, ok := c.Body.(CheckIn); ok {
+		b.Offline = !b.Offline
+		c.Body = b
+	}
+	return c
+}
+
+// IsCopyOf reports whether two commands with the same idempotency key are the same request.
+func (c Command) IsCopyOf(other Command) bool {
+	hash := other.BodyHash()
+	return c.BodyHash() == hash || c.WithOtherMark().BodyHash() == hash
+}
+
 // The canon methods of command bodies write the input of [Command.BodyHash]. A field that a later release added is
 // written only if it is set, so that a retry of an older request still has the same hash after an upgrade.
 

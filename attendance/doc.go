@@ -29,9 +29,10 @@
 // [Params.DecisionTime] returns the decision time, and the reason if the check-in needs a manual review.
 // [Params.Conflict] compares that time with the nearest accepted check-ins before and after it.
 //
-// The first check-in to be committed wins, and a later one never revokes it. For example, a check-in from 09:00 is
+// The first check-in to be committed wins, and another check-in never revokes it. For example, a check-in from 09:00 is
 // accepted, and a check-in from 08:57 is committed afterwards. The second check-in is a duplicate, and lowers the
-// record's first_seen_at to 08:57.
+// record's first_seen_at to 08:57. If several nodes have received the same check-in, its earliest receipt counts; see
+// [IsEarlierReceipt].
 //
 // The rule holds by induction. Every insert checks the nearest neighbour on each side, so no two records can be less
 // than a window apart. Pruning deletes only times below the floor, and an insert must be at least a window above the

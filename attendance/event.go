@@ -70,7 +70,7 @@ const (
 	FactUpdated     EventType = 32 // [Fact]
 	FactDeleted     EventType = 33 // [Fact]
 	LocationsErased EventType = 34 // [EventRange] whose coordinates have expired
-	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]) has withdrawn the record Winner
+	RecordWithdrawn EventType = 35 // [Tap] a time correction ([Shift]) or an earlier copy withdrew the record Winner
 )
 
 // String returns the name used in the API and in streams.
@@ -87,6 +87,9 @@ func (t EventType) MakesRecord() bool { return t == TapAccepted || t == ReviewAc
 
 // IsDuplicate reports whether the event is a check-in that was too close to a record.
 func (t EventType) IsDuplicate() bool { return t == TapDuplicate || t == ReviewDuplicate }
+
+// Counts reports whether the event is a record or a duplicate.
+func (t EventType) Counts() bool { return t.MakesRecord() || t.IsDuplicate() }
 
 var eventNames = map[EventType]string{
 	TapAccepted: "attendance.accepted", TapDuplicate: "attendance.duplicate", TapReview: "attendance.review",
@@ -133,7 +136,12 @@ type Tap struct {
 	OwnTime      bool      // At is from ClientTime; never set below SchoolDayLevel, where the receipt counts
 	TimeGiven    bool      // the reviewer entered At; overrides OwnTime
 	BySchedule   bool      // Kind follows the schedule of the badge's holder, or the school's without a holder
-	Reason       Reason    // why the check-in was rejected or needs a review
+	MayReverse   bool      // a duplicate that counts if it follows a check-in in the other direction
+	Reason       Reason    // why the check-in was rejected or needs a review; for a duplicate, Reversal or none
+
+	// CopyOf is set if the event is about a further copy of a check-in, which a node may have received before the copy
+	// that was decided first. It is the seq of that first decision.
+	CopyOf uint64
 
 	// The following fields describe an existing record, the winner: the record that this check-in duplicates, the
 	// record whose offline time staff have accepted or rejected, or the record that is withdrawn.
@@ -392,9 +400,14 @@ func (t Tap) canon(c codec) Detail {
 	byCard, byPIN := t.Badge.Kind == Card, t.Badge.Kind == MachinePIN
 	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
 	wasOnline, scanned := t.OnlineAt != 0, t.Badge.Kind.IsScanned()
-	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof,
-		&wasOnline, &t.BySchedule, &scanned, &t.FromOutside, &t.TimeGiven)
+	isCopy := t.CopyOf != 0
+	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender,
+		&hasProof, &wasOnline, &t.BySchedule, &scanned, &t.FromOutside, &t.TimeGiven, &t.MayReverse, &isCopy)
 	// Each optional field follows only if its flag is set.
+	if isCopy {
+		c.fields(&t.CopyOf)
+		c.requireExtension(t.CopyOf != 0)
+	}
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)

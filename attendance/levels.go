@@ -101,3 +101,13 @@ const (
 	// received after it.
 	OldClockLevel = 19
 )
+
+// Level 20 is not released yet.
+const (
+	// ReceiptLevel makes a check-in count at the earliest time at which any node received it (Tap.CopyOf). A retry may
+	// differ in CheckIn.Offline.
+	ReceiptLevel = 20
+	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
+	// direction (Tap.MayReverse).
+	ReversalLevel = 20
+)

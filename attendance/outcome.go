@@ -81,6 +81,7 @@ const (
 	PhotoTooLate    Reason = 43 // the time for which the note's photo would be kept is over
 	TooManyPhotos   Reason = 44 // MaxFamilyPhotos, MaxStaffPhotos or MaxPhotoUploads
 	PhotosFull      Reason = 45 // MaxSchoolPhotoBytes
+	Reversal        Reason = 46 // duplicate: it follows a check-in in the other direction, and so counts
 )
 
 // IsRevocation reports whether the command was refused because its sender's permissions ended after a node had
@@ -105,7 +106,7 @@ var reasonNames = map[Reason]string{
 	UnknownCard: "unknown_card", OtherGroup: "other_group", ClaimExpired: "claim_expired", ClaimExists: "claim_exists",
 	RevokedToken: "revoked_token", NeedsSession: "needs_session", SessionEnded: "session_ended",
 	RoleChanged: "role_changed", LessonExists: "lesson_exists", PhotoExists: "photo_exists",
-	PhotoTooLate: "photo_too_late", TooManyPhotos: "too_many_photos", PhotosFull: "photos_full",
+	PhotoTooLate: "photo_too_late", TooManyPhotos: "too_many_photos", PhotosFull: "photos_full", Reversal: "reversal",
 }
 
 // Limits of replicated collections that a single command reads.
@@ -123,8 +124,8 @@ const (
 	MaxClaims   = 8     // claims without a session, per user and day; further claims need a review
 )
 
-// Outcome is the result of one command. It depends only on the event that it names and on the
-// record that the event refers to, so a retry with the same key has the same outcome on every node.
+// Outcome is the result of one command. It depends only on stored events, so a retry with the same key has the same
+// outcome on every node. Only an earlier copy of a check-in (Tap.CopyOf) changes that outcome.
 type Outcome struct {
 	Status    Status
 	Reason    Reason

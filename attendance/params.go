@@ -83,10 +83,13 @@ func (d Day) FirstOfSchoolYear() Day {
 
 const defaultKeepYears = 3
 
+// DefaultWindow is the duplicate window of a new cluster.
+const DefaultWindow Millis = 300_000
+
 // DefaultParams returns the parameters of a new cluster.
 func DefaultParams() Params {
 	return Params{
-		Window:       300_000,
+		Window:       DefaultWindow,
 		Skew:         2_000,
 		Deferral:     7 * DayMillis,
 		KeyRetention: 8 * DayMillis,

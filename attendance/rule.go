@@ -48,6 +48,16 @@ func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason
 	return p.DecisionTime(min(client, received), clock, floor)
 }
 
+// IsEarlierReceipt reports whether a copy of a check-in that a node received at t improves on the time known.
+//
+// A difference of less than two seconds counts only if it changes the minute, on which attendance codes depend. Such
+// copies are common, because a phone quickly tries the next node. For example, 07:10:58 is no improvement on 07:10:59,
+// but 07:10:59 improves on 07:11:00.
+func IsEarlierReceipt(t, known Millis) bool {
+	const minute, negligible = 60_000, 2_000
+	return known-t >= negligible || t/minute < known/minute
+}
+
 // NeighboursKept reports whether every accepted check-in that could conflict with t is still stored, given that those
 // before floor may have been deleted.
 func (p Params) NeighboursKept(t, floor Millis) bool { return t >= floor+p.Window }

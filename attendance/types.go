@@ -51,6 +51,9 @@ func (k Kind) String() string { return nameOf(kindNames, k) }
 // ParseKind is the inverse of String.
 func ParseKind(s string) (Kind, bool) { return parseName(kindNames, s) }
 
+// Opposite returns the other direction.
+func (k Kind) Opposite() Kind { return In + Out - k }
+
 var kindNames = map[Kind]string{In: "in", Out: "out"}
 
 // Role is the role of a user. Package school/access defines the permissions of each role.

@@ -178,7 +178,8 @@ func (a *applier) withoutKey() *applier {
 // apply decides the command. A refusal is an outcome; an error comes from the database and aborts the transaction.
 //
 // A retry under a known idempotency key returns the first outcome, even if the sender has lost its permissions since.
-// Any other command appends exactly one event of its own, unless its operation is quiet ([attendance.Op.Quiet]).
+// An earlier copy of a check-in may change that outcome (copy.go). Any other command appends exactly one event of its
+// own, unless its operation is quiet ([attendance.Op.Quiet]).
 func (a *applier) apply() (attendance.Outcome, error) {
 	// Check the sender's session or token. A refusal applies only if the command is not a retry.
 	refusal, err := a.admit()
@@ -193,7 +194,7 @@ func (a *applier) apply() (attendance.Outcome, error) {
 		case err != nil:
 			return attendance.Outcome{}, err
 		case isRetry:
-			return first, nil
+			return a.retry(first)
 		}
 	}
 	if refusal != attendance.NoReason {

@@ -152,6 +152,11 @@ func (a *applier) newTap(in attendance.CheckIn) (attendance.Tap, error) {
 	if err != nil {
 		return attendance.Tap{}, err
 	}
+	return a.newTapOf(userID, in)
+}
+
+// newTapOf is like newTap for a check-in whose user is known. userID is 0 for a badge without a holder.
+func (a *applier) newTapOf(userID uint64, in attendance.CheckIn) (attendance.Tap, error) {
 	at, reason := a.timeOf(in)
 	if userID == 0 {
 		reason = cmp.Or(reason, attendance.UnknownCard)
@@ -282,15 +287,45 @@ func (a *applier) floor() attendance.Millis {
 // after one from 07:01 was accepted. It is a duplicate, but lowers the record's first_seen_at to 06:58, so the delay
 // does not make the pupil late.
 func (a *applier) applyRule(tap attendance.Tap, accepted, duplicate attendance.EventType) (attendance.Outcome, error) {
+	if tap.CopyOf >= a.Meta().FirstSeq { // It is a copy, and its first decision is still stored.
+		return a.applyRuleToCopy(tap, accepted, duplicate)
+	}
+	return a.acceptUnlessDuplicate(tap, accepted, duplicate)
+}
+
+// acceptUnlessDuplicate is applyRule for a check-in without a record of its own.
+func (a *applier) acceptUnlessDuplicate(
+	tap attendance.Tap, accepted, duplicate attendance.EventType,
+) (attendance.Outcome, error) {
 	prev, next := a.Neighbours(tap.UserID, tap.Kind, tap.At, a.Params().Window)
 	winner := a.Params().Conflict(tap.At, prev, next)
 	if winner == nil {
 		return a.decide(accepted, tap)
 	}
-	if err := a.setWinner(&tap, winner.Seq, tap.At); err != nil {
+	return a.decideDuplicate(duplicate, tap, winner.Seq)
+}
+
+// decideDuplicate stores tap as a duplicate of a record. It gets the reason Reversal if it changes the person's
+// whereabouts, as an arrival at 07:02 does after an arrival at 07:00 and a departure at 07:01.
+func (a *applier) decideDuplicate(
+	typ attendance.EventType, tap attendance.Tap, recordID uint64,
+) (attendance.Outcome, error) {
+	if err := a.setWinner(&tap, recordID, tap.At); err != nil {
 		return attendance.Outcome{}, err
 	}
-	return a.decide(duplicate, tap)
+	if a.level < attendance.ReversalLevel {
+		return a.decide(typ, tap)
+	}
+
+	tap.MayReverse = true
+	reverses, err := a.Reverses(tap)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if reverses {
+		tap.Reason = attendance.Reversal
+	}
+	return a.decide(typ, tap)
 }
 
 // setWinner links tap to an existing attendance record, and lowers the record's first_seen_at if seenAt is earlier.
@@ -312,6 +347,11 @@ func (a *applier) setWinner(tap *attendance.Tap, recordID uint64, seenAt attenda
 // indexCheckIn updates the counters, the attendance records and the open reviews for a check-in event.
 func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error {
 	a.CountCheckIn(tap.Day, event.Type)
+	if tap.CopyOf != 0 { // The trail of the first decision lists the events about further copies.
+		if err := a.AddTrail(tap.CopyOf, event.Seq); err != nil {
+			return err
+		}
+	}
 	// Claims and unknown badges have their own lists of open reviews.
 	switch tap.Reason {
 	case attendance.OfflineClaim:

@@ -37,6 +37,18 @@
 // Every command therefore has exactly one decision event, except for retries and [attendance.Op.Quiet] operations,
 // which have none. A command may cause additional events, which carry no idempotency key.
 //
+// # Copies of a check-in
+//
+// Several nodes may receive one check-in under the same idempotency key. Each proposes its copy (copy.go).
+//
+//   - The check-in counts at the earliest receipt, and has at most one record, whatever the order of the copies.
+//   - A copy stores nothing unless it is earlier than the known time; see [attendance.IsEarlierReceipt].
+//   - A copy never brings a phone's own time into a check-in that counts.
+//   - A copy whose receipt is unreliable or too old opens a review, and leaves the decision unchanged.
+//   - A copy never undoes an erasure or a discarding correction. It overrules a reviewer's rejection only if that
+//     review was about the time.
+//   - A retry gets the decision that holds after all copies so far.
+//
 // # Memberships
 //
 // A membership is a set of local days. Permission checks and exports use the memberships that are in effect, and never

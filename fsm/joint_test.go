@@ -53,6 +53,7 @@ type jointDecision struct {
 	command attendance.Command
 	outcome attendance.Outcome
 	elapsed attendance.Millis
+	hasCopy bool // another node has proposed a copy
 }
 
 func newJointRun(t *testing.T, seed uint64) *jointRun {
@@ -174,16 +175,26 @@ func (j *jointRun) decide() {
 	}
 	for i, o := range j.apply(commands...) {
 		if c := commands[i]; c.Key != "" && !c.Body.Op().Quiet() && o.Reason != attendance.KeyReused && !o.Replayed {
-			j.decided = append(j.decided, jointDecision{c, o, j.meta().Elapsed()})
+			j.decided = append(j.decided, jointDecision{command: c, outcome: o, elapsed: j.meta().Elapsed()})
 		}
 	}
 }
 
-// retry repeats a recent command, which must get its first decision while its key is valid.
+// retry repeats a recent command, which must get its first decision while its key is valid. A check-in may be an
+// earlier copy instead, which can replace that decision.
 func (j *jointRun) retry() {
-	first := j.decided[len(j.decided)-1-j.IntN(min(len(j.decided), 60))]
-	o := j.apply(first.command)[0]
-	same := o.Replayed && o.Seq == first.outcome.Seq && o.Status == first.outcome.Status
+	first := &j.decided[len(j.decided)-1-j.IntN(min(len(j.decided), 60))]
+	command := first.command
+	if body, ok := command.Body.(attendance.CheckIn); ok {
+		body.Age = 0
+		if body.Badge.Kind != attendance.MachinePIN && j.oneIn(2) {
+			body, first.hasCopy = j.copyOf(body, first.outcome), true
+			command.Node = "n2"
+		}
+		command.Body = body
+	}
+	o := j.apply(command)[0]
+	same := o.Replayed && (first.hasCopy || o.Seq == first.outcome.Seq && o.Status == first.outcome.Status)
 	if first.elapsed > j.meta().KeyFloor && !same {
 		j.t.Fatalf("retry of %+v: %+v, want %+v", first.command, o, first.outcome)
 	}
@@ -191,6 +202,19 @@ func (j *jointRun) retry() {
 		key := first.command.Key
 		j.decided = slices.DeleteFunc(j.decided, func(d jointDecision) bool { return d.command.Key == key })
 	}
+}
+
+// copyOf returns a check-in as another node has received it, at some time before its decision.
+func (j *jointRun) copyOf(body attendance.CheckIn, decided attendance.Outcome) attendance.CheckIn {
+	received := decided.DecidedAt - j.below(anyOf(j, j.params.Window, 2*j.params.Window, 30*jointHour))
+	body.Recorded = true
+	if j.oneIn(3) {
+		body.WallClock, body.ReceivedAt = true, received
+		body.InDoubt = j.oneIn(2)
+		return body
+	}
+	body.Age = max(0, j.now-received)
+	return body
 }
 
 // prune proposes Prune for as long as a leader would.

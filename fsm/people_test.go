@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -21,12 +22,15 @@ type client struct {
 	index uint64
 	level uint32
 	now   attendance.Millis
+
+	discard func() // deletes the state before the end of the test
 }
 
 func newClient(t *testing.T) *client {
 	t.Helper()
 	c := &client{machine: newMachine(t, Options{}), t: t, level: attendance.Level, now: starts[0]}
-	t.Cleanup(func() { c.close(t) })
+	c.discard = sync.OnceFunc(func() { c.close(t) })
+	t.Cleanup(c.discard)
 	return c
 }
 

@@ -155,6 +155,9 @@ var shares = map[string]int{
 	"TestRetriesGetTheFirstOutcome":           10,
 	"TestDeletingExpiredDataChangesNoOutcome": 10,
 	"TestWindowBoundaryIsExact":               10,
+	"TestCheckInCountsAtItsEarliestReceipt":   5,
+	"TestLastCheckInDecidesTheWhereabouts":    5,
+	"TestReversalIsReported":                  2,
 	"TestEveryDecisionHasOneEvent":            5,
 	"TestCheckInNearTheFloorNeedsReview":      5,
 	"TestUnreadableEntryHaltsWithoutChange":   3,
@@ -482,7 +485,8 @@ func (s *scenario) retries(n int) (again []attendance.Command, expected []attend
 			continue
 		}
 		if checkIn, ok := c.Body.(attendance.CheckIn); ok {
-			checkIn.Age, checkIn.WallClock, checkIn.ReceivedAt, checkIn.Recorded = s.age(s.instant()), false, 0, true
+			checkIn.Age, checkIn.WallClock = 0, false // An earlier copy would change the outcome.
+			checkIn.ReceivedAt, checkIn.Recorded = 0, true
 			checkIn.Session = attendance.Span{}
 			c.Body = checkIn
 		}

@@ -172,6 +172,9 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 	if err != nil {
 		return err
 	}
+	if _, isReplaced := a.ResolvedBy(e.Seq); isReplaced && e.Type.MakesRecord() {
+		return nil // An earlier copy with a correct time has taken the record's place.
+	}
 	return a.decideAgain(s, e, moved)
 }
 
@@ -214,41 +217,54 @@ func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 	if err != nil || a.IsWithdrawn(id) {
 		return err
 	}
-	// Append the event that withdraws the record. The trail lists the later events about that record.
-	trail := a.Trail(id, 0, shiftPerStep)
-	tap, _ := e.Detail.(attendance.Tap)
-	tap = withoutPersonalData(tap)
-	tap.Winner, tap.ReviewOf = id, id
-	tap.FirstSeenAt, tap.UpdatedAt = tap.At, a.Meta().Clock
-	tap.ReceivedBy, tap.SentBy = e.ReceivedBy(), e.Evidence().By
-	withdrawal, err := a.appendEvent("", attendance.RecordWithdrawn, tap)
+	duplicates, err := a.withdrawRecord(e, 0)
 	if err != nil {
-		return err
-	}
-	a.CountCheckIn(tap.Day, withdrawal.Type)
-	if err := errors.Join(a.Withdraw(e), a.AddTrail(id, withdrawal.Seq)); err != nil {
 		return err
 	}
 
 	// Decide the record's duplicates again, except those that a time correction has moved or will move.
-	for _, seq := range trail {
-		later, err := a.Event(seq)
-		if err != nil {
-			return err
-		}
+	for _, later := range duplicates {
 		isCovered, err := a.Covers(s, later)
 		if err != nil {
 			return err
 		}
-		duplicate, _ := later.Detail.(attendance.Tap)
-		if !later.Type.IsDuplicate() || a.WasShifted(later) || isCovered {
+		if isCovered || a.WasShifted(later) {
 			continue
 		}
+		duplicate, _ := later.Detail.(attendance.Tap)
 		if err := a.decideAgain(s, later, duplicate); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// withdrawRecord appends the event that withdraws the record of e, with the given value of Tap.CopyOf. It returns the
+// record's duplicates that no other event has replaced.
+func (a *applier) withdrawRecord(e attendance.Event, copyOf uint64) (duplicates []attendance.Event, err error) {
+	// The trail lists the later events about the record.
+	for _, seq := range a.Trail(e.Seq, 0, shiftPerStep) {
+		later, err := a.Event(seq)
+		if err != nil {
+			return nil, err
+		}
+		if later.Type.IsDuplicate() && !a.WasShifted(later) {
+			duplicates = append(duplicates, later)
+		}
+	}
+
+	tap, _ := e.Detail.(attendance.Tap)
+	tap = withoutPersonalData(tap)
+	tap.Winner, tap.ReviewOf = e.Seq, e.Seq
+	tap.CopyOf = copyOf
+	tap.FirstSeenAt, tap.UpdatedAt = tap.At, a.Meta().Clock
+	tap.ReceivedBy, tap.SentBy = e.ReceivedBy(), e.Evidence().By
+	withdrawal, err := a.appendEvent("", attendance.RecordWithdrawn, tap)
+	if err != nil {
+		return nil, err
+	}
+	a.CountCheckIn(tap.Day, withdrawal.Type)
+	return duplicates, errors.Join(a.Withdraw(e), a.AddTrail(e.Seq, withdrawal.Seq))
 }
 
 // withoutPersonalData returns tap without coordinates, badge value and note, for copying into a new event.
@@ -270,6 +286,9 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 	tap.FirstSeenAt, tap.UpdatedAt = 0, 0
 	tap.ReviewOf, tap.ReceivedBy = 0, ""
 	tap.SentBy = attendance.Principal{}
+	if tap.MayReverse {
+		tap.Reason, tap.MayReverse = attendance.NoReason, false
+	}
 	day, minute := a.Params().Zone.Day(tap.At)
 	tap.Day, tap.Minute = day, uint16(minute)
 	if tap.BySchedule { // The schedule determines whether this is an arrival or a departure.

@@ -21,7 +21,8 @@
 //	no leader in time, or unknown outcome     queue it with the same key and its original time of receipt
 //	overloaded, closing, disk low or invalid  return the error; nothing is queued
 //
-// If the node already has a decision for the key, it returns that decision instead of queueing the check-in.
+// If the node already has a decision for the key, it returns that decision. It queues the check-in as well only if it
+// received the request before that decision, as a node does that was frozen in between.
 //
 // For these rules, a node counts as fresh for two seconds after it starts or learns of a new leader, and while it
 // only lags behind a leader that responds ([cluster.Freshness.Lags]). A node that has been removed from its cluster
@@ -39,6 +40,8 @@
 //     process restart. After a reboot, the entry uses its wall-clock time of receipt, and is flagged accordingly. If
 //     that clock was behind the replicated clock, or conflicted with the clocks of other nodes, the age is unknown and
 //     the check-in needs a manual review.
+//   - Every node proposes its own copy of a check-in, even if another node's copy is decided already. The state machine
+//     uses the earliest receipt. An outbox that takes over an earlier copy from another node queues that copy, too.
 //   - An entry that can never be decided is marked as failed, with the reason, and is recorded in the audit trail. It
 //     does not delay other entries.
 //
@@ -46,8 +49,8 @@
 //
 //   - A member drains its outbox only while it is fresh. An earlier attempt would sometimes succeed, but a partitioned
 //     node would permanently have 64 proposals waiting.
-//   - If a client resends a queued check-in to another node, the check-in can be decided there, with the time at which
-//     that node received it. The queued entry later gets the same decision.
+//   - Nodes do not ask each other for earlier copies of a check-in, because that would delay every decision. A resent
+//     check-in may therefore count at its second receipt until the first node has drained its outbox.
 //   - While a check-in is queued, a different request with the same key is refused immediately. That refusal is
 //     recorded only in this node's journal.
 package queue

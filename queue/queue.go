@@ -248,7 +248,8 @@ const (
 	awaitDecision            // wait for the drain to get a decision, until the context ends
 )
 
-// record queues a check-in. A retry stores nothing new: it gets the decision or the entry of the first request.
+// record queues a check-in. A retry gets the decision or the entry of the first request, and stores nothing new unless
+// it was received earlier.
 func (q *Queue) record(
 	ctx context.Context, req cluster.Request, body attendance.CheckIn, mode recordMode,
 ) (Answer, error) {
@@ -259,12 +260,12 @@ func (q *Queue) record(
 	if err != nil {
 		return Answer{}, err
 	}
-	if isDecided {
-		return Answer{Result: cluster.Result{Outcome: outcome}}, nil
-	}
 
 	// The receipt records when the request arrived, so that the check-in counts at that time.
 	receipt := q.receipt(req.ReceivedAt)
+	if isDecided {
+		return q.answerDecided(ctx, store.OutboxEntry{Command: command, Receipt: receipt}, outcome, mode), nil
+	}
 	entry, err := q.put(store.OutboxEntry{Command: command, Receipt: receipt})
 	if isOutboxUnusable(err) {
 		return q.recordInMirror(ctx, entry, err)
@@ -288,6 +289,40 @@ func (q *Queue) record(
 		}
 	}
 	return Answer{Queued: &entry, Copies: q.copyToMirror(ctx, entry)}, nil
+}
+
+// answerDecided answers a request whose key already has a decision. If this node has a copy that is still waiting, that
+// copy may improve the decision, so in the mode awaitDecision the request waits for it.
+func (q *Queue) answerDecided(
+	ctx context.Context, e store.OutboxEntry, decided attendance.Outcome, mode recordMode,
+) Answer {
+	q.keepIfEarlier(e, decided)
+	own, err := q.Find(e.Command.Principal, e.Command.Key)
+	if err == nil && own.State == store.OutboxWaiting && mode == awaitDecision {
+		if answer, ok := q.await(ctx, own); ok {
+			return answer
+		}
+	}
+	return Answer{Result: cluster.Result{Outcome: decided}}
+}
+
+// keepIfEarlier queues a check-in that is already decided, if this node received it before that decision. For example,
+// a node receives it at 07:09 and freezes. When the node continues, it learns that another node has accepted the same
+// check-in at 07:12. The state machine needs the earlier receipt.
+//
+// A failure is only logged, because the client must get the decision in any case.
+func (q *Queue) keepIfEarlier(e store.OutboxEntry, decided attendance.Outcome) {
+	if q.cfg.Time().Doubt != "" || !attendance.IsEarlierReceipt(e.Receipt.Wall, decided.DecidedAt) {
+		return
+	}
+	entry, err := q.put(e)
+	if err != nil {
+		q.cfg.Log.Warn("cannot queue the earlier receipt of a decided check-in", "seq", decided.Seq, "error", err)
+		return
+	}
+	if entry.State == store.OutboxWaiting {
+		q.announce(entry)
+	}
 }
 
 // isOutboxUnusable reports whether err means that the outbox cannot store any new entry.
@@ -316,8 +351,8 @@ func (q *Queue) copyToMirror(ctx context.Context, entry store.OutboxEntry) []Cop
 	return append(copies, mirrored)
 }
 
-// put writes an entry to the outbox, or returns the existing entry with its key. It returns store.ErrKeyReused if that
-// entry is for a different command. After [Queue.Leave], a new entry is refused with cluster.ErrNoLeader.
+// put writes an entry to the outbox, or returns the existing entry with its key; see [store.Outbox.Put]. After
+// [Queue.Leave], a new entry is refused with cluster.ErrNoLeader.
 func (q *Queue) put(e store.OutboxEntry) (store.OutboxEntry, error) {
 	q.putting.RLock()
 	defer q.putting.RUnlock()
@@ -328,7 +363,7 @@ func (q *Queue) put(e store.OutboxEntry) (store.OutboxEntry, error) {
 	switch {
 	case err != nil || known.Damaged != nil:
 		return e, fmt.Errorf("%w: this server was removed from its cluster", cluster.ErrNoLeader)
-	case known.Command.BodyHash() != e.Command.BodyHash():
+	case !known.Command.IsCopyOf(e.Command):
 		return e, store.ErrKeyReused
 	}
 	return known, nil

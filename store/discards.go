@@ -28,10 +28,8 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 				if err != nil {
 					return nil, err
 				}
-				tap, _ := e.Detail.(attendance.Tap)
-				if e.Type.IsDuplicate() && !r.WasShifted(e) { // WasShifted: a time correction has replaced it.
-					x := attendance.Sighting{Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline}
-					all = append(all, x.With(e.Evidence(), tap.UserID))
+				if e.Type.IsDuplicate() && !r.WasShifted(e) { // WasShifted: another event has replaced it.
+					all = append(all, sightingOf(e, e.DataSubject()))
 				}
 			}
 		}
@@ -39,9 +37,9 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 	return all, nil
 }
 
-// isDiscarded reports whether a correction discards the check-in of e. A duplicate is discarded together with its
+// IsDiscarded reports whether a correction discards the check-in of e. A duplicate is discarded together with its
 // record, unless it was decided after the correction.
-func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
+func (r *ReadTx) IsDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
 	id := cmp.Or(tap.Winner, e.Seq)                // the record that e duplicates, or else e itself
 	if r.IsWithdrawn(id) || id < r.meta.FirstSeq { // A time correction has removed the record, or it has expired.
 		return false, nil

@@ -63,6 +63,14 @@ type Receipt struct {
 	Origin string            // incarnation (random disk id) of the node that received it
 }
 
+// isBefore reports whether r is earlier than another receipt. The wall clock counts only across boots and machines.
+func (r Receipt) isBefore(other Receipt) bool {
+	if r.BootID != "" && r.BootID == other.BootID {
+		return r.Boot < other.Boot
+	}
+	return r.Wall < other.Wall
+}
+
 // OutboxEntry is a check-in that was recorded before its decision.
 type OutboxEntry struct {
 	N       uint64 // position; ascending, never reused
@@ -237,9 +245,9 @@ func (o *Outbox) checkSpace(c OutboxDepth, size int) error {
 	return nil
 }
 
-// Put durably queues a check-in, and returns the entry with its position. If the outbox already contains the same key
-// and body, Put returns that entry, with its original receipt. It fails with ErrOutboxFull, ErrOutboxBroken,
-// ErrKeyReused or ErrClosed, or if e is not a check-in with an idempotency key.
+// Put durably queues a check-in, and returns the entry with its position. If the outbox already contains a copy of the
+// check-in, Put returns that entry, unless e was received earlier. The key then refers to the new entry. Put fails with
+// ErrOutboxFull, ErrOutboxBroken, ErrKeyReused or ErrClosed, or if e is not a check-in with an idempotency key.
 func (o *Outbox) Put(e OutboxEntry) (OutboxEntry, error) {
 	if e.CheckIn().Subject() == 0 || e.Command.Key == "" {
 		return e, errors.New("outbox accepts only check-ins with a key and a user or a card")
@@ -251,13 +259,15 @@ func (o *Outbox) Put(e OutboxEntry) (OutboxEntry, error) {
 	var refused error
 	err = o.write(func(t *outboxTx) error {
 		// This entry replaces a damaged one with the same key.
-		if earlier, found := t.byKey(e.Command.Principal, e.Command.Key); found && earlier.Damaged == nil {
-			if earlier.Command.BodyHash() != e.Command.BodyHash() {
+		if known, found := t.byKey(e.Command.Principal, e.Command.Key); found && known.Damaged == nil {
+			if !known.Command.IsCopyOf(e.Command) {
 				refused = ErrKeyReused
-			} else {
-				e = earlier
+				return nil
 			}
-			return nil
+			if !e.Receipt.isBefore(known.Receipt) {
+				e = known
+				return nil
+			}
 		}
 		if refused = o.checkSpace(t.OutboxDepth, len(row)); refused == nil {
 			t.Newest++

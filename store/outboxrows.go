@@ -109,10 +109,15 @@ func (t *outboxTx) removeFailed(n uint64) (e OutboxEntry, row []byte, err error)
 
 // deleteKey deletes the key of an entry.
 func (t *outboxTx) deleteKey(n uint64, e OutboxEntry) error {
-	if e.Damaged == nil {
-		return t.tx.Bucket(bucketOutboxKeys).Delete(appendKey(nil, e.Command.Principal, e.Command.Key))
+	isOwn := func(_, v []byte) bool { return len(v) == 8 && seqOf(v) == n }
+	if e.Damaged != nil {
+		return t.deleteWhere(bucketOutboxKeys, isOwn)
 	}
-	return t.deleteWhere(bucketOutboxKeys, func(_, v []byte) bool { return len(v) == 8 && seqOf(v) == n })
+	keys, key := t.tx.Bucket(bucketOutboxKeys), appendKey(nil, e.Command.Principal, e.Command.Key)
+	if !isOwn(key, keys.Get(key)) { // A copy with an earlier receipt has taken the key over.
+		return nil
+	}
+	return keys.Delete(key)
 }
 
 // deleteWhere searches a whole bucket. It is for damaged rows, whose index keys are unknown.

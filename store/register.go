@@ -232,7 +232,13 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	if err != nil {
 		return attendance.JudgeInput{}, err
 	}
-	f.Records = append(f.Records, repeats...)
+	// A duplicate also counts if it follows a check-in in the other direction.
+	reversals, err := g.tx.reversals(u.ID, f.Records, f.Claims)
+	if err != nil {
+		return attendance.JudgeInput{}, err
+	}
+	reversals = slices.DeleteFunc(reversals, func(x attendance.Sighting) bool { return slices.Contains(repeats, x) })
+	f.Records = append(append(f.Records, repeats...), reversals...)
 	return f, nil
 }
 

@@ -195,8 +195,8 @@ func (t *Tx) needed(e attendance.Event) (bool, error) {
 	return last.Elapsed() > t.meta.KeyFloor, nil
 }
 
-// dropEvent deletes an event and its index rows. It also removes the event from the trails of the record and the review
-// that it is about.
+// dropEvent deletes an event and its index rows. It also removes the event from the trails of the events that it is
+// about.
 func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 	k := keySeq(e.Seq)
 	errs := []error{
@@ -208,7 +208,7 @@ func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 		t.delete(bucketDatings, k),
 		t.delete(bucketSaves, k),
 	}
-	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf} {
+	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf, checkIn.CopyOf} {
 		if about != 0 {
 			errs = append(errs, t.tx.Bucket(bucketTrail).Delete(keyPair(about, e.Seq)))
 		}

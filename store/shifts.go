@@ -202,14 +202,14 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
-		if !e.Type.MakesRecord() && !e.Type.IsDuplicate() {
+		if !e.Type.Counts() {
 			return e.Type == attendance.TapReview, nil
 		}
 		// A correction that discards the check-in applies only to its old day, so the check-in moves regardless.
 		if r.dayOf(d.At+s.By) != d.Day {
 			return true, nil
 		}
-		discarded, err := r.isDiscarded(e, d)
+		discarded, err := r.IsDiscarded(e, d)
 		return !discarded, err
 	case attendance.Fact:
 		// A time correction with By 0 still awaits its amount.
@@ -266,7 +266,7 @@ func (t *Tx) PutSaves(version uint64, seqs []uint64) error {
 	return t.put(bucketSaves, keySeq(version), attendance.EncodeRow(&seqs))
 }
 
-// IsWithdrawn reports whether a time correction has withdrawn a record.
+// IsWithdrawn reports whether a time correction or an earlier copy has withdrawn a record.
 func (r *ReadTx) IsWithdrawn(id uint64) bool { return r.value(bucketWithdrawn, keySeq(id)) != nil }
 
 // Withdraw removes the record of an event from the indexes and counters. The event stays.
@@ -290,7 +290,7 @@ func (t *Tx) unlistRecord(e attendance.Event, tap attendance.Tap) error {
 	return errors.Join(t.deleteTime(e), t.tx.Bucket(bucketDays).Delete(keyDay(tap.Day, tap.At, e.Seq)))
 }
 
-// WasShifted reports whether a time correction has replaced a record or a duplicate with another event.
+// WasShifted reports whether a time correction or an earlier copy has replaced a record or a duplicate.
 func (r *ReadTx) WasShifted(e attendance.Event) bool {
 	_, replaced := r.ResolvedBy(e.Seq)
 	return r.IsWithdrawn(e.Seq) || replaced && e.Type.IsDuplicate()

@@ -197,6 +197,9 @@ func (w *writer) checkIn(t attendance.Tap) {
 		w.time("first_seen_at", t.FirstSeenAt)
 		w.time("updated_at", t.UpdatedAt)
 	}
+	if t.CopyOf != 0 {
+		w.uint("copy_of", t.CopyOf)
+	}
 	if t.ReviewOf != 0 {
 		w.uint("review_of", t.ReviewOf)
 		w.string("received_by", t.ReceivedBy)

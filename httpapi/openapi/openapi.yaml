@@ -285,7 +285,9 @@ paths:
                   forwarded: true
                   latency_ms: {total: 4.1, forward: 0.6, commit: 2.9}
         '409':
-          description: Duplicate. The field attendance contains the existing record.
+          description: >-
+            Duplicate. The field attendance contains the existing record. With the reason reversal, the check-in follows
+            one of the other type, and changes whether the person is at school.
           content:
             application/json:
               schema:
@@ -7943,6 +7945,11 @@ components:
             Earliest known arrival, from which lateness is computed. Earlier than timestamp if an older check-in was
             delivered later.
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
+        copy_of:
+          type: integer
+          description: >-
+            First decision about the same check-in, if this event is about a copy that another node received earlier.
+          examples: [10482]
         review_of: {type: integer, description: Event that was reviewed., examples: [10484]}
         received_by: {type: string, description: Node that received the check-in., examples: [n2]}
         note: {type: string, description: 'Reason, in a sentence.', examples: [seen at the gate]}

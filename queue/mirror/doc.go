@@ -7,9 +7,10 @@
 //
 // # Life cycle of a copy
 //
-//  1. The origin schedules a task to run 15 s later. The task id is derived from the principal, the idempotency key and
-//     the request. The origin waits at most 100 ms for Redis, and then responds "queued" whether or not the copy was
-//     stored. If the outbox is unusable, so that Redis would hold the only copy, it waits up to one second.
+//  1. The origin schedules a task to run 15 s later. The task id is derived from the principal, the idempotency key,
+//     the request and the origin. The origin waits at most 100 ms for Redis, and then responds "queued" whether or not
+//     the copy was stored. If the outbox is unusable, so that Redis would hold the only copy, it waits up to one
+//     second.
 //  2. When the check-in is decided, the origin deletes the task.
 //  3. Otherwise, a worker runs the task. If the origin was reachable within the last 15 s and still has the check-in,
 //     the task is retried later. If not, the worker adds the check-in to its own node's outbox, and the task completes

@@ -151,7 +151,7 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	if err != nil {
 		return err
 	}
-	name, queue, inspector := taskID(e.Command), redis.QueueOf(id), m.cfg.Redis.Inspector
+	name, queue, inspector := taskID(e.Command, e.Receipt.Origin), redis.QueueOf(id), m.cfg.Redis.Inspector
 	_, err = m.cfg.Redis.Tasks.EnqueueContext(ctx, asynq.NewTask(taskType, payload), asynq.TaskID(name), asynq.Queue(queue),
 		asynq.MaxRetry(math.MaxInt32), asynq.Timeout(taskTimeout), asynq.ProcessIn(m.paced(CheckAfter)))
 	if !errors.Is(err, asynq.ErrTaskIDConflict) {
@@ -174,8 +174,8 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	return nil
 }
 
-// sameEntry reports whether a payload contains the same check-in as e. The bytes may differ if another node has
-// received the check-in too, or has signed it with another key of this cluster.
+// sameEntry reports whether a payload contains the same check-in as e. The bytes may differ if e is a later receipt
+// of an orphan, or if a node has signed the payload with another key of this cluster.
 func (m *Mirror) sameEntry(id attendance.ClusterID, payload []byte, e store.OutboxEntry) bool {
 	other, _, err := Open(m.cfg.Keys, []attendance.ClusterID{id}, payload)
 	return err == nil && other.Command.BodyHash() == e.Command.BodyHash()
@@ -325,7 +325,7 @@ func (m *Mirror) deleteCopies(ctx context.Context, id attendance.ClusterID) {
 		select {
 		case e := <-m.deletions:
 			err := m.cfg.Redis.Guard(func() error {
-				return m.cfg.Redis.Inspector.DeleteTask(redis.QueueOf(id), taskID(e.Command))
+				return m.cfg.Redis.Inspector.DeleteTask(redis.QueueOf(id), taskID(e.Command, e.Receipt.Origin))
 			})
 			if err != nil && !errors.Is(err, asynq.ErrTaskNotFound) && !errors.Is(err, asynq.ErrQueueNotFound) {
 				m.cfg.Log.Debug("cannot delete a copy, a worker will", "error", err)

@@ -122,7 +122,7 @@ func (n *node) die() {
 	}
 	for _, e := range entries {
 		redistest.Await(n.t, "an entry has a copy", func() bool {
-			_, err := n.mirror.cfg.Redis.Inspector.GetTaskInfo(queueName, taskID(e.Command))
+			_, err := n.mirror.cfg.Redis.Inspector.GetTaskInfo(queueName, taskID(e.Command, e.Receipt.Origin))
 			return err == nil
 		})
 	}
@@ -247,12 +247,15 @@ func copies(t *testing.T, n *node) int {
 	return info.Size
 }
 
+// taskOf returns the id of the node's copy of a check-in under the key "k".
+func (n *node) taskOf(user uint64) string { return taskID(checkInOf(user, "k"), n.file.Incarnation()) }
+
 // awaitCopy waits until Redis has the copy of a check-in under the key "k". On a busy machine the
 // first attempt may fail.
 func (n *node) awaitCopy(user uint64) {
 	n.t.Helper()
 	redistest.Await(n.t, "the entry has a copy", func() bool {
-		_, err := n.mirror.cfg.Redis.Inspector.GetTaskInfo(queueName, taskID(checkInOf(user, "k")))
+		_, err := n.mirror.cfg.Redis.Inspector.GetTaskInfo(queueName, n.taskOf(user))
 		return err == nil
 	})
 }
@@ -356,8 +359,8 @@ func TestMissingLeaderDoesNotCountAsFailure(t *testing.T) {
 	b.set(func(n *node) { n.cut = true })
 	a.queued(1, "k")
 	a.awaitCopy(1)
+	task := a.taskOf(1)
 	a.die()
-	task := taskID(checkInOf(1, "k"))
 	redistest.Await(t, "a worker found no leader", func() bool {
 		info, err := b.mirror.cfg.Redis.Inspector.GetTaskInfo(queueName, task)
 		return err == nil && strings.Contains(info.LastErr, errNoLeader.Error()) && info.Retried == 0
@@ -433,7 +436,7 @@ func TestReconnectCopiesEverythingAgain(t *testing.T) {
 		return err == nil && strings.HasSuffix(marker, ".1")
 	})
 	inspector := asynq.NewInspectorFromRedisClient(r.Client)
-	redistest.Await(t, "the copy is lost", func() bool { return inspector.DeleteTask(queueName, taskID(checkInOf(1, "k"))) == nil })
+	redistest.Await(t, "the copy is lost", func() bool { return inspector.DeleteTask(queueName, a.taskOf(1)) == nil })
 	r.Kill()
 	redistest.Await(t, "redis is missed", func() bool { return !a.mirror.View().Up })
 	r.Restart()
@@ -580,7 +583,7 @@ func TestOtherTaskDoesNotPassForCopy(t *testing.T) {
 	a := s.start(t, "a", r)
 	a.awaitRedis(true)
 	a.set(func(n *node) { n.cut = true })
-	name := taskID(checkInOf(1, "k"))
+	name := a.taskOf(1)
 	if _, err := a.mirror.cfg.Redis.Tasks.Enqueue(asynq.NewTask(taskType, []byte("invalid")), asynq.TaskID(name), asynq.Queue(queueName), asynq.ProcessIn(time.Hour)); err != nil {
 		t.Fatal(err)
 	}

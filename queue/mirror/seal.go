@@ -66,11 +66,12 @@ func Open(keys [][]byte, clusters []attendance.ClusterID, payload []byte) (e sto
 	return e, false, fmt.Errorf("%w: wrong authentication code", ErrForeign)
 }
 
-// taskID returns the id of the asynq task for a check-in. It includes the hash of the request, because two partitioned
-// nodes may each have queued a different request under the same idempotency key.
-func taskID(c attendance.Command) string {
+// taskID returns the id of the asynq task for a check-in that the node origin has received. It includes the hash of the
+// request, because two partitioned nodes may each have queued a different request under the same idempotency key. It
+// includes the origin, because the earliest receipt counts, so each node's receipt needs its own task.
+func taskID(c attendance.Command, origin string) string {
 	principal := binary.BigEndian.AppendUint64([]byte{byte(c.Principal.Kind)}, c.Principal.ID)
 	body := c.BodyHash()
-	name := sha256.Sum256(slices.Concat(principal, body[:], []byte(c.Key)))
+	name := sha256.Sum256(slices.Concat(principal, body[:], attendance.EncodeRow(&origin, &c.Key)))
 	return hex.EncodeToString(name[:])
 }

@@ -123,7 +123,9 @@ func isAcceptedLine(e attendance.Event) bool {
 
 // isOfShift reports whether an event is a step in the correction of a wrong clock.
 func isOfShift(e attendance.Event) bool {
-	return startsShift(e) || noteOf(e).Action == attendance.ShiftedAction || e.Type == attendance.RecordWithdrawn
+	tap, _ := e.Detail.(attendance.Tap)
+	withdraws := e.Type == attendance.RecordWithdrawn && tap.CopyOf == 0
+	return startsShift(e) || noteOf(e).Action == attendance.ShiftedAction || withdraws
 }
 
 // startsShift reports whether an event is the audit note with which such a correction begins.

@@ -170,5 +170,5 @@ func decision(s *access.Scope, who attendance.Principal, key string) (out attend
 	if err := mayRead(s, who, tap.UserID); err != nil {
 		return out, err
 	}
-	return s.OutcomeOf(event)
+	return s.KeyOutcome(row.Seq)
 }

@@ -62,7 +62,7 @@ func answerResent(ctx context.Context, c *access.Caller, req Request) (answer qu
 		if err != nil || !isKnown {
 			return err
 		}
-		out, err := s.Outcome(row.Seq)
+		out, err := s.KeyOutcome(row.Seq)
 		if err != nil {
 			return err
 		}

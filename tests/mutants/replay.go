@@ -82,6 +82,11 @@ var replayMutants = []mutant{
 	fold("mention-counts", "fsm/shiftobservations.go", "r.level < attendance.MentionLevel {\n\t\treturn r."),
 	fold("mention-row", "fsm/shiftobservations.go", "r.level < attendance.MentionLevel {\n\t\treturn slices."),
 	fold("old-clock-covers", "store/shifts.go", "r.meta.Level < attendance.OldClockLevel"),
+
+	// Level 20.
+	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
+	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
+	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 }
 
 var (

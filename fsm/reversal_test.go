@@ -1,0 +1,111 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+func TestArrivalAfterAMistakenDepartureCounts(t *testing.T) {
+	m := newMorning(t)
+	for _, step := range []struct {
+		kind   attendance.Kind
+		at     string
+		status attendance.Status
+		reason attendance.Reason
+		left   string
+	}{
+		{attendance.In, "07:05:00", attendance.AcceptedStatus, attendance.NoReason, ""},
+		{attendance.Out, "07:06:00", attendance.AcceptedStatus, attendance.NoReason, "07:06:00"},
+		{attendance.Out, "07:06:10", attendance.DuplicateStatus, attendance.NoReason, "07:06:00"},
+		{attendance.In, "07:07:00", attendance.DuplicateStatus, attendance.Reversal, ""},
+		{attendance.In, "07:07:10", attendance.DuplicateStatus, attendance.NoReason, ""},
+		{attendance.Out, "07:08:00", attendance.DuplicateStatus, attendance.Reversal, "07:08:00"},
+	} {
+		out := m.propose("n1", "", attendance.CheckIn{UserID: 2, Kind: step.kind}, m.at(step.at))
+		if out.Status != step.status || out.Reason != step.reason {
+			t.Fatalf("%s at %s: %s", step.kind, step.at, show(out))
+		}
+		var left attendance.Millis
+		if step.left != "" {
+			left = m.at(step.left)
+		}
+		mark := m.marks(m.day)[0]
+		isEarly := mark.Flags&attendance.LeftEarly != 0
+		if mark.ArrivedAt != m.at("07:05:00") || mark.LeftAt != left || isEarly != (left != 0) {
+			t.Errorf("after %s at %s, the mark is %+v", step.kind, step.at, mark)
+		}
+	}
+	m.wantRecords(m.at("07:05:00"), m.at("07:06:00"))
+}
+
+// press is a check-in of pupil 2.
+type press struct {
+	key  string
+	kind attendance.Kind
+	at   attendance.Millis
+}
+
+func drawPause(t *rapid.T) attendance.Millis {
+	return attendance.Millis(rapid.IntRange(1, 12).Draw(t, "pause")) * 30_000
+}
+
+// drawPresses returns an arrival at 07:05, and further check-ins in both directions, in order.
+func (m morning) drawPresses(t *rapid.T) []press {
+	presses := []press{{"first", attendance.In, m.at("07:05:00")}}
+	for i := range rapid.IntRange(1, 6).Draw(t, "presses") {
+		kind := rapid.SampledFrom([]attendance.Kind{attendance.In, attendance.Out}).Draw(t, "kind")
+		presses = append(presses, press{fmt.Sprint(i), kind, presses[i].at + drawPause(t)})
+	}
+	return presses
+}
+
+func (m morning) press(p press) attendance.Outcome {
+	return m.propose("n1", p.key, attendance.CheckIn{UserID: 2, Kind: p.kind}, p.at)
+}
+
+func TestReversalIsReported(t *testing.T) {
+	property(t, func(rt *rapid.T) {
+		m := newMorning(t)
+		defer m.discard()
+		m.setTime("09:00:00")
+		var last attendance.Kind
+		for _, p := range m.drawPresses(rt) {
+			out := m.press(p)
+			want := out.Status == attendance.DuplicateStatus && p.kind != last
+			if got := out.Reason == attendance.Reversal; got != want {
+				rt.Fatalf("%+v after %s: %s", p, last, show(out))
+			}
+			last = p.kind
+		}
+	})
+}
+
+// Whatever the order of their decisions and copies, the last check-in says whether the pupil is at school.
+func TestLastCheckInDecidesTheWhereabouts(t *testing.T) {
+	property(t, func(rt *rapid.T) {
+		m := newMorning(t)
+		defer m.discard()
+		m.setTime("09:00:00")
+		presses := m.drawPresses(rt)
+		copies := slices.Clone(presses)
+		for _, p := range presses {
+			if rapid.Bool().Draw(rt, "resent") {
+				copies = append(copies, press{p.key, p.kind, p.at + drawPause(rt)})
+			}
+		}
+		for _, p := range rapid.Permutation(copies).Draw(rt, "order") {
+			m.press(p)
+		}
+
+		mark := m.marks(m.day)[0]
+		hasLeft := presses[len(presses)-1].kind == attendance.Out
+		if mark.ArrivedAt != presses[0].at || (mark.LeftAt != 0) != hasLeft {
+			rt.Fatalf("after %v, the mark is %+v", presses, mark)
+		}
+	})
+}

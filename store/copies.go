@@ -1,0 +1,92 @@
+package store
+
+import (
+	"math"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// Several nodes may receive a copy of the same check-in, under one idempotency key. A copy that was received earlier,
+// but is decided later, changes the check-in's time or replaces its decision. This file reads the result.
+
+// Copies summarizes the decisions about one check-in.
+type Copies struct {
+	First attendance.Event // the decision that has the idempotency key
+	// Standing is the decision that holds now: First, or the last event that has resolved or replaced it.
+	Standing attendance.Event
+	// Earliest has the time at which the check-in counts. It is Standing, unless that is a record whose first_seen_at
+	// an earlier copy has lowered.
+	Earliest attendance.Event
+	// Answer is the decision that the sender gets. It is Standing, or the review that Standing has rejected.
+	Answer attendance.Event
+
+	HadReview bool // a decision has opened a review
+	hasCopy   bool // a further copy has an event
+}
+
+// Counts reports whether the check-in is a record or a duplicate.
+func (c Copies) Counts() bool { return c.Standing.Type.Counts() }
+
+// Copies returns the decisions about the check-in that the event first has decided.
+func (r *ReadTx) Copies(first uint64) (Copies, error) {
+	var c Copies
+	for seq, ok := first, true; ok; seq, ok = r.ResolvedBy(seq) {
+		e, err := r.Event(seq)
+		if err != nil {
+			return Copies{}, err
+		}
+		if e.Type == attendance.ClaimAccepted || e.Type == attendance.ClaimRejected {
+			break // It decides only the time of an offline record from below attendance.SchoolDayLevel.
+		}
+
+		c.Standing = e
+		c.HadReview = c.HadReview || e.Type == attendance.TapReview
+		if seq == first {
+			c.First = e
+		}
+		if e.Type != attendance.ReviewRejected {
+			c.Answer = e
+		}
+	}
+
+	c.Earliest = c.Standing
+	for _, seq := range idsAfter(r.tx, bucketTrail, keySeq(first), 0, math.MaxInt) {
+		e, err := r.Event(seq)
+		if err != nil {
+			return Copies{}, err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		if tap.CopyOf != first {
+			continue
+		}
+		c.hasCopy = true
+		c.HadReview = c.HadReview || e.Type == attendance.TapReview
+		if tap.Winner == c.Standing.Seq && tap.At < tapTime(c.Earliest) {
+			c.Earliest = e
+		}
+	}
+	return c, nil
+}
+
+// KeyOutcome returns the outcome for a request whose idempotency key has the decision seq. That is the outcome of this
+// event, unless an earlier copy of a check-in has changed it.
+func (r *ReadTx) KeyOutcome(seq uint64) (attendance.Outcome, error) {
+	if len(r.Trail(seq, 0, 1)) == 0 {
+		return r.Outcome(seq)
+	}
+	c, err := r.Copies(seq)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if !c.hasCopy {
+		return r.OutcomeOf(c.First)
+	}
+
+	out, err := r.OutcomeOf(c.Answer)
+	if err != nil || out.Status != attendance.AcceptedStatus {
+		return out, err
+	}
+	out.At = tapTime(c.Earliest)
+	*out.Record, err = r.withOverlay(*out.Record)
+	return out, err
+}

@@ -1,0 +1,168 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// A pupil checks in at 07:00, checks out by mistake at 07:01, and checks in again at 07:02. The third check-in is a
+// duplicate, because she has an arrival within five minutes. It still shows that she is at school. Such a check-in is a
+// reversal: it repeats a record, and follows a check-in in the other direction. Reversals are derived on each read, so
+// the order in which the check-ins were decided does not matter.
+
+// reversalReach returns the distance between the first_seen_at of two records, from which their check-ins cannot
+// alternate. A shorter window than the default does not shorten it, so that setting keeps past reversals.
+func (r *ReadTx) reversalReach() attendance.Millis {
+	return 2 * max(r.params.Window, attendance.DefaultWindow)
+}
+
+// reversals returns the reversals among the duplicates of a user's records. records are the results of
+// [Register.sightings], which are ordered by day.
+func (r *ReadTx) reversals(
+	user uint64, records []attendance.Sighting, claims []attendance.Claim,
+) (all []attendance.Sighting, err error) {
+	var repeats []attendance.Sighting
+	for i, x := range records {
+		if !r.isNearOpposite(records, i, claims) {
+			continue
+		}
+		more, err := r.repeatsOf(x, user)
+		if err != nil {
+			return nil, err
+		}
+		repeats = append(repeats, more...)
+	}
+
+	slices.SortFunc(repeats, compareSightings)
+	for _, x := range repeats {
+		if follows(x, slices.Concat(records, all), claims) {
+			all = append(all, x)
+		}
+	}
+	return all, nil
+}
+
+// compareSightings orders check-ins as [attendance.Judge] does: by time, and an arrival before a departure.
+func compareSightings(x, y attendance.Sighting) int {
+	return cmp.Or(cmp.Compare(x.At, y.At), cmp.Compare(x.Kind, y.Kind))
+}
+
+// follows reports whether the last check-in or claim up to x has the other direction.
+func follows(x attendance.Sighting, seen []attendance.Sighting, claims []attendance.Claim) bool {
+	var last attendance.Sighting
+	consider := func(y attendance.Sighting) {
+		if compareSightings(last, y) < 0 && compareSightings(y, x) <= 0 {
+			last = y
+		}
+	}
+	for _, y := range seen {
+		consider(y)
+	}
+	for _, c := range claims {
+		consider(attendance.Sighting{At: c.At, Kind: c.Kind})
+	}
+	return last.Kind == x.Kind.Opposite()
+}
+
+// isNearOpposite reports whether records[i] is close to a record or a claim in the other direction. That is rare, and
+// reports call it for every record, so it examines only the records of the adjacent days.
+func (r *ReadTx) isNearOpposite(records []attendance.Sighting, i int, claims []attendance.Claim) bool {
+	x, reach := records[i], r.reversalReach()
+	for _, step := range [...]int{-1, 1} {
+		for k := i + step; 0 <= k && k < len(records); k += step {
+			distance := (records[k].At - x.At).Abs()
+			if distance < reach && records[k].Kind != x.Kind {
+				return true
+			}
+			if distance > reach+2*attendance.DayMillis {
+				break
+			}
+		}
+	}
+	return slices.ContainsFunc(claims, func(c attendance.Claim) bool {
+		return c.Kind != x.Kind && (c.At-x.At).Abs() < reach
+	})
+}
+
+// repeatsOf returns the check-ins that the record x stands for: its duplicates, and its own. A check-in that several
+// nodes have received appears once, at its earliest time. The result is empty for a record without duplicates.
+func (r *ReadTx) repeatsOf(x attendance.Sighting, user uint64) (all []attendance.Sighting, err error) {
+	trail := r.Trail(x.Seq, 0, MaxPage)
+	if len(trail) == 0 {
+		return nil, nil
+	}
+	own, err := r.Event(x.Seq)
+	if err != nil {
+		return nil, err
+	}
+
+	mayReverse := false
+	for _, seq := range trail {
+		e, err := r.Event(seq)
+		if err != nil {
+			return nil, err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		mayReverse = mayReverse || tap.MayReverse
+		if !tap.MayReverse || r.WasShifted(e) {
+			continue
+		}
+		isOwn, err := r.isCopyOfRecord(tap)
+		if err != nil {
+			return nil, err
+		}
+		if !isOwn {
+			all = append(all, sightingOf(e, user))
+		} else if tap.At < tapTime(own) {
+			own = e
+		}
+	}
+	if !mayReverse { // All duplicates are from below attendance.ReversalLevel.
+		return nil, nil
+	}
+	return append(all, sightingOf(own, user)), nil
+}
+
+// isCopyOfRecord reports whether a duplicate is an earlier copy of the check-in that created its record.
+func (r *ReadTx) isCopyOfRecord(duplicate attendance.Tap) (bool, error) {
+	if duplicate.CopyOf < r.meta.FirstSeq { // It is no copy, or the first decision has expired.
+		return false, nil
+	}
+	c, err := r.Copies(duplicate.CopyOf)
+	return c.Standing.Seq == duplicate.Winner, err
+}
+
+// sightingOf returns the check-in of a user's event, at its own time.
+func sightingOf(e attendance.Event, user uint64) attendance.Sighting {
+	tap, _ := e.Detail.(attendance.Tap)
+	x := attendance.Sighting{Seq: e.Seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline}
+	return x.With(e.Evidence(), user)
+}
+
+// Reverses reports whether a duplicate that is about to be stored is a reversal, given the check-ins so far. The state
+// machine stores the result, so changing it requires a new command level.
+func (r *ReadTx) Reverses(tap attendance.Tap) (bool, error) {
+	reach := r.reversalReach()
+	claims, err := r.Claims(tap.UserID, tap.At-reach, tap.At+1)
+	if err != nil {
+		return false, err
+	}
+	claims = slices.DeleteFunc(claims, func(c attendance.Claim) bool { return c.Seq == tap.ReviewOf }) // tap itself
+	prev, next := r.Neighbours(tap.UserID, tap.Kind.Opposite(), tap.At, reach)
+	if prev == nil && next == nil && len(claims) == 0 {
+		return false, nil
+	}
+
+	g := Register{tx: r, LettersOnly: true}
+	records, err := g.sightings(tap.UserID, tap.At-2*reach, tap.At+1)
+	if err != nil {
+		return false, err
+	}
+	earlier, err := r.reversals(tap.UserID, records, claims)
+	if err != nil {
+		return false, err
+	}
+	return follows(attendance.Sighting{At: tap.At, Kind: tap.Kind}, append(records, earlier...), claims), nil
+}
