@@ -138,6 +138,9 @@ type Outcome struct {
 	Replayed  bool    // decided earlier under the same key
 }
 
+// IsRepeat reports whether a check-in is a duplicate that leaves the person's whereabouts unchanged.
+func (o Outcome) IsRepeat() bool { return o.Status == DuplicateStatus && o.Reason != Reversal }
+
 // Encode returns the canonical form, which the leader sends to the node that received the request.
 func (o Outcome) Encode() []byte { return encode(o.canon) }
 

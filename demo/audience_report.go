@@ -2,6 +2,8 @@ package demo
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
 	"net/http"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -108,7 +110,13 @@ func (a *audience) count(ctx context.Context, admin api.Client) error {
 			continue
 		}
 		a.counts.seq = e.Seq
-		if !isSeated[e.UserID] {
+		var data struct {
+			CopyOf uint64 `json:"copy_of"` // set if the check-in is counted already
+		}
+		if err := json.Unmarshal(e.Data, &data); err != nil {
+			return fmt.Errorf("invalid event %d: %w", e.Seq, err)
+		}
+		if !isSeated[e.UserID] || data.CopyOf != 0 {
 			continue
 		}
 		switch e.Type {

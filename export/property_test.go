@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/exporttest"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/tests/longtest"
@@ -91,6 +92,7 @@ func TestTargetIsExactAfterAnyFault(t *testing.T) {
 			"refuse":  func(rt *rapid.T) { m.refuseEvents(rapid.SampledFrom(eventKinds).Draw(rt, "type")) },
 			"accept":  func(*rapid.T) { m.acceptEvents() },
 			"shift":   func(rt *rapid.T) { m.shift(rapid.Uint64Range(0, 90).Draw(rt, "events")) },
+			"copy":    func(rt *rapid.T) { m.resend(rapid.IntRange(1, 9).Draw(rt, "minutes")) },
 			"retry":   func(*rapid.T) { m.retryParked() },
 			"":        func(*rapid.T) { m.checkTarget(t) },
 		}
@@ -295,6 +297,20 @@ func (m *model) checkTarget(t *testing.T) {
 		t.Fatalf("the watermark fell from %d to %d", m.maxWatermark, w.seq)
 	}
 	m.maxWatermark = w.seq
+}
+
+// resend decides a check-in, and then its copy that another node has received some minutes earlier.
+func (m *model) resend(minutes int) {
+	c := attendance.Command{
+		Principal: attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}, Node: "n1",
+		Key: fmt.Sprint("resent-", m.school.Seq()),
+	}
+	for _, age := range []attendance.Millis{0, attendance.Millis(minutes) * 60_000} {
+		c.Body = attendance.CheckIn{UserID: 1, Kind: attendance.In, Recorded: true, Age: age}
+		if _, err := m.school.Propose(context.Background(), cluster.Request{Command: c}); err != nil {
+			m.t.Fatalf("resend: %v", err)
+		}
+	}
 }
 
 // shift moves the check-ins among the newest events back by an hour.

@@ -68,6 +68,19 @@ func (r *ReadTx) Copies(first uint64) (Copies, error) {
 	return c, nil
 }
 
+// IsCopyOfRecord reports whether a duplicate is an earlier copy of the check-in that created its record. The arguments
+// are the duplicate's Tap.CopyOf and Tap.Winner.
+func (r *ReadTx) IsCopyOfRecord(copyOf, record uint64) (bool, error) {
+	if copyOf < r.meta.FirstSeq { // It is no copy, or the first decision has expired.
+		return false, nil
+	}
+	c, err := r.Copies(copyOf)
+	if err != nil {
+		return false, err
+	}
+	return c.Standing.Seq == record, nil
+}
+
 // KeyOutcome returns the outcome for a request whose idempotency key has the decision seq. That is the outcome of this
 // event, unless an earlier copy of a check-in has changed it.
 func (r *ReadTx) KeyOutcome(seq uint64) (attendance.Outcome, error) {

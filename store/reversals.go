@@ -109,7 +109,7 @@ func (r *ReadTx) repeatsOf(x attendance.Sighting, user uint64) (all []attendance
 		if !tap.MayReverse || r.WasShifted(e) {
 			continue
 		}
-		isOwn, err := r.isCopyOfRecord(tap)
+		isOwn, err := r.IsCopyOfRecord(tap.CopyOf, tap.Winner)
 		if err != nil {
 			return nil, err
 		}
@@ -123,15 +123,6 @@ func (r *ReadTx) repeatsOf(x attendance.Sighting, user uint64) (all []attendance
 		return nil, nil
 	}
 	return append(all, sightingOf(own, user)), nil
-}
-
-// isCopyOfRecord reports whether a duplicate is an earlier copy of the check-in that created its record.
-func (r *ReadTx) isCopyOfRecord(duplicate attendance.Tap) (bool, error) {
-	if duplicate.CopyOf < r.meta.FirstSeq { // It is no copy, or the first decision has expired.
-		return false, nil
-	}
-	c, err := r.Copies(duplicate.CopyOf)
-	return c.Standing.Seq == duplicate.Winner, err
 }
 
 // sightingOf returns the check-in of a user's event, at its own time.

@@ -76,7 +76,7 @@ func (t Today) HasMoreThanMark() bool {
 	})
 }
 
-// Row is one attendance record, or a check-in that a phone has made offline and that awaits a decision (a claim).
+// Row is one attendance record, a duplicate that counts, or an offline check-in that awaits a decision (a claim).
 type Row struct {
 	Name string
 	Kind string    // "in" or "out"
@@ -93,8 +93,8 @@ type Row struct {
 
 // Result is the page that shows the outcome of a check-in from a browser without JavaScript: its receipt.
 type Result struct {
-	// Look selects the receipt's icon and text: accepted, late, uncounted, duplicate, review, rejected, recorded,
-	// unrecorded or unknown.
+	// Look selects the receipt's icon and text: accepted, returned, late, uncounted, duplicate, review, rejected,
+	// recorded, unrecorded or unknown.
 	Look string
 	Kind string // "in" or "out"
 	// Reason is the state machine's code for why it decided so, or "".

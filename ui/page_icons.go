@@ -3,7 +3,7 @@ package ui
 // looks lists the states that a phone can show after its user has checked in. Each has an icon with the same name.
 var looks = []string{
 	"sending", "accepted", "late", "duplicate", "review", "claimed", "rejected", "recorded", "waiting", "refused", "unrecorded",
-	"unknown", "uncounted",
+	"unknown", "uncounted", "returned",
 }
 
 // stageIcons lists the icons that the JavaScript of the Servers page chooses from.
@@ -28,6 +28,7 @@ const (
 var icons = map[string]string{
 	"sending":    "M5 12h.01M12 12h.01M19 12h.01",
 	"accepted":   tick,
+	"returned":   tick,
 	"late":       dial,
 	"uncounted":  dial,
 	"duplicate":  "M4.5 9.5a8 8 0 1 1-.3 4.5M4 4v5.5h5.5",

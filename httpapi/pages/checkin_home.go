@@ -166,14 +166,20 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	if out.Status == attendance.AcceptedStatus && out.Record != nil {
 		d.Node = out.Record.Node
 	}
-	if out.Status == attendance.DuplicateStatus && out.Record != nil {
-		d.At, d.FirstNode = zone.local(out.Record.At), out.Record.Node
+	if out.IsRepeat() && out.Record != nil {
+		d.At, d.FirstNode = zone.local(out.Record.FirstSeenAt), out.Record.Node
+	}
+	if out.Reason == attendance.Reversal {
+		d.Look, d.Reason = reversalLooks[kind], ""
 	}
 	if out.Status == attendance.AcceptedStatus && kind == attendance.In {
 		err = addArrivalCode(r, answer.Result.Index, d)
 	}
 	return stay(http.StatusOK), err // A duplicate gets 200, too: browsers treat other statuses as errors.
 }
+
+// reversalLooks has the receipt's look for a duplicate that follows a check-in in the other direction.
+var reversalLooks = map[attendance.Kind]string{attendance.In: "returned", attendance.Out: "accepted"}
 
 // addArrivalCode adds the attendance code to the result of an accepted check-in, if that check-in is the arrival of the
 // current session. It also marks a check-in that does not count.
@@ -246,8 +252,8 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 	return d, err
 }
 
-// readCurrentRecords returns a person's records, and the check-ins that wait for review, of today and of the running
-// session, newest first.
+// readCurrentRecords returns a person's check-ins of today and of the running session, newest first: the records, the
+// duplicates that count, and the check-ins that wait for review.
 func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance.Day) ([]attendance.Record, error) {
 	zone, s := tx.Params().Zone, me.Session
 	from, until := zone.Bounds(today.Only())
@@ -260,7 +266,12 @@ func readCurrentRecords(tx *access.Scope, me register.Attendee, today attendance
 	if err != nil {
 		return nil, err
 	}
-	return withClaims(tx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from }), from, until)
+	duplicates, err := me.CountedDuplicates(tx.ReadTx, from, until)
+	if err != nil {
+		return nil, err
+	}
+	page = slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < from })
+	return withClaims(tx, append(page, duplicates...), from, until)
 }
 
 // readOwnMark reads the caller's attendance code and hours of the running session.

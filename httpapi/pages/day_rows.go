@@ -334,7 +334,7 @@ func (s *Site) recordByHand(r *request, key string, user uint64, kind attendance
 	switch out := answer.Result.Outcome; {
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
 		return "received", nil
-	case out.Status == attendance.DuplicateStatus:
+	case out.IsRepeat():
 		return "", problem.New(problem.CodeNotNow, "").Because(errDuplicate)
 	case out.Status == attendance.RejectedStatus:
 		return "", problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))

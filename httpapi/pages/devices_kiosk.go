@@ -243,6 +243,9 @@ func cardResultOf(tx *access.Scope, out attendance.Outcome) (result cardResultJS
 	// This scan is the arrival that counts, or a repetition of it, and it is late.
 	case arrives && mark.ArrivedAt == record.FirstSeenAt && mark.Code == attendance.Late:
 		result.Look, result.Late = "late", mark.Late
+	// The scan takes back a check-in in the other direction, so it counts at its own time.
+	case out.Reason == attendance.Reversal:
+		result.At = out.At
 	case arrives && mark.ArrivedAt != 0 && mayEndStay(p.User, mark, out):
 		result.Look = "stored"
 	// The person has arrived earlier, so the kiosk shows that time.

@@ -43,7 +43,8 @@ func kindOf(e attendance.Event) Kind {
 	case attendance.Tap: // a check-in, or a later decision about one
 		// A user has entered it for another person by hand, that is, without an API token (Via).
 		isEntered := e.Principal.Kind == attendance.UserPrincipal && e.Principal.ID != d.UserID && e.Via.ID == 0
-		if isCheckIn(e) && !isEntered {
+		isByCopy := d.CopyOf != 0 && e.Type == attendance.RecordWithdrawn
+		if isCheckIn(e) && !isEntered || isByCopy {
 			return CheckIns
 		}
 		return Attendance

@@ -298,6 +298,9 @@ func (w *writer) tap(e attendance.Event, t attendance.Tap) Line {
 		whom = w.pupil(t.UserID, t.Day)
 	}
 	l := Line{Sentence: w.sentence(e, e.Type.String(), whom), Day: t.Day}
+	if t.CopyOf != 0 && isCheckIn(e) {
+		l.Sentence = w.sentence(e, "attendance.copy", whom)
+	}
 	if t.Day != w.dayOf(e) {
 		l.add(w.days(t.Day.Only()))
 	}

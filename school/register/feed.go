@@ -34,6 +34,8 @@ type feedEntry struct {
 	node      string               // the node that received the check-in
 	place     attendance.Placement // inside or outside the school's area; 0 without a position
 	isAtGate  bool                 // made at one of the school's devices
+	copyOf    uint64               // see attendance.Tap
+	winner    uint64               // the record of a duplicate
 }
 
 // read calls f while the index covers the state of s. The index may also have the events of a newer state.
@@ -68,7 +70,7 @@ func (x *Feed) add(e attendance.Event) {
 
 	entry := feedEntry{
 		seq: e.Seq, user: tap.UserID, at: tap.At, day: tap.Day, kind: tap.Kind, node: e.ReceivedBy(), place: tap.Place,
-		isAtGate: e.Evidence().By.Kind == attendance.DevicePrincipal,
+		isAtGate: e.Evidence().By.Kind == attendance.DevicePrincipal, copyOf: tap.CopyOf, winner: tap.Winner,
 	}
 	switch {
 	case e.Type.MakesRecord():
@@ -185,11 +187,18 @@ func (x *Feed) duplicatesOf(s *access.Scope, l List) (found []feedEntry, err err
 		return nil, err
 	}
 
-	// Drop the duplicates that a time correction has replaced with another event.
-	return slices.DeleteFunc(found, func(e feedEntry) bool {
-		_, wasShifted := s.ResolvedBy(e.seq)
-		return wasShifted
-	}), nil
+	// Drop the duplicates that another event has replaced, and those that are only a record's earlier receipt.
+	kept := found[:0]
+	for _, e := range found {
+		isSame, err := s.IsCopyOfRecord(e.copyOf, e.winner)
+		if err != nil {
+			return nil, err
+		}
+		if _, isReplaced := s.ResolvedBy(e.seq); !isReplaced && !isSame {
+			kept = append(kept, e)
+		}
+	}
+	return kept, nil
 }
 
 // matches reports whether a check-in passes the filters of the list, apart from the name and the cursor.

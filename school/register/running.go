@@ -45,6 +45,25 @@ func (a Attendee) IsUncounted(r attendance.Record) bool {
 	return !slices.ContainsFunc(a.Verdict(s.Day).Marks, hasCome)
 }
 
+// CountedDuplicates returns the duplicates in [from, until) that count like records, in the form of [RowOf]. An example
+// is an arrival that takes back a mistaken departure.
+func (a Attendee) CountedDuplicates(tx *store.ReadTx, from, until attendance.Millis) ([]attendance.Record, error) {
+	var rows []attendance.Record
+	for _, x := range a.Facts.Records {
+		if x.Seq == 0 || x.At < from || x.At >= until {
+			continue
+		}
+		e, err := tx.Event(x.Seq)
+		if err != nil {
+			return nil, err
+		}
+		if e.Type.IsDuplicate() {
+			rows = append(rows, RowOf(e))
+		}
+	}
+	return rows, nil
+}
+
 // markIn returns the mark of the session from the computed attendance of its day. A person without a schedule is either
 // present or not there yet.
 func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {

@@ -16,7 +16,8 @@ import { type Profile, recall, remember, watchUser } from "./lib/profile";
 import { locationOf, type Place, watchWhileVisible } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
 import {
-  codeOf, type Decision, decisionOf, detailsOf, detourOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
+  codeOf, type Decision, decisionOf, detailsOf, detourOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf,
+  timeOf, viaOf,
 } from "./lib/receipt";
 import { currentServer } from "./lib/school";
 import { SpareStore } from "./lib/spare";
@@ -108,7 +109,6 @@ Alpine.data("checkin", () => ({
     const show = (): void => {
       if (!current) return;
       const d = (current.answer ?? {}) as Decision;
-      const at = d.attendance?.first_seen_at ?? d.received_at ?? current.body.client_time;
       // The server has written today's attendance code, such as "late", into the page.
       const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
       // An unsent check-in that could be lost with this page is shown as refused, so that the user tries again.
@@ -121,7 +121,7 @@ Alpine.data("checkin", () => ({
       if (why === "claim_exists" || why === "claim_expired" || why === "unproven_place") detail = `checkin.${why}`;
       if (codeOf(current, letter) === "present") detail = "checkin.on_time";
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
-      look(current.body.type ?? "in", now, detail, clock.short(Date.parse(at)), letter.late ?? "");
+      look(current.body.type ?? "in", now, detail, clock.short(timeOf(current)), letter.late ?? "");
       this.code = current.key;
       // current.madeAt is by the phone's clock, but the receipt shows the server's time.
       const madeAt = clock.now() - (Date.now() - current.madeAt);
@@ -237,6 +237,18 @@ Alpine.data("checkin", () => ({
       else setTimeout(() => void fetchDecision(key), decisionInterval);
     };
 
+    // reviseReceipt reads the receipt's decision again, because a node that had received a check-in earlier is back.
+    const reviseReceipt = async (index: unknown): Promise<void> => {
+      const shown = current;
+      if (!shown || shown.state === "waiting") return;
+      const url = `${checkIns}/${shown.key}?min_index=${Number(index)}`;
+      const response = await ask(url, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
+      const answer: unknown = response?.ok ? await response.json() : undefined;
+      if (!decisionOf(answer) || current?.key !== shown.key) return;
+      current = { ...shown, state: "decided", answer };
+      show();
+    };
+
     // onPending handles a frame about a check-in in the outbox of a node.
     const onPending = ({ key, status }: Pending): void => {
       if (status === "decided") {
@@ -249,6 +261,7 @@ Alpine.data("checkin", () => ({
     // The event stream brings the decisions of queued check-ins, and the progress of their replication.
     const watcher: Watcher = {
       event: (frame) => {
+        if ((frame["data"] as { copy_of?: number } | undefined)?.copy_of) void reviseReceipt(frame["index"]);
         if (typeof frame["id"] !== "string") return;
         if (recorded.delete(frame["id"])) void count();
         void fetchDecision(frame["id"]);

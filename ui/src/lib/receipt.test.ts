@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { CheckIn } from "./outbox";
-import { codeOf, decisionOf, detailsOf, detourOf, lookOf, type Progress, stepsOf, viaOf } from "./receipt";
+import { codeOf, decisionOf, detailsOf, detourOf, lookOf, type Progress, stepsOf, timeOf, viaOf } from "./receipt";
 
 const base: CheckIn = { key: "k", owner: 1, body: { type: "in", client_time: "" }, madeAt: 0, tries: 1, state: "waiting", status: 0 };
 const text = (key: string, ...values: Array<string | number>) => [key, ...values].join(" ");
@@ -21,6 +21,17 @@ test("the look follows the state, and the status of a decision", () => {
   for (const status of ["accepted", "duplicate", "review", "rejected"] as const) {
     expect(lookOf({ ...base, state: "decided", answer: { status } }, false)).toBe(status);
   }
+});
+
+test("a duplicate after a check-in in the other direction is shown as counting, at its own time", () => {
+  const attendance = { ...record, timestamp: "1970-01-01T00:00:05Z", first_seen_at: "1970-01-01T00:00:02Z" };
+  const repeat = { status: "duplicate", attendance, delta_ms: 60_000, sync };
+  const back = decidedAs({ ...repeat, reason: "reversal" });
+  expect(lookOf(back, false)).toBe("returned");
+  expect(lookOf({ ...back, body: { ...base.body, type: "out" } }, false)).toBe("accepted");
+  expect(timeOf(back)).toBe(65_000);
+  expect(timeOf(decidedAs(repeat))).toBe(2000);
+  expect(viaOf(back, format)).toBe("proof.via n2 · proof.ms 12");
 });
 
 test("a second claim looks like the first, and an expired one is rejected", () => {

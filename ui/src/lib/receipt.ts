@@ -11,6 +11,7 @@ export interface Decision {
   received_at?: string;
   seq?: number;
   attendance?: Attendance; // of a duplicate: the record that has won
+  delta_ms?: number; // of a duplicate: its time minus that of the record
   copies?: Array<{ where: string }>; // of a queued check-in: a node, or redis
   sync?: Sync; // describes the request of this response, which may be a retry
 }
@@ -38,7 +39,7 @@ interface Sync {
 const decisions = ["accepted", "duplicate", "review", "rejected"] as const;
 
 export type Look =
-  (typeof decisions)[number] | "late" | "uncounted" | "claimed" | "sending" | "recorded" | "waiting" | "refused";
+  (typeof decisions)[number] | "returned" | "late" | "uncounted" | "claimed" | "sending" | "recorded" | "waiting" | "refused";
 
 /** decisionOf returns the decision of an answer; undefined while there is none. */
 export function decisionOf(answer: unknown): (typeof decisions)[number] | undefined {
@@ -63,6 +64,16 @@ function seenAt(checkIn: CheckIn): number {
   return checkIn.body.type === "in" && d?.status === "accepted" ? Date.parse(d.attendance?.first_seen_at ?? "") : NaN;
 }
 
+/**
+ * timeOf returns the time on the receipt. A reversal is a duplicate that counts, because it follows a check-in in the
+ * other direction. It shows its own time, and any other duplicate shows that of the record.
+ */
+export function timeOf(checkIn: CheckIn): number {
+  const d = (checkIn.answer ?? {}) as Decision;
+  if (d.reason === "reversal" && d.attendance) return Date.parse(d.attendance.timestamp) + (d.delta_ms ?? 0);
+  return Date.parse(d.attendance?.first_seen_at ?? d.received_at ?? checkIn.body.client_time);
+}
+
 /** codeOf returns the attendance code if it was computed from this check-in, and otherwise undefined. */
 export function codeOf(checkIn: CheckIn, letter: Letter): string | undefined {
   return seenAt(checkIn) === Number(letter.arrived) ? letter.code : undefined;
@@ -75,6 +86,7 @@ export function lookOf(checkIn: CheckIn, sending: boolean, letter: Letter = {}):
   const reason = (checkIn.answer as Decision | undefined)?.reason;
   // A claim is a check-in that was made offline. Only the phone knows its time, so the school may check that.
   if (reason === "offline_claim" || reason === "claim_exists") return "claimed";
+  if (reason === "reversal") return checkIn.body.type === "in" ? "returned" : "accepted";
   if (codeOf(checkIn, letter) === "late") return "late";
   if (seenAt(checkIn) === Number(letter.uncounted)) return "uncounted";
   if (seenAt(checkIn) >= Number(letter.lateFrom)) return "recorded"; // it may be late, so wait for the code
@@ -124,13 +136,13 @@ function placeOf(record: Attendance, f: Format): string {
 
 /** viaOf returns the line with the location, the node and the latency of a queued or decided check-in. */
 export function viaOf(checkIn: CheckIn, f: Format): string {
-  const { status, attendance, sync, receiver } = answerOf(checkIn);
+  const { status, reason, attendance, sync, receiver } = answerOf(checkIn);
   const record = status === "accepted" ? attendance : undefined;
   const place = record && placeOf(record, f);
   if (f.hasOneServer) return place ?? "";
 
   const latency = sync && f.text("proof.ms", wholeMs(sync.latency_ms.total));
-  if (status === "duplicate" && attendance) {
+  if (status === "duplicate" && reason !== "reversal" && attendance) {
     return joined(sync ? f.text("proof.first_now", attendance.node_id, sync.handled_by) : f.text("proof.first", attendance.node_id), latency);
   }
   return joined(place, receiver && f.text("proof.via", receiver), latency);
