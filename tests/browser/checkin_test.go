@@ -35,7 +35,7 @@ func newPhone(t *testing.T, b *chromium.Browser, base string, user person) *tab 
 // receiptColours has the colour of each state of the receipt, as the style sheet names it.
 var receiptColours = map[string]string{
 	"sending": "soft", "accepted": "green", "duplicate": "blue", "waiting": "amber", "recorded": "amber", "claimed": "amber",
-	"late": "amber",
+	"late": "amber", "returned": "green",
 }
 
 // awaitReceipt waits until the receipt has a state and its colour.

@@ -156,6 +156,8 @@ var All = []Suite{
 		checks("demo/*.go deploy/deploy.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),
 	long("resize", "./tests/system", "TestDemoFinishesEachChangeOfItsServersDespiteFaults").
 		checks("demo/*.go demo/front demo/proc cluster/admission.go cluster/promotion.go cluster/removal.go"),
+	long("receipts", "./tests/system", "TestPhonesCountAtTheirFirstReceiptInEveryOrderOfReturn").
+		checks("queue/*.go fsm/copy.go store/copies.go store/outbox.go"),
 	long("chaos", "./tests/system", "TestChaos").set("RACE=1").
 		checks("client/chaos demo/front demo/proc cluster queue"),
 
