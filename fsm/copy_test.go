@@ -105,7 +105,7 @@ func (m morning) wantRecords(at ...attendance.Millis) {
 }
 
 func TestEarlierCopyMovesTheCheckIn(t *testing.T) {
-	const replaced = "attendance.withdrawn attendance.accepted"
+	const lowered, replaced = "attendance.duplicate", "attendance.withdrawn attendance.accepted"
 	for name, tc := range map[string]struct {
 		decided, copied, proposed string
 		isRebooted                bool
@@ -114,9 +114,9 @@ func TestEarlierCopyMovesTheCheckIn(t *testing.T) {
 	}{
 		"later":                  {"07:12:00", "07:13:00", "07:30:00", false, "", attendance.Late},
 		"a second earlier":       {"07:12:01", "07:12:00", "07:30:00", false, "", attendance.Late},
-		"in the minute before":   {"07:11:00", "07:10:59", "07:30:00", false, "attendance.duplicate", attendance.Present},
-		"two seconds earlier":    {"07:12:02", "07:12:00", "07:30:00", false, "attendance.duplicate", attendance.Late},
-		"within the window":      {"07:13:59", "07:09:00", "07:30:00", false, "attendance.duplicate", attendance.Present},
+		"in the minute before":   {"07:11:00", "07:10:59", "07:30:00", false, lowered, attendance.Present},
+		"two seconds earlier":    {"07:12:02", "07:12:00", "07:30:00", false, lowered, attendance.Late},
+		"within the window":      {"07:13:59", "07:09:00", "07:30:00", false, lowered, attendance.Present},
 		"a window earlier":       {"07:14:00", "07:09:00", "07:30:00", false, replaced, attendance.Present},
 		"hours later":            {"09:00:00", "07:09:00", "23:00:00", false, replaced, attendance.Present},
 		"decided on another day": {"31:00:00", "07:09:00", "32:00:00", false, replaced, attendance.Present},

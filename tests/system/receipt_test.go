@@ -126,7 +126,8 @@ func TestPhonesCountAtTheirFirstReceiptInEveryOrderOfReturn(t *testing.T) {
 					pressing.Go(func() { p.press(ctx, k) })
 				}
 				// The third receipt shows that the next node's copy will be clearly later.
-				awaitPhones(t, phones[:until], "queued", func(p *resendingPhone) bool { return p.receiptsOf(n.ID) >= 3 })
+				isQueued := func(p *resendingPhone) bool { return p.receiptsOf(n.ID) >= 3 }
+				awaitPhones(t, phones[:until], "queued", isQueued)
 				n.Kill()
 			}
 
@@ -136,7 +137,8 @@ func TestPhonesCountAtTheirFirstReceiptInEveryOrderOfReturn(t *testing.T) {
 			must(t, c.Nodes[order[2]].Start())
 			must(t, c.Healthy(within(t, time.Minute)))
 			for _, n := range c.Nodes {
-				must(t, api.Await(within(t, time.Minute), func() error { return checkFirstReceipts(t, c.At(n), phones) }))
+				ctx := within(t, time.Minute)
+				must(t, api.Await(ctx, func() error { return checkFirstReceipts(ctx, c.At(n), phones) }))
 			}
 			check(t, c, nil)
 		})
@@ -158,8 +160,8 @@ func signInPhones(t *testing.T, c *harness.Cluster, n int) (phones []*resendingP
 }
 
 // checkFirstReceipts returns an error unless each phone's pupil has one record, with the time of her first receipt.
-func checkFirstReceipts(t *testing.T, node api.Client, phones []*resendingPhone) error {
-	all, err := node.RecordsSince(t.Context(), time.Time{})
+func checkFirstReceipts(ctx context.Context, node api.Client, phones []*resendingPhone) error {
+	all, err := node.RecordsSince(ctx, time.Time{})
 	if err != nil {
 		return err
 	}
