@@ -234,8 +234,9 @@ func TestReportCountsEachDecisionAboutTheAudienceOnce(t *testing.T) {
 		return report
 	}
 	decide := func(user uint64, decision string) {
-		const event = `{"seq":%d,"user_id":%d,"type":"attendance.%s"}`
-		r.change(func() { r.events = append(r.events, fmt.Sprintf(event, len(r.events)+1, user, decision)) })
+		const event = `{"seq":%d,"user_id":%d,"type":"attendance.%s","data":{%s}}`
+		decision, data, _ := strings.Cut(decision, " ")
+		r.change(func() { r.events = append(r.events, fmt.Sprintf(event, len(r.events)+1, user, decision, data)) })
 	}
 	if got := read(nil); got.Link != "" || got.Command != audienceCommand {
 		t.Errorf("report without an audience: %+v", got)
@@ -246,6 +247,7 @@ func TestReportCountsEachDecisionAboutTheAudienceOnce(t *testing.T) {
 	decide(2, "accepted")
 	read(r.audience)
 	decide(a, "duplicate")
+	decide(a, `duplicate "copy_of":1`)
 	decide(b, "accepted")
 	decide(b, "rejected")
 	got := read(r.audience)

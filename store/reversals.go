@@ -28,7 +28,7 @@ func (r *ReadTx) reversals(
 		if !r.isNearOpposite(records, i, claims) {
 			continue
 		}
-		more, err := r.repeatsOf(x, user)
+		more, err := r.repeatsOf(x.Seq, user)
 		if err != nil {
 			return nil, err
 		}
@@ -86,14 +86,14 @@ func (r *ReadTx) isNearOpposite(records []attendance.Sighting, i int, claims []a
 	})
 }
 
-// repeatsOf returns the check-ins that the record x stands for: its duplicates, and its own. A check-in that several
+// repeatsOf returns the check-ins that a record stands for: its duplicates, and its own. A check-in that several
 // nodes have received appears once, at its earliest time. The result is empty for a record without duplicates.
-func (r *ReadTx) repeatsOf(x attendance.Sighting, user uint64) (all []attendance.Sighting, err error) {
-	trail := r.Trail(x.Seq, 0, MaxPage)
+func (r *ReadTx) repeatsOf(record, user uint64) (all []attendance.Sighting, err error) {
+	trail := r.Trail(record, 0, MaxPage)
 	if len(trail) == 0 {
 		return nil, nil
 	}
-	own, err := r.Event(x.Seq)
+	own, err := r.Event(record)
 	if err != nil {
 		return nil, err
 	}
@@ -123,6 +123,18 @@ func (r *ReadTx) repeatsOf(x attendance.Sighting, user uint64) (all []attendance
 		return nil, nil
 	}
 	return append(all, sightingOf(own, user)), nil
+}
+
+// LastSeen returns the time of the last check-in that a record stands for: its own, or one of its duplicates.
+func (r *ReadTx) LastSeen(record attendance.Record) (attendance.Millis, error) {
+	all, err := r.repeatsOf(record.ID, record.UserID)
+	if err != nil {
+		return 0, err
+	}
+	if len(all) == 0 {
+		return record.At, nil
+	}
+	return slices.MaxFunc(all, compareSightings).At, nil
 }
 
 // sightingOf returns the check-in of a user's event, at its own time.

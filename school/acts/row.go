@@ -299,7 +299,7 @@ func (w *writer) tap(e attendance.Event, t attendance.Tap) Line {
 	}
 	l := Line{Sentence: w.sentence(e, e.Type.String(), whom), Day: t.Day}
 	if t.CopyOf != 0 && isCheckIn(e) {
-		l.Sentence = w.sentence(e, "attendance.copy", whom)
+		l.Sentence = fill(w.lang.Text("log.earlier_copy"), whom)
 	}
 	if t.Day != w.dayOf(e) {
 		l.add(w.days(t.Day.Only()))

@@ -27,7 +27,7 @@ const (
 type Count struct {
 	Arrived int `json:"arrived"` // with an accepted check-in, or present by a mark or a correction
 	Left    int `json:"left"`    // with an accepted check-out
-	Present int `json:"present"` // who have arrived, and whose last record is no check-out
+	Present int `json:"present"` // who have arrived, and whose last check-in is no departure
 }
 
 // Totals are the counts of a day.
@@ -151,7 +151,7 @@ func (c *count) readRecords(tx source, seq uint64) error {
 		if r.ID > seq { // newer ones are read as events
 			continue
 		}
-		if err := c.addRecord(tx, r); err != nil {
+		if err := c.addStored(tx, r); err != nil {
 			return err
 		}
 	}
@@ -250,10 +250,7 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 
 	switch d := e.Detail.(type) {
 	case attendance.Tap: // a check-in or check-out
-		if record, ok := e.Record(); ok && c.firstDay() <= d.Day && d.Day <= c.day {
-			return c.addRecord(tx, record)
-		}
-		return nil
+		return c.addCheckIn(tx, e.Type, d)
 	case attendance.GroupChange:
 		if !c.atNight {
 			c.regroup(tx, e.Type, d)
@@ -281,6 +278,27 @@ func (c *count) addEvent(tx source, e attendance.Event) error {
 	return nil
 }
 
+// addCheckIn counts a record, or a duplicate that may be the person's last check-in. It returns store.ErrRebuild for an
+// earlier copy, because that moves a check-in that is counted already.
+func (c *count) addCheckIn(tx source, typ attendance.EventType, tap attendance.Tap) error {
+	if !typ.MakesRecord() && !tap.MayReverse {
+		return nil
+	}
+	if tap.CopyOf != 0 {
+		return store.ErrRebuild
+	}
+
+	record := attendance.Record{UserID: tap.UserID, Kind: tap.Kind, At: tap.At - tap.Delta}
+	day := tap.Day
+	if tap.MayReverse { // A duplicate counts for the day of its record.
+		day = tx.DayAt(record.At)
+	}
+	if day < c.firstDay() || day > c.day {
+		return nil
+	}
+	return c.addRecord(tx, record, tap.At)
+}
+
 // regroup counts the people who have joined or left a group in their present groups.
 func (c *count) regroup(tx source, typ attendance.EventType, d attendance.GroupChange) {
 	changed := slices.Concat(d.AddedMembers, d.RemovedMembers)
@@ -302,11 +320,21 @@ func (c *count) firstDay() attendance.Day {
 	return c.day
 }
 
-// addRecord counts a record if it belongs to the day of its user's running session.
+// addStored counts a stored record, together with its duplicates.
+func (c *count) addStored(tx source, r attendance.Record) error {
+	last, err := tx.LastSeen(r)
+	if err != nil {
+		return err
+	}
+	return c.addRecord(tx, r, last)
+}
+
+// addRecord counts a record if it belongs to the day of its user's running session. last is the time of the last
+// check-in that the record stands for.
 //
 // The groups in tx may be newer than the record; the event that changed
 // them comes later and makes the counter read them again.
-func (c *count) addRecord(tx source, r attendance.Record) error {
+func (c *count) addRecord(tx source, r attendance.Record, last attendance.Millis) error {
 	if c.atNight {
 		f, err := c.scheduleOf(tx, r.UserID)
 		if err != nil {
@@ -319,9 +347,9 @@ func (c *count) addRecord(tx source, r attendance.Record) error {
 	}
 	c.change(tx, r.UserID, func(p *person) {
 		if r.Kind == attendance.In {
-			p.in = max(p.in, r.At)
+			p.in = max(p.in, last)
 		} else {
-			p.out = max(p.out, r.At)
+			p.out = max(p.out, last)
 		}
 	})
 	return nil
@@ -390,7 +418,7 @@ func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Mi
 			if err != nil {
 				return stats, Count{}, err
 			}
-			if err := c.addRecord(source{tx, register, now}, r); err != nil {
+			if err := c.addStored(source{tx, register, now}, r); err != nil {
 				return stats, Count{}, err
 			}
 			if tap, _ := e.Detail.(attendance.Tap); !c.atNight || tap.Day == day {

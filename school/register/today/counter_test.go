@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/register/today"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
@@ -75,7 +76,13 @@ func (s *testState) want() today.Totals {
 			for _, r := range page {
 				people[r.UserID] = true
 				times := map[attendance.Kind]map[uint64]attendance.Millis{attendance.In: in, attendance.Out: out}[r.Kind]
-				times[r.UserID] = max(times[r.UserID], r.At)
+				for _, seq := range append(tx.Trail(r.ID, 0, store.MaxPage), r.ID) { // its duplicates, and itself
+					e, err := tx.Event(seq)
+					if err != nil {
+						return err
+					}
+					times[r.UserID] = max(times[r.UserID], e.Detail.(attendance.Tap).At)
+				}
 			}
 			if q.Before = next; next.IsZero() {
 				break
@@ -173,6 +180,29 @@ func TestWholeDay(t *testing.T) {
 		t.Errorf("the day in Honolulu is %s", got)
 	}
 	s.check("in Honolulu")
+}
+
+func TestPresentFollowsReturnsAndEarlierCopies(t *testing.T) {
+	s := newSite(t, t)
+	s.people(1)
+	send := func(key string, kind attendance.Kind, ago time.Duration, present int) {
+		t.Helper()
+		s.Clock.Advance(time.Minute)
+		body := attendance.CheckIn{UserID: 1, Kind: kind, Age: attendance.Millis(ago.Milliseconds())}
+		command := attendance.SystemCommand("n1", key, body)
+		_, err := s.Propose(t.Context(), cluster.Request{Command: command, ReceivedAt: s.Clock.Now().Add(-ago)})
+		s.Must(err)
+
+		followed := s.totals().People.Present
+		s.counter = today.Counter{}
+		if loaded := s.totals().People.Present; followed != present || loaded != present {
+			t.Errorf("after %s, %d are present, and %d after a restart, want %d", key, followed, loaded, present)
+		}
+	}
+	send("arrival", attendance.In, 0, 1)
+	send("mistake", attendance.Out, 0, 0)
+	send("return", attendance.In, 0, 1)
+	send("return", attendance.In, 150*time.Second, 0) // Another node received it before the departure.
 }
 
 // A long day is read in several steps while new events arrive. After that only new events are read.
