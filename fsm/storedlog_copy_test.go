@@ -40,7 +40,10 @@ func TestStoredLogIgnoresADuplicateAfterADeparture(t *testing.T) {
 				return 0, err
 			}
 			_, facts, err := register.Read(2)
-			return len(facts.Records), err
+			if err != nil {
+				return 0, err
+			}
+			return len(facts.Records), nil
 		})
 	})
 }

@@ -151,7 +151,8 @@ func (m *Mirror) enqueue(ctx context.Context, id attendance.ClusterID, e store.O
 	if err != nil {
 		return err
 	}
-	name, queue, inspector := taskID(e.Command, e.Receipt.Origin), redis.QueueOf(id), m.cfg.Redis.Inspector
+	name := taskID(e.Command, e.Receipt.Origin)
+	queue, inspector := redis.QueueOf(id), m.cfg.Redis.Inspector
 	_, err = m.cfg.Redis.Tasks.EnqueueContext(ctx, asynq.NewTask(taskType, payload), asynq.TaskID(name), asynq.Queue(queue),
 		asynq.MaxRetry(math.MaxInt32), asynq.Timeout(taskTimeout), asynq.ProcessIn(m.paced(CheckAfter)))
 	if !errors.Is(err, asynq.ErrTaskIDConflict) {
