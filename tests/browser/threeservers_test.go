@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -178,7 +179,14 @@ func TestPhonesKeepTheirFirstReceiptThroughALostQuorum(t *testing.T) {
 		}
 		received := time.Now()
 
+		// The next receipt must be so much later that the cluster tells the two apart.
 		s.servers[2].server.Kill()
+		eventually(t, func() error {
+			if time.Since(received) < 2*time.Second {
+				return errors.New("the outage is too short")
+			}
+			return nil
+		})
 		for i, next := range order {
 			s.restart(s.servers[next])
 			for p := range phones {
