@@ -58,7 +58,9 @@ type client struct {
 	caughtUp atomic.Bool   // it once was within MaxBehind of the newest event
 	writing  atomic.Bool   // a blocking write is in progress
 
-	pongAt atomic.Int64 // written by readLoop
+	// Written by readLoop.
+	pongAt    atomic.Int64 // time of the last pong
+	messageAt atomic.Int64 // time of the last message; 0 before the first
 
 	mu    sync.Mutex
 	busy  bool // the flush runs
@@ -187,13 +189,25 @@ func (c *client) check(now time.Duration, wall time.Time, head uint64) {
 
 	// Wake the flush to retry the hello, to send a ping, or to send a mark after events that were filtered out.
 	due := !c.started.Load() // Without a hello, the client waits for this node to catch up.
-	if since(&c.pingedAt) >= l.PingEvery && now-c.connectedAt >= l.PingEvery {
+	// A page sends a message every 2 s, so its silence is the first sign of a lost network.
+	hasFallenSilent := c.messageAt.Load() > c.pingedAt.Load() && since(&c.messageAt) >= l.Silence
+	if hasFallenSilent || since(&c.pingedAt) >= l.PingEvery && now-c.connectedAt >= l.PingEvery {
 		c.enqueue(func(t *todo) { t.ping = true })
 		due = true
 	}
 	if due || c.filtered() && head > c.lastSent.Load() && since(&c.markedAt) >= l.MarkEvery {
 		c.wake()
 	}
+}
+
+// isUnresponsive reports whether the client has sent nothing since a ping that is older than Limits.Silence.
+//
+// For example, a phone sends its last message at 07:00:00, and gets a ping at 07:00:03. It is unresponsive from
+// 07:00:06, and is disconnected at 07:00:11.
+func (c *client) isUnresponsive(now time.Duration) bool {
+	pingedAt := c.pingedAt.Load()
+	heardAt := max(c.pongAt.Load(), c.messageAt.Load())
+	return pingedAt > heardAt && now-time.Duration(pingedAt) > c.hub.cfg.Limits.Silence
 }
 
 // filtered reports whether the client gets only some of the events.

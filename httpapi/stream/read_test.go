@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -282,6 +283,39 @@ func TestVanishedClientIsRemoved(t *testing.T) {
 			t.Fatal("a client that answers pings was dropped")
 		}
 	}
+}
+
+func TestSilentPageIsOfflineUntilItResponds(t *testing.T) {
+	s := serve(t, Limits{PingEvery: time.Hour, PongWithin: time.Hour, Silence: time.Millisecond, Tick: time.Millisecond})
+	awaitPeople := func(want map[uint64]int) {
+		t.Helper()
+		timeout := time.After(time.Minute)
+		for !maps.Equal(s.hub.People(), want) {
+			select {
+			case <-timeout:
+				t.Fatalf("the people are %v, want %v", s.hub.People(), want)
+			case <-time.After(time.Millisecond):
+			}
+		}
+	}
+	page, listener := s.dial(t, "user=1"), s.dial(t, "user=2")
+	readText(t, page)
+	readText(t, listener)
+
+	// Neither client reads, so neither answers a ping. Only the one that has sent a message gets an early ping.
+	if err := page.WriteMessage(websocket.TextMessage, []byte(`{"t":"ping"}`)); err != nil {
+		t.Fatal(err)
+	}
+	awaitPeople(map[uint64]int{2: 1})
+
+	go func() {
+		for {
+			if _, _, err := page.ReadMessage(); err != nil {
+				return
+			}
+		}
+	}()
+	awaitPeople(map[uint64]int{1: 1, 2: 1})
 }
 
 // Clients that do not read are closed, and the others get all events.
