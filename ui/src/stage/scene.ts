@@ -50,12 +50,29 @@ export function failoverOf(scene: Scene): Failover | undefined {
  * causeOf returns the first fault that has removed the leader or its majority, and that still lasted when the fault
  * last began. It returns undefined if the leader was not affected.
  */
-function causeOf({ faults, summary }: Scene, last: Fault): Fault | undefined {
+function causeOf(scene: Scene, last: Fault): Fault | undefined {
+  const { faults, summary } = scene;
   const since = summary.elections.filter((e) => e.at <= last.at).pop()?.at ?? -Infinity;
   const leader = leaderAt(summary.elections, last.at);
-  const isVoter = (node: string): boolean => summary.members.some(({ id, voter }) => id === node && voter);
-  const countAway = (at: number): number => new Set(faults.filter((f) => isVoter(f.node) && f.at <= at && at < f.until).map((f) => f.node)).size;
-  return faults.find((f) => f.at >= since && f.until > last.at && (f.node === leader || 2 * countAway(f.at) >= summary.voters));
+  const lacksMajority = (at: number): boolean => {
+    const voters = votersAt(scene, at);
+    const away = voters.filter((id) => faults.some((f) => f.node === id && f.at <= at && at < f.until));
+    return away.length > 0 && 2 * away.length >= voters.length;
+  };
+  return faults.find((f) => f.at >= since && f.until > last.at && (f.node === leader || lacksMajority(f.at)));
+}
+
+/**
+ * votersAt returns the nodes that were voters at a time, so that a later change of the members does not alter the story
+ * of an outage. For the time before the page was opened, a node counts as added if its process started later without a
+ * fault that explains the start.
+ */
+function votersAt({ faults, summary }: Scene, at: number): string[] {
+  const isAddedLater = (id: string): boolean => {
+    const started = Date.parse(summary.members.find((member) => member.id === id)?.started_at ?? "");
+    return started > at && !faults.some((f) => f.node === id && f.at <= started);
+  };
+  return summary.seats.filter(({ id, from, until }) => from <= at && at < until && !isAddedLater(id)).map(({ id }) => id);
 }
 
 /** leaderAt returns who led at a time, as far as the elections show it. */

@@ -251,3 +251,14 @@ test("after two elections, the headline and the story name the same successor", 
     expect(shown.steps.slice(2, 4)).toEqual(["57 ms n2 became the leader of term 3", "900 ms n3 became the leader of term 4"]);
   }
 });
+
+test("an outage keeps its length after servers are added or removed, also on a page that is opened later", () => {
+  const faults = [fault("n2", "killed", 10_000, 85_000), fault("n3", "killed", 10_000, 85_000), fault("n1", "killed", 80_800, 90_000)];
+  const won = { term: 5, leader: "n3", called_at: iso(86_200), at: iso(86_300), leaderless_ms: 700 };
+  const nodes = { n1: { started_at: iso(89_900) }, n4: { started_at: iso(95_000) }, n5: { started_at: iso(96_000) } };
+  const shown = (show, now, up) => show({ now, up, ids: up.split(" "), leader: "n3", elections: [first, won], nodes, morning: { faults } }).figure;
+
+  const open = page();
+  const figures = [shown(open, 91_000, "n1 n2 n3"), shown(open, 97_000, "n1 n2 n3 n4 n5"), shown(open, 98_000, "n1 n3 n4 n5")];
+  expect([...figures, shown(page(), 97_000, "n1 n2 n3 n4 n5")]).toEqual(Array(4).fill("76.3 s without a leader"));
+});

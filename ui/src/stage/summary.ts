@@ -74,11 +74,19 @@ export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped"
 /** Link is the connection that one node opens to another. */
 type Link = [from: string, to: string];
 
+/** Seat is a period in which a node was a voter. from is -Infinity if it began before the page was opened. */
+export interface Seat {
+  id: string;
+  from: number;
+  until: number; // Infinity while it lasts
+}
+
 export interface Summary {
   at: number; // of the newest view
   verdict: Verdict;
   leader: string; // "" for none
   voters: number;
+  seats: Seat[]; // also those that have ended while the page was open
   // canLose is how many more voters may fail. It is negative without a quorum.
   canLose: number;
   members: Member[]; // by name
@@ -145,8 +153,19 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
     blocked: [...alive.values()].flatMap(blockedLinks).find((link) => !link.some((id) => cut.has(id))),
     leader: canLose < 0 ? "" : leader, // A leader notices the loss of its majority only after its lease.
     voters: voters.length,
+    seats: seatsOf(voters.map(({ id }) => id), last?.seats ?? [], at),
     seq: Math.max(0, ...members.map((member) => member.seq)),
   };
+}
+
+/** seatsOf ends the known seats of the nodes that no longer vote, and adds a seat for each new voter. */
+function seatsOf(voters: string[], known: Seat[], at: number): Seat[] {
+  if (voters.length === 0) return known; // No view lists the members.
+  const added = voters.filter((id) => !known.some((seat) => seat.id === id && seat.until === Infinity));
+  return [
+    ...known.map((seat) => (voters.includes(seat.id) ? seat : { ...seat, until: Math.min(seat.until, at) })),
+    ...added.map((id) => ({ id, from: known.length > 0 ? at : -Infinity, until: Infinity })),
+  ];
 }
 
 /** blockedLinks returns the connections from or to a view's node that fail although both nodes run. */
