@@ -359,6 +359,12 @@ func TestErasedPeopleAndDeletedGroupsHaveNoName(t *testing.T) {
 	)
 }
 
+func TestDismissalShowsItsReason(t *testing.T) {
+	s := newSchool(t)
+	s.do(ratna, attendance.Audit{Action: "queue.dismissed", Subject: "n1/7", Note: "entered by hand"})
+	s.want(changes, "Ratna dismissed queue entries | “entered by hand”")
+}
+
 func TestFilters(t *testing.T) {
 	s := newSchool(t)
 	const (

@@ -290,28 +290,3 @@ func (w *writer) reason(r attendance.Reason) string {
 	}
 	return cmp.Or(w.lang.Text("reason."+r.String()), w.lang.Text("why."+r.String()), r.String())
 }
-
-// tap describes a check-in, or a later decision about it.
-func (w *writer) tap(e attendance.Event, t attendance.Tap) Line {
-	whom := plain(w.lang.Text("log.no_holder"))
-	if t.UserID != 0 {
-		whom = w.pupil(t.UserID, t.Day)
-	}
-	l := Line{Sentence: w.sentence(e, e.Type.String(), whom), Day: t.Day}
-	if t.CopyOf != 0 && isCheckIn(e) {
-		l.Sentence = fill(w.lang.Text("log.earlier_copy"), whom)
-	}
-	if t.Day != w.dayOf(e) {
-		l.add(w.days(t.Day.Only()))
-	}
-	l.add(w.passage(t.Kind, w.clock(attendance.Minute(t.Minute))), w.reason(t.Reason), quoted(t.Note))
-	return l
-}
-
-// passage returns the words for the time of an arrival or a departure.
-func (w *writer) passage(kind attendance.Kind, at string) string {
-	if kind == attendance.Out {
-		return w.lang.Text("log.out", at)
-	}
-	return w.lang.Text("log.in", at)
-}

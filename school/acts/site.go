@@ -47,6 +47,9 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 	if _, isUse := access.UseFromHome(e); isUse {
 		l.add(n.Note)
 	}
+	if topicOf(n) == "queue" && e.Principal.Kind == attendance.UserPrincipal { // The administrator has typed the note.
+		l.add(quoted(n.Note))
+	}
 	return l
 }
 

@@ -93,6 +93,7 @@ type writer struct {
 	tx      *access.Scope
 	lang    Language
 	earlier map[uint64]attendance.Detail // the version before each change, by the sequence number of its event
+	reviews map[uint64]bool              // the events that wait for a review; nil until a row needs them
 	err     error
 }
 

@@ -29,7 +29,7 @@ func TestAuditPageKeepsItsOldParameters(t *testing.T) {
 		t.Error("the newest act is not the first")
 	}
 	wantAbsent(t, show("who=ani&event_type=attendance.duplicate&node_id=n1", duplicate),
-		texttest.Phrase(t, "deed.attendance.accepted.own", " absen")+"<", changed)
+		" "+texttest.Phrase(t, "log.checked_in", "absen")+"<", changed)
 	show("node_id=n7", "Tidak ada kegiatan yang cocok.")
 	show("at=999999", changed)
 	w.wantPage(w.get(adminID, "/admin/audit?event_type=party"), http.StatusBadRequest, `id="wrong-event_type"`)
