@@ -7,6 +7,7 @@ import (
 
 func TestHomeIsWellOnlyIfNoClosedMonthHasChanged(t *testing.T) {
 	p := mustLoad(t, false)
+	f := Frame{Lang: English, User: &User{Name: "Ratna", Role: "admin"}, Pulse: Pulse{Node: "n1", Leader: "n1"}}
 	for _, tc := range []struct {
 		changed ChangedMonths
 		isWell  bool
@@ -15,11 +16,11 @@ func TestHomeIsWellOnlyIfNoClosedMonthHasChanged(t *testing.T) {
 		{ChangedMonths{Months: []DraftMonth{{Groups: []string{"7A"}}}}, false},
 		{ChangedMonths{Unchecked: 1}, false},
 	} {
-		page, err := p.Render("AdminHome", Frame{Lang: English}, AdminHome{Changed: tc.changed})
+		page, err := p.Render("AdminHome", f, AdminHome{Changed: tc.changed})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Contains(string(page), "All is well"); got != tc.isWell {
+		if got := strings.Contains(string(page), `id="healthy"`); got != tc.isWell {
 			t.Errorf("%+v: all is well: %t, want %t", tc.changed, got, tc.isWell)
 		}
 	}

@@ -37,7 +37,7 @@ type Frame struct {
 	IsSinglePC    bool      // the school has one server, and is no demo
 	HasOneServer  bool      // the pages omit the names of nodes and their latency
 	NoGate        bool      // pupils do not check in at a gate, so no page offers cards
-	Warnings      []Warning // for an administrator
+	Warnings      []Warning // the reminders of setup steps, for an administrator; Pulse has all other warnings
 	Snapshot      bool      // the page shows attendance without refreshing it, and is safe to reload
 
 	// Directory tells the page's JavaScript where to turn when the server fails, in JSON. It is "" on a page that the
@@ -88,32 +88,6 @@ type User struct {
 	// Login is the user name that is filled in when the user must sign in again.
 	Login       string
 	NonTeaching bool
-}
-
-// Pulse is the state of the cluster, which every page shows in one line.
-type Pulse struct {
-	Node   string // node that serves the page
-	Epoch  string // changes with each restore, after which phones resend their forms
-	Leader string // "" if there is none
-	// Worst is the most serious problem that the health check has found, for an administrator. It is nil if the check
-	// has found nothing, or only reminders.
-	Worst *Warning
-	// HasReminders reports whether a finding waits for a setup step. No page may then say that all is well.
-	HasReminders bool
-	// School identifies the school, and stays the same after a restore from a backup. Browsers send what they have
-	// stored only to the same school.
-	School     string
-	IsRestored bool // whether the school has had an earlier epoch
-	// Time is the server's time. JavaScript compares it with the browser's time, unless TimeIsChecked is set.
-	Time time.Time
-	// TimeIsChecked turns that comparison off. It is set if a time source has confirmed the time, or if the time is
-	// already known to be in doubt.
-	TimeIsChecked bool
-	// Incomplete is why check-ins may be missing, such as "disk_full". It selects the text incomplete.KEY, and is "" if
-	// all check-ins are there.
-	Incomplete string
-	// OnlyTime reduces the line to the time. It is set on a page that shows the state of the servers in its content.
-	OnlyTime bool
 }
 
 // Live describes the data of a page that a stream updates.

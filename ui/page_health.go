@@ -18,6 +18,8 @@ type Warning struct {
 	Grave  bool   // red instead of amber
 	Step   string // key of the setup step that fixes it; "" for none
 
+	// Stops reports whether check-ins are refused or queued because of the problem.
+	Stops bool
 	// NamesCards adds a sentence about the pupils' cards. It is set after a restore from a backup, in a school whose
 	// pupils check in at a gate.
 	NamesCards bool

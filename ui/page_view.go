@@ -71,6 +71,10 @@ var viewFuncs = map[string]any{
 		v.Warnings = warnings
 		return v
 	},
+	"sayswell": func(says bool, v view) view {
+		v.Pulse.SaysWell = says
+		return v
+	},
 	"full": func(v view) view {
 		v.Full = true
 		return v

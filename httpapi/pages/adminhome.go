@@ -67,7 +67,6 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	})
 
 	t.complete()
-	d.Stale = d.Live.Stale
 	d.Untold = t.untold(0, "")
 	if err != nil {
 		return err

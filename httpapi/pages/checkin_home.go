@@ -350,10 +350,8 @@ func (s *Site) pulsePart(r *auth.Request) error {
 		return err
 	}
 	f := s.frameWith(r, status)
-	f.Pulse.OnlyTime = r.HTTP.URL.Query().Get("only") == "time"
-	if !f.Pulse.OnlyTime {
-		s.addVerdict(r, &f)
-	}
+	f.Pulse.ReadQuery(r.HTTP.URL.Query())
+	s.addVerdict(r, &f)
 	return s.send(r, http.StatusOK, "pulse", f, nil)
 }
 

@@ -205,8 +205,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	if err := s.addDirectory(r, servers, &f); err != nil {
 		return err
 	}
-	// Add the health status. Warn if times on the page's days await correction after a wrong server clock.
-	s.addVerdict(r, &f)
+	f.Pulse.ListsWarnings = showsWarnings(f.Here)
+	// Warn if times on the page's days await correction after a wrong server clock.
 	f.HasShiftedDays = f.Pulse.Incomplete == "" && s.Doubts().Shifted.Days.Overlaps(days)
 	// Read the school's name and settings, and a teacher's tabs. hidden lists the pages that the school does not use.
 	var hidden []string
@@ -252,16 +252,17 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 			f.FormPage = ""
 		}
 	case ui.SignIn:
-		f.User, f.Warnings = nil, nil // Another user may be signed in.
+		f.User = nil // Another user may be signed in.
 		f.HereParams = map[string]string{"next": page.Next, "login": r.HTTP.URL.Query().Get("login")}
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()
 	case ui.Cluster, ui.Replicas: // Their live content shows the cluster's status.
-		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
+		f.Pulse.OnlyTime = true
 	case ui.SinglePC: // Its content shows the whole health status.
-		f.Pulse.OnlyTime, f.Warnings = true, nil
+		f.Pulse.OnlyTime, f.Pulse.ListsWarnings = true, false
 		f.IsCopy = false
 	}
+	s.addVerdict(r, &f)
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }
 

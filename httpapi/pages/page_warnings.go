@@ -57,8 +57,7 @@ func showsWarnings(path string) bool {
 	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, clusterPath}, path)
 }
 
-// onStage lists the findings that the stage, the live diagram on the Servers page, shows itself. A static warning about
-// them would be stale a second later.
+// onStage lists the findings that the stage, the live diagram on the Servers page, shows itself.
 var onStage = []string{"starting", "no_quorum", "no_leader", "stalled", "server_out", "queued"}
 
 // besideStage returns the warnings to show above the live diagram. It omits those in onStage, and removes links to the
@@ -75,24 +74,65 @@ func besideStage(all []ui.Warning) (shown []ui.Warning) {
 	return shown
 }
 
-// addVerdict adds the health status to an administrator's frame. A finding about an unfinished setup step, such as the
-// backups, may last for weeks. It is therefore only a reminder: the page header never shows it as the worst finding.
-func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
-	if !f.Admin() {
-		return
-	}
-	all := s.verdict(r)
-	if i := slices.IndexFunc(all, func(w ui.Warning) bool { return w.Step == "" }); i >= 0 {
-		f.Pulse.Worst = &all[i]
-	}
-	f.Pulse.HasReminders = slices.ContainsFunc(all, func(w ui.Warning) bool { return w.Step != "" })
-	if showsWarnings(f.Here) { // Every page already has a banner for a restored copy.
-		f.Warnings = slices.DeleteFunc(slices.Clone(all), func(w ui.Warning) bool { return w.Key == "copy" })
-	}
+// explanations maps a reason why check-ins may be missing to the findings that explain it. A finding that stops
+// check-ins explains every reason.
+var explanations = map[string][]string{
+	"node_away": {"server_out", "blocked"}, "behind": {"lags"}, "queued": {"queued"}, "set_aside": {"set_aside"},
+	"wrong_time": {"shift"},
 }
 
-// verdict returns the health status in the form that pages show.
-func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r.Context(), s.findings(r)) }
+// indexOfOutage returns the index of the warning that explains the pulse's banner, or -1 if there is no banner or no
+// such warning.
+func indexOfOutage(p *ui.Pulse, all []ui.Warning) int {
+	if p.OnlyTime || p.Incomplete == "" && p.Leader != "" {
+		return -1
+	}
+	return slices.IndexFunc(all, func(w ui.Warning) bool {
+		return w.Stops || slices.Contains(explanations[p.Incomplete], w.Key)
+	})
+}
+
+// addVerdict adds the health status to an administrator's frame. A finding about an unfinished setup step, such as the
+// backups, may last for weeks. It is therefore only a reminder, and stands in the page's content. All other findings
+// belong to the pulse, which refreshes itself.
+func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
+	p := &f.Pulse
+	if !f.Admin() || p.OnlyTime && !p.ListsWarnings {
+		return
+	}
+	found := s.findings(r)
+	if f.IsSinglePC {
+		found = forSinglePC(found)
+	}
+	var current, reminders []ui.Warning
+	for _, w := range s.warnings(r.Context(), found) {
+		if w.Step == "" {
+			current = append(current, w)
+		} else {
+			reminders = append(reminders, w)
+		}
+	}
+	p.HasReminders = len(reminders) > 0
+	if len(current) > 0 {
+		p.Worst = new(current[0])
+	}
+
+	// The finding that explains an outage replaces the general banner about it.
+	if i := indexOfOutage(p, current); i >= 0 {
+		p.Outage = new(current[i])
+		current = slices.Delete(current, i, i+1)
+	}
+	if !p.ListsWarnings {
+		return
+	}
+
+	// Every page already has a banner for a restored copy.
+	p.Warnings = slices.DeleteFunc(current, func(w ui.Warning) bool { return w.Key == "copy" })
+	if p.OnlyTime {
+		p.Warnings = besideStage(p.Warnings)
+	}
+	f.Warnings = reminders
+}
 
 // findings returns the health status as the school sees it. A failure to compute it is one of its findings.
 func (s *Site) findings(r *auth.Request) health.Verdict {
@@ -116,6 +156,7 @@ func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning
 	for _, f := range v {
 		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], clusterPath), Grave: f.Level >= health.Grave}
 		w.Step = fixingSteps[f.Key]
+		w.Stops = f.Level == health.Stopping
 		// After a restore, a school whose pupils check in at the entrance is also told about their card scans.
 		w.NamesCards = f.Key == "restored" && hasGate
 		for _, value := range f.Values {
@@ -138,7 +179,7 @@ func (s *Site) healthRoutes() []auth.Route {
 // sendHealth responds with the health status as text, for hadir health: "ok" unless a finding is grave, and then one
 // line for each finding.
 func (s *Site) sendHealth(r *auth.Request) error {
-	all := s.verdict(r)
+	all := s.warnings(r.Context(), s.findings(r))
 	var text strings.Builder
 	if len(all) == 0 || !all[0].Grave {
 		text.WriteString("ok\n")

@@ -31,6 +31,18 @@ var pcFindings = map[string]string{
 	"disk_slow": "pc_disk_slow",
 }
 
+// forSinglePC returns each finding once, in its variant for a single PC.
+func forSinglePC(v health.Verdict) health.Verdict {
+	var renamed health.Verdict
+	for _, f := range v {
+		f.Key = cmp.Or(pcFindings[f.Key], f.Key)
+		if !renamed.Has(f.Key) {
+			renamed = append(renamed, f)
+		}
+	}
+	return renamed
+}
+
 // readSinglePC fills the status page of a single server. Values that it cannot read are shown as unknown.
 func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	if err := s.readCluster(r, &d.Cluster); err != nil {
@@ -86,17 +98,9 @@ func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 	return zone, err
 }
 
-// pcWarnings returns each finding once, with a link only if that leads to another page which the user may open.
+// pcWarnings returns the findings, each with a link only if that leads to another page which the user may open.
 func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
-	var renamed health.Verdict
-	for _, f := range v {
-		f.Key = cmp.Or(pcFindings[f.Key], f.Key)
-		if !renamed.Has(f.Key) {
-			renamed = append(renamed, f)
-		}
-	}
-
-	all := s.warnings(r.Context(), renamed)
+	all := s.warnings(r.Context(), forSinglePC(v))
 	for i, w := range all {
 		mayOpen := r.Kind() == access.Admin || strings.HasPrefix(w.Href, guide.Path) // Anyone may read the guide.
 		if w.Href == clusterPath || !mayOpen {

@@ -122,11 +122,11 @@ func TestAcceptanceReadsAreLocalAndEventual(t *testing.T) {
 
 	p.open("/records")
 	p.awaitRow(user, clockOf(r.Timestamp), "Arrived")
-	p.await(syncState("no-quorum"))
-	p.await(shows("#sync", "n2 has no quorum"))
+	p.await(shows(".pulse .outage", "No answer from n1, n3", "Check-ins may be missing"))
+	p.await(syncState("connected"))
 	n2, queued := d.admin.At(d.url("n2")), api.CheckIn{Type: "in", UserID: d.student(t).ID}
 	must(t, n2.Call(within(t, patience), http.MethodPost, "/api/v1/checkins", api.NewKey(), queued, nil))
-	p.awaitMatch("#sync", "n2 has no quorum · 1 queued")
+	p.awaitMatch("#sync", "Connected · 1 queued")
 
 	eventually(t, func() error {
 		var local struct {

@@ -135,7 +135,8 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 	}))
 	for _, path := range []string{"/groups/1", "/dashboard", fmt.Sprintf("/desk?q=%%23%d", found.ID)} {
 		p.open(path)
-		p.awaitText("p.alert[data-seq]", "As of")
+		p.awaitText("p[data-seq]", "As of")
+		p.awaitText(".pulse .incomplete", "Check-ins may be missing")
 	}
 	p.click(row("found", found) + " .grow")
 	p.clickWhenLoaded("#day button[value=in]")

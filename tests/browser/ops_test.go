@@ -29,9 +29,12 @@ func execSQLite(t *testing.T, file, statement string) {
 	}))
 }
 
+const countOfAlarms = `[...document.querySelectorAll(".alert, .banner, .state.bad, .state.warn, .lost")]
+	.filter((el) => el.checkVisibility()).length`
+
 // TestQueueAndExportPagesUpdateThemselves checks that both pages show an event that a database
 // refuses until a retry succeeds, and that the queue page shows check-ins that wait for a quorum.
-// The pages must update without a reload.
+// The overview announces that outage once. The pages must update without a reload.
 func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
@@ -92,7 +95,13 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	phone.click(checkInButton)
 	phone.awaitReceipt("recorded")
 	queue.await(text("1 waiting") + " && " + text("not responding"))
+	overview := newTab(t, d, demo.node(0))
+	overview.open("/dashboard")
+	overview.forbidReload()
+	overview.await(shows(".outage", "No answer from n2, n3") + " && " + syncState("connected"))
+	overview.await(countOfAlarms + " === 1")
 	demo.restart(t)
+	overview.await(countOfAlarms + " === 0 && " + syncState("live"))
 	phone.awaitReceipt("accepted")
 	queue.await("!" + text("waiting\\n") + " && [...document.querySelectorAll('.outbox .chip.good')].length === 3")
 	queue.await(text("99% at most") + " && window.sameVisit === 2")

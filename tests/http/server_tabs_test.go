@@ -75,14 +75,14 @@ func TestHeaderLeavesTheStateToTheStage(t *testing.T) {
 		s.Nodes[1].Reachable, s.Nodes[2].Reachable = false, false
 	})
 	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.NoLeader | incomplete.Queued })
-	wantParts(t, s.open("/pulse"), `class="state`, `class="banner`)
+	wantParts(t, s.open("/pulse"), `data-warning="no_quorum"`)
 
 	page := s.open("/cluster")
-	wantParts(t, page, `data-poll="/pulse?only=time"`, `data-warning="disk_low"`)
+	wantParts(t, page, `data-poll="/pulse?only=time&amp;with=warnings"`, `data-warning="disk_low"`)
 	wantAbsent(t, page, `data-warning="no_quorum"`, `data-warning="queued"`)
-	for _, part := range []string{headerOf(page), s.open("/pulse?only=time")} {
-		wantParts(t, part, "data-server-time")
-		wantAbsent(t, part, `class="state`, `class="banner`)
+	for _, part := range []string{headerOf(page), s.open("/pulse?only=time&with=warnings")} {
+		wantParts(t, part, "data-server-time", `data-warning="disk_low"`)
+		wantAbsent(t, part, `class="state`, `class="banner`, `data-warning="no_quorum"`)
 	}
 }
 

@@ -8,6 +8,7 @@ export interface Connection {
   node?: string; // undefined while the stream is lost
   status?: NodeStatus; // undefined until the node has answered
   hasEnded?: boolean; // the stream will not be connected again
+  isAnnounced?: boolean; // the page's header announces an outage, which the indicator must not repeat
   asOf: string; // the time of day until which the page is known to be complete
 }
 
@@ -18,23 +19,25 @@ export interface Indicator {
 
 type Text = (key: string, ...values: Array<string | number>) => string;
 
+const isCurrent = (status: NodeStatus): boolean => status.has_leader && !status.stale;
+
 /** indicatorOf returns what the indicator shows. A school with one server sees no node names and no latency. */
-export function indicatorOf({ node, status, hasEnded, asOf }: Connection, hasOneServer: boolean, text: Text): Indicator {
+export function indicatorOf({ node, status, hasEnded, isAnnounced, asOf }: Connection, hasOneServer: boolean, text: Text): Indicator {
   const joined = (...parts: Array<string | false | undefined>): string => parts.filter(Boolean).join(" · ");
   if (hasEnded) return { state: "ended", text: joined(text("sync.ended"), text("sync.as_of", asOf)) };
   if (node === undefined) return { state: "reconnecting", text: joined(text("sync.reconnecting"), text("sync.as_of", asOf)) };
-  if (!status) return { state: "connected", text: joined(text("sync.connected"), !hasOneServer && text("sync.via", node)) };
+  const via = !hasOneServer && text("sync.via", node);
+  if (!status) return { state: "connected", text: joined(text("sync.connected"), via) };
+  const queued = (status.queued ?? 0) > 0 && text("sync.queued", status.queued ?? 0);
+  if (isAnnounced && !isCurrent(status)) return { state: "connected", text: joined(text("sync.connected"), queued || via) };
   if (!status.has_leader) {
-    const what = hasOneServer ? text("sync.not_deciding") : text("sync.no_quorum", node);
-    const { queued = 0 } = status;
-    return { state: "no-quorum", text: joined(what, queued > 0 && text("sync.queued", queued)) };
+    return { state: "no-quorum", text: joined(hasOneServer ? text("sync.not_deciding") : text("sync.no_quorum", node), queued) };
   }
   if (status.stale) {
     return { state: "behind", text: joined(hasOneServer ? text("sync.not_deciding") : text("sync.behind", node), text("sync.as_of", asOf)) };
   }
-  if (hasOneServer) return { state: "live", text: text("sync.live") };
-  const latency = text("sync.ms", Math.max(1, Math.round(status.roundTrip)));
-  return { state: "live", text: joined(text("sync.live"), text("sync.via", node), latency) };
+  const latency = !hasOneServer && text("sync.ms", Math.max(1, Math.round(status.roundTrip)));
+  return { state: "live", text: joined(text("sync.live"), via, latency) };
 }
 
 /** indicate returns the part of a watcher that updates the indicator. Without data-always, it shows only warnings. */
@@ -42,20 +45,29 @@ export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "con
   const texts = new Texts(element.dataset["texts"] ?? "{}");
   const now = (): string => clock.exact(clock.now());
   let connection: Connection = { asOf: now() };
+  let wasCurrent: boolean | undefined; // in the last status, also of an earlier connection
+  const pulse = document.querySelector(".pulse");
 
   const show = (next: Connection): void => {
     connection = next;
-    const { state, text } = indicatorOf(connection, "singleServer" in element.dataset, (key, ...values) => texts.get(key, ...values));
+    const isAnnounced = Boolean(pulse?.querySelector(".banner, .outage"));
+    const { state, text } = indicatorOf({ ...connection, isAnnounced }, "singleServer" in element.dataset, (key, ...values) => texts.get(key, ...values));
     const warns = state !== "live" && state !== "connected";
     element.setAttribute("aria-live", warns ? "polite" : "off"); // A screen reader must not read each latency.
     element.dataset["state"] = state;
     element.hidden = !warns && !("always" in element.dataset);
     if (element.textContent !== text) element.textContent = text;
   };
+  pulse?.addEventListener("hadir:shown", () => connection.status && show(connection));
 
   return {
     connected: (node) => show({ asOf: connection.asOf, ...(node === undefined ? {} : { node }) }),
     ended: () => show({ asOf: connection.asOf, hasEnded: true }),
-    status: (status) => show({ ...connection, status, asOf: status.has_leader && !status.stale ? now() : connection.asOf }),
+    status: (status) => {
+      show({ ...connection, status, asOf: isCurrent(status) ? now() : connection.asOf });
+      // The stream learns of the start and the end of an outage before the pulse's next refresh.
+      if (wasCurrent === !isCurrent(status)) document.dispatchEvent(new CustomEvent("hadir:refresh"));
+      wasCurrent = isCurrent(status);
+    },
   };
 }

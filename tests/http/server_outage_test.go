@@ -1,0 +1,64 @@
+package http_test
+
+import (
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/incomplete"
+)
+
+var pulseAddress = regexp.MustCompile(`class="pulse" data-poll="([^"]*)"`)
+
+func TestOutageIsAnnouncedOnceInThePartThatRefreshes(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	for _, path := range []string{"/dashboard", "/admin", "/admin/checklist", "/records", "/admin/people"} {
+		s.setStatus(func(s *cluster.Status) {
+			s.Leader, s.Fresh.Stale = "", true
+			s.Nodes[1].Reachable, s.Nodes[2].Reachable = false, false
+		})
+		s.node.set(func(n *fakeNode) { n.incomplete = incomplete.NoLeader | incomplete.NodeAway })
+		page := s.open(path)
+		refresh := html.UnescapeString(pulseAddress.FindStringSubmatch(page)[1])
+		for _, shown := range []string{page, headerOf(page), s.open(refresh)} {
+			for _, alarm := range []string{"No answer from n2, n3", "Check-ins may be missing"} {
+				if n := strings.Count(shown, alarm); n != 1 {
+					t.Errorf("%s says %q %d times", path, alarm, n)
+				}
+			}
+			wantAbsent(t, shown, `class="state`, `class="banner`, "All is well")
+		}
+
+		s.setStatus(func(*cluster.Status) {})
+		s.node.set(func(n *fakeNode) { n.incomplete = 0 })
+		after := s.open(refresh)
+		wantAbsent(t, after, "data-warning", "Check-ins may be missing")
+		if got := strings.Contains(after, `id="healthy"`); got != (path == "/admin") {
+			t.Errorf("the refresh of %s says that all is well: %t", path, got)
+		}
+	}
+}
+
+func TestUnrelatedWarningKeepsTheReasonForMissingCheckIns(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) { s.Nodes[2].Reachable = false })
+	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.WrongTime })
+	wantParts(t, headerOf(s.open("/dashboard")), "a wrong clock waits", "Server n3 is down")
+}
+
+func TestWarningBeginsWithoutAReload(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	for _, path := range []string{"/dashboard", "/admin", "/admin/checklist", "/cluster"} {
+		s.setStatus(func(*cluster.Status) {})
+		refresh := html.UnescapeString(pulseAddress.FindStringSubmatch(s.open(path))[1])
+		s.setStatus(func(s *cluster.Status) { s.Nodes[0].DiskFree = 900 << 20 })
+		wantParts(t, s.open(refresh), `data-warning="disk_low"`)
+		wantAbsent(t, s.open(refresh), `class="state`, "All is well")
+		wantAbsent(t, string(s.get(teacherID, refresh).body), "data-warning", `id="healthy"`)
+	}
+}
