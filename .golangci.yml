@@ -230,6 +230,7 @@ linters:
             - github.com/hadir-school/hadir/redis
             - github.com/hadir-school/hadir/export/report
             - github.com/hadir-school/hadir/export/gateway
+            - github.com/hadir-school/hadir/export/copies
             - github.com/hadir-school/hadir/export/outbound
             - github.com/hadir-school/hadir/export/webhook
             - github.com/hadir-school/hadir/cluster

@@ -58,8 +58,6 @@ var (
 	errURL      = errors.New("malformed export URL: percent-encode special characters in the password")
 )
 
-const nodePlaceholder = "{node}"
-
 // ParseTarget parses an export URL. In the path of a SQLite file, {node} is replaced with the name
 // of this node; the target's name keeps {node}, so that the files of all nodes have one name.
 func ParseTarget(raw, node string) (Target, error) {
@@ -80,7 +78,7 @@ func parseMySQL(raw string) (Target, error) {
 		return Target{}, errURL // not err: it quotes the URL
 	case u.Fragment != "" || u.RawFragment != "":
 		return Target{}, errURL
-	case strings.Contains(u.Host+u.Path, nodePlaceholder):
+	case strings.Contains(u.Host+u.Path, report.NodePlaceholder):
 		return Target{}, errNode
 	}
 	t := Target{Kind: report.MySQL, user: u.User.Username(), database: strings.TrimPrefix(u.Path, "/"), tls: "preferred"}
@@ -121,10 +119,8 @@ func parseSQLite(raw, node string) (Target, error) {
 	if filepath.VolumeName(path[1:]) != "" { // /C:/folder, on Windows
 		file = path[1:]
 	}
-	return Target{
-		Kind: report.SQLite, path: strings.ReplaceAll(file, nodePlaceholder, node),
-		Name: targetName("sqlite://" + strings.ReplaceAll((&url.URL{Path: path}).EscapedPath(), "%7Bnode%7D", nodePlaceholder)),
-	}, nil
+	escaped := strings.ReplaceAll((&url.URL{Path: path}).EscapedPath(), "%7Bnode%7D", report.NodePlaceholder)
+	return Target{Kind: report.SQLite, path: report.Database(file, node), Name: targetName("sqlite://" + escaped)}, nil
 }
 
 // targetName returns the name of a target. A name that is too long is cut and ends in "~" and its

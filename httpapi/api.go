@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/copies"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/journal"
 	"github.com/hadir-school/hadir/httpapi/live"
@@ -84,7 +85,7 @@ type Config struct {
 	Backlog  admin.Backlog // reports the queues and failed work of all nodes
 	Jobs     admin.Jobs
 	Webhooks live.Webhooks
-	Exports  admin.Exports
+	Exports  copies.Exporter
 	Archive  admin.Archive // creates and restores backups
 	Backups  *backups.Backups
 	Watcher  live.Watcher // reports commits, and shares state between nodes
@@ -235,10 +236,11 @@ func New(c Config) (*API, error) {
 		ChildPath: auth.ChildPath, KeyPath: auth.KeyPath,
 	})
 	a.home = &home.Checker{Cluster: node, Keys: c.ItemKeys, Probe: selfcheck.Probe(c.SelfCheck), Log: c.Log}
-	day := &register.Day{Cluster: node}
+	day, databases := &register.Day{Cluster: node}, copies.New(c.Exports, c.Node)
 	// Create the stream, then the JSON API and the pages, and finally their routers.
 	a.live, err = live.New(live.Config{
-		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue, Backlog: c.Backlog, Exports: c.Exports,
+		Cluster: node, Auth: a.auth, Log: c.Log, Metrics: c.Metrics, Watcher: c.Watcher, Queue: c.Queue,
+		Backlog: c.Backlog, Exports: c.Exports, Copies: databases,
 		Webhooks: c.Webhooks, Day: day, Limits: c.StreamLimits, Exported: c.Exported,
 	})
 	if err != nil {
@@ -246,7 +248,7 @@ func New(c Config) (*API, error) {
 		return nil, err
 	}
 	operator := &admin.Operator{
-		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Exports: c.Exports, Archive: c.Archive,
+		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Copies: databases, Archive: c.Archive,
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	rolls, pastCodes := new(register.Rolls), new(past.Index)

@@ -143,15 +143,15 @@ func adminPages() map[string]any {
 		}}},
 	}
 	export := ui.Export{Inputs: ui.Inputs{Form: done("export_kept")}}
-	export.Leader = ui.Link{Name: "n2", Href: "http://n2/admin/export"}
+	export.Compared = report.Status{Target: bad, Node: "n2"}
 	export.Report = &report.Verification{
 		Target: bad, Different: 1, Watermark: 1234, Parked: 1, Missing: 2,
 		Days:        []report.Day{{Date: "2026-11-22", Want: "a", Got: "a"}, {Date: "2026-11-23", Want: "a", Got: "b"}},
 		Differences: []report.Difference{{Table: "users", Key: "3", Column: "name", Want: bad, Got: "Anu"}},
 	}
-	for _, state := range []report.State{"running", "standby", "down", "stopped", "unknown"} {
+	for _, state := range []report.State{"running", "standby", "down", "stopped", "unknown", "silent"} {
 		export.Targets = append(export.Targets, ui.Target{Status: report.Status{
-			Target: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute, Parked: 1, Exported: 9,
+			Node: "n2", Target: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute, Parked: 1, Exported: 9,
 		}})
 	}
 	for _, reason := range []string{"unreachable", "schema", "drift", "privileges", "read_only", "disk_full", "packet", "damaged", "gap", "ahead", "parked", "of_tomorrow"} {
@@ -350,7 +350,7 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 		en["queue"]: {"1,235", "3 h", "not known yet", "800 ms · 99% at most 4 s", "No response",
 			"will be retried", "waiting for the receiver", "2 events not delivered"},
 		id["export"]:    {"#10.482", "1 kejadian · 61 mnt", "Kosongkan dan salin ulang", "Berhenti menyalin ke sini"},
-		en["export"]:    {"1 event · 61 min", "1 row differs from the original data", "You have to decide.", "of_tomorrow", "The server that writes has all details"},
+		en["export"]:    {"1 event · 61 min", "1 row differs from the original data", "You have to decide.", "of_tomorrow", "Server n2 does not answer."},
 		en["no export"]: {"--export-url", "The same as the original data"}, en["no queue"]: {"Nothing has failed."},
 	} {
 		for _, part := range parts {

@@ -9,10 +9,9 @@ import (
 // Export shows the state of the SQL exports, which copy the cluster's events to a MySQL or SQLite database.
 type Export struct {
 	Inputs
-	// Leader links to the page on the leader, which knows more about the exports than the other nodes. It may be empty.
-	Leader  Link
-	Targets []Target
-	Report  *report.Verification // result of the last action, if it was a comparison
+	Targets  []Target
+	Report   *report.Verification // result of the last action, if it was a comparison
+	Compared report.Status        // the database of Report, with only Target and Node
 }
 
 // DifferentDays returns the dates on which the report has found a difference.
@@ -25,10 +24,10 @@ func (e Export) DifferentDays() (dates []string) {
 	return dates
 }
 
-// Target is one SQL export, as the node that serves the page sees it.
+// Target is one database, as the node that knows it best sees it.
 type Target struct {
 	report.Status
-	// IsWorking reports whether this node writes to the export, or sees that another node keeps it up to date.
+	// IsWorking reports whether Node writes to the database, or sees that another node keeps it up to date.
 	IsWorking bool
 	Since     time.Time     // start of the outage, in the school's time zone
 	Outage    time.Duration // its length so far

@@ -11,6 +11,7 @@ import (
 type Queue struct {
 	Inputs
 	Missing []string // nodes that the last action could not reach
+	Silent  []string // nodes that do not respond now, and whose failures are unknown
 	Nodes   []QueueNode
 	Redis   *QueueRedis // nil if Redis is not configured
 	Jobs    []Jobs
@@ -23,7 +24,7 @@ type Queue struct {
 	Rows            []SetAside
 	// Note is the remark that the user typed into the form.
 	Note string
-	// Parked lists the SQL exports whose database has refused events.
+	// Parked lists the databases of all nodes that have refused events.
 	Parked  []report.Status
 	Address string // URL of the list of failures, with its filter
 }

@@ -7,6 +7,7 @@ package report
 
 import (
 	"errors"
+	"strings"
 	"time"
 )
 
@@ -33,10 +34,19 @@ const (
 	Down    State = "down"    // cannot be reached
 	Stopped State = "stopped" // answers, but cannot be written to
 	Unknown State = "unknown" // not configured on this node, but the cluster keeps events for it
+	Silent  State = "silent"  // the node that has the copy does not respond, so nothing else is known
 )
+
+// NodePlaceholder stands for the name of a node in the path of a SQLite target.
+const NodePlaceholder = "{node}"
+
+// Database returns the name of the database that a target denotes on a node. On n2, the target sqlite:///d/{node}.db
+// denotes sqlite:///d/n2.db.
+func Database(target, node string) string { return strings.ReplaceAll(target, NodePlaceholder, node) }
 
 // Status is the state of a target as one node sees it.
 type Status struct {
+	Node      string // the node whose view this is; set only in a list of the whole cluster
 	Target    string // URL without user, password and options, or the name of a webhook's mark
 	Kind      Kind
 	State     State
@@ -54,6 +64,9 @@ type Status struct {
 	Exported uint64 // events that this node has written since it started
 	Batches  uint64 // transactions in which it has written them
 }
+
+// Database returns the name of the database on s.Node.
+func (s Status) Database() string { return Database(s.Target, s.Node) }
 
 // Failure describes why the export to a target is down or stopped.
 type Failure struct {
@@ -121,6 +134,8 @@ var (
 	ErrConfigured = errors.New("the target is still configured: remove it from the command line of every node first")
 	// ErrTarget means that the target does not respond, or refuses; it is wrapped with the cause.
 	ErrTarget = errors.New("cannot use the export target")
+	// ErrSilent means that the node that has the copy does not respond. It may still have received the request.
+	ErrSilent = errors.New("the node of the copy does not respond")
 )
 
 // Verification is the result of comparing a target with the events of the cluster.

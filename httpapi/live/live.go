@@ -53,9 +53,10 @@ type Config struct {
 	Log      *slog.Logger
 	Metrics  *metrics.Metrics
 	Watcher  Watcher
-	Queue    checkin.Queue // this node's check-ins that wait for a decision
-	Backlog  admin.Backlog // the queues and jobs of all nodes
-	Exports  admin.Exports
+	Queue    checkin.Queue   // this node's check-ins that wait for a decision
+	Backlog  admin.Backlog   // the queues and jobs of all nodes
+	Exports  metrics.Exports // the exports as this node sees them
+	Copies   admin.Copies    // the exports of all nodes
 	Webhooks Webhooks
 	Day      *register.Day // computes today's attendance totals
 	Limits   stream.Limits

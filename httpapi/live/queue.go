@@ -121,6 +121,19 @@ func ExportNumbersOf(s report.Status) ExportNumbers {
 type exportFrame struct {
 	ExportNumbers
 	Failure report.Reason `json:"failure,omitempty"`
+	Node    string        `json:"node_id,omitempty"`
+}
+
+func exportFrames(list []report.Status) []exportFrame {
+	out := []exportFrame{}
+	for _, s := range list {
+		frame := exportFrame{ExportNumbers: ExportNumbersOf(s), Node: s.Node}
+		if s.LastError != nil {
+			frame.Failure = s.LastError.Reason
+		}
+		out = append(out, frame)
+	}
+	return out
 }
 
 type webhookNumbers struct {
@@ -136,7 +149,8 @@ type queueFrame struct {
 	Failed   uint64                        `json:"failed"`
 	Jobs     map[string]map[jobs.State]int `json:"jobs"`
 	Webhooks []webhookNumbers              `json:"webhooks"`
-	Exports  []exportFrame                 `json:"exports"`
+	Exports  []exportFrame                 `json:"exports"` // as this node sees them
+	Copies   []exportFrame                 `json:"copies"`  // the databases of all nodes
 }
 
 // feedQueue updates the topic queue. It queries other nodes, so it has its own goroutine: one
@@ -179,7 +193,7 @@ func (l *Live) queueFrame() (out queueFrame, err error) {
 	}
 	out = queueFrame{
 		Nodes: QueueNodes(view), Redis: (*QueueRedis)(view.Redis), Failed: view.FailedTotal, Jobs: CountJobs(view.Jobs),
-		Webhooks: []webhookNumbers{}, Exports: []exportFrame{},
+		Webhooks: []webhookNumbers{},
 	}
 	hooks, err := l.Webhooks.Status(ctx)
 	if err != nil {
@@ -192,12 +206,10 @@ func (l *Live) queueFrame() (out queueFrame, err error) {
 	if err != nil {
 		return out, err
 	}
-	for _, s := range targets {
-		target := exportFrame{ExportNumbers: ExportNumbersOf(s)}
-		if s.LastError != nil {
-			target.Failure = s.LastError.Reason
-		}
-		out.Exports = append(out.Exports, target)
+	copies, err := l.Copies.List(ctx)
+	if err != nil {
+		return out, err
 	}
+	out.Exports, out.Copies = exportFrames(targets), exportFrames(copies)
 	return out, nil
 }

@@ -4818,7 +4818,7 @@ paths:
       summary: Retry refused events
       description: >-
         Retries the given events, or all events that the database has refused. The exporting node does so within
-        seconds.
+        seconds. For SQLite, the request applies to the file of every node.
       x-access: {admin: allowed}
       x-problems: [target_unavailable]
       requestBody:
@@ -5696,13 +5696,14 @@ components:
           description: The first hundred differences.
     ExportRetry:
       type: object
-      required: [target, retried]
+      required: [target, retried, not_asked]
       properties:
         target:
           type: string
           description: 'Name of the target: its URL without user, password and options.'
           examples: [mysql://db.example:3306/hadir]
         retried: {type: integer, description: Number of events to be retried., examples: [1]}
+        not_asked: {type: array, items: {type: string}, description: Nodes that could not be reached.}
     ExportTable:
       type: object
       required: [table, equal, want, rows]

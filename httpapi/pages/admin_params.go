@@ -53,9 +53,11 @@ var commonZones = []string{
 
 // readParams reads the settings form. A submitted form keeps what the administrator has typed.
 func (s *Site) readParams(r *request, d *ui.Params) (err error) {
-	if d.Removed, err = s.Operator.RemovedTargets(r.Context()); err != nil {
+	databases, err := s.Operator.Copies.List(r.Context())
+	if err != nil {
 		return err
 	}
+	d.Removed = admin.RemovedTargets(databases)
 
 	d.Zones = commonZones
 	for _, unit := range settings.Units {

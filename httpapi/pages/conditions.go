@@ -331,7 +331,7 @@ const maxCopyLag = time.Minute
 func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
 	defer cancel()
-	targets, err := s.Operator.Exports.Status(ctx)
+	targets, err := s.Operator.Copies.List(ctx)
 	if err != nil {
 		return ui.Condition{}, err
 	}
@@ -342,6 +342,8 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	var behind uint64
 	for _, t := range targets {
 		switch {
+		case t.State == report.Silent:
+			return ui.Trouble(lang.Text("stand.copy_silent", t.Node)), nil
 		case t.State != report.Running && t.State != report.Standby:
 			return ui.Trouble(lang.Text("stand.copy", lang.Text("copy."+string(t.State)))), nil
 		case t.Parked > 0: // The database has refused some events.
@@ -360,7 +362,7 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 	return ui.Fine(lang.Text("stand.copy_even")), nil
 }
 
-// isUnseenCopy reports whether another server runs an export, and this server cannot read the target's state.
+// isUnseenCopy reports whether another server runs an export, and t.Node cannot read the target's state.
 func isUnseenCopy(t report.Status) bool {
 	return t.State == report.Standby && (!t.Known || t.LastError != nil)
 }

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 
@@ -15,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// An export target is an external database to which hadir copies its events. This page shows the state of each target,
-// and lets an administrator verify or reset it.
+// An export target is an external database to which hadir copies its events. A SQLite target is one database on each
+// node. This page shows the state of each database, and lets an administrator verify or reset it.
 
 func (s *Site) exportRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readExport)
@@ -27,22 +28,16 @@ func (s *Site) exportRoutes() []auth.Route {
 	}
 }
 
-// readExport reads the export targets as this node sees them.
+// readExport reads the databases of all nodes.
 func (s *Site) readExport(r *request, d *ui.Export) error {
 	if err := r.query.Done(); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
 	defer cancel()
-	list, err := s.Operator.Exports.Status(ctx)
+	list, err := s.Operator.Copies.List(ctx)
 	if err != nil {
 		return err
-	}
-	leader := s.Node.Status().Leader
-	for _, link := range s.otherNodes(r, exportPath) {
-		if link.Name == leader {
-			d.Leader = link
-		}
 	}
 	zone, err := readZone(r.Request)
 	if err != nil {
@@ -59,10 +54,16 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 	return nil
 }
 
-// isWorkingCopy reports whether events reach an export target. In the state Running, this node writes to the target. In
-// the state Standby, another node does, so this node must be able to read the target and find its lag small.
+// isWorkingCopy reports whether events reach an export target. In the state Running, t.Node writes to the target. In
+// the state Standby, another node does, so t.Node must be able to read the target and find its lag small.
 func isWorkingCopy(t report.Status) bool {
 	return t.State == report.Running || (t.State == report.Standby && !isUnseenCopy(t) && t.Lag < maxCopyLag)
+}
+
+// readCopy reads the fields that name a database. It must be the last call that reads the form.
+func (s *Site) readCopy(r *request, in *form) (admin.Copy, error) {
+	node, _ := in.Text("node", attendance.MaxName)
+	return s.Operator.ReadCopy(r.Context(), in.Body, node)
 }
 
 // exportActs maps the value of the field act to the kind of reset, and to the key of its success message.
@@ -80,20 +81,20 @@ func (s *Site) actOnExport(r *request, in *form, d *ui.Export) (next, error) {
 	if act != "verify" && !isReset {
 		return errorPage(problem.InvalidField("act", invalid.Choice, "verify, keep, empty, retire")), nil
 	}
-	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
+	at, err := s.readCopy(r, in)
 	if err != nil {
 		return nil, err
 	}
 	if isReset {
-		_, err := s.Operator.ResetExport(r.Context(), r.Caller, in.key, target, reset.how)
+		_, err := s.Operator.ResetExport(r.Context(), r.Caller, in.key, at, reset.how)
 		return done(exportPath, reset.done), err
 	}
 
 	r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
-	found, err := s.Operator.VerifyExport(r.Context(), r.Caller, target)
+	found, err := s.Operator.VerifyExport(r.Context(), r.Caller, at)
 	if err != nil {
 		return nil, err
 	}
-	d.Report = &found
+	d.Report, d.Compared = &found, report.Status{Target: at.Target, Node: cmp.Or(at.Node, s.Node.Name())}
 	return stay(http.StatusOK), nil
 }

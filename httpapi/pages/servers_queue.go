@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/export/webhook"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/live"
@@ -78,7 +79,7 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 	}
 
 	// Add the parked events and the webhooks.
-	targets, err := s.Operator.Exports.Status(ctx)
+	targets, err := s.Operator.Copies.List(ctx)
 	if err != nil {
 		return err
 	}
@@ -88,14 +89,29 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 			d.Parked = append(d.Parked, t)
 		}
 	}
-	if d.Removed, err = s.Operator.RemovedTargets(ctx); err != nil {
-		return err
-	}
+	d.Removed = admin.RemovedTargets(targets)
+	d.Silent = silentNodes(view, targets)
 	hooks, err := s.Live.Webhooks.Status(ctx)
 	if err != nil {
 		return err
 	}
 	return setFailures(r, d, view.Failed, hooks)
+}
+
+// silentNodes returns the nodes whose failures are unknown, because they have not responded.
+func silentNodes(view backlog.View, copies []report.Status) (names []string) {
+	for _, n := range view.Nodes {
+		if n.Error != "" {
+			names = append(names, n.Node)
+		}
+	}
+	for _, c := range copies {
+		if c.State == report.Silent {
+			names = append(names, c.Node)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // setQueueNodes sets the numbers of each node and the totals.
@@ -236,11 +252,22 @@ func (s *Site) actOnQueue(r *request, in *form, d *ui.Queue) (next, error) {
 	if err != nil { // The note is the only field to type into.
 		return nil, problem.InvalidField("why", invalid.Malformed).Because(err)
 	}
-	_, missing, err := s.Operator.ActOnQueue(r.Context(), r.Caller, in.key, action)
+	count, missing, err := s.Operator.ActOnQueue(r.Context(), r.Caller, in.key, action)
 	if err != nil {
 		return nil, err
 	}
-	return goTo(address(queuePath, "did", what, "missing", strings.Join(missing, ","))), nil
+	return backToQueue(what, count, missing), nil
+}
+
+// backToQueue returns to the page after an action that has found count failures, and could not reach the places in
+// missing. what is the key of the success message, which is shown only if the action has had an effect.
+func backToQueue(what string, count int, missing []string) next {
+	if count == 0 && len(missing) > 0 {
+		what = ""
+	} else if count == 0 {
+		what = "nothing_left"
+	}
+	return goTo(address(queuePath, "did", what, "missing", strings.Join(missing, ",")))
 }
 
 // readQueueAction returns the action of a form, as the JSON API would read it.
@@ -267,7 +294,7 @@ func readQueueAction(d *ui.Queue, dismiss, all bool, picked []string) (a admin.Q
 	return a, err
 }
 
-// retryParked retries events that an export target refused: one, or all.
+// retryParked retries events that one database refused: one, or all.
 func (s *Site) retryParked(r *request, in *form, _ *ui.Queue) (next, error) {
 	var seqs []uint64
 	if in.text("all") == "" {
@@ -279,10 +306,13 @@ func (s *Site) retryParked(r *request, in *form, _ *ui.Queue) (next, error) {
 	}
 	in.Drop("all")
 	in.Drop("seq")
-	target, err := s.Operator.ReadTarget(r.Context(), in.Body)
+	at, err := s.readCopy(r, in)
 	if err != nil {
 		return nil, err
 	}
-	_, err = s.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
-	return goTo(address(queuePath, "did", "retried")), err
+	count, missing, err := s.Operator.RetryExport(r.Context(), r.Caller, at, seqs)
+	if err != nil {
+		return nil, err
+	}
+	return backToQueue("retried", count, missing), nil
 }

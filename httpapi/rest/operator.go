@@ -170,7 +170,7 @@ type exportParkedJSON struct {
 func (a *API) getExport(r *auth.Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 	defer cancel()
-	list, err := a.Operator.Exports.Status(ctx)
+	list, err := a.Live.Exports.Status(ctx)
 	if err != nil {
 		return err
 	}
@@ -202,37 +202,38 @@ func (a *API) postExportReset(r *auth.Request) error {
 	if how != report.ResetAuto && how != report.ResetEmpty && how != report.ResetRetire {
 		in.Wrong("how", invalid.Choice, "empty, retire")
 	}
-	target, err := a.Operator.ReadTarget(r.Context(), in)
+	at, err := a.Operator.ReadCopy(r.Context(), in, "")
 	if err != nil {
 		return err
 	}
-	decision, err := a.Operator.ResetExport(r.Context(), r.Caller, "", target, how)
+	decision, err := a.Operator.ResetExport(r.Context(), r.Caller, "", at, how)
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, exportDecisionJSON{target, decision})
+	return r.SendJSON(http.StatusOK, exportDecisionJSON{at.Target, decision})
 }
 
 // maxRetried bounds the events that a request may name.
 const maxRetried = 1000
 
 type exportRetryJSON struct {
-	Target  string `json:"target"`
-	Retried int    `json:"retried"`
+	Target  string   `json:"target"`
+	Retried int      `json:"retried"`
+	Missing []string `json:"not_asked"`
 }
 
 func (a *API) postExportRetry(r *auth.Request) error {
 	in := r.ReadJSON()
 	seqs, _ := in.IDs("seqs", maxRetried)
-	target, err := a.Operator.ReadTarget(r.Context(), in)
+	at, err := a.Operator.ReadCopy(r.Context(), in, "")
 	if err != nil {
 		return err
 	}
-	n, err := a.Operator.RetryExport(r.Context(), r.Caller, target, seqs)
+	n, missing, err := a.Operator.RetryExport(r.Context(), r.Caller, at, seqs)
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, exportRetryJSON{target, n})
+	return r.SendJSON(http.StatusOK, exportRetryJSON{at.Target, n, missing})
 }
 
 type exportReportJSON struct {
@@ -277,12 +278,12 @@ type exportDifferenceJSON struct {
 // postExportVerify compares a target with the events. "Want" is hadir's value, and "got" is the target's value.
 func (a *API) postExportVerify(r *auth.Request) error {
 	in := r.ReadJSON()
-	target, err := a.Operator.ReadTarget(r.Context(), in)
+	at, err := a.Operator.ReadCopy(r.Context(), in, "")
 	if err != nil {
 		return err
 	}
 	r.WriteWithin(admin.VerifyTimeout + web.ResponseTimeout)
-	found, err := a.Operator.VerifyExport(r.Context(), r.Caller, target)
+	found, err := a.Operator.VerifyExport(r.Context(), r.Caller, at)
 	if err != nil {
 		return err
 	}

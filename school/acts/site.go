@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/settings"
 )
@@ -34,6 +35,8 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 		shown = w.lang.Text("log.people", count)
 	}
 	switch {
+	case topicOf(n) == "export":
+		subject = name(report.Database(n.Subject, e.Node))
 	case holders.User != 0:
 		subject = w.pupil(holders.User, w.dayOf(e))
 	case holders.Group != 0:

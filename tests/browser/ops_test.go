@@ -46,7 +46,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 			t.Log(demo.Log())
 		}
 	})
-	database := filepath.Join(copies, "n1.db")
+	database := filepath.Join(copies, "n2.db") // The pages come from n1.
 	execSQLite(t, database, `CREATE TRIGGER no BEFORE INSERT ON attendance_logs WHEN NEW.event_type = 'attendance.duplicate' BEGIN SELECT RAISE(ABORT, 'not today'); END`)
 
 	d := newDevice(t, b, chromium.Desktop)
@@ -62,7 +62,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 		return fmt.Sprintf("document.querySelector('main').innerText.includes('%s')", s)
 	}
 	queue.await(text("Nothing has failed."))
-	export.await(text("This server writes to it.") + " && " + text("up to date"))
+	export.await(text("Server n2 writes to it.") + " && " + text("up to date"))
 
 	user := demo.student(t)
 	for _, want := range []int{http.StatusCreated, http.StatusConflict} {
@@ -72,12 +72,12 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 			t.Fatalf("check-in: %s", resp)
 		}
 	}
-	queue.await(text("not today"))
+	queue.await(text("not today") + " && " + text("server n2"))
 	export.await("document.querySelector('.target .chip.bad')?.innerText === '1'")
 	if script, err := readAxe(); err == nil { // TestPagesAreAccessible does not see a failure
 		queue.checkAccessibility(script, "the queue with a failure")
 	}
-	export.click("button[value=verify]")
+	export.click("form:has([name=node][value=n2]) button[value=verify]")
 	export.await(text("The same as the original data") + " || " + text("differ"))
 	queue.await("window.sameVisit === 1")
 
@@ -100,6 +100,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	overview.forbidReload()
 	overview.await(shows(".outage", "No answer from n2, n3") + " && " + syncState("connected"))
 	overview.await(countOfAlarms + " === 1")
+	export.await(text("Server n2 does not answer."))
 	demo.restart(t)
 	overview.await(countOfAlarms + " === 0 && " + syncState("live"))
 	phone.awaitReceipt("accepted")

@@ -35,6 +35,7 @@ import (
 // fakeNode is a node without a cluster. It applies each proposal as one entry to a real state machine.
 type fakeNode struct {
 	answerers sync.Map     // by question
+	peers     sync.Map     // the *fakeNode that answers for a member, by name
 	givenTime atomic.Int64 // by SetTime
 
 	machine *fsm.Machine
@@ -159,8 +160,16 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 }
 
 // Ask implements machines.Peers: the other nodes have no answers.
-func (n *fakeNode) Ask(context.Context, string, string, []byte) ([]byte, error) {
-	return nil, cluster.ErrUnknownServer
+func (n *fakeNode) Ask(ctx context.Context, member, question string, body []byte) ([]byte, error) {
+	peer, ok := n.peers.Load(member)
+	if !ok {
+		return nil, cluster.ErrUnknownServer
+	}
+	answer, ok := peer.(*fakeNode).answerers.Load(question)
+	if !ok {
+		return nil, errors.New("unknown question")
+	}
+	return answer.(cluster.Answerer)(ctx, body)
 }
 
 func (n *fakeNode) Answer(question string, f cluster.Answerer) { n.answerers.Store(question, f) }

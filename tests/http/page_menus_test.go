@@ -12,13 +12,13 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/copies"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -154,7 +154,7 @@ func TestMenuCallsNoDeviceDisconnectedWhileAServerIsSilent(t *testing.T) {
 
 // oneCopy has one target with a fixed status.
 type oneCopy struct {
-	admin.Exports
+	copies.Exporter
 	status report.Status
 }
 

@@ -10,15 +10,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/export/copies"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/httpapi"
-	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 const copyName = "mysql://db.example:3306/hadir"
 
 // noExports has no targets.
-type noExports struct{ admin.Exports }
+type noExports struct{ copies.Exporter }
 
 func (noExports) Status(context.Context) ([]report.Status, error) { return nil, nil }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/join"
+	"github.com/hadir-school/hadir/export/copies"
 	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/live"
@@ -46,7 +47,7 @@ func newServer(s *schooltest.School) *server {
 		Incomplete: s.Cluster.Incomplete, Budget: s.Cluster.Budget, ItemKeys: schooltest.Keys,
 		BackupKey: []byte{1}, Backups: &backups.Backups{}, Archive: struct{ admin.Archive }{},
 		Backlog: struct{ admin.Backlog }{}, Jobs: struct{ admin.Jobs }{},
-		Exports: struct{ admin.Exports }{}, Webhooks: struct{ live.Webhooks }{},
+		Exports: struct{ copies.Exporter }{}, Webhooks: struct{ live.Webhooks }{},
 		PasswordCost: password.Cost{MemoryKiB: 64, Passes: 1},
 	})
 	s.Must(err)

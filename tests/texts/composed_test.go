@@ -71,7 +71,7 @@ func ofForms(s *source) map[string]values {
 func ofOutcomes(s *source) map[string]values {
 	// These are no direct argument of the function done.
 	const indirect = "checked_in received received_without_slip " +
-		"retried dismissed export_empty export_kept export_retired closed_partly " +
+		"retried dismissed nothing_left export_empty export_kept export_retired closed_partly " +
 		"notices_discarded notices_released notices_told notices_unchanged " +
 		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"

@@ -16,10 +16,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/queue/backlog"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 )
 
@@ -38,15 +36,6 @@ type Backlog interface {
 	View(ctx context.Context) (backlog.View, error)
 	Act(ctx context.Context, a backlog.Action) (int, error)
 	Import(sealed []byte) (known bool, err error)
-}
-
-// Exports reports and repairs export targets; *export.Exporter implements it and
-// documents the methods.
-type Exports interface {
-	Status(ctx context.Context) ([]report.Status, error)
-	Reset(ctx context.Context, target string, how report.Reset) (decision string, err error)
-	Retry(ctx context.Context, target string, seqs []uint64) (int, error)
-	Verify(ctx context.Context, target string) (report.Verification, error)
 }
 
 // Demo acts on the processes of a demo cluster.
@@ -79,7 +68,7 @@ type Operator struct {
 	Log     *slog.Logger
 	Members Members
 	Backlog Backlog
-	Exports Exports
+	Copies  Copies
 	Archive Archive
 	Demo    Demo // nil outside of a demo
 	// QueueChanged is called after an action on the queues.
@@ -159,98 +148,4 @@ func (o *Operator) ActOnDemo(ctx context.Context, c *access.Caller, node, act st
 	}
 	o.Log.Info("demo action", "node", node, "action", act, "user", c.User.ID)
 	return nil
-}
-
-// exportTimeout is longer than the budget of other requests: a database must respond.
-const exportTimeout = 20 * time.Second
-
-// ReadTarget reads the field "target" of a request, the name of an export target that must exist. It calls in.Done, so
-// the caller must read all other fields first.
-func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, error) {
-	name := in.RequiredText("target", attendance.MaxTarget)
-	if err := in.Done(); err != nil {
-		return "", err
-	}
-	list, err := o.Exports.Status(ctx)
-	if err != nil {
-		return "", err
-	}
-	if !slices.ContainsFunc(list, func(s report.Status) bool { return s.Target == name }) {
-		return "", exportProblem(report.ErrUnknownTarget)
-	}
-	return name, nil
-}
-
-// RemovedTargets returns the names of the export databases and webhooks that have a stored export position, but are not
-// configured on this node. Their positions keep old school years from being deleted.
-func (o *Operator) RemovedTargets(ctx context.Context) (names []string, _ error) {
-	list, err := o.Exports.Status(ctx)
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range list {
-		if s.State == report.Unknown {
-			names = append(names, s.Target)
-		}
-	}
-	return names, nil
-}
-
-// ResetExport resets a stopped export target as how specifies, and returns a description of what it did.
-func (o *Operator) ResetExport(ctx context.Context, c *access.Caller, key, target string, how report.Reset) (decision string, err error) {
-	note := string(how)
-	if how == report.ResetAuto {
-		note = "continue, or empty the target if that loses nothing"
-	}
-	if err := audit(ctx, c, key, "export.reset", target, note); err != nil {
-		return "", err
-	}
-	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
-	defer cancel()
-	decision, err = o.Exports.Reset(ctx, target, how)
-	return decision, exportProblem(err)
-}
-
-// RetryExport retries the events that a target has refused, and returns their number. If seqs is empty, it retries all.
-func (o *Operator) RetryExport(ctx context.Context, c *access.Caller, target string, seqs []uint64) (int, error) {
-	if err := c.ConfirmIfLed(ctx); err != nil {
-		return 0, err
-	}
-	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
-	defer cancel()
-	n, err := o.Exports.Retry(ctx, target, seqs)
-	return n, exportProblem(err)
-}
-
-// VerifyTimeout bounds VerifyExport, which reads a whole database.
-const VerifyTimeout = 10 * time.Minute
-
-// VerifyExport compares a target with the events.
-func (o *Operator) VerifyExport(ctx context.Context, c *access.Caller, target string) (report.Verification, error) {
-	if err := c.ConfirmIfLed(ctx); err != nil {
-		return report.Verification{}, err
-	}
-	if !o.verifying.TryLock() {
-		return report.Verification{}, problem.New(problem.CodeBusy, "Another verification is running on this node.")
-	}
-	defer o.verifying.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, VerifyTimeout)
-	defer cancel()
-	found, err := o.Exports.Verify(ctx, target)
-	return found, exportProblem(err)
-}
-
-// exportProblem returns the problem for an error of Exports.
-func exportProblem(err error) error {
-	if errors.Is(err, report.ErrTarget) {
-		return problem.New(problem.CodeTarget, err.Error()).Because(err)
-	}
-	return problem.Explain(err, []problem.Known{
-		{Err: report.ErrUnknownTarget, Code: problem.CodeNotFound, Detail: "This export target does not exist. GET /api/v1/export lists them."},
-		{Err: report.ErrNothingToDo, Code: problem.CodeInOrder, Detail: "The export to this target is not stopped."},
-		{Err: report.ErrNeedsEmpty, Code: problem.CodeNeedsEmpty, Detail: "The content of the target cannot be kept, and the oldest events " +
-			"were pruned or the rows may be another school's, so emptying it loses them. " +
-			"Give each school its own database, or repeat the request with how: empty."},
-		{Err: report.ErrConfigured, Code: problem.CodeConfigured, Detail: "Remove the target from the command line of every node first."},
-	})
 }

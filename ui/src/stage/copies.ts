@@ -6,7 +6,18 @@ import type { Words } from "./words";
 export interface QueueFrame {
   nodes: Array<{ id: string; error?: string; mirror: { up: boolean } | null }>;
   redis: Record<"scheduled" | "pending" | "active" | "retry", number> | null;
-  exports: Array<{ target: string; state: string; watermark: number; lag_events: number; failure?: string }>;
+  copies: Database[];
+}
+
+/** Database is a MySQL database, or the SQLite file of one node. */
+export interface Database {
+  target: string;
+  node_id: string;
+  state: string;
+  watermark: number;
+  lag_events: number;
+  parked: number;
+  failure?: string;
 }
 
 export interface Copy {
@@ -23,7 +34,9 @@ export interface Copy {
 /** copiesOf returns the boxes. While no node responds, the state of each configured copy is shown as unknown. */
 export function copiesOf(scene: Scene, frame: QueueFrame, words: Words): Copy[] {
   const { text } = words;
-  const sql = frame.exports.filter(({ state }) => state !== "unknown").map((target) => sqlOf(scene, target, words));
+  const configured = frame.copies.filter(({ state }) => state !== "unknown");
+  const targets = [...new Set(configured.map(({ target }) => target))];
+  const sql = targets.map((name) => sqlOf(scene, name, configured.filter(({ target }) => target === name), words));
   // An empty box explains how to add MySQL if there is no SQL export, or if a demo has only SQLite.
   const isOffered = sql.length === 0 || (scene.isDemo && !sql.some(({ name }) => name === "MySQL"));
   const mysql = isOffered ? [unset("MySQL", "database", scene.isDemo ? text("stage.mysql.demo") : text("stage.mysql.how"))] : [];
@@ -34,14 +47,24 @@ export function copiesOf(scene: Scene, frame: QueueFrame, words: Words): Copy[] 
 
 const unset = (name: string, icon: string, about: string): Copy => ({ id: name, name, about, icon: `#icon-${icon}`, value: "", tone: "unset", count: 0 });
 
-function sqlOf({ summary }: Scene, { target, state, watermark, lag_events, failure }: QueueFrame["exports"][number], { text }: Words): Copy {
+/** sqlOf returns the box of a target. It shows the database in the worst state, and names its node if there are several. */
+function sqlOf({ summary }: Scene, target: string, databases: Database[], { text }: Words): Copy {
   const name = target.startsWith("mysql:") ? "MySQL" : "SQLite";
-  const copy = (value: string, tone: Copy["tone"] = ""): Copy =>
-    ({ id: target, name, value, tone, icon: "#icon-database", about: text("stage.sql"), count: watermark });
-  if (state === "down" || failure === "unreachable") return copy(text("stage.failing"), "failed");
-  if (state === "stopped" || failure) return copy(text("stage.halted"), "failed");
+  const count = Math.max(...databases.map(({ watermark }) => watermark));
+  const copy = (value: string, tone: Copy["tone"] = "", where?: Database): Copy =>
+    ({ id: target, name: where && databases.length > 1 ? `${name} ${where.node_id}` : name, value, tone, count, icon: "#icon-database", about: text("stage.sql") });
+
+  const down = databases.find(({ state, failure }) => state === "down" || failure === "unreachable");
+  if (down) return copy(text("stage.failing"), "failed", down);
+  const stopped = databases.find(({ state, failure }) => state === "stopped" || failure);
+  if (stopped) return copy(text("stage.halted"), "failed", stopped);
+  const refusing = databases.find(({ parked }) => parked > 0);
+  if (refusing) return copy(text("stage.parked", refusing.parked), "failed", refusing);
+  const silent = databases.find(({ state }) => state === "silent");
+  if (silent) return copy(text("stage.unknown"), "kept", silent);
   if (name === "MySQL" && !summary.leader) return copy(text("stage.paused"), "kept");
-  return copy(lag_events > 0 ? text("stage.lag", lag_events) : text("stage.current"));
+  const lag = Math.max(...databases.map(({ lag_events }) => lag_events));
+  return copy(lag > 0 ? text("stage.lag", lag) : text("stage.current"));
 }
 
 function redisOf({ isDemo }: Scene, { nodes, redis }: QueueFrame, { text }: Words): Copy {
