@@ -95,7 +95,7 @@ func adminPages() map[string]any {
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true
 	audit := ui.Audit{
-		Inputs: ui.Inputs{Stale: true}, Who: bad, Kinds: []string{"all"}, Periods: []uint64{1, 7}, Node: bad,
+		Inputs: ui.Inputs{Stale: true}, Who: bad, Kinds: []string{"all"}, Periods: []uint64{1, 7}, Nodes: ui.NodeChoices{Names: []string{bad}, Chosen: bad},
 		Type: "clock.set", Seq: 9, Chain: "3f4a", List: list, StoppedAt: at,
 	}
 	deed := ui.Deed{Seq: 7, Sentence: []ui.Piece{{Text: bad, IsName: true}, {Text: bad}}, Details: []string{bad, bad}}
@@ -162,7 +162,7 @@ func adminPages() map[string]any {
 	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
 	records := ui.Records{
 		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, List: list,
-		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", User: 3},
+		Filter: ui.RecordFilter{Name: bad, Kind: "in", Nodes: ui.NodeChoices{Names: []string{"n1"}, Chosen: "n1"}, User: 3},
 		Person: bad, Part: "/records/rows?q=%3C",
 		Days: []ui.CheckInDay{{Date: at, Rows: []ui.CheckInRow{
 			{Row: rows[0], Class: bad, HasLinks: true, Place: "gate", Device: bad, Means: "card"},

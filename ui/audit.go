@@ -11,8 +11,9 @@ type Audit struct {
 	Who, Kind string
 	// Period limits the log to that many days up to today. It is 0 for all days.
 	Period uint64
-	// Type and Node filter by event type and by node. The form has no fields for them; only the URL sets them.
-	Type, Node string
+	// Type filters by event type. The form has no field for it; only the URL sets it.
+	Type  string
+	Nodes NodeChoices
 	// Kinds and Periods are the choices for Kind and Period.
 	Kinds     []string
 	Periods   []uint64

@@ -28,8 +28,15 @@ func (r Records) IsLive() bool { return r.Part != "" }
 
 // RecordFilter is the filter of the records, as entered.
 type RecordFilter struct {
-	Date, From, To, Name, Kind, Node string
-	User                             uint64 // 0 for all people
+	Date, From, To, Name, Kind string
+	Nodes                      NodeChoices
+	User                       uint64 // 0 for all people
+}
+
+// NodeChoices is a filter by node.
+type NodeChoices struct {
+	Names  []string // empty if the page has no such filter
+	Chosen string   // "" for all nodes
 }
 
 // CheckInDay lists the check-ins of one day, newest first.

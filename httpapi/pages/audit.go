@@ -64,7 +64,6 @@ func readAuditQuery(q *input.Query, d *ui.Audit) acts.Query {
 	for _, kind := range acts.Kinds {
 		d.Kinds = append(d.Kinds, string(kind))
 	}
-	d.Node = query.Node
 	if query.Type != 0 {
 		d.Type = query.Type.String()
 	}
@@ -77,8 +76,9 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	if err := r.query.Done(); err != nil {
 		return r.refuseQuery(err)
 	}
+	d.Nodes = s.nodeChoices(query.Node)
 	filter := []string{
-		"who", d.Who, "kind", d.Kind, "days", r.query.Text("days"), "event_type", d.Type, "node_id", d.Node,
+		"who", d.Who, "kind", d.Kind, "days", r.query.Text("days"), "event_type", d.Type, "node_id", query.Node,
 	}
 	if query.Before != 0 || query.At != 0 {
 		d.Newest = address(auditPath, filter...)

@@ -42,7 +42,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 	l.ByWords = true
 	d.Filter = ui.RecordFilter{
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
-		Node: q.Text("node_id"), User: l.UserID,
+		Nodes: s.nodeChoices(l.Node), User: l.UserID,
 	}
 	known := q.Number("after", 0, input.MaxID, 0)
 	if err := q.Done(); err != nil {
@@ -120,6 +120,20 @@ func (s *Site) checkInsOf(r *request, view *access.Scope, l register.List) ([]re
 		return nil, store.Cursor{}, err
 	}
 	return register.Attempts(records), next, nil
+}
+
+// nodeChoices returns the nodes that a filter offers. chosen may be "", or a node that has been removed. A school with
+// one server has no such filter, unless its URL names a node.
+func (s *Site) nodeChoices(chosen string) ui.NodeChoices {
+	if chosen == "" && hasOneServer(s.Node.Status()) {
+		return ui.NodeChoices{}
+	}
+	names := s.nodeNames()
+	if chosen != "" {
+		names = append(names, chosen)
+	}
+	slices.Sort(names)
+	return ui.NodeChoices{Names: slices.Compact(names), Chosen: chosen}
 }
 
 // nodeNames returns the names of all nodes.

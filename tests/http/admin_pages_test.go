@@ -182,7 +182,7 @@ func TestRecordsPage(t *testing.T) {
 		"Budi", `class="chip good"`)
 	wantAbsent(t, w.wantPage(w.get(adminID, "/records?user_id=4"), http.StatusOK, "Hanya catatan Budi", `name="user_id" value="4"`, "user_id=4"), ">Ani<")
 	w.wantPage(w.get(adminID, "/records?node_id=n9"), http.StatusOK,
-		`name="node_id" value="n9"`, "Tidak ada catatan yang cocok.")
+		`<option value="n9" selected>`, "Tidak ada catatan yang cocok.")
 	w.wantPage(w.get(teacherID, "/records?user_id=5"), http.StatusForbidden)
 	for query, field := range map[string]string{
 		"date=2026-01-01&from=2026-01-01": "date", "from=yesterday": "from", "to=x": "to", "from=2026-02-02&to=2026-01-01": "from",

@@ -80,6 +80,21 @@ func TestFiltersApplyToDuplicates(t *testing.T) {
 	}
 }
 
+func TestListsOfferAFilterByNode(t *testing.T) {
+	t.Parallel()
+	s := newBusyCampus(t)
+	for _, path := range []string{"/records", "/admin/audit"} {
+		wantParts(t, s.page(adminID, path), `name="node_id"`, `<option value="n1">`, `<option value="n3">`)
+		wantParts(t, s.page(adminID, path+"?node_id=n1"), `<option value="n1" selected>`, ">Ani<")
+		wantAbsent(t, s.page(adminID, path+"?node_id=n2"), ">Ani<")
+	}
+	wantParts(t, s.page(teacherID, "/records/totals"), `href="/records?node_id=n2"`)
+	wantParts(t, s.page(teacherID, "/records?node_id=n2"), "<details open>", "No records match")
+
+	s.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { s.Nodes = s.Nodes[:1] } })
+	wantAbsent(t, s.page(adminID, "/records")+s.page(adminID, "/admin/audit"), `name="node_id"`)
+}
+
 func TestTeacherSeesOwnClassWithoutDuplicates(t *testing.T) {
 	t.Parallel()
 	s := newBusyCampus(t)
