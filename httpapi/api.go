@@ -266,7 +266,8 @@ func New(c Config) (*API, error) {
 	a.pages, err = pages.New(pages.Config{
 		Address: c.Address, Outside: c.Outside, Home: a.home, ItemKeys: c.ItemKeys, Notices: a.notices,
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: operator,
-		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
+		Live: a.live, Journal: journal.NewReader(c.Journal, c.Node),
+		Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
 		Backups: c.Backups, Jobs: c.Jobs, Photos: photoUploads,
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),

@@ -91,8 +91,9 @@ type Piece struct {
 // Journal lists the requests that one node has refused, and the repeated requests that it has answered with their
 // earlier result.
 type Journal struct {
-	Node string
-	Days LogDays[JournalRow]
+	Node     string
+	IsSilent bool // the node does not respond, so its journal is unknown
+	Days     LogDays[JournalRow]
 	// Newest and Older are as in [List].
 	Newest, Older string
 	Others        []Link // journals of the other nodes

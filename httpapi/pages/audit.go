@@ -2,8 +2,11 @@ package pages
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -13,10 +16,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/eventjson"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/journal"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/acts"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -30,7 +35,7 @@ func (s *Site) auditRoutes() []auth.Route {
 		"who", "kind", "days", "event_type", "node_id", "from_home", "before", "at")
 	return []auth.Route{
 		get(auditPath, access.Admins, audit.show),
-		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "cursor").show),
+		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "node_id", "cursor").show),
 	}
 }
 
@@ -166,19 +171,35 @@ func uiDeed(l acts.Line, seq uint64) ui.Deed {
 	return d
 }
 
-// readJournal lists the requests that this node refused. Each node has its own journal.
+// readJournal lists the requests that one node has refused, by default this node. Each node has its own journal, with
+// its own cursors, so every link names the node.
 func (s *Site) readJournal(r *request, d *ui.Journal) error {
 	below := r.query.ID("cursor")
-	rows, last, err := s.Journal.Page(below, input.DefaultLimit)
+	d.Node = cmp.Or(r.query.Text("node_id"), s.Node.Name())
+	if d.Node != s.Node.Name() && !slices.Contains(s.nodeNames(), d.Node) {
+		return problem.NotFound("The cluster has no such node.")
+	}
+	for _, name := range s.nodeNames() {
+		if name != d.Node {
+			d.Others = append(d.Others, ui.Link{Name: name, Href: address(journalPath, "node_id", name)})
+		}
+	}
+
+	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
+	defer cancel()
+	rows, last, err := s.Journal.Page(ctx, d.Node, below, input.DefaultLimit)
+	if errors.Is(err, journal.ErrSilent) {
+		d.IsSilent = true
+		return nil
+	}
 	if err != nil {
 		return err
 	}
-	d.Node, d.Others = s.Node.Name(), s.otherNodes(r, journalPath)
 	if last != 0 {
-		d.Older = address(journalPath, "cursor", web.Cursor(last))
+		d.Older = address(journalPath, "node_id", d.Node, "cursor", web.Cursor(last))
 	}
 	if below != 0 {
-		d.Newest = journalPath
+		d.Newest = address(journalPath, "node_id", d.Node)
 	}
 
 	return r.readState(func(tx *access.Scope) error {

@@ -65,7 +65,7 @@ type Config struct {
 	Finder   servers.Finder
 	Backups  *backups.Backups
 	Live     *live.Live
-	Journal  *journal.Journal
+	Journal  *journal.Reader
 	Address  domain.Service
 	Outside  home.ListenerFunc
 	Home     *home.Checker

@@ -5,7 +5,6 @@ import (
 	"net"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -133,19 +132,4 @@ func (s *Site) removeServer(r *request, _ *form, _ *ui.RemoveServer) (next, erro
 		err = nil
 	}
 	return done(addServerPath, "server_removed"), err
-}
-
-// otherNodes returns links to a page on the other nodes.
-func (s *Site) otherNodes(r *request, path string) (links []ui.Link) {
-	for _, n := range s.Node.Status().Nodes {
-		if n.Name == s.Node.Name() {
-			continue
-		}
-		link := ui.Link{Name: n.Name}
-		if base := nodeURL(r, n); base != "" {
-			link.Href = strings.TrimSuffix(base, "/") + path
-		}
-		links = append(links, link)
-	}
-	return links
 }

@@ -406,17 +406,21 @@ func TestJournalPage(t *testing.T) {
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
 	w.wantPage(w.get(aniID, "/admin/journal"), http.StatusForbidden)
-	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) { s.Nodes[1].HTTP = "http://10.0.0.2:8080/" }
-	})
 	if err := journal.Close(); err != nil { // writes waiting rows
 		t.Fatal(err)
 	}
 	w.wantPage(w.get(adminID, "/admin/journal"), http.StatusOK, "Percobaan yang ditolak n1",
 		"Gagal masuk", "nobody@x.test",
 		"Dikirim dua kali", key1, "Tidak berhak", ">Ani<", "user:3",
-		`href="http://10.0.0.2:8080/admin/journal"`, "<strong>n3</strong>")
+		`href="/admin/journal?node_id=n2"`, `href="/admin/journal?node_id=n3"`)
 	w.wantPage(w.get(adminID, "/admin/journal?cursor=x"), http.StatusBadRequest)
+	w.wantPage(w.get(adminID, "/admin/journal?node_id=n9"), http.StatusNotFound)
+
+	// Another node shows the same journal, and calls the journal of a silent node unknown.
+	other := newWorld(t)
+	other.node.peers.Store("n2", w.node)
+	other.wantPage(other.get(adminID, "/admin/journal?node_id=n2"), http.StatusOK, "ditolak n2", "nobody@x.test")
+	other.wantPage(other.get(adminID, "/admin/journal?node_id=n3"), http.StatusOK, "Server n3 tidak menjawab")
 }
 
 func TestParamsPage(t *testing.T) {

@@ -355,7 +355,6 @@ func TestPagesOmitTheAddressesOfNodesBehindALoadBalancer(t *testing.T) {
 		"/admin/servers/list": {inner, "Give all addresses"},
 		"/admin/servers/add":  {inner, "Give all addresses"},
 		"/admin/servers/find": {inner, "give them to the teachers"},
-		"/admin/journal":      {inner},
 	} {
 		wantParts(t, open(path), parts...)
 		wantAbsent(t, open(path, "X-Forwarded-For", "192.0.2.7"), parts...)
