@@ -107,3 +107,24 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	queue.await("!" + text("waiting\\n") + " && [...document.querySelectorAll('.outbox .chip.good')].length === 3")
 	queue.await(text("99% at most") + " && window.sameVisit === 2")
 }
+
+func TestEnterDismissesTheTickedJob(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	demo := startDemo(t, harness.DemoOptions{}) // not shared, because a failed job remains
+	defer demo.Close()
+	for range 2 {
+		must(t, demo.admin.Call(within(t, patience), http.MethodPost, "/api/v1/demo/failing-job", "", struct{}{}, nil))
+	}
+
+	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
+	p.signIn(demo.account(t, "admin"))
+	p.open("/admin/queue")
+	const boxes = `[...document.querySelectorAll(".stuck input")].map((box) => box.name)`
+	p.await(boxes + ".length === 2")
+	first := value[string](p, boxes+"[0]")
+	p.click(".stuck li:last-child input")
+	must(t, p.Type("#note", "a test\r"))
+	p.await(shows(".done", "Dismissed"))
+	p.await(fmt.Sprintf("%s.join() === %q", boxes, first))
+}
