@@ -95,8 +95,9 @@ func adminPages() map[string]any {
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true
 	audit := ui.Audit{
-		Inputs: ui.Inputs{Stale: true}, Who: bad, Kinds: []string{"all"}, Periods: []uint64{1, 7}, Nodes: ui.NodeChoices{Names: []string{bad}, Chosen: bad},
-		Type: "clock.set", Seq: 9, Chain: "3f4a", List: list, StoppedAt: at,
+		Inputs: ui.Inputs{Stale: true}, Who: bad, Kinds: []string{"all"}, Periods: []uint64{1, 7},
+		Nodes: ui.NodeChoices{Names: []string{bad}, Chosen: bad},
+		Type:  "clock.set", Seq: 9, Chain: "3f4a", List: list, StoppedAt: at,
 	}
 	deed := ui.Deed{Seq: 7, Sentence: []ui.Piece{{Text: bad, IsName: true}, {Text: bad}}, Details: []string{bad, bad}}
 	audit.Days.Add(ui.Act{
@@ -151,7 +152,8 @@ func adminPages() map[string]any {
 	}
 	for _, state := range []report.State{"running", "standby", "down", "stopped", "unknown", "silent"} {
 		export.Targets = append(export.Targets, ui.Target{Status: report.Status{
-			Node: "n2", Target: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute, Parked: 1, Exported: 9,
+			Node: "n2", Target: bad, State: state, Watermark: 10482, LagEvents: 1, Lag: 61 * time.Minute,
+			Parked: 1, Exported: 9,
 		}})
 	}
 	for _, reason := range []string{"unreachable", "schema", "drift", "privileges", "read_only", "disk_full", "packet", "damaged", "gap", "ahead", "parked", "of_tomorrow"} {
@@ -162,7 +164,9 @@ func adminPages() map[string]any {
 	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
 	records := ui.Records{
 		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, List: list,
-		Filter: ui.RecordFilter{Name: bad, Kind: "in", Nodes: ui.NodeChoices{Names: []string{"n1"}, Chosen: "n1"}, User: 3},
+		Filter: ui.RecordFilter{
+			Name: bad, Kind: "in", Nodes: ui.NodeChoices{Names: []string{"n1"}, Chosen: "n1"}, User: 3,
+		},
 		Person: bad, Part: "/records/rows?q=%3C",
 		Days: []ui.CheckInDay{{Date: at, Rows: []ui.CheckInRow{
 			{Row: rows[0], Class: bad, HasLinks: true, Place: "gate", Device: bad, Means: "card"},
@@ -349,8 +353,11 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 			"tersambung, tahan mati listrik", `data-topic="queue"`},
 		en["queue"]: {"1,235", "3 h", "not known yet", "800 ms · 99% at most 4 s", "No response",
 			"will be retried", "waiting for the receiver", "2 events not delivered"},
-		id["export"]:    {"#10.482", "1 kejadian · 61 mnt", "Kosongkan dan salin ulang", "Berhenti menyalin ke sini"},
-		en["export"]:    {"1 event · 61 min", "1 row differs from the original data", "You have to decide.", "of_tomorrow", "Server n2 does not answer."},
+		id["export"]: {"#10.482", "1 kejadian · 61 mnt", "Kosongkan dan salin ulang", "Berhenti menyalin ke sini"},
+		en["export"]: {
+			"1 event · 61 min", "1 row differs from the original data", "You have to decide.", "of_tomorrow",
+			"Server n2 does not answer.",
+		},
 		en["no export"]: {"--export-url", "The same as the original data"}, en["no queue"]: {"Nothing has failed."},
 	} {
 		for _, part := range parts {

@@ -286,7 +286,8 @@ func TestVanishedClientIsRemoved(t *testing.T) {
 }
 
 func TestSilentPageIsOfflineUntilItResponds(t *testing.T) {
-	s := serve(t, Limits{PingEvery: time.Hour, PongWithin: time.Hour, Silence: time.Millisecond, Tick: time.Millisecond})
+	limits := Limits{PingEvery: time.Hour, PongWithin: time.Hour, Silence: time.Millisecond, Tick: time.Millisecond}
+	s := serve(t, limits)
 	awaitPeople := func(want map[uint64]int) {
 		t.Helper()
 		timeout := time.After(time.Minute)

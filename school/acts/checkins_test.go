@@ -35,8 +35,10 @@ func TestOnlyAListedCheckInNeedsAReview(t *testing.T) {
 	s.At(schooltest.Monday, "06:55")
 	claimed := s.Now()
 	s.At(schooltest.Monday, "10:00")
-	s.DoAs(person(ani), attendance.CheckIn{UserID: ani, Kind: attendance.In, Offline: true, ClientTime: claimed})
-	open := s.DoAs(person(budi), attendance.CheckIn{UserID: budi, Kind: attendance.In, Offline: true, ClientTime: claimed})
+	offline := attendance.CheckIn{UserID: ani, Kind: attendance.In, Offline: true, ClientTime: claimed}
+	s.DoAs(person(ani), offline)
+	offline.UserID = budi
+	open := s.DoAs(person(budi), offline)
 	const repeat = "Ani, X-1, sent a check-in | Arrival 06:55 | Made offline | It needs no review"
 	s.want(Query{Kind: CheckIns}, repeat,
 		"Budi, X-1, sent a check-in that needs a review | Arrival 06:55 | Its time counts once it is accepted.")
