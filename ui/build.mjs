@@ -20,7 +20,7 @@ const entries = (await readdir(new URL("src/", import.meta.url)))
   .map((name) => `src/${name}`);
 const sheets = [
   "app.css", "more.css", "desk.css", "office.css", "kiosk.css", "wall.css", "printed.css", "family.css", "cluster.css", "dashboard.css", "docs.css",
-  "papers.css", "records.css", "replicas.css", "guard.css", "byclass.css",
+  "papers.css", "records.css", "replicas.css", "guard.css", "byclass.css", "guide.css",
 ];
 
 await build({
