@@ -261,6 +261,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	case ui.SinglePC: // Its content shows the whole health status.
 		f.Pulse.OnlyTime, f.Pulse.ListsWarnings = true, false
 		f.IsCopy = false
+	case interface{ IsStale() bool }: // Its remark about outdated data must end with the outage.
+		f.Snapshot = f.Here != "" && page.IsStale()
 	}
 	s.addVerdict(r, &f)
 	return s.send(r, status, ui.TemplateOf(page), f, page)

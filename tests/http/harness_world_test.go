@@ -47,6 +47,7 @@ type fakeNode struct {
 	proposed    int   // by the API, after the set-up
 	proposeErr  error // returned for every proposal
 	readErr     error // returned for every read
+	isStale     bool  // reported by every read
 	status      func(*cluster.Status)
 	transferred int      // leadership transfers
 	removed     []string // servers that were removed
@@ -145,11 +146,12 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 	}
 	n.mu.Lock()
 	unread, applied := n.readErr, n.applied
+	isStale := n.isStale
 	if how.Consistency == cluster.Strong && errors.Is(n.proposeErr, cluster.ErrNoLeader) {
 		unread = n.proposeErr // strong reads need a leader, too
 	}
 	n.mu.Unlock()
-	fresh := cluster.Freshness{Index: applied, AsOf: n.clock.Now(), Age: 0}
+	fresh := cluster.Freshness{Index: applied, AsOf: n.clock.Now(), Stale: isStale}
 	if unread != nil {
 		return fresh, unread
 	}

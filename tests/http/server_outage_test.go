@@ -62,3 +62,12 @@ func TestWarningBeginsWithoutAReload(t *testing.T) {
 		wantAbsent(t, string(s.get(teacherID, refresh).body), "data-warning", `id="healthy"`)
 	}
 }
+
+func TestPageFromStaleDataIsLoadedAgainAfterTheOutage(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.NodeAway })
+	wantAbsent(t, s.open("/admin/audit"), "data-reload")
+	s.node.set(func(n *fakeNode) { n.incomplete, n.isStale = incomplete.NoLeader, true })
+	wantParts(t, s.open("/admin/audit"), "data-reload")
+}

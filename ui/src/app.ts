@@ -27,11 +27,10 @@ if (document.querySelector(".rail .brand + a")?.getAttribute("href") === locatio
 const hasInput = watchInput();
 showTodayOnNewDay(hasInput);
 
-const refreshSoon = throttled("hadir:refresh", 500);
+export const refreshSoon = throttled("hadir:refresh", 500);
 
 // When the warning about missing check-ins ends, the attendance codes on the page are outdated. A page that cannot
-// refresh its parts is reloaded, unless the user has begun to fill in a form. So is a page that was made from stale
-// data, unless it is the response to a form.
+// refresh its parts is reloaded, unless the user has begun to fill in a form.
 const pulse = document.querySelector<HTMLElement>(".pulse");
 if (pulse) {
   const warns = (): boolean => pulse.querySelector(".incomplete") !== null;
@@ -40,8 +39,7 @@ if (pulse) {
     const ended = warned && !warns();
     warned = warns();
     if (!ended) return;
-    const isStale = document.querySelector("main > .stale") && !document.querySelector("[data-no-reload]");
-    if ((pulse.hasAttribute("data-reload") || isStale) && !hasInput()) location.reload();
+    if (pulse.hasAttribute("data-reload") && !hasInput()) location.reload();
     else refreshSoon();
   });
 }

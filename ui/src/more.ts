@@ -1,6 +1,6 @@
 // The script of most pages: app.ts, and what the check-in page leaves out because it has to load on a weak signal.
 // A page loads only one of the two bundles, so that it downloads their common modules once.
-import "./app";
+import { refreshSoon } from "./app";
 import { keptClasses } from "./lib/classes";
 import { pageClock } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
@@ -57,8 +57,6 @@ if (now && user && document.querySelector('form[action="/check-in"]')) {
   if (known?.user !== user || (known.school ?? school) !== school) remember({ user, school, offset: Number(now.dataset["offset"]), ahead });
   optional(() => navigator.serviceWorker?.register("/sw.js"));
 }
-
-const refreshSoon = throttled("hadir:refresh", 500);
 
 // Each page with a stream warns when the stream is lost, or when its node cannot decide.
 const sync = document.querySelector<HTMLElement>("#sync");

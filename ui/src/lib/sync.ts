@@ -5,10 +5,10 @@ import { Texts } from "./texts";
 
 /** Connection is what a page knows about its stream. */
 export interface Connection {
-  node?: string; // undefined while the stream is lost
+  node?: string | undefined; // undefined while the stream is lost
   status?: NodeStatus; // undefined until the node has answered
   hasEnded?: boolean; // the stream will not be connected again
-  isAnnounced?: boolean; // the page's header announces an outage, which the indicator must not repeat
+  isAnnounced?: boolean; // the page's header says that check-ins may be missing, which the indicator must not repeat
   asOf: string; // the time of day until which the page is known to be complete
 }
 
@@ -25,11 +25,10 @@ const isCurrent = (status: NodeStatus): boolean => status.has_leader && !status.
 export function indicatorOf({ node, status, hasEnded, isAnnounced, asOf }: Connection, hasOneServer: boolean, text: Text): Indicator {
   const joined = (...parts: Array<string | false | undefined>): string => parts.filter(Boolean).join(" · ");
   if (hasEnded) return { state: "ended", text: joined(text("sync.ended"), text("sync.as_of", asOf)) };
-  if (node === undefined) return { state: "reconnecting", text: joined(text("sync.reconnecting"), text("sync.as_of", asOf)) };
+  if (!node) return { state: "reconnecting", text: joined(text("sync.reconnecting"), text("sync.as_of", asOf)) };
   const via = !hasOneServer && text("sync.via", node);
-  if (!status) return { state: "connected", text: joined(text("sync.connected"), via) };
-  const queued = (status.queued ?? 0) > 0 && text("sync.queued", status.queued ?? 0);
-  if (isAnnounced && !isCurrent(status)) return { state: "connected", text: joined(text("sync.connected"), queued || via) };
+  const queued = !!status?.queued && text("sync.queued", status.queued);
+  if (!status || (isAnnounced && !isCurrent(status))) return { state: "connected", text: joined(text("sync.connected"), queued || via) };
   if (!status.has_leader) {
     return { state: "no-quorum", text: joined(hasOneServer ? text("sync.not_deciding") : text("sync.no_quorum", node), queued) };
   }
@@ -46,28 +45,27 @@ export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "con
   const now = (): string => clock.exact(clock.now());
   let connection: Connection = { asOf: now() };
   let wasCurrent: boolean | undefined; // in the last status, also of an earlier connection
-  const pulse = document.querySelector(".pulse");
 
   const show = (next: Connection): void => {
     connection = next;
-    const isAnnounced = Boolean(pulse?.querySelector(".banner, .outage"));
-    const { state, text } = indicatorOf({ ...connection, isAnnounced }, "singleServer" in element.dataset, (key, ...values) => texts.get(key, ...values));
+    const isAnnounced = !!document.querySelector(".incomplete");
+    const { state, text } = indicatorOf({ ...next, isAnnounced }, "singleServer" in element.dataset, (key, ...values) => texts.get(key, ...values));
     const warns = state !== "live" && state !== "connected";
     element.setAttribute("aria-live", warns ? "polite" : "off"); // A screen reader must not read each latency.
     element.dataset["state"] = state;
     element.hidden = !warns && !("always" in element.dataset);
     if (element.textContent !== text) element.textContent = text;
   };
-  pulse?.addEventListener("hadir:shown", () => connection.status && show(connection));
 
   return {
-    connected: (node) => show({ asOf: connection.asOf, ...(node === undefined ? {} : { node }) }),
+    connected: (node) => show({ asOf: connection.asOf, node }),
     ended: () => show({ asOf: connection.asOf, hasEnded: true }),
     status: (status) => {
-      show({ ...connection, status, asOf: isCurrent(status) ? now() : connection.asOf });
+      const current = isCurrent(status);
+      show({ ...connection, status, asOf: current ? now() : connection.asOf });
       // The stream learns of the start and the end of an outage before the pulse's next refresh.
-      if (wasCurrent === !isCurrent(status)) document.dispatchEvent(new CustomEvent("hadir:refresh"));
-      wasCurrent = isCurrent(status);
+      if (wasCurrent === !current) document.dispatchEvent(new CustomEvent("hadir:refresh"));
+      wasCurrent = current;
     },
   };
 }
