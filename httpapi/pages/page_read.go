@@ -31,7 +31,7 @@ func (r *request) readState(f func(*access.Scope) error) error {
 	// Valid with an error: a page that refuses its query still shows whether the state is stale.
 	fresh, err := r.Read(r.latest(), f)
 	if r.inputs != nil {
-		r.inputs.Stale = fresh.Stale
+		r.inputs.Stale = fresh.Stale && !r.isLive
 	}
 	return err
 }
@@ -40,6 +40,10 @@ func (r *request) readState(f func(*access.Scope) error) error {
 func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	if err := r.query.Done(); err != nil {
 		return err
+	}
+	r.isLive = true
+	if r.inputs != nil {
+		r.inputs.Stale = false // An earlier readState may have set it.
 	}
 	return readToday(r.Request, r.latest(), l, f)
 }

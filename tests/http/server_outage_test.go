@@ -70,4 +70,9 @@ func TestPageFromStaleDataIsLoadedAgainAfterTheOutage(t *testing.T) {
 	wantAbsent(t, s.open("/admin/audit"), "data-reload")
 	s.node.set(func(n *fakeNode) { n.incomplete, n.isStale = incomplete.NoLeader, true })
 	wantParts(t, s.open("/admin/audit"), "data-reload")
+	for _, live := range []string{"/dashboard", "/admin", "/desk", "/records"} {
+		if strings.Contains(s.open(live), "data-reload") {
+			t.Errorf("%s refreshes its data, but would be loaded again", live)
+		}
+	}
 }
