@@ -3,6 +3,7 @@
 // Two terms appear throughout these scripts. A part is an element with data-poll, whose content is refreshed from the
 // server; see lib/poll.ts. The pulse is the part that shows the state of the servers on every page.
 import { lacksServer } from "./lib/ask";
+import { loadFormsIfAny } from "./lib/formloader";
 import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
@@ -13,6 +14,7 @@ import { asViewer } from "./lib/viewer";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
 if (document.body.dataset["viewer"]) clearOnSignOut("user", "/");
+loadFormsIfAny();
 
 // A staff member's home page, which is the first link of the navigation, lacks the check-in script. It redirects to the
 // check-in page if the user has scanned the QR code at the gate, or if this phone has an unsent check-in.

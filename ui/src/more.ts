@@ -5,7 +5,6 @@ import { keptClasses } from "./lib/classes";
 import { pageClock } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
-import { loadFormsIfAny } from "./lib/formloader";
 import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
@@ -45,7 +44,6 @@ document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').f
 
 // Reading the classes that this phone stores for offline roll calls removes them if they are too old.
 keptClasses();
-loadFormsIfAny();
 
 // Without a signal, the button "I'm here" opens a cached check-in page without personal data. That page needs to know
 // the user, so store the user on this phone, unless the same user of the same school is stored already.
