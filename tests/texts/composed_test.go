@@ -28,7 +28,7 @@ func composed(s *source) (required, optional map[string]values) {
 	hinted := s.among(templates, "row phone password").and(s.among("ui", "machine_pin"))
 	return required, map[string]values{
 		"deed.*":         required["deed.*"].joined(values{"own"}),
-		"errorpage.*":    numbers(400, 599).and(problems),
+		"errorpage.*":    numbers(400, 599).and(problems, s.among(pages, "own_server")),
 		"formless.*":     problems,
 		"hosted.*":       {}, // It may replace each key that is used.
 		"importhint.*.*": hinted.joined(s.from("attendance/invalid", "Code")),
@@ -76,7 +76,7 @@ func ofOutcomes(s *source) map[string]values {
 		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone interrupted nothing_picked own_password " +
-		"lost_in_restore time_unknown twelve_hour unclear"
+		"own_server lost_in_restore time_unknown twelve_hour unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
