@@ -74,6 +74,7 @@ test.each([
   vi.stubGlobal("self", { registration: { scope: origin + scope }, addEventListener: listeners.set.bind(listeners) });
   vi.stubGlobal("location", { origin });
   vi.stubGlobal("caches", { match: async (name: string) => (name.endsWith("/offline") ? shell : undefined) });
+  vi.spyOn(console, "warn").mockReturnValue(); // There is no IndexedDB.
   respond(new Response("", { status }));
   vi.resetModules();
   await import("../sw");
