@@ -18,6 +18,9 @@ import (
 //
 // The events about a copy have no idempotency key. Their field Tap.CopyOf is the seq of the first decision.
 
+// otherCopyNote is the note that closes a review if another copy of its check-in counts instead.
+const otherCopyNote = "another server's receipt counts"
+
 // retry returns the outcome of a command whose idempotency key already has the outcome known.
 func (a *applier) retry(known attendance.Outcome) (attendance.Outcome, error) {
 	in, isCheckIn := a.Body.(attendance.CheckIn)
@@ -48,7 +51,7 @@ func (a *applier) retry(known attendance.Outcome) (attendance.Outcome, error) {
 }
 
 // decideCopy decides a further copy of the check-in whose first decision is the event first. It stores nothing unless
-// the copy was received earlier than all copies before it, or may have been.
+// the copy was received earlier than all copies before it, may have been, or has the first reliable time.
 func (a *applier) decideCopy(first uint64, in attendance.CheckIn) error {
 	known, err := a.Copies(first)
 	if err != nil {
@@ -61,8 +64,9 @@ func (a *applier) decideCopy(first uint64, in attendance.CheckIn) error {
 	if in.WallClock && earliest.Recorded && known.Earliest.ReceivedBy() == a.Node {
 		return nil // The same entry of an outbox is proposed again, after a restart has lost its exact age.
 	}
-	isEarlier := a.isReceivedBefore(in, known.Earliest)
-	if !isEarlier && !in.WallClock {
+	// A queued copy improves on a receipt that is in doubt, whatever its time.
+	isBetter := a.isReceivedBefore(in, known.Earliest) || in.Recorded && doubtsReceipt(known.Answer)
+	if !isBetter && !in.WallClock {
 		return nil // This is an ordinary retry.
 	}
 
@@ -75,15 +79,23 @@ func (a *applier) decideCopy(first uint64, in attendance.CheckIn) error {
 		return err
 	}
 	switch {
-	case tap.Reason == attendance.ClockSuspect, tap.Reason == attendance.TooOld && isEarlier:
+	case tap.Reason == attendance.ClockSuspect, tap.Reason == attendance.TooOld && isBetter:
 		return a.reviewCopy(known, tap)
-	case !isEarlier:
+	case !isBetter:
 		return nil
 	case known.Counts():
 		_, err = a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 		return err
 	}
 	return a.replaceUncounted(known.Standing, tap, in)
+}
+
+// doubtsReceipt reports whether e has opened a review because the time of its receipt may be wrong. A receipt that is
+// too old may be wrong only if a wall clock has dated it.
+func doubtsReceipt(e attendance.Event) bool {
+	tap, _ := e.Detail.(attendance.Tap)
+	isDoubtful := tap.Reason == attendance.ClockSuspect || tap.Reason == attendance.TooOld && tap.WallClock
+	return e.Type == attendance.TapReview && isDoubtful && !tap.OwnTime
 }
 
 // isReceivedBefore reports whether a node received in before the time of the check-in in e. For a claim that does not
@@ -172,12 +184,14 @@ func (a *applier) rejectIfOpen(seq uint64) error {
 	if !a.IsOpen(seq) {
 		return nil
 	}
-	_, err := a.asSystem().resolve(attendance.Resolve{Seq: seq, Note: "another server received it earlier"})
+	_, err := a.asSystem().resolve(attendance.Resolve{Seq: seq, Note: otherCopyNote})
 	return err
 }
 
-// replaceUncounted decides an earlier copy like a new check-in, in place of a rejection or a review. For example, a
+// replaceUncounted decides a better copy like a new check-in, in place of a rejection or a review. For example, a
 // claim that had expired when it reached the second node counts if it reached the first node in time.
+//
+// A receipt that is in doubt may still be the earliest. Its review therefore opens again, as the review of a copy.
 func (a *applier) replaceUncounted(standing attendance.Event, tap attendance.Tap, in attendance.CheckIn) error {
 	if a.isExpiredClaim(tap, in.Session) {
 		return nil
@@ -186,6 +200,7 @@ func (a *applier) replaceUncounted(standing attendance.Event, tap attendance.Tap
 	if err != nil {
 		return err
 	}
+	staysInDoubt := a.IsOpen(standing.Seq) && doubtsReceipt(standing)
 	if err := a.rejectIfOpen(standing.Seq); err != nil {
 		return err
 	}
@@ -194,7 +209,16 @@ func (a *applier) replaceUncounted(standing attendance.Event, tap attendance.Tap
 	if err != nil {
 		return err
 	}
-	return a.CloseReview(standing.Seq, out.Seq)
+	if err := a.CloseReview(standing.Seq, out.Seq); err != nil || !staysInDoubt {
+		return err
+	}
+
+	doubted, _ := standing.Detail.(attendance.Tap)
+	doubted.CopyOf, doubted.UserID = tap.CopyOf, tap.UserID
+	receiver := *a
+	receiver.Node = standing.Node
+	_, err = receiver.decide(attendance.TapReview, doubted)
+	return err
 }
 
 // applyRuleToCopy is [applier.applyRule] for a copy, whose decision replaces the standing decision. A check-in never

@@ -76,6 +76,16 @@ func (c *client) openReviews() []uint64 {
 	return query(c, func(r *store.ReadTx) ([]uint64, error) { return r.Open(0, store.MaxPage), nil })
 }
 
+// onlyReview fails unless exactly one review is open, and returns it.
+func (c *client) onlyReview() uint64 {
+	c.t.Helper()
+	open := c.openReviews()
+	if len(open) != 1 {
+		c.t.Fatalf("the reviews %v are open, want one", open)
+	}
+	return open[0]
+}
+
 // wantAnswer fails unless a retry of the arrival with the key "k" is accepted with the given time, and stores nothing.
 func (m morning) wantAnswer(at attendance.Millis) {
 	m.t.Helper()
@@ -261,6 +271,39 @@ func TestCopyInDoubtWaitsForAReviewer(t *testing.T) {
 		m.do(decision)
 		m.wantRecords(want)
 		m.wantAnswer(want)
+	}
+}
+
+// n1's clock is slow. n2 has queued the same check-in at 07:05.
+func TestReliableCopyCountsAfterACopyInDoubt(t *testing.T) {
+	for _, verdict := range []string{"rejected before", "rejected", "accepted"} {
+		t.Run(verdict, func(t *testing.T) {
+			m := newMorning(t)
+			doubted := m.arrival()
+			doubted.WallClock, doubted.InDoubt = true, true
+			first := m.propose("n1", "k", doubted, m.at("06:00:00"))
+			if verdict == "rejected before" {
+				m.done(attendance.Resolve{Seq: first.Seq})
+			}
+			m.propose("n3", "k", m.arrival(), m.now+1_000) // An ordinary retry proves nothing.
+			m.wantRecords()
+
+			want := m.at("07:05:00")
+			m.propose("n2", "k", m.arrival(), want)
+			m.wantRecords(want)
+			switch verdict {
+			case "rejected":
+				m.done(attendance.Resolve{Seq: m.onlyReview()})
+			case "accepted":
+				want = m.at("06:55:00")
+				m.do(attendance.Resolve{Seq: m.onlyReview(), Accept: true, At: want})
+			}
+			m.wantRecords(want)
+			m.wantAnswer(want)
+			if open := m.openReviews(); len(open) > 0 {
+				t.Errorf("the reviews %v are open", open)
+			}
+		})
 	}
 }
 

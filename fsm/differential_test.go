@@ -135,13 +135,19 @@ func (s *scenario) add(commands ...attendance.Command) step {
 	return out
 }
 
-// makeRetriesLater dates each check-in whose key was used before at its proposal. The model lacks the rule for earlier
-// copies, which TestCheckInCountsAtItsEarliestReceipt checks.
+// makeRetriesLater dates each check-in whose key was used before at its proposal. It is queued only if no wall clock
+// has dated a copy before. The model lacks the rules for better copies, which copy_test.go checks.
 func (s *scenario) makeRetriesLater(commands []attendance.Command) {
 	for i, c := range commands {
 		hasKey := func(x attendance.Command) bool { return x.Principal == c.Principal && x.Key == c.Key }
+		mayBeInDoubt := func(x attendance.Command) bool {
+			other, _ := x.Body.(attendance.CheckIn)
+			return hasKey(x) && other.WallClock
+		}
+		before := slices.Concat(s.sent, commands[:i])
 		b, isCheckIn := c.Body.(attendance.CheckIn)
-		if isCheckIn && c.Key != "" && slices.ContainsFunc(slices.Concat(s.sent, commands[:i]), hasKey) {
+		if isCheckIn && c.Key != "" && slices.ContainsFunc(before, hasKey) {
+			b.Recorded = b.Recorded && !slices.ContainsFunc(before, mayBeInDoubt)
 			b.Age, b.WallClock = 0, false
 			b.ReceivedAt = 0
 			commands[i].Body = b

@@ -42,7 +42,8 @@
 // Several nodes may receive one check-in under the same idempotency key. Each proposes its copy (copy.go).
 //
 //   - The check-in counts at the earliest receipt, and has at most one record, whatever the order of the copies.
-//   - A copy stores nothing unless it is earlier than the known time; see [attendance.IsEarlierReceipt].
+//   - A copy stores nothing unless it is earlier than the known time; see [attendance.IsEarlierReceipt]. If that time
+//     is in doubt, a queued copy with a reliable time counts in any case.
 //   - A copy never brings a phone's own time into a check-in that counts.
 //   - A copy whose receipt is unreliable or too old opens a review, and leaves the decision unchanged.
 //   - A copy never undoes an erasure or a discarding correction. It overrules a reviewer's rejection only if that

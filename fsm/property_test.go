@@ -485,8 +485,10 @@ func (s *scenario) retries(n int) (again []attendance.Command, expected []attend
 			continue
 		}
 		if checkIn, ok := c.Body.(attendance.CheckIn); ok {
-			checkIn.Age, checkIn.WallClock = 0, false // An earlier copy would change the outcome.
-			checkIn.ReceivedAt, checkIn.Recorded = 0, true
+			// An earlier copy would change the outcome, and so may a queued copy after one by the wall clock.
+			first, _ := row.body.(attendance.CheckIn)
+			checkIn.ReceivedAt, checkIn.Recorded = 0, !first.WallClock
+			checkIn.Age, checkIn.WallClock = 0, false
 			checkIn.Session = attendance.Span{}
 			c.Body = checkIn
 		}
