@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"cmp"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
 )
@@ -222,13 +224,18 @@ func (a *applier) replaceUncounted(standing attendance.Event, tap attendance.Tap
 }
 
 // applyRuleToCopy is [applier.applyRule] for a copy, whose decision replaces the standing decision. A check-in never
-// gets a second record: its record either takes the copy's time as first_seen_at, or is withdrawn.
+// gets a second record: its record either takes the copy's time as first_seen_at, or is withdrawn. A reviewer
+// cannot move it to a later time.
 func (a *applier) applyRuleToCopy(
 	tap attendance.Tap, accepted, duplicate attendance.EventType,
 ) (attendance.Outcome, error) {
 	known, err := a.Copies(tap.CopyOf)
 	if err != nil {
 		return attendance.Outcome{}, err
+	}
+	if tap.ReviewOf != 0 && known.CountsBy(tap.At) {
+		tap.Note = cmp.Or(tap.Note, otherCopyNote)
+		return a.decide(attendance.ReviewRejected, tap)
 	}
 	old := known.Standing
 	record, isRecord := old.Record()

@@ -307,6 +307,31 @@ func TestReliableCopyCountsAfterACopyInDoubt(t *testing.T) {
 	}
 }
 
+// n1 returns at 15:00, and has lost the time of its copy. At that time, a check-in by the schedule is a departure.
+func TestAcceptedCopyNeverMovesACheckInLater(t *testing.T) {
+	for _, isDuplicate := range []bool{false, true} {
+		m := newMorning(t)
+		m.done(attendance.PutToken{Name: "gate", Hash: make([]byte, 32)})
+		m.done(identify(2, attendance.Card, aCard))
+		badge := attendance.Identifier{Kind: attendance.Card, Value: aCard}
+		scan := attendance.CheckIn{Badge: badge, Kind: attendance.In, BySchedule: true}
+		m.setTime("07:42:00")
+		if isDuplicate {
+			m.fromDevice(1, "other", scan)
+		}
+		m.fromDevice(1, "k", scan)
+
+		m.setTime("15:00:00")
+		scan.WallClock, scan.InDoubt = true, true
+		scan.Recorded, scan.ReceivedAt = true, m.at("15:00:00")
+		m.fromDevice(1, "k", scan)
+		review := m.onlyReview()
+		m.done(attendance.Resolve{Seq: review, Accept: true})
+		m.wantEventsAfter(review, "review.rejected")
+		m.wantRecords(m.at("07:42:00"))
+	}
+}
+
 func TestCopyLeavesAPersonsDecision(t *testing.T) {
 	for name, decide := range map[string]func(morning){
 		"erased": func(m morning) {

@@ -45,7 +45,8 @@
 //   - A copy stores nothing unless it is earlier than the known time; see [attendance.IsEarlierReceipt]. If that time
 //     is in doubt, a queued copy with a reliable time counts in any case.
 //   - A copy never brings a phone's own time into a check-in that counts.
-//   - A copy whose receipt is unreliable or too old opens a review, and leaves the decision unchanged.
+//   - A copy whose receipt is unreliable or too old opens a review, and leaves the decision unchanged. Accepting
+//     that review can only make the check-in earlier.
 //   - A copy never undoes an erasure or a discarding correction. It overrules a reviewer's rejection only if that
 //     review was about the time.
 //   - A retry gets the decision that holds after all copies so far.

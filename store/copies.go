@@ -27,6 +27,9 @@ type Copies struct {
 // Counts reports whether the check-in is a record or a duplicate.
 func (c Copies) Counts() bool { return c.Standing.Type.Counts() }
 
+// CountsBy reports whether the check-in counts at t or earlier.
+func (c Copies) CountsBy(t attendance.Millis) bool { return c.Counts() && tapTime(c.Earliest) <= t }
+
 // Copies returns the decisions about the check-in that the event first has decided.
 func (r *ReadTx) Copies(first uint64) (Copies, error) {
 	var c Copies
