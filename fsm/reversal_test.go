@@ -43,6 +43,53 @@ func TestArrivalAfterAMistakenDepartureCounts(t *testing.T) {
 	m.wantRecords(m.at("07:05:00"), m.at("07:06:00"))
 }
 
+// pressInOutIn decides an arrival at 07:00, a departure at 07:01, and an arrival at 07:02 with the key "k".
+func (m morning) pressInOutIn() {
+	m.press(press{"in", attendance.In, m.at("07:00:00")})
+	m.press(press{"out", attendance.Out, m.at("07:01:00")})
+	m.press(press{"k", attendance.In, m.at("07:02:00")})
+}
+
+// discardArrival stores a correction that discards the arrival of pupil 2 at a time of day.
+func (m morning) discardArrival(clock string) {
+	m.done(attendance.PutFact{Content: attendance.Correction{
+		UserID: 2, Day: m.day, Session: 1, Reason: "a friend", After: m.meta().Seq,
+		Discards: []attendance.Discard{{Kind: attendance.In, At: m.at(clock)}},
+	}})
+}
+
+func TestReversalIsDiscardedWithItsRecord(t *testing.T) {
+	m := newMorning(t)
+	m.pressInOutIn()
+	m.discardArrival("07:00:00")
+	if mark := m.marks(m.day)[0]; mark.ArrivedAt != 0 {
+		t.Errorf("after the correction, the mark is %+v", mark)
+	}
+
+	m.press(press{"own", attendance.In, m.at("07:03:00")})
+	if mark := m.marks(m.day)[0]; mark.ArrivedAt != m.at("07:03:00") {
+		t.Errorf("after her own check-in, the mark is %+v", mark)
+	}
+}
+
+func TestDiscardedReversalStaysDiscarded(t *testing.T) {
+	for name, move := range map[string]func(morning, *wrongClock){
+		"earlier copy":    func(m morning, _ *wrongClock) { m.press(press{"k", attendance.In, m.at("07:01:30")}) },
+		"time correction": func(_ morning, wrong *wrongClock) { wrong.correct(); wrong.carryOut() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := newMorning(t)
+			wrong := m.setClockWrong(-aMinute)
+			m.pressInOutIn()
+			m.discardArrival("07:02:00")
+			move(m, wrong)
+			if mark := m.marks(m.day)[0]; mark.LeftAt == 0 {
+				t.Errorf("she is back at school: %+v", mark)
+			}
+		})
+	}
+}
+
 // press is a check-in of pupil 2.
 type press struct {
 	key  string

@@ -38,8 +38,15 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.S
 }
 
 // IsDiscarded reports whether a correction discards the check-in of e. A duplicate is discarded together with its
-// record, unless it was decided after the correction.
+// record, unless it was decided after the correction. A duplicate that may count can also be discarded by itself.
 func (r *ReadTx) IsDiscarded(e attendance.Event, tap attendance.Tap) (bool, error) {
+	if tap.MayReverse {
+		_, isDiscarded, err := r.discardOf(tap.UserID, tap.Day, attendance.Discard{Kind: tap.Kind, At: tap.At})
+		if err != nil || isDiscarded {
+			return isDiscarded, err
+		}
+	}
+
 	id := cmp.Or(tap.Winner, e.Seq)                // the record that e duplicates, or else e itself
 	if r.IsWithdrawn(id) || id < r.meta.FirstSeq { // A time correction has removed the record, or it has expired.
 		return false, nil
@@ -48,21 +55,29 @@ func (r *ReadTx) IsDiscarded(e attendance.Event, tap attendance.Tap) (bool, erro
 	if err != nil {
 		return false, err
 	}
-	facts, err := r.FactsBySeq(tap.UserID, tap.Day.Only().Widen(1))
+	d := attendance.Discard{Kind: record.Kind, At: record.FirstSeenAt}
+	after, isDiscarded, err := r.discardOf(tap.UserID, tap.Day, d)
+	return isDiscarded && (id == e.Seq || e.Seq <= after), err
+}
+
+// discardOf reports whether a correction around a day discards a user's check-in d. after is the seq of the newest
+// event before that correction, or else 0.
+func (r *ReadTx) discardOf(user uint64, day attendance.Day, d attendance.Discard) (after uint64, ok bool, _ error) {
+	facts, err := r.FactsBySeq(user, day.Only().Widen(1))
 	if err != nil {
-		return false, err
+		return 0, false, err
 	}
 
-	// Find the last correction that discards the record, unless a later correction has reverted its discards.
+	// Find the last correction that discards the check-in, unless a later correction has reverted its discards.
 	var by attendance.Correction
 	for _, f := range facts {
 		c, _ := f.Content.(attendance.Correction)
 		switch {
-		case slices.Contains(c.Discards, attendance.Discard{Kind: record.Kind, At: record.FirstSeenAt}):
+		case slices.Contains(c.Discards, d):
 			by = c
 		case c.Clears&attendance.DiscardsPart != 0 && c.Day == by.Day && c.Session == by.Session:
 			by = attendance.Correction{}
 		}
 	}
-	return len(by.Discards) > 0 && (id == e.Seq || e.Seq <= by.After), nil
+	return by.After, len(by.Discards) > 0, nil
 }

@@ -32,6 +32,15 @@ func (r *ReadTx) reversals(
 		if err != nil {
 			return nil, err
 		}
+		if len(more) == 0 {
+			continue
+		}
+		// A correction that discards the record also discards its duplicates so far.
+		after, _, err := r.discardOf(user, r.DayAt(x.At), attendance.Discard{Kind: x.Kind, At: x.At})
+		if err != nil {
+			return nil, err
+		}
+		more = slices.DeleteFunc(more, func(y attendance.Sighting) bool { return y.Seq <= after })
 		repeats = append(repeats, more...)
 	}
 
