@@ -137,6 +137,9 @@ func (a *applier) newCopyTap(in attendance.CheckIn, known store.Copies) (attenda
 	if err != nil {
 		return attendance.Tap{}, err
 	}
+	if in.WallClock && known.IsShifted { // The clock that needed the time correction may have dated this copy, too.
+		tap.Reason = attendance.ClockSuspect
+	}
 	tap.CopyOf = known.First.Seq
 	tap.Location = first.Location // The coordinates may have expired.
 	tap.Proof.Phone, tap.Proof.SharedWith = first.Proof.Phone, first.Proof.SharedWith

@@ -388,6 +388,45 @@ func TestTimeCorrectionKeepsOneRecordOfACheckIn(t *testing.T) {
 	m.wantAnswer(m.at("07:09:00"))
 }
 
+// n1 has received the check-in by the same wrong clock as n2. It reboots, and proposes it after the time correction.
+func TestWallClockCopyOfACorrectedCheckInNeedsAReview(t *testing.T) {
+	for _, ahead := range []attendance.Millis{-anHour, anHour} {
+		m := newMorning(t)
+		m.setTime("06:12:00")
+		wrong := m.setClockWrong(ahead)
+		m.propose("n2", "k", m.arrival(), m.at("07:12:00")+ahead)
+		wrong.correct()
+		wrong.carryOut()
+
+		m.setTime("09:00:00")
+		seq, rebooted := m.meta().Seq, m.arrival()
+		rebooted.WallClock = true
+		m.propose("n1", "k", rebooted, m.at("07:09:00")+ahead)
+		m.wantEventsAfter(seq, "attendance.review")
+		m.wantRecords(m.at("07:12:00"))
+
+		m.do(attendance.Resolve{Seq: m.onlyReview(), Accept: true, At: m.at("07:09:00")})
+		m.wantAnswer(m.at("07:09:00"))
+	}
+}
+
+// The clock is three minutes fast when n2 accepts the check-in at 07:12. n1's copy from 07:14 only seems earlier.
+func TestTimeCorrectionKeepsTheEarliestReceipt(t *testing.T) {
+	m := newMorning(t)
+	m.setTime("06:12:00")
+	wrong := m.setClockWrong(3 * aMinute)
+	m.propose("n2", "k", m.arrival(), m.at("07:15:00"))
+	wrong.correct()
+
+	m.setTime("07:20:00")
+	rebooted := m.arrival()
+	rebooted.WallClock = true
+	m.propose("n1", "k", rebooted, m.at("07:14:00"))
+	wrong.carryOut()
+	m.wantRecords(m.at("07:12:00"))
+	m.wantAnswer(m.at("07:12:00"))
+}
+
 // Up to four check-ins have up to three copies each, which are proposed in any order.
 func TestCheckInCountsAtItsEarliestReceipt(t *testing.T) {
 	property(t, func(rt *rapid.T) {

@@ -172,10 +172,27 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 	if err != nil {
 		return err
 	}
-	if _, isReplaced := a.ResolvedBy(e.Seq); isReplaced && e.Type.MakesRecord() {
-		return nil // An earlier copy with a correct time has taken the record's place.
+	if by, isReplaced := a.ResolvedBy(e.Seq); isReplaced && e.Type.MakesRecord() {
+		return a.shiftAsCopy(s, e, moved, by)
 	}
 	return a.decideAgain(s, e, moved)
+}
+
+// shiftAsCopy handles the withdrawn record e, whose place a copy with a correct time has taken in the event by. The
+// record's corrected check-in is now a further copy, which counts if it is earlier.
+func (a *applier) shiftAsCopy(s attendance.Shift, e attendance.Event, moved attendance.Tap, by uint64) error {
+	replacement, err := a.Event(by)
+	if err != nil {
+		return err
+	}
+	other, _ := replacement.Detail.(attendance.Tap)
+	known, err := a.Copies(other.CopyOf)
+	if err != nil || known.CountsBy(moved.At) {
+		return err
+	}
+	moved.CopyOf = other.CopyOf
+	_, err = a.decideAsSender(s, e, moved)
+	return err
 }
 
 // atRightTime returns a check-in with the times that a correct clock would have given it, capped at the current time.
@@ -274,9 +291,20 @@ func withoutPersonalData(tap attendance.Tap) attendance.Tap {
 	return tap
 }
 
-// decideAgain decides the check-in of the event e once more, at the time in old and on behalf of its original sender.
-// It marks e as replaced by the new decision.
-func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) (err error) {
+// decideAgain calls [applier.decideAsSender], and marks e as replaced by the new decision.
+func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attendance.Tap) error {
+	out, err := a.decideAsSender(s, e, old)
+	if err != nil {
+		return err
+	}
+	return a.CloseReview(e.Seq, out.Seq)
+}
+
+// decideAsSender decides the check-in of the event e once more, at the time in old and on behalf of its original
+// sender.
+func (a *applier) decideAsSender(
+	s attendance.Shift, e attendance.Event, old attendance.Tap,
+) (_ attendance.Outcome, err error) {
 	// Clear the results of the old decision. An unknown card keeps its value, so that it can still be assigned.
 	tap := withoutPersonalData(old)
 	if tap.UserID == 0 {
@@ -293,7 +321,7 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 	tap.Day, tap.Minute = day, uint16(minute)
 	if tap.BySchedule { // The schedule determines whether this is an arrival or a departure.
 		if tap.Kind, err = a.Direction(tap.UserID, tap.At); err != nil {
-			return err
+			return attendance.Outcome{}, err
 		}
 	}
 
@@ -302,18 +330,12 @@ func (a *applier) decideAgain(s attendance.Shift, e attendance.Event, old attend
 	sender.Principal, sender.Node = e.Evidence().By, e.ReceivedBy()
 	sender.via = e.Via
 	if err := a.withdrawNeighbours(s, tap); err != nil {
-		return err
+		return attendance.Outcome{}, err
 	}
-	var out attendance.Outcome
 	if e.Type == attendance.TapReview {
-		out, err = sender.reviewAgain(tap)
-	} else {
-		out, err = sender.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+		return sender.reviewAgain(tap)
 	}
-	if err != nil {
-		return err
-	}
-	return a.CloseReview(e.Seq, out.Seq)
+	return sender.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
 }
 
 // reviewAgain decides a check-in that was waiting for a review. It opens a new review unless the wrong time was the

@@ -21,6 +21,7 @@ type Copies struct {
 	Answer attendance.Event
 
 	HadReview bool // a decision has opened a review
+	IsShifted bool // a time correction has moved the check-in
 	hasCopy   bool // a further copy has an event
 }
 
@@ -42,6 +43,7 @@ func (r *ReadTx) Copies(first uint64) (Copies, error) {
 			break // It decides only the time of an offline record from below attendance.SchoolDayLevel.
 		}
 
+		c.IsShifted = c.IsShifted || isShiftOf(c.Standing, e)
 		c.Standing = e
 		c.HadReview = c.HadReview || e.Type == attendance.TapReview
 		if seq == first {
@@ -69,6 +71,14 @@ func (r *ReadTx) Copies(first uint64) (Copies, error) {
 		}
 	}
 	return c, nil
+}
+
+// isShiftOf reports whether a time correction has replaced the decision old with e. A copy differs from that: it never
+// moves a check-in that counts to a later time, and it is proposed after the decision that it replaces.
+func isShiftOf(old, e attendance.Event) bool {
+	before, _ := old.Detail.(attendance.Tap)
+	after, _ := e.Detail.(attendance.Tap)
+	return old.Type.Counts() && after.ReviewOf == 0 && (after.At > before.At || after.ProposedAt < before.ProposedAt)
 }
 
 // IsCopyOfRecord reports whether a duplicate is an earlier copy of the check-in that created its record. The arguments
