@@ -243,7 +243,11 @@ func (a *applier) applyRuleToCopy(
 	old := known.Standing
 	record, isRecord := old.Record()
 	if !isRecord || a.IsWithdrawn(old.Seq) {
-		return a.replaceDecision(old.Seq, tap, accepted, duplicate)
+		out, err := a.replaceDecision(old.Seq, tap, accepted, duplicate)
+		if err != nil {
+			return attendance.Outcome{}, err
+		}
+		return out, a.takeBackFirstSeen(old, tap.CopyOf)
 	}
 	if record.Kind == tap.Kind && record.At-tap.At < a.Params().Window {
 		return a.decideDuplicate(duplicate, tap, old.Seq)
@@ -271,6 +275,42 @@ func (a *applier) applyRuleToCopy(
 		}
 	}
 	return out, nil
+}
+
+// takeBackFirstSeen removes the time of a replaced duplicate from the record whose first_seen_at it has set. That field
+// can only move earlier, so the record is withdrawn, and is decided again with its remaining duplicates.
+func (a *applier) takeBackFirstSeen(replaced attendance.Event, copyOf uint64) error {
+	tap, _ := replaced.Detail.(attendance.Tap)
+	hasRecord := replaced.Type.IsDuplicate() && tap.Winner >= a.Meta().FirstSeq && !a.IsWithdrawn(tap.Winner)
+	if !hasRecord || tap.Delta >= 0 {
+		return nil
+	}
+	record, err := a.Record(tap.Winner)
+	if err != nil || record.FirstSeenAt != tap.At {
+		return err
+	}
+	e, err := a.Event(tap.Winner)
+	if err != nil {
+		return err
+	}
+	own, _ := e.Detail.(attendance.Tap)
+	isDiscarded, err := a.IsDiscarded(e, own)
+	if err != nil || isDiscarded { // The correction names the record by that time.
+		return err
+	}
+
+	system := a.asSystem()
+	duplicates, err := system.withdrawRecord(e, copyOf)
+	if err != nil {
+		return err
+	}
+	for _, again := range append([]attendance.Event{e}, duplicates...) {
+		old, _ := again.Detail.(attendance.Tap)
+		if err := system.decideAgain(attendance.Shift{}, again, old); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // replaceDecision applies the duplicate rule to tap, and marks the event old as replaced by that decision.

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -166,6 +167,20 @@ func TestEarlierCopyOfADuplicateBecomesARecord(t *testing.T) {
 	m.propose("n1", "k", m.arrival(), m.at("07:09:00"))
 	m.wantRecords(m.at("07:09:00"), other.At)
 	m.wantAnswer(m.at("07:09:00"))
+}
+
+// The check-in "k" reaches n1 at 07:09, and n3 at 07:26. At 07:26, it is a duplicate of the record from 07:29.
+func TestReplacedDuplicateLeavesNoTimeOnItsRecord(t *testing.T) {
+	for _, order := range [][]string{{"07:26:00", "07:09:00"}, {"07:09:00", "07:26:00"}} {
+		m := newMorning(t)
+		m.propose("n2", "other", m.arrival(), m.at("07:29:00"))
+		m.propose("n2", "other again", m.arrival(), m.at("07:28:00"))
+		for i, received := range order {
+			m.propose(fmt.Sprint("n", i), "k", m.arrival(), m.at(received))
+		}
+		m.wantRecords(m.at("07:09:00"), m.at("07:28:00"))
+		m.wantAnswer(m.at("07:09:00"))
+	}
 }
 
 // The pupil pressed twice at n1, and her phone resent both check-ins to n2.
@@ -476,8 +491,14 @@ func TestCheckInCountsAtItsEarliestReceipt(t *testing.T) {
 				rt.Fatalf("counted twice: %v", records)
 			}
 		}
-		if got := m.arrivals(2)[1:]; len(got) != len(records) { // The first is from the day before.
-			rt.Fatalf("the records are at %v, but the keys have %v", got, records)
+		seen := m.arrivals(2)[1:] // The first is from the day before.
+		if len(seen) != len(records) {
+			rt.Fatalf("the records are at %v, but the keys have %v", seen, records)
+		}
+		for _, at := range seen {
+			if !slices.Contains(slices.Collect(maps.Values(earliest)), at) {
+				rt.Fatalf("a record was first seen at %d, which is none of the earliest receipts %v", at, earliest)
+			}
 		}
 		if got := m.marks(m.day)[0].ArrivedAt; got != first {
 			rt.Fatalf("she arrived at %d, want %d", got, first)
