@@ -22,7 +22,7 @@ func (r *ReadTx) reversalReach() attendance.Millis {
 // [Register.sightings], which are ordered by day.
 func (r *ReadTx) reversals(
 	user uint64, records []attendance.Sighting, claims []attendance.Claim,
-) (all []attendance.Sighting, err error) {
+) ([]attendance.Sighting, error) {
 	var repeats []attendance.Sighting
 	for i, x := range records {
 		if !r.isNearOpposite(records, i, claims) {
@@ -44,13 +44,7 @@ func (r *ReadTx) reversals(
 		repeats = append(repeats, more...)
 	}
 
-	slices.SortFunc(repeats, compareSightings)
-	for _, x := range repeats {
-		if follows(x, slices.Concat(records, all), claims) {
-			all = append(all, x)
-		}
-	}
-	return all, nil
+	return following(repeats, records, claims), nil
 }
 
 // compareSightings orders check-ins as [attendance.Judge] does: by time, and an arrival before a departure.
@@ -58,21 +52,30 @@ func compareSightings(x, y attendance.Sighting) int {
 	return cmp.Or(cmp.Compare(x.At, y.At), cmp.Compare(x.Kind, y.Kind))
 }
 
-// follows reports whether the last check-in or claim up to x has the other direction.
-func follows(x attendance.Sighting, seen []attendance.Sighting, claims []attendance.Claim) bool {
-	var last attendance.Sighting
-	consider := func(y attendance.Sighting) {
-		if compareSightings(last, y) < 0 && compareSightings(y, x) <= 0 {
-			last = y
+// following returns the repeats that follow a record, a claim or such a repeat in the other direction. It sorts
+// repeats, and merges them with the other check-ins in one pass.
+func following(repeats, records []attendance.Sighting, claims []attendance.Claim) (all []attendance.Sighting) {
+	if len(repeats) == 0 {
+		return nil
+	}
+	seen := slices.Clone(records)
+	for _, c := range claims {
+		seen = append(seen, attendance.Sighting{At: c.At, Kind: c.Kind})
+	}
+	slices.SortFunc(seen, compareSightings)
+	slices.SortFunc(repeats, compareSightings)
+
+	var last attendance.Kind
+	for _, x := range repeats {
+		for len(seen) > 0 && compareSightings(seen[0], x) <= 0 {
+			last, seen = seen[0].Kind, seen[1:]
+		}
+		if last == x.Kind.Opposite() {
+			all = append(all, x)
+			last = x.Kind
 		}
 	}
-	for _, y := range seen {
-		consider(y)
-	}
-	for _, c := range claims {
-		consider(attendance.Sighting{At: c.At, Kind: c.Kind})
-	}
-	return last.Kind == x.Kind.Opposite()
+	return all
 }
 
 // isNearOpposite reports whether records[i] is close to a record or a claim in the other direction. That is rare, and
@@ -176,5 +179,6 @@ func (r *ReadTx) Reverses(tap attendance.Tap) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return follows(attendance.Sighting{At: tap.At, Kind: tap.Kind}, append(records, earlier...), claims), nil
+	repeat := []attendance.Sighting{{At: tap.At, Kind: tap.Kind}}
+	return len(following(repeat, append(records, earlier...), claims)) > 0, nil
 }

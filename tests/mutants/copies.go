@@ -28,6 +28,16 @@ var copyMutants = []mutant{
 		pkgs:  fsmTests, run: "^TestCopyLeavesAPersonsDecision$",
 	},
 	{
+		name: "copy-hidden-by-doubt", breaks: "a copy with a wrong early time hides a reliable copy",
+		edits: []edit{{copyRule, " || in.Recorded && doubtsReceipt(known.Answer)", ""}},
+		pkgs:  fsmTests, run: "^TestReliableCopyCountsAfterACopyInDoubt$",
+	},
+	{
+		name: "copy-accepted-later", breaks: "accepting a copy moves a check-in to a later time",
+		edits: []edit{{copyRule, "known.CountsBy(tap.At)", "known.CountsBy(0)"}},
+		pkgs:  fsmTests, run: "^TestAcceptedCopyNeverMovesACheckInLater$",
+	},
+	{
 		name: "copy-same-minute", breaks: "a copy from just before the minute of lateness is ignored",
 		edits: []edit{{rule, "t/minute < known/minute", "known-t > minute"}},
 		pkgs:  fsmTests, run: "^TestEarlierCopyMovesTheCheckIn$",
@@ -39,7 +49,7 @@ var copyMutants = []mutant{
 	},
 	{
 		name: "reversal-every-duplicate", breaks: "a repeated check-out moves the departure",
-		edits: []edit{{reversals, "return last.Kind == x.Kind.Opposite()", "return last.Kind != 0"}},
+		edits: []edit{{reversals, "if last == x.Kind.Opposite() {", "if last != 0 {"}},
 		pkgs:  fsmTests, run: "^TestArrivalAfterAMistakenDepartureCounts$",
 	},
 }
