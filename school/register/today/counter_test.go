@@ -203,6 +203,12 @@ func TestPresentFollowsReturnsAndEarlierCopies(t *testing.T) {
 	send("mistake", attendance.Out, 0, 0)
 	send("return", attendance.In, 0, 1)
 	send("return", attendance.In, 150*time.Second, 0) // Another node received it before the departure.
+
+	s.Clock.Advance(time.Hour)
+	send("second departure", attendance.Out, 0, 0)
+	send("second arrival", attendance.In, 0, 1)
+	send("second arrival", attendance.In, 150*time.Second, 0) // This lowers its first_seen_at below the departure.
+	send("another press", attendance.In, 150*time.Second, 1)  // This one follows the departure.
 }
 
 // A long day is read in several steps while new events arrive. After that only new events are read.
