@@ -6,7 +6,11 @@ import (
 )
 
 func TestClientLearnsOnlyOriginsThatItCanUse(t *testing.T) {
-	const atSchool, onInternet, onServer = "192.168.1.50", "8.8.8.8", "127.0.0.1"
+	const (
+		atSchool   = "192.168.1.50"
+		onInternet = "8.8.8.8"
+		onServer   = "127.0.0.1"
+	)
 	for _, c := range []struct {
 		origin, client string
 		want           bool

@@ -298,7 +298,7 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 	} {
 		p.open(page.path)
 		files := value[[]string](p, "[...new Set(performance.getEntriesByType('resource').map((r) => new URL(r.name).pathname))].filter((n) => /[.](js|css)$/.test(n))")
-		script, failover, css := 0, 0, 0
+		var script, failover, css int
 		for _, file := range files {
 			switch size := compressedSize(t, demo.Client.Base+file); {
 			case strings.HasSuffix(file, ".css"):

@@ -140,10 +140,13 @@ func (s *site) wantUnreachable(ctx context.Context, witness, victim *harness.Nod
 	defer cancel()
 	return api.Await(ctx, func() error {
 		view, err := s.At(witness).Cluster(ctx)
+		if err != nil {
+			return err
+		}
 		if slices.ContainsFunc(view.Nodes, func(n api.Node) bool { return n.ID == victim.ID && n.Reachable }) {
 			return fmt.Errorf("%s is still reachable", victim.ID)
 		}
-		return err
+		return nil
 	})
 }
 
@@ -184,5 +187,8 @@ func (s *site) checkInAt(ctx context.Context, n *harness.Node) (uint64, error) {
 
 func millisOf(p *chromium.Page, promise string) (time.Duration, error) {
 	ms, err := chromium.EvalWithin[int64](p, 2*giveUpAfter, promise)
-	return time.Duration(ms) * time.Millisecond, err
+	if err != nil {
+		return 0, err
+	}
+	return time.Duration(ms) * time.Millisecond, nil
 }

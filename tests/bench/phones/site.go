@@ -129,7 +129,8 @@ func streamOf(ctx context.Context, p *chromium.Page) (node string, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	err := api.Await(ctx, func() error {
-		if node = p.Stream(); node == "" {
+		node = p.Stream()
+		if node == "" {
 			return errors.New("the page has no stream")
 		}
 		return nil
