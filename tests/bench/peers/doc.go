@@ -1,12 +1,13 @@
 // Command peers compares hadir with other systems, which take turns at the same work on this machine:
 //
 //   - checkins: check-ins per second, compared with etcd transactions
+//   - cost: the CPU time of a check-in. The systems run at once, so the ratio of two is steady enough for tuning.
 //   - stream: the latency of events to 1 000 clients of one node, compared with a bare WebSocket server
 //   - idle: the CPU time and traffic of a cluster without requests, compared with etcd
 //   - failover: the longest gap between decisions after the leader is killed, compared with etcd
 //   - freeze: the same gap after the leader stops responding, as in a power cut
 //
-// `make bench-peers` runs the first three, and PEERS="…" replaces its arguments.
+// `make bench-peers` runs checkins, stream and idle, and PEERS="…" replaces its arguments.
 //
 // These measurements compare hadir with etcd on slow hardware, which package slow imitates on Linux:
 //

@@ -65,10 +65,11 @@ type measurement struct {
 	columns []string // the first one is compared
 	run     func(ctx context.Context, c config, running *cluster, dir string, add func(row string, values ...float64)) error
 
-	duration    time.Duration // replaces defaultDuration
-	needsDisks  bool
-	needsLink   bool
-	showsMaxima bool // for targets that must hold in every round
+	duration     time.Duration // replaces defaultDuration
+	needsDisks   bool
+	needsLink    bool
+	isConcurrent bool // all systems run at the same time
+	showsMaxima  bool // for targets that must hold in every round
 }
 
 const defaultDuration = 5 * time.Second
@@ -77,9 +78,10 @@ var etcd = system{"etcd", startEtcd}
 
 var measurements = []measurement{
 	{name: "checkins", peer: etcd, run: checkIns, columns: []string{
-		"per second", "p50 ms", "p99 ms", "CPU s per 1000", "MiB", "without files", "flushes each", "kB written each",
+		"per second", "p50 ms", "p99 ms", "CPU µs each", "MiB", "without files", "flushes each", "kB written each",
 		"allocations each",
 	}},
+	{name: "cost", peer: etcd, run: cost, isConcurrent: true, columns: []string{"CPU µs each", "allocations each"}},
 	{name: "stream", peer: system{"bare server", startBare}, run: stream, columns: []string{
 		"p99 ms", "p50 ms", "max ms",
 	}},
@@ -232,15 +234,26 @@ func (c config) measure(ctx context.Context, m measurement) error {
 
 	t := table{measurement: m, reference: systems[0].name}
 	for round := range c.rounds {
-		for _, s := range systems {
-			fmt.Fprintf(os.Stderr, "%s, round %d of %d: %s\n", m.name, round+1, c.rounds, s.name)
-			if err := c.measureOnce(ctx, m, s, &t); err != nil {
-				return fmt.Errorf("%s, %s: %w", m.name, s.name, err)
-			}
+		if err := c.measureRound(ctx, m, systems, &t); err != nil {
+			return fmt.Errorf("%s, round %d: %w", m.name, round+1, err)
 		}
 		slices.Reverse(systems) // so that none profits from its place
 	}
 	return t.write(os.Stdout)
+}
+
+// measureRound measures each system once.
+func (c config) measureRound(ctx context.Context, m measurement, systems []system, t *table) error {
+	if m.isConcurrent {
+		return c.measureTogether(ctx, m, systems, t)
+	}
+	for _, s := range systems {
+		fmt.Fprintf(os.Stderr, "%s: %s\n", m.name, s.name)
+		if err := c.measureOnce(ctx, m, s, t); err != nil {
+			return fmt.Errorf("%s: %w", s.name, err)
+		}
+	}
+	return nil
 }
 
 func (c config) measureOnce(ctx context.Context, m measurement, s system, t *table) (err error) {

@@ -23,16 +23,14 @@ const warmUp = 300 * time.Millisecond
 
 func checkIns(ctx context.Context, c config, running *cluster, dir string, add func(string, ...float64)) error {
 	for _, n := range c.clients {
-		load := bench.Config{Clients: n, Duration: warmUp, Nodes: running.nodes, Send: running.send(n)}
-		if _, err := bench.Run(ctx, load); err != nil {
+		if _, err := writeFor(ctx, running, n, warmUp); err != nil {
 			return err
 		}
-		load.Duration = c.duration
 		before, err := diskOf(dir)
 		if err != nil {
 			return err
 		}
-		r, err := bench.Run(ctx, load)
+		r, err := writeFor(ctx, running, n, c.duration)
 		if err != nil {
 			return err
 		}
@@ -40,8 +38,8 @@ func checkIns(ctx context.Context, c config, running *cluster, dir string, add f
 		if err != nil {
 			return err
 		}
-		if r.Answered == 0 || r.Answered < 99*(r.Failed+r.Duplicate) || r.Usage == nil {
-			return fmt.Errorf("%d clients: more than 1 %% were not accepted: %+v", n, r)
+		if err := checkAccepted(r); err != nil {
+			return err
 		}
 		var own float64
 		for _, p := range running.procs {
@@ -52,11 +50,28 @@ func checkIns(ctx context.Context, c config, running *cluster, dir string, add f
 			own += mib
 		}
 		each := 1 / float64(r.Answered)
-		add(fmt.Sprint(n), r.PerSecond, r.LatencyMS.P50, r.LatencyMS.P99, r.Usage.CPUSeconds, r.Usage.RSSMiB, own,
+		add(fmt.Sprint(n), r.PerSecond, r.LatencyMS.P50, r.LatencyMS.P99, microsecondsEach(r), r.Usage.RSSMiB, own,
 			(after.flushes-before.flushes)*each, (after.kilobytes-before.kilobytes)*each, r.Usage.Allocations)
 	}
 	return nil
 }
+
+// writeFor lets a number of clients write without a pause.
+func writeFor(ctx context.Context, running *cluster, clients int, d time.Duration) (bench.Result, error) {
+	load := bench.Config{Clients: clients, Duration: d, Nodes: running.nodes, Send: running.send(clients)}
+	return bench.Run(ctx, load)
+}
+
+// checkAccepted returns an error if a result has no usage, or too many failures to describe accepted writes.
+func checkAccepted(r bench.Result) error {
+	if r.Answered == 0 || r.Answered < 99*(r.Failed+r.Duplicate) || r.Usage == nil {
+		return fmt.Errorf("%d clients: more than 1 %% were not accepted: %+v", r.Clients, r)
+	}
+	return nil
+}
+
+// microsecondsEach returns the CPU time of all nodes per write.
+func microsecondsEach(r bench.Result) float64 { return 1000 * r.Usage.CPUSeconds }
 
 // disk counts what a device has done since the machine started, for all processes.
 type disk struct{ flushes, kilobytes float64 }
