@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
@@ -13,6 +14,7 @@ import (
 const (
 	countedTime   = time.Minute
 	countedPhones = 10
+	loadDevices   = 16 // one may send only 100 check-ins per second to a node
 )
 
 // healthyLoad is one row of the second table.
@@ -51,6 +53,10 @@ func (b *bench) count(ctx context.Context, program string, c healthyLoad) (strin
 	if err != nil {
 		return "", err
 	}
+	background, err := s.loadByDevices(ctx, c.rate)
+	if err != nil {
+		return "", err
+	}
 	pages := append([]*chromium.Page{dashboard}, phones...)
 	for i, p := range pages {
 		script := recordRequests
@@ -63,7 +69,7 @@ func (b *bench) count(ctx context.Context, program string, c healthyLoad) (strin
 		}
 	}
 
-	others := s.Load(load.Config{Rate: c.rate, MaxOpen: 256})
+	others := s.Load(background)
 	err = clock.Sleep(ctx, clock.System{}, countedTime, nil)
 	ops := others.Stop()
 	if err != nil {
@@ -78,4 +84,21 @@ func (b *bench) count(ctx context.Context, program string, c healthyLoad) (strin
 		all, extra = all+counts[0], extra+counts[1]
 	}
 	return fmt.Sprintf("%.0f | %d | %d", float64(len(ops))/countedTime.Seconds(), all, extra), nil
+}
+
+// loadByDevices returns a load that several new devices share, so that no rate limit refuses a check-in.
+func (s *site) loadByDevices(ctx context.Context, rate int) (load.Config, error) {
+	senders := make([]api.Client, loadDevices)
+	for i := range senders {
+		device, err := s.Admin.AddDevice(ctx, fmt.Sprint("gate ", i))
+		if err != nil {
+			return load.Config{}, err
+		}
+		senders[i] = device.Client
+	}
+
+	prepare := func(_ context.Context, op *load.Op) (api.Client, api.CheckIn) {
+		return senders[op.User%loadDevices], api.CheckIn{Type: op.Type, UserID: op.User}
+	}
+	return load.Config{Rate: rate, MaxOpen: 256, Prepare: prepare}, nil
 }
