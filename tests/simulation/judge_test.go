@@ -13,7 +13,11 @@ import (
 // check verifies a complete history.
 func (h *history) check() error {
 	decided := map[string]attendance.Event{}
+	copies := map[uint64][]attendance.Event{} // by the seq of the first decision
 	for _, e := range h.events {
+		if tap, _ := e.Detail.(attendance.Tap); tap.CopyOf != 0 {
+			copies[tap.CopyOf] = append(copies[tap.CopyOf], e)
+		}
 		if first, again := decided[e.Key]; again {
 			return fmt.Errorf("%w: events %d and %d decide %s", errDoubled, first.Seq, e.Seq, e.Key)
 		}
@@ -22,15 +26,16 @@ func (h *history) check() error {
 		}
 	}
 	for key, r := range h.requests {
-		if err := r.check(decided[key]); err != nil {
+		if err := r.check(decided[key], copies[decided[key].Seq]); err != nil {
 			return err
 		}
 	}
 	return errors.Join(h.checkWindow(), h.checkTimes(), h.checkRevocations(), h.checkLinearizable())
 }
 
-// check compares the responses to a request with the event under its key, which is zero if there is none.
-func (r *request) check(e attendance.Event) error {
+// check compares the responses to a request with the event under its key, which is zero if there is none, and with the
+// events about its further copies.
+func (r *request) check(e attendance.Event, copies []attendance.Event) error {
 	op, promised := r.command.Body.Op(), r.queued || r.answered != 0
 	switch {
 	case op.Quiet():
@@ -40,13 +45,33 @@ func (r *request) check(e attendance.Event) error {
 	case !promised && !r.uncertain && e.Seq != 0:
 		return fmt.Errorf("%w: %s %s failed for certain, and is event %d", errWrongResponse, op, r.command.Key, e.Seq)
 	}
-	want := e.Outcome(attendance.Record{})
+	answers := answersOf(e, copies)
 	for _, got := range r.decisions {
-		if got.Seq != e.Seq || got.Status != want.Status || got.Reason != want.Reason || got.At != want.At {
+		isGot := func(want attendance.Outcome) bool {
+			return got.Seq == want.Seq && got.Status == want.Status && got.Reason == want.Reason && got.At == want.At
+		}
+		if !slices.ContainsFunc(answers, isGot) {
 			return fmt.Errorf("%w: %s %s got %+v, its event is %+v", errWrongResponse, op, r.command.Key, got, e)
 		}
 	}
 	return nil
+}
+
+// answersOf returns the outcomes that a key may have had. An earlier copy of a check-in replaces the first decision,
+// or moves the time of its record.
+func answersOf(first attendance.Event, copies []attendance.Event) []attendance.Outcome {
+	var answers []attendance.Outcome
+	for _, e := range append([]attendance.Event{first}, copies...) {
+		out := e.Outcome(attendance.Record{})
+		answers = append(answers, out)
+		for _, c := range copies {
+			if tap, _ := c.Detail.(attendance.Tap); c.Type.IsDuplicate() && tap.Winner == e.Seq {
+				out.At = tap.At
+				answers = append(answers, out)
+			}
+		}
+	}
+	return answers
 }
 
 // checkWindow checks the rule: records of one person and kind are a window apart, and a duplicate is within one.
@@ -129,6 +154,29 @@ func TestWrongHistoriesAreFound(t *testing.T) {
 		c.then(h)
 		if err := h.check(); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+}
+
+func TestOnlyACopyChangesTheAnswerUnderAKey(t *testing.T) {
+	event := func(seq uint64, typ attendance.EventType, tap attendance.Tap) attendance.Event {
+		return attendance.Event{Seq: seq, Type: typ, Detail: tap}
+	}
+	first := event(1, attendance.TapAccepted, attendance.Tap{At: 900})
+	lowering := event(2, attendance.TapDuplicate, attendance.Tap{At: 800, CopyOf: 1, Winner: 1})
+	replacing := event(3, attendance.TapAccepted, attendance.Tap{At: 100, CopyOf: 1})
+
+	for name, got := range map[string]attendance.Outcome{
+		"an earlier time": {Status: attendance.AcceptedStatus, Seq: 1, At: 800},
+		"another record":  {Status: attendance.AcceptedStatus, Seq: 3, At: 100},
+	} {
+		r := request{command: attendance.Command{Body: attendance.CheckIn{}}, answered: 1}
+		r.decisions = append(r.decisions, got)
+		if err := r.check(first, []attendance.Event{lowering, replacing}); err != nil {
+			t.Errorf("%s with copies: %v", name, err)
+		}
+		if err := r.check(first, nil); !errors.Is(err, errWrongResponse) {
+			t.Errorf("%s without copies: %v, want %v", name, err, errWrongResponse)
 		}
 	}
 }
