@@ -76,7 +76,7 @@ func (n *Node) keepTime() {
 	for _, p := range voters {
 		e.Others = append(e.Others, p.voter(now))
 	}
-	if view, ok := n.leadersTime(servers, now); ok {
+	if view, ok := n.leadersTime(servers, n.site.IsPlausible(e), now); ok {
 		n.site.Follow(view, e)
 	} else {
 		if view, ok := votersTime(voters, e.Stored, now); ok && !before.Agreed {
@@ -119,12 +119,12 @@ func (n *Node) isRecent(p peerProbe, now time.Time) bool {
 	return p.reachable(now) && !p.asked.Before(n.woke)
 }
 
-// leadersTime returns the time of the leader, and reports whether this node follows it. A voter follows only an agreed
-// time, because a leader that has just started may need the voter's time.
+// leadersTime returns the time of the leader, and reports whether this node follows it. It follows an agreed time. It
+// also follows a doubt, unless it is a voter with a plausible time, which a leader that has just started may need.
 //
 // The leader must have compared the clocks in its current term. Until then it reports the time that it had as a
 // follower. That time may lack a step of the previous leader, and following it would undo the step.
-func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, bool) {
+func (n *Node) leadersTime(servers []server, hasPlausibleTime bool, now time.Time) (siteclock.View, bool) {
 	_, term, leader := n.role()
 	p := n.peers.get(leader)
 	if p.clockTerm < term || !n.isRecent(p, now) {
@@ -132,8 +132,8 @@ func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, boo
 	}
 	view := p.view(now)
 	isVoter := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
-	// A non-voter also follows a leader that reports the time as unknown.
-	return view, view.Agreed || view.Doubt != "" && !isVoter
+	isNeeded := isVoter && hasPlausibleTime
+	return view, view.Agreed || view.Doubt != "" && !isNeeded
 }
 
 // votersTime returns the agreed time of another voter, if that time is plausible given the replicated clock, stored.

@@ -47,7 +47,7 @@ func TestNodeFollowsALeaderOnlyAfterItHasComparedTheClocks(t *testing.T) {
 			p := follower.peers.get(id)
 			follower.adjusting.Lock()
 			defer follower.adjusting.Unlock()
-			view, follows := follower.leadersTime(follower.servers(), now)
+			view, follows := follower.leadersTime(follower.servers(), true, now)
 			isCurrent := p.term == term && follower.isRecent(p, now) && p.view(now).Agreed
 			return isCurrent && follows == hasCompared && view.Agreed == hasCompared
 		})

@@ -116,6 +116,21 @@ type Evidence struct {
 // two weeks, or a year if the operator trusts the clocks.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
+// maxGap returns how far an unconfirmed clock may be ahead of the replicated clock.
+func (e Evidence) maxGap() attendance.Millis {
+	if e.Trusted {
+		return 2 * year
+	}
+	return MaxGap
+}
+
+// IsPlausible reports whether this node's clock is confirmed, or its cluster time fits the replicated clock. Even an
+// agreed time may not fit, if the node has missed a step, or had no data when it agreed.
+func (c *Clock) IsPlausible(e Evidence) bool {
+	now := c.Status().Time
+	return c.Reading().Trust != ByMachine || e.Stored-Tolerance <= now && now <= e.Stored+e.maxGap()
+}
+
 // Follow adopts another node's view of the time, including any [Doubt]. If the voters' clocks are consistent with that
 // time, Follow also records them as [Clock.Judge] does, because this node may become the next leader.
 func (c *Clock) Follow(other View, e Evidence) {
@@ -299,10 +314,7 @@ func countNear(readings []Voter, t, limit attendance.Millis) (count int) {
 
 // plausibleRange returns the earliest and the latest time that an unconfirmed clock may show and still count.
 func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Voter) (earliest, latest attendance.Millis) {
-	last, gap := e.Stored, MaxGap
-	if e.Trusted {
-		gap = 2 * year
-	}
+	last, gap := e.Stored, e.maxGap()
 	if s.Doubt != "" { // The replicated clock stops while the time is unknown. A slow clock must not catch up with it.
 		last = max(e.Stored, now)
 	}

@@ -69,6 +69,7 @@ func TestRareClockErrors(t *testing.T) {
 	runPlan(t, "a slow clock seems ahead of a mistyped year", newErringPlans(5066)[3], newCoverage())
 	runPlan(t, "a misdated form shows a pupil who seemed to skip", newErringPlans(50000041)[0], newCoverage())
 	runPlan(t, "a second step amends the correction of a card", newErringPlans(20270125)[1], newCoverage())
+	runPlan(t, "a voter without data starts while the time is unknown", newErringPlans(10635921)[3], newCoverage())
 }
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {
