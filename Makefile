@@ -71,7 +71,7 @@ endif
 # A released or installed binary must contain the JavaScript, because a kiosk does nothing without it.
 .PHONY: scripts
 scripts: assets
-	@if [ -z "$(HAVE_NPM)" ]; then echo "the pages' scripts need Node 20 or newer, with npm: install it"; exit 1; fi
+	@if [ -z "$(HAVE_NPM)" ]; then echo "the pages' scripts need Node 26 or newer, with npm: install it"; exit 1; fi
 	@for source in $(filter-out %.test.ts %.d.ts,$(wildcard ui/src/*.ts)); do \
 		script=ui/dist/$$(basename $$source .ts).js; \
 		if [ ! -s $$script ]; then echo "$$script is missing: delete ui/dist/app.css, and try again"; exit 1; fi; \

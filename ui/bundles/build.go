@@ -16,7 +16,7 @@ import (
 
 const (
 	// minNode is the oldest supported major version of Node, as in package.json.
-	minNode = 20
+	minNode = 26
 	// workPrefix begins the name of a build's directory in the cache.
 	workPrefix = "build-"
 	// abandonedAfter is the age at which such a directory is taken to belong to a build that was killed.

@@ -19,7 +19,7 @@ import (
 )
 
 // workingNode replaces Node. Its bundle is the first line of the source. It needs only the shell's own commands.
-const workingNode = `[ "$1" = --version ] && echo v20.0.0 && exit
+const workingNode = `[ "$1" = --version ] && echo v26.0.0 && exit
 read -r line < src/app.ts; echo "$line" > dist/app.js`
 
 // install leaves only node and npm on the PATH, as shell scripts. A program with an empty script is missing.
@@ -90,12 +90,12 @@ func TestEachVersionOfTheSourcesHasItsOwnPrivateBundles(t *testing.T) {
 }
 
 func TestFailedBuildNamesTheRemedyAndKeepsEarlierBundles(t *testing.T) {
-	const brokenNode = `[ "$1" = --version ] && echo v22.1.0 && exit; echo half > dist/app.js; echo syntax >&2; exit 1`
+	const brokenNode = `[ "$1" = --version ] && echo v28.1.0 && exit; echo half > dist/app.js; echo syntax >&2; exit 1`
 	for _, c := range []struct{ name, node, npm, err, output string }{
-		{"no Node", "", "exit 0", "node is not on the PATH: install Node 20", ""},
-		{"no npm", workingNode, "", "npm is not on the PATH: install Node 20", ""},
-		{"old Node", "echo v18.19.0", "exit 0", `"v18.19.0": install Node 20`, ""},
-		{"another program", "echo hello", "exit 0", `"hello": install Node 20`, ""},
+		{"no Node", "", "exit 0", "node is not on the PATH: install Node 26", ""},
+		{"no npm", workingNode, "", "npm is not on the PATH: install Node 26", ""},
+		{"old Node", "echo v24.19.0", "exit 0", `"v24.19.0": install Node 26`, ""},
+		{"another program", "echo hello", "exit 0", `"hello": install Node 26`, ""},
 		{"no network", workingNode, "echo ENOTFOUND >&2; exit 1", "check the network", "ENOTFOUND"},
 		{"failing bundler", brokenNode, "exit 0", "node build.mjs: exit status 1", "syntax"},
 	} {
