@@ -8,7 +8,7 @@
 # The build stages run on the builder's own platform and compile for the target,
 # so that nothing is emulated.
 
-FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS web
+FROM --platform=$BUILDPLATFORM node:26-trixie-slim AS web
 ARG NPM_CONFIG_REGISTRY
 WORKDIR /src/ui
 COPY ui/.npmrc ui/package.json ui/package-lock.json ./
@@ -19,7 +19,7 @@ COPY ui/css ./css
 COPY ui/src ./src
 RUN mkdir dist && npm run build && node build/licenses.mjs > /npm-licenses.txt
 
-FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS build
+FROM --platform=$BUILDPLATFORM golang:1.27-trixie AS build
 ARG GOPROXY
 ARG GOSUMDB
 ARG GONOSUMDB

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 
 	"github.com/hadir-school/hadir/tests/needs"
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // TestEveryFileParses parses every JSON and YAML file of the deployment.

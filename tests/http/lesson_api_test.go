@@ -125,8 +125,8 @@ func TestInvalidBellTimesNameTheirField(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	for body, want := range map[string]string{
-		`{"week":[[]]}`:                   "week",
-		`{"week":[[],[],[],[],[],[],[]]}`: "week",
+		`{"week":[[]]}`:                                                      "week",
+		`{"week":[[],[],[],[],[],[],[]]}`:                                    "week",
 		strings.Replace(usualBells, `"number":2`, `"number":1`, 1):           "week[0][1].number",
 		strings.Replace(usualBells, `"from":"08:00"`, `"from":"07:59"`, 1):   "week[0][1].from",
 		strings.Replace(usualBells, `"from":"08:00"`, `"from":"8"`, 1):       "week[0][1].from",

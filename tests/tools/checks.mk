@@ -1,8 +1,8 @@
 # The Makefile includes these targets, which run the static checks. Paths are relative to the top of the clone.
 # docs/develop/testing.md explains the checks.
 
-GOLANGCI_VERSION    := v2.15.0
-GOVULNCHECK_VERSION := v1.9.0
+GOLANGCI_VERSION    := v2.16.0
+GOVULNCHECK_VERSION := v1.11.0
 RUFF_VERSION        := 0.16.9
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck

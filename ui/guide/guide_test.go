@@ -16,8 +16,8 @@ import (
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/yuin/goldmark/ast"
-	tables "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	tables "github.com/yuin/goldmark/v2/extension/ast"
 
 	"github.com/hadir-school/hadir/docs"
 )
@@ -126,8 +126,8 @@ func outline(d *document, page Page) (parts []string) {
 			parts = append(parts, fmt.Sprint("heading of level ", n.Level))
 		case *ast.List, *tables.Table:
 			parts = append(parts, fmt.Sprintf("%s of %d", n.Kind(), n.ChildCount()))
-		case *ast.FencedCodeBlock:
-			parts = append(parts, string(n.Lines().Value(d.source)))
+		case *ast.CodeBlock:
+			parts = append(parts, n.Value.Str(d.source))
 		}
 	}
 	var links []string

@@ -15,11 +15,12 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	tables "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	tables "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // document is a parsed file.
@@ -36,7 +37,7 @@ type document struct {
 // book contains the guide's files in all languages.
 type book struct {
 	files     fs.FS
-	markdown  goldmark.Markdown
+	renderer  html.Renderer
 	documents map[string]*document // by file
 }
 
@@ -59,8 +60,9 @@ func render(files fs.FS) (map[key]Page, error) {
 // parse reads and parses the Markdown files of all languages.
 func parse(files fs.FS) (*book, error) {
 	// The content policy forbids the style attribute, which would align cells by default.
-	table := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
-	b := &book{files, goldmark.New(goldmark.WithExtensions(table)), make(map[string]*document)}
+	table := extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
+	b := &book{files, html.New(html.WithExtensions(table)), make(map[string]*document)}
+	markdown := parser.New(parser.WithExtensions(extension.TableParser))
 	all, err := folders(files)
 	if err != nil {
 		return nil, err
@@ -75,7 +77,7 @@ func parse(files fs.FS) (*book, error) {
 			if d.source, err = fs.ReadFile(files, file); err != nil {
 				return nil, err
 			}
-			d.root = b.markdown.Parser().Parse(text.NewReader(d.source))
+			d.root = markdown.Parse(d.source)
 			d.index()
 			b.documents[file] = d
 		}
@@ -114,8 +116,11 @@ func (d *document) index() {
 func (d *document) text(n ast.Node) string {
 	var words strings.Builder
 	for _, n := range descendants(n) {
-		if t, ok := n.(*ast.Text); ok {
-			words.Write(t.Value(d.source))
+		switch n := n.(type) {
+		case *ast.Text:
+			words.WriteString(n.Value.Value(d.source))
+		case *ast.CodeSpan:
+			words.WriteString(n.Value.Value(d.source))
 		}
 	}
 	return words.String()
@@ -150,11 +155,11 @@ func (b *book) page(d *document) (Page, error) {
 		return Page{}, errors.New("the first line is no heading")
 	}
 	page := Page{Name: d.name, Title: d.text(d.headings[0])}
-	d.root.RemoveChild(d.root, d.headings[0])
+	d.root.RemoveChild(d.headings[0])
 
 	for i, id := range b.ids(d) {
 		h := d.headings[i]
-		h.SetAttributeString("id", id)
+		setAttribute(h, "id", id)
 		if h.Level == 2 {
 			page.Sections = append(page.Sections, Section{id, d.text(h)})
 		}
@@ -168,7 +173,7 @@ func (b *book) page(d *document) (Page, error) {
 		case *ast.Image:
 			err = b.place(d, n)
 		case *tables.Table:
-			n.SetAttributeString("tabindex", "0") // A wide table scrolls, also by the keyboard.
+			setAttribute(n, "tabindex", "0") // A wide table scrolls, also by the keyboard.
 		}
 		if err != nil {
 			return Page{}, err
@@ -176,7 +181,7 @@ func (b *book) page(d *document) (Page, error) {
 	}
 
 	var body bytes.Buffer
-	err := b.markdown.Renderer().Render(&body, d.source, d.root)
+	err := b.renderer.Render(&body, d.source, d.root)
 	page.Body = template.HTML(body.String())
 	return page, err
 }
@@ -184,7 +189,7 @@ func (b *book) page(d *document) (Page, error) {
 // relink rewrites a link to the URL at which the binary serves its target. It returns an error for a link to a file or
 // a heading that the guide lacks, such as one into the rest of the manual.
 func (b *book) relink(d *document, link *ast.Link) error {
-	from, err := url.Parse(string(link.Destination))
+	from, err := url.Parse(link.Destination.Value(d.source))
 	if err != nil || from.IsAbs() {
 		return err
 	}
@@ -206,13 +211,13 @@ func (b *book) relink(d *document, link *ast.Link) error {
 	if i > 0 {
 		to.Fragment = b.ids(target)[i]
 	}
-	link.Destination = []byte(to.String())
+	link.Destination = destination(to.String())
 	return nil
 }
 
 // place sets the address and the size of a picture, so that a section stays in view while pictures above it load.
 func (b *book) place(d *document, picture *ast.Image) error {
-	file := path.Join(path.Dir(d.file), string(picture.Destination))
+	file := path.Join(path.Dir(d.file), picture.Destination.Value(d.source))
 	content, err := fs.ReadFile(b.files, file)
 	if err != nil {
 		return err
@@ -222,14 +227,21 @@ func (b *book) place(d *document, picture *ast.Image) error {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 
-	picture.Destination = []byte(path.Join(Path, "images", d.lang, path.Base(file)))
-	picture.SetAttributeString("width", strconv.Itoa(size.Width))
-	picture.SetAttributeString("height", strconv.Itoa(size.Height))
+	picture.Destination = destination(path.Join(Path, "images", d.lang, path.Base(file)))
+	setAttribute(picture, "width", strconv.Itoa(size.Width))
+	setAttribute(picture, "height", strconv.Itoa(size.Height))
 
 	// On a phone, the link opens the picture at its full size.
-	link := ast.NewLink()
-	link.Destination = picture.Destination
-	picture.Parent().ReplaceChild(picture.Parent(), picture, link)
-	link.AppendChild(link, picture)
+	link := ast.NewLink(picture.Destination)
+	picture.Parent().ReplaceChild(picture, link)
+	link.AppendChild(picture)
 	return nil
+}
+
+func destination(address string) text.SingleLineValue {
+	return text.NewSingleLineValue(address, text.IdentityDecoder)
+}
+
+func setAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, text.NewMultiLineValue(value, text.IdentityDecoder))
 }
