@@ -140,7 +140,6 @@ type credentials struct {
 	leaf   tls.Certificate
 	issuer *x509.Certificate // the CA that has signed leaf
 	roots  *x509.CertPool
-	rand   io.Reader
 }
 
 // newCredentials accepts the CAs of all keys, and issues this node's certificate with the CA of the first key.
@@ -151,7 +150,7 @@ func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) 
 	if err := CheckServerID(id); err != nil {
 		return nil, err
 	}
-	c := &credentials{roots: x509.NewCertPool(), rand: rand}
+	c := &credentials{roots: x509.NewCertPool()}
 	for i, k := range keys.keys {
 		ca, err := k.authority()
 		if err != nil {
@@ -173,7 +172,6 @@ func newCredentials(keys Keys, id string, rand io.Reader) (*credentials, error) 
 // and at certInstant, because the clock of this machine may be wrong.
 func (c *credentials) base(peer x509.ExtKeyUsage) *tls.Config {
 	return &tls.Config{
-		Rand:                   c.rand,
 		Time:                   func() time.Time { return certInstant },
 		Certificates:           []tls.Certificate{c.leaf},
 		MinVersion:             tls.VersionTLS13,

@@ -62,7 +62,7 @@ func parse(files fs.FS) (*book, error) {
 	// The content policy forbids the style attribute, which would align cells by default.
 	table := extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
 	b := &book{files, html.New(html.WithExtensions(table)), make(map[string]*document)}
-	markdown := parser.New(parser.WithExtensions(extension.TableParser))
+	markdown := parser.New(parser.WithExtensions(extension.NewTableParser()))
 	all, err := folders(files)
 	if err != nil {
 		return nil, err
