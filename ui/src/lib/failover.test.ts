@@ -204,6 +204,7 @@ test("a page returns to its own server once that is ready, and tells why it had 
 test("a page starts at the server that has sent it", async () => {
   const failover = page();
   failover.learn(three, "n1");
+  expect(failover.detourTo("n1")).toEqual({ home: "n2", isHomeSilent: true });
   expect(await post(failover)).toBe("201 from n1 after 10");
 });
 

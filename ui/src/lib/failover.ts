@@ -48,11 +48,12 @@ export class Failover {
     this.current = home;
   }
 
-  /** learn replaces the directory. If start names a server, requests go there. */
+  /** learn replaces the directory. start names the server that has sent the page because its home has not. */
   learn(directory: Directory, start?: string): void {
     this.directory = directory;
     this.homeName = directory.servers?.find(({ url }) => url === this.home)?.name ?? this.homeName;
     this.current = directory.servers?.find(({ name, url }) => name === start && this.urls().includes(url))?.url ?? this.current;
+    if (start && !this.isAtHome) this.isHomeSilent = true;
   }
 
   get isAtHome(): boolean {
