@@ -211,10 +211,11 @@ func TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach(t *test
 	}
 
 	// The server of this kiosk is dead, and its camera was never on. Only its service worker has the library.
+	// Another server takes its cards.
 	must(t, stranded.ClearCache())
 	stranded.open("/kiosk")
 	stranded.click("#camera-switch")
-	stranded.await("document.querySelector('#unsent').innerText")
+	stranded.await("document.querySelector('#result').innerText.includes('Already recorded')")
 }
 
 func TestKioskRemembersItsCameraAndWorksWithoutIt(t *testing.T) {

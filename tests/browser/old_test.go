@@ -57,15 +57,15 @@ func TestStubbornKioskSendsCardsAndPromisesNothingFalse(t *testing.T) {
 		look    string
 	}{
 		{script: "database.close()", offline: true, look: "stored"},
-		{script: "window.Kept = Request; delete window.Request", look: "desk"},
-		{script: "window.Request = Kept; IDBObjectStore.prototype.put = undefined", look: "in"},
+		{script: "window.Kept = Headers; delete window.Headers", look: "desk"},
+		{script: "window.Headers = Kept; IDBObjectStore.prototype.put = undefined", look: "in"},
 		{offline: true, look: "desk"},
 	} {
 		pupil := demo.student(t)
 		value[bool](p, step.script+"; true")
 		must(t, p.SetOffline(step.offline))
 		p.show(typed(pupil), step.look, "late")
-		value[bool](p, "window.Request ??= Kept; true")
+		value[bool](p, "window.Headers ??= Kept; true")
 		must(t, p.SetOffline(false))
 		demo.awaitRecord(t, pupil)
 	}
