@@ -133,7 +133,7 @@ func (s *twins) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 	got := s.previous.serve(httptest.NewRecorder(), r, body)
 	if isForm && len(got) > 0 {
-		s.compare(r, body, unordered(got), unordered(want))
+		s.compare(r, body, unordered(got), unordered(byPreviousRules(want)))
 	}
 	if !slices.Equal(got, want) || (len(got) > 0 && s.current.namesOwnMoment(body)) {
 		s.t.Logf("the states differ after %s %s", r.Method, r.URL.RequestURI())
@@ -153,6 +153,18 @@ func (s *twins) compare(r *http.Request, body []byte, got, want []string) {
 	}
 	s.t.Errorf("%s posts %.500q to %s\nthe current binary stores:\n%.1000s\nthe previous release stores:\n%.1000s",
 		s.role, body, r.URL.RequestURI(), strings.Join(want, "\n"), strings.Join(got, "\n"))
+}
+
+// byPreviousRules removes what only the rules of the current command level add to events. Those rules do not apply
+// during a rolling upgrade, but the current twin has no older member to keep its level down.
+func byPreviousRules(events []string) []string {
+	events = slices.Clone(events)
+	for i, event := range events {
+		if strings.HasPrefix(event, "attendance.duplicate ") {
+			events[i] = strings.Replace(event, `"reason":"reversal",`, "", 1)
+		}
+	}
+	return events
 }
 
 var idField = regexp.MustCompile(`"id":\d+`)
