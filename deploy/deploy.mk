@@ -1,7 +1,7 @@
 # The Makefile includes these targets, which build the packages and the image, and run an installation with Compose.
 # Paths are relative to the top of the clone.
 
-NFPM_VERSION := v2.49.2
+NFPM_VERSION := v2.49.1
 NFPM := $(TOOLS)/nfpm@$(NFPM_VERSION)/nfpm
 
 DIST    ?= dist
