@@ -50,13 +50,6 @@ const (
 	maxClosingCommand = MaxCommandBytes + MaxLines*maxLineBytes
 )
 
-// Edition is the version of the rules that compute attendance codes and hours worked. It equals the command level of
-// the last release that changed a result for previously stored data.
-const Edition uint32 = 17
-
-// firstEdition is the lowest edition that a closing can state. Closings of 0.4.0 and earlier state none.
-const firstEdition uint32 = 16
-
 // Closing is an immutable revision of a group's finalized monthly report. The school closes a month in order to print
 // and sign that report, and closing the month again adds a revision. A closing contains no names of people, so erasing
 // a user leaves it unchanged.

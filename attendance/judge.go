@@ -27,6 +27,7 @@ type JudgeInput struct {
 	Departments []uint64          // the groups that are not classes
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
 	CountsFrom  Day               // first day on which attendance counts; 0 for all days
+	Closed      []ClosedMonth     // the closed months of Groups; see [JudgeInput.Edition]
 
 	known   *timetable // cache of Sessions; set only within JudgeDays
 	settles bool       // selects older leave rules; set only within [JudgeInput.Settle]

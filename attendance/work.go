@@ -65,10 +65,10 @@ func (w Work) Count(m Mark) WorkMinutes {
 }
 
 // MinutesOn returns the minutes of a person in all sessions of a day. It needs the same facts as Worked.
-func MinutesOn(f JudgeInput, day Day, asOf Millis, edition uint32) (sum WorkMinutes) {
+func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
 	var marks [MaxSessions]Mark
 	copy(marks[:], Judge(f, day, asOf).Marks)
-	for i, w := range Worked(f, day, asOf, edition) {
+	for i, w := range Worked(f, day, asOf) {
 		sum.Add(w.Count(marks[i]))
 	}
 	return sum
@@ -79,8 +79,8 @@ func MinutesOn(f JudgeInput, day Day, asOf Millis, edition uint32) (sum WorkMinu
 // two previous days.
 //
 // From RollHoursEdition on, saving a roll call at school counts as a check-in; see [JudgeInput.ArrivalByRoll].
-func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
-	if edition >= RollHoursEdition {
+func Worked(f JudgeInput, day Day, asOf Millis) []Work {
+	if f.Edition(day) >= RollHoursEdition {
 		f = withRollArrivals(f, day, asOf)
 	}
 	r := readDay(&f, day, asOf)

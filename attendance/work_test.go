@@ -12,7 +12,7 @@ import (
 // toldWork returns the work of a day, such as "05:05 / 00:00 missing".
 func toldWork(f JudgeInput, day Day, asOf Millis) string {
 	var all []string
-	for _, w := range Worked(f, day, asOf, Edition) {
+	for _, w := range Worked(f, day, asOf) {
 		text := w.Minutes().String()
 		if w.NoCheckOut {
 			text += " missing"
@@ -163,7 +163,7 @@ func TestNoMinuteIsWorkedTwice(t *testing.T) {
 		}
 		var stays []Span
 		for day := storyDay - 1; day <= storyDay+2; day++ {
-			for _, w := range Worked(f, day, MaxMillis, Edition) {
+			for _, w := range Worked(f, day, MaxMillis) {
 				stays = append(stays, w.Stays...)
 				if m := w.Mark; (m.Code == Present || m.Code == Late) && w.NoCheckOut != (m.Flags&NoCheckOut != 0) {
 					t.Fatalf("work %+v disagrees with mark %+v", w, m)

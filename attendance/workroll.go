@@ -6,10 +6,6 @@ import "slices"
 // stores an observation about that teacher, the teacher's "own" observation. This file counts it as an arrival in the
 // hours worked. A session is a block of school hours, such as a morning, and a [Mark] is the result for one session.
 
-// RollHoursEdition is the first version of the rules ([Edition]) in which saving a roll call or a lesson starts a
-// teacher's hours worked.
-const RollHoursEdition uint32 = 17
-
 // ArrivalByRoll returns the teacher's own observation that counts as the arrival for a session, or the zero value. m is
 // the teacher's result for that session.
 //

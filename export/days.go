@@ -29,7 +29,7 @@ const (
 // rulesVersion increases with each release that changes the attendance codes of past days. It is stored in the top byte
 // of hadir_days.dropped. Each release recomputes all days if that column differs from its own value, so the rows follow
 // the leader's rules during an upgrade and after a rollback.
-const rulesVersion = 4
+const rulesVersion = 5
 
 // basisOf combines rulesVersion with the last seq that the retention policy has deleted. If either changes, all days
 // are recomputed.

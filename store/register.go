@@ -26,7 +26,8 @@ type Register struct {
 
 	staffPauses attendance.DaySet // days on which staff attendance was switched off
 
-	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
+	rollCalls map[uint64][]attendance.RollCall    // see rollCallsOf
+	closed    map[uint64][]attendance.ClosedMonth // by group; see closedMonths
 
 	prefetched prefetched
 	overlayGap seqRange          // see hasOverlay
@@ -51,8 +52,10 @@ func (r *ReadTx) Register(p attendance.DayRange) (*Register, error) {
 	if err != nil {
 		return nil, err
 	}
-	rollCalls := make(map[uint64][]attendance.RollCall)
-	return &Register{tx: r, period: p, site: site, first: first, staffPauses: pauses, rollCalls: rollCalls}, nil
+	return &Register{
+		tx: r, period: p, site: site, first: first, staffPauses: pauses,
+		rollCalls: make(map[uint64][]attendance.RollCall), closed: make(map[uint64][]attendance.ClosedMonth),
+	}, nil
 }
 
 // SiteFacts returns the facts about groups and the site for the days in p. A read-only transaction caches the result,
@@ -210,6 +213,9 @@ func bothSet(a, b attendance.DaySet) bool { return (a != nil) == (b != nil) }
 // facts returns the complete input of [attendance.Judge] for a user.
 func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error) {
 	if f, err = g.entered(u); err != nil {
+		return f, err
+	}
+	if f.Closed, err = g.closedMonths(f.Groups); err != nil {
 		return f, err
 	}
 	if f.Observations, err = g.observations(u.ID, f.Groups); err != nil {

@@ -62,3 +62,39 @@ func (r *ReadTx) lastClosing(group uint64, month attendance.DayRange) (stored []
 	}
 	return stored
 }
+
+// closedMonths returns the closed months of the groups, in any order, for the Register's range and the adjacent days.
+func (g *Register) closedMonths(groups map[uint64]attendance.DaySet) (all []attendance.ClosedMonth, err error) {
+	for group := range groups {
+		months, isRead := g.closed[group]
+		if !isRead {
+			if months, err = g.tx.closedMonths(group, g.period.Widen(1)); err != nil {
+				return nil, err
+			}
+			g.closed[group] = months
+		}
+		all = append(all, months...)
+	}
+	return all, nil
+}
+
+// closedMonths returns a group's closed months that overlap p. It decodes only the first revision of each.
+func (r *ReadTx) closedMonths(group uint64, p attendance.DayRange) (all []attendance.ClosedMonth, _ error) {
+	for k, v := range r.rows(bucketFacts, keyFact(closingBit|group, p.Since+1, nil), idLen) {
+		month := (dayOf(k[idLen:]) - 1).Month()
+		if month.Since >= p.Until {
+			break
+		}
+		if len(all) > 0 && all[len(all)-1].Days == month {
+			continue
+		}
+
+		f, err := decodeFact(v)
+		if err != nil {
+			return nil, err
+		}
+		x, _ := f.Content.(attendance.Closing)
+		all = append(all, attendance.ClosedMonth{GroupID: group, Days: month, Edition: x.Edition})
+	}
+	return all, nil
+}

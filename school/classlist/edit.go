@@ -169,8 +169,7 @@ func (c *comparison) worksOtherHours(u attendance.User, before, after attendance
 	if u.Role == attendance.Student || !before.IsMember(day) {
 		return false
 	}
-	old := attendance.MinutesOn(before, day, c.now, attendance.Edition)
-	return old != attendance.MinutesOn(after, day, c.now, attendance.Edition)
+	return attendance.MinutesOn(before, day, c.now) != attendance.MinutesOn(after, day, c.now)
 }
 
 // isRecorded reports whether a session has an entry such as an arrival or leave, rather than the lack of one.

@@ -10,7 +10,7 @@ func (w *writer) closedMinutes() {
 	days[0] = attendance.Letters{attendance.Late}
 	x := attendance.Closing{
 		GroupID: 1, Month: month.Since, Revision: 1, Name: "Guru", Lines: []attendance.Line{{UserID: 3, Days: days}},
-		Edition: attendance.Edition,
+		Edition: attendance.RollHoursEdition,
 	}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 

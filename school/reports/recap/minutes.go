@@ -42,47 +42,20 @@ func (r reader) addMinutes(s *Sheet) error {
 	}
 	register.Prefetch(users)
 
-	now, revisions := r.Now(), NewRevisions(r.ReadTx)
+	now := r.Now()
 	for i, user := range users {
 		_, facts, err := register.Read(user)
 		if err != nil {
 			return err
 		}
 		for day := r.Days.Since; day < min(r.Days.Until, s.today+1); day++ {
-			if !facts.InAny(day, s.GroupID) {
-				continue
+			if facts.InAny(day, s.GroupID) {
+				s.Rows[i].Minutes.Add(attendance.MinutesOn(facts, day, now))
 			}
-			edition, err := revisions.HoursEdition(&facts, day)
-			if err != nil {
-				return err
-			}
-			s.Rows[i].Minutes.Add(attendance.MinutesOn(facts, day, now, edition))
 		}
 	}
 	s.HasMinutes = true
 	return nil
-}
-
-// HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
-// of its first revision, so that neither an upgrade nor a colleague's correction changes signed hours. For a person in
-// several groups, the oldest edition applies.
-func (r *Revisions) HoursEdition(f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
-	edition := attendance.Edition
-	// The editions differ only for a teacher who saved a roll call or lesson that day. Other days need no revision.
-	if _, ok := f.OwnObservation(day); !ok {
-		return edition, nil
-	}
-
-	for _, group := range f.GroupsOn(day) {
-		signed, err := r.Of(group, day)
-		if err != nil {
-			return 0, err
-		}
-		if signed.First.Revision != 0 {
-			edition = min(edition, signed.First.Edition)
-		}
-	}
-	return edition, nil
 }
 
 // rowsPerNote keeps a note below the 32,767 characters that a cell of a workbook can contain.

@@ -46,13 +46,13 @@ func (sel Selection) Heading(l sheet.Language) string {
 	return l.Text("recap.semester.first", year, year+1)
 }
 
-// RulesNote returns a sentence that names the edition of the rules under which a month was closed, or "" for the
-// current edition. It explains why a closed sheet may differ from the results that the same data gives today.
+// RulesNote returns a sentence that names the edition of the rules under which a month was closed, because the same
+// data may give other results today. It returns "" for an edition whose rules still apply to its closed months.
 func RulesNote(edition uint32, l sheet.Language) string {
-	switch edition {
-	case attendance.Edition:
+	switch {
+	case edition >= attendance.RollHoursEdition:
 		return ""
-	case 0:
+	case edition == 0:
 		return l.Text("recap.edition.earlier")
 	}
 	return l.Text("recap.edition", edition)

@@ -160,14 +160,11 @@ func (t Totals) minutes() attendance.WorkMinutes {
 }
 
 // dayOf returns a day of a person as of now. f is the person's attendance data, and verdict the day's computed marks.
-// edition is the version of the working-time rules; see [recap.Revisions.HoursEdition].
-func dayOf(
-	f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis, edition uint32,
-) Day {
+func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
 	letters := recap.LettersOf(verdict, date > today)
 	d := Day{Date: date, Groups: f.GroupsOn(date)}
-	for i, work := range attendance.Worked(f, date, now, edition) {
+	for i, work := range attendance.Worked(f, date, now) {
 		var s Session
 		if i < len(verdict.Marks) && date <= today {
 			s.Mark = verdict.Marks[i]

@@ -118,5 +118,5 @@ func TestRollCallsOnADayWithTwoSessions(t *testing.T) {
 
 // judgedDay returns the day of a person without a class or a closed month.
 func judgedDay(f attendance.JudgeInput, date attendance.Day, now attendance.Millis) Day {
-	return dayOf(f, attendance.Judge(f, date, now), date, now, attendance.Edition)
+	return dayOf(f, attendance.Judge(f, date, now), date, now)
 }

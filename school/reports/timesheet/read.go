@@ -279,12 +279,8 @@ func (r reader) day(
 	if err != nil {
 		return Day{}, err
 	}
-	edition, err := r.revisions.HoursEdition(&f, date)
-	if err != nil {
-		return Day{}, err
-	}
 
-	day := dayOf(f, verdict, date, now, edition)
+	day := dayOf(f, verdict, date, now)
 	day.InDoubt, err = r.isInDoubt(&f, day)
 	return day, err
 }
