@@ -22,6 +22,8 @@ type view struct {
 	// Synced keeps the indicator of the live connection to the server visible, even while all is well.
 	Synced  bool
 	NoInput bool // the page's forms consist only of buttons and filters
+	// HasStaffScript makes the page load one script for roll calls, lessons and the buttons of live lists.
+	HasStaffScript bool
 }
 
 // IsGuarded reports whether the page loads the JavaScript that protects the input of its forms.
@@ -45,6 +47,11 @@ var viewFuncs = map[string]any{
 	},
 	"lean": func(v view, title string) view {
 		v.Title, v.Lean = title, true
+		return v
+	},
+	// staff is like desk, for a page that needs the staff's script.
+	"staff": func(v view, title string) view {
+		v.Title, v.Desk, v.HasStaffScript = title, true, true
 		return v
 	},
 	"headed": func(heading string, v view) view {

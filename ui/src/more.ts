@@ -1,5 +1,5 @@
 // The script of most pages: app.ts, and what the check-in page leaves out because it has to load on a weak signal.
-// A page loads only one of the two bundles, so that it downloads their common modules once.
+// A page loads only one of app.ts, more.ts and staff.ts, so that it downloads their common modules once.
 import { refreshSoon } from "./app";
 import { keptClasses } from "./lib/classes";
 import { pageClock } from "./lib/clock";

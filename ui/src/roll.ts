@@ -1,4 +1,4 @@
-// The script of the pages with a roll call or a lesson. The staff's other pages load it if this phone keeps a form.
+// Sends roll calls and lessons. It is a part of staff.ts. The staff's other pages load it if this phone keeps a form.
 //
 // The phone keeps each such form until a server has stored it, and for some days afterwards, because a restore from a
 // backup may lose it. Each restore begins a new epoch. This script sends the forms that wait, and resends the forms of
@@ -52,4 +52,7 @@ async function sendAll(): Promise<void> {
 }
 
 void sendAll();
-if (isAboutRolls) optional(() => navigator.storage?.persist());
+
+// Firefox asks the user for this permission, so it is requested only on a phone that has a form to keep.
+const keepsForms = document.querySelector("form.roll") !== null || confirmed(sender).length > 0;
+if (isAboutRolls && keepsForms) optional(() => navigator.storage?.persist());

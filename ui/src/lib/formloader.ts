@@ -3,10 +3,10 @@ import { recall } from "./storage";
 
 /**
  * loadFormsIfAny loads roll.ts, which sends roll calls and lessons, if this phone stores such a form. After a crash,
- * the form may be only in IndexedDB.
+ * the form may be only in IndexedDB. A page with staff.ts has that module already, and names no script.
  */
 export function loadFormsIfAny(): void {
-  const src = document.querySelector<HTMLElement>("#unsent")?.dataset["script"];
+  const src = document.querySelector<HTMLMetaElement>("[name=form-script]")?.content;
   if (!src) return;
 
   // A browser runs a module once, however often it is added.

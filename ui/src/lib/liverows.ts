@@ -1,25 +1,25 @@
-// The script of the staff's live lists of pupils, such as a teacher's class, or the front desk's list of late and
+// Runs on the staff's live lists of pupils, such as a teacher's class, or the front desk's list of late and
 // missing pupils. It submits the buttons in a row without leaving the page. While the user works on the list, it holds
 // the rows in place, so that a refresh cannot move another pupil under the user's finger.
-import { ask } from "./lib/ask";
-import { isSignedOut, pageOf, reasonIn } from "./lib/deliver";
-import { encode, type Fields, read } from "./lib/fields";
-import { submitOnce } from "./lib/once";
-import { noteConfirmed } from "./lib/resend";
-import { seek } from "./lib/seek";
-import { send } from "./lib/send";
-import { originOf, readSender } from "./lib/sender";
-import { guardTexts, withSession } from "./lib/session";
-import { Texts } from "./lib/texts";
-import { abortAfter } from "./lib/timeout";
-import { ulid } from "./lib/ulid";
-import { asViewer } from "./lib/viewer";
+import { ask } from "./ask";
+import { isSignedOut, pageOf, reasonIn } from "./deliver";
+import { encode, type Fields, read } from "./fields";
+import { submitOnce } from "./once";
+import { noteConfirmed } from "./resend";
+import { seek } from "./seek";
+import { send } from "./send";
+import { originOf, readSender } from "./sender";
+import { guardTexts, withSession } from "./session";
+import { Texts } from "./texts";
+import { abortAfter } from "./timeout";
+import { ulid } from "./ulid";
+import { asViewer } from "./viewer";
 
 const holdTime = 4000; // how long the rows keep their order after a touch
 const minBusyTime = 500; // a row stays busy this long, so that a double tap cannot hit the undo button
 const timeout = 10_000; // of one attempt
 
-// part is the element that lib/poll.ts refreshes from the server. It gets the event hadir:shown after each refresh.
+// part is the element that poll.ts refreshes from the server. It gets the event hadir:shown after each refresh.
 const part = document.querySelector("[data-live]") as HTMLElement;
 const toast = document.querySelector(".toast") as HTMLElement;
 const texts = new Texts(toast.dataset["texts"] ?? "{}");
@@ -81,7 +81,7 @@ function stamp(): Fields {
 
 /**
  * submit sends the form of a row. After its confirmation, a form with data-resend stays on this phone, in case a
- * restore loses it; see lib/resend.ts.
+ * restore loses it; see resend.ts.
  */
 async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Element): Promise<void> {
   const isKept = form.matches("[data-resend]");
