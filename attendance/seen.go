@@ -190,7 +190,7 @@ func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 	}
 	for _, o := range f.Observations.In(day, session) {
 		explains := o.IsTick() && m.Code.IsAttending()
-		isOpen := o.Saw == Unknown && (m.Code == NotYet || m.Flags&NotTaken != 0)
+		isOpen := o.Saw == Unknown && (m.Code == NotYet || m.Code == Unknown)
 		if o.IsOwn() && (explains || isOpen) {
 			return o.Observation
 		}

@@ -7,18 +7,10 @@ package attendance
 // Letters contains the attendance code of each session of one day, padded with zeros.
 type Letters [MaxSessions]Code
 
-// Letters returns the [Mark.Letter] of each session.
+// Letters returns the attendance code of each session.
 func (v Verdict) Letters() (l Letters) {
 	for i, m := range v.Marks {
-		l[i] = m.Letter()
-	}
-	return l
-}
-
-// Judged returns the codes as [Judge] computes them: with Absent in place of Unknown, which means "not taken".
-func (l Letters) Judged() Letters {
-	for i, code := range l {
-		l[i] = code.Judged()
+		l[i] = m.Code
 	}
 	return l
 }

@@ -125,7 +125,7 @@ func TestDepartmentIsNoClassOnItsDays(t *testing.T) {
 
 func TestUnknownAbsenceIsLeftOutOfTheRate(t *testing.T) {
 	var totals Totals
-	totals.Add(Verdict{Marks: []Mark{{Code: Present}, {Code: Absent, Flags: NotTaken}}}.Letters(), Letters{Absent})
+	totals.Add(Verdict{Marks: []Mark{{Code: Present}, {Code: Unknown}}}.Letters(), Letters{Absent})
 	if totals[Unknown].Days() != 0.5 || totals.Absences().Days() != 1 || totals.Rate(100) != 67 {
 		t.Errorf("totals = %v, with a rate of %d", totals, totals.Rate(100))
 	}

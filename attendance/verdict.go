@@ -19,7 +19,7 @@ const (
 	NoSchool Code = 8 // need not attend
 
 	// Unknown means that the person did not check in, but nothing proves an absence, as when the card reader was
-	// broken. [Mark.Letter] returns it for an absence with the flag NotTaken. It never occurs in Mark.Code.
+	// broken. [Judge] never returns it, because it depends on the class. Its callers replace Absent; see [Absence].
 	Unknown Code = 9
 
 	// Skipped means that the pupil was at school but missed the lesson. It occurs only in a [LessonMark].
@@ -29,14 +29,8 @@ const (
 // IsAttending reports whether the code is Present or Late.
 func (c Code) IsAttending() bool { return c == Present || c == Late }
 
-// Judged returns the code as [Judge] computes it, with Absent in place of Unknown. The API and the SQL export use this
-// form.
-func (c Code) Judged() Code {
-	if c == Unknown {
-		return Absent
-	}
-	return c
-}
+// IsMissing reports whether the person is expected, has no leave, and has not been seen.
+func (c Code) IsMissing() bool { return c == NotYet || c == Absent || c == Unknown }
 
 // String returns the name used in the API; "" for the zero value.
 func (c Code) String() string { return nameOf(codeNames, c) }
@@ -46,7 +40,7 @@ func ParseCode(s string) (Code, bool) { return parseName(codeNames, s) }
 
 var codeNames = map[Code]string{
 	0: "", Present: "present", Late: "late", Sick: "sick", Excused: "excused", OnDuty: "on_duty", Absent: "absent",
-	NotYet: "not_yet", NoSchool: "no_school", Unknown: "not_taken", Skipped: "skipped",
+	NotYet: "not_yet", NoSchool: "no_school", Unknown: "unknown", Skipped: "skipped",
 }
 
 // Flags is a bit set of remarks that accompany an attendance code.
@@ -63,12 +57,15 @@ const (
 	NotInClass                // the person was at school, and missing at the roll call
 	OnLeave                   // the person has leave for some hours of the session
 	WasSentHome               // being sent home determines the code; replaces OnLeave
-	NotTaken                  // the code is Unknown; Judge never sets it, as it depends on the class
+
+	// AwaitsRoll accompanies NotYet in a school without a gate, until a teacher has taken the roll call. Only pages use
+	// it, so it has no name.
+	AwaitsRoll
 )
 
 var flagNames = [...]string{
 	"left_early", "no_check_out", "came_although_excused", "offline", "corrected", "claim_pending", "not_in_class",
-	"on_leave", "sent_home", "not_taken",
+	"on_leave", "sent_home",
 }
 
 // Names returns the names used in the API, never nil.
@@ -94,14 +91,8 @@ type Mark struct {
 	NotInClassAt      Millis // time of the roll call; 0 without the flag NotInClass
 }
 
-// Letter returns the attendance code to display and count. It is m.Code, except that an absence with the flag NotTaken
-// is Unknown; see [Absence].
-func (m Mark) Letter() Code {
-	if m.Code == Absent && m.Flags&NotTaken != 0 {
-		return Unknown
-	}
-	return m.Code
-}
+// ShowsUnknown reports whether pages show the mark as "?".
+func (m Mark) ShowsUnknown() bool { return m.Code == Unknown || m.Flags&AwaitsRoll != 0 }
 
 // Verdict is one person's attendance on one day, as computed by [Judge].
 type Verdict struct {

@@ -54,9 +54,8 @@ type dayKey struct {
 
 // dayCode is an attendance code with its details: the non-key columns of attendance_days.
 type dayCode struct {
-	code     string
-	late     attendance.Minute // minutes late
-	notTaken bool              // the code is "unknown", because attendance was not taken in the class
+	code string
+	late attendance.Minute // minutes late
 }
 
 // dayRange contains the correct rows for a part of attendance_days.
@@ -319,8 +318,7 @@ func computeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[d
 			}
 			for i, mark := range verdict.Marks {
 				if mark.Code != attendance.NoSchool {
-					notTaken := mark.Flags&attendance.NotTaken != 0
-					rows[dayKey{day, id, i + 1}] = dayCode{mark.Code.String(), mark.Late, notTaken}
+					rows[dayKey{day, id, i + 1}] = dayCode{mark.Code.String(), mark.Late}
 				}
 			}
 		}
@@ -356,9 +354,9 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 		dayKey
 		dayCode
 	}
-	const query = `SELECT date, user_id, session, code, late_minutes, not_taken FROM attendance_days`
+	const query = `SELECT date, user_id, session, code, late_minutes FROM attendance_days`
 	columns := func(s *stored) []any {
-		return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late, &s.notTaken}
+		return []any{(*dayColumn)(&s.day), &s.user, &s.session, &s.code, &s.late}
 	}
 
 	// Compare with the stored rows. What remains in changed is new or different, and gone lists the obsolete rows.
@@ -383,7 +381,7 @@ func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf
 	var rows [][]any
 	for k, l := range changed {
 		rows = append(rows, []any{
-			int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf), sqlBool(l.notTaken),
+			int64(k.user), sqlDate(k.day), int64(k.session), l.code, int64(l.late), int64(asOf),
 		})
 	}
 	return w.upsertRows(ctx, tx, daysTable, rows)

@@ -88,16 +88,16 @@ func TestLaterFactRewritesOnlyItsRowsOfFinishedDays(t *testing.T) {
 	want()
 	r.school.Advance(17 * time.Hour)
 	r.do(attendance.BeginDay{})
-	want("2026-11-23 1 late 25 8", "2026-11-23 2 absent 0 8", "2026-11-23 3 absent 0 8")
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 unknown 0 8", "2026-11-23 3 unknown 0 8")
 	dates := attendance.Dates{First: monday, Last: monday + 1}
 	r.do(attendance.PutFact{Content: attendance.Note{UserID: 2, Dates: dates, Code: attendance.Sick, State: attendance.Approved}})
-	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 absent 0 8")
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 unknown 0 8")
 
 	r.exec(`UPDATE attendance_days SET code = 'present' WHERE user_id = 3`)
 	_, err := r.reset(t.Context(), report.ResetEmpty)
 	must(t, err)
 	r.checkedAt = time.Time{}
-	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 absent 0 9")
+	want("2026-11-23 1 late 25 8", "2026-11-23 2 sick 0 9", "2026-11-23 3 unknown 0 9")
 	r.do(attendance.PutFact{Content: attendance.SpecialDay{Name: "Libur", Dates: dates}})
 	want()
 }
@@ -113,7 +113,7 @@ func TestCheckOutAfterMidnightRewritesAFinishedDay(t *testing.T) {
 		attendance.Body
 		want string
 	}{
-		{attendance.BeginDay{}, "1 2 absent"},
+		{attendance.BeginDay{}, "1 2 unknown"},
 		{attendance.CheckIn{UserID: 1, Kind: attendance.Out}, "1 2 present"},
 	} {
 		r.do(c.Body)
@@ -212,7 +212,7 @@ func TestAttendanceCodesInSQLMatchTheState(t *testing.T) {
 				if i%5 == 4 {
 					r.close() // another leader continues with the stored cursor
 				}
-				got := r.letters("date, user_id, session, code, late_minutes, not_taken")
+				got := r.letters("date, user_id, session, code, late_minutes")
 				if diff := cmp.Diff(r.judged(), got); diff != "" {
 					t.Fatalf("after change %d, %T %+[2]v:\n%s", i, change, diff)
 				}
@@ -236,8 +236,7 @@ func (r *testRunner) judged() (rows []string) {
 				must(r.t, err)
 				for i, m := range verdict.Marks {
 					if m.Code != attendance.NoSchool {
-						flag := sqlBool(m.Letter() == attendance.Unknown)
-						rows = append(rows, fmt.Sprintf("%s %d %d %s %d %d", day, user, i+1, m.Code, m.Late, flag))
+						rows = append(rows, fmt.Sprintf("%s %d %d %s %d", day, user, i+1, m.Code, m.Late))
 					}
 				}
 			}
@@ -264,7 +263,7 @@ func TestDeletedSchoolYearLeavesNoAttendanceCodes(t *testing.T) {
 	}
 }
 
-func TestOneEventChangesTheFlagsOfItsPupilOrOfTheClass(t *testing.T) {
+func TestOneEventSettlesTheUnknownCodesOfItsPupilOrOfTheClass(t *testing.T) {
 	put := func(c attendance.Content) attendance.Body { return attendance.PutFact{Content: c} }
 	dates := attendance.Dates{First: monday, Last: monday}
 	const later attendance.Millis = 5 * 24 * 3_600_000
@@ -275,7 +274,7 @@ func TestOneEventChangesTheFlagsOfItsPupilOrOfTheClass(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		change attendance.Body
-		flags  string
+		want   string // 1 for each pupil with an unknown code
 	}{
 		"no change": {attendance.Audit{Action: "noise"}, "00111"},
 		"roll call": {put(attendance.RollCall{GroupID: 1, Day: monday, Session: 1}), "00000"},
@@ -294,31 +293,84 @@ func TestOneEventChangesTheFlagsOfItsPupilOrOfTheClass(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newFullClass(t)
-			flags := func() string { return strings.Join(r.letters("not_taken")[:5], "") }
+			unknown := func() string { return strings.Join(r.letters("code = 'unknown'")[:5], "") }
 			r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In}, attendance.CheckIn{UserID: 2, Kind: attendance.In})
 			r.school.Advance(later.Duration())
 			r.do(attendance.BeginDay{})
-			if got := flags(); got != "00111" {
-				t.Fatalf("Monday's flags are %s at first", got)
+			if got := unknown(); got != "00111" {
+				t.Fatalf("Monday's unknown codes are %s at first", got)
 			}
 
 			r.do(c.change)
-			if got := flags(); got != c.flags {
-				t.Errorf("Monday's flags are %s, want %s", got, c.flags)
+			if got := unknown(); got != c.want {
+				t.Errorf("Monday's unknown codes are %s, want %s", got, c.want)
 			}
 		})
 	}
 }
 
-func TestFlagIsAddedToTheTableOfAnOlderRelease(t *testing.T) {
-	r := newFullClass(t)
-	r.school.Advance(24 * time.Hour)
-	r.do(attendance.BeginDay{})
-	want := r.letters("user_id, not_taken")
-
+// storeAsFlag puts attendance_days into the form of releases 0.4.0 to 0.8.0.
+func (r *testRunner) storeAsFlag() {
 	r.close()
-	r.exec(`ALTER TABLE attendance_days DROP COLUMN not_taken`)
-	if got := r.letters("user_id, not_taken"); !slices.Equal(got, want) || got[0] != "1 1" {
-		t.Errorf("rows %q, want %q", got, want)
+	r.exec(`ALTER TABLE attendance_days ADD COLUMN not_taken TINYINT NOT NULL DEFAULT 0`)
+	r.exec(`UPDATE attendance_days SET code = 'absent', not_taken = 1 WHERE code = 'unknown'`)
+}
+
+// newUnknownMonday returns a runner that has exported a Monday on which pupil 1 is absent and the others are unknown.
+func newUnknownMonday(t *testing.T) (_ *testRunner, codes []string) {
+	r := newClass(t)
+	r.school.Advance(24 * time.Hour)
+	absent := attendance.Correction{UserID: 1, Day: monday, Session: 1, Code: attendance.Absent, Reason: "x"}
+	r.do(attendance.BeginDay{}, attendance.PutFact{Content: absent})
+
+	codes = []string{"absent", "unknown", "unknown"}
+	if got := r.letters("code"); !slices.Equal(got, codes) {
+		t.Fatalf("codes = %q, want %q", got, codes)
+	}
+	return r, codes
+}
+
+func TestFlagOfAnOlderReleaseBecomesTheCodeUnknown(t *testing.T) {
+	r, want := newUnknownMonday(t)
+	r.storeAsFlag()
+	r.exec(`CREATE VIEW absences AS SELECT SUM(code = 'absent') - SUM(not_taken) AS n FROM attendance_days`)
+	if got := r.letters("code"); !slices.Equal(got, want) {
+		t.Errorf("codes = %q, want %q", got, want)
+	}
+
+	r.sql(func(db *sql.DB) {
+		var n int
+		err := db.QueryRow(`SELECT n FROM absences`).Scan(&n)
+		if err == nil || !strings.Contains(err.Error(), "not_taken") {
+			t.Errorf("a view that subtracts the flag returns %d and the error %v", n, err)
+		}
+		// Release 0.8.0 refuses any later version, also after a rollback.
+		if version, err := schemaVersion(t.Context(), r.dialect, db); version != 10 || err != nil {
+			t.Errorf("schema version = %d, %v", version, err)
+		}
+	})
+}
+
+func TestIndexOnTheOldFlagStopsTheExportUntilItIsDropped(t *testing.T) {
+	r, want := newUnknownMonday(t)
+	r.storeAsFlag()
+	r.exec(`CREATE INDEX by_flag ON attendance_days (not_taken)`)
+	if status := r.stepUntil(report.Stopped, report.Drift); !strings.Contains(status.LastError.Detail, "by_flag") {
+		t.Errorf("the detail %q does not name the index", status.LastError.Detail)
+	}
+
+	r.exec(`DROP INDEX by_flag`)
+	if got := r.letters("code"); !slices.Equal(got, want) {
+		t.Errorf("codes = %q, want %q", got, want)
+	}
+}
+
+func TestCodesOfEarlierRulesAreRecomputed(t *testing.T) {
+	r, want := newUnknownMonday(t)
+	r.close()
+	r.exec(`UPDATE attendance_days SET code = 'absent'`) // Releases up to 0.3.0 have no flag.
+	r.exec(`UPDATE hadir_days SET dropped = ?`, int64(rulesVersion-1)<<56)
+	if got := r.letters("code"); !slices.Equal(got, want) {
+		t.Errorf("codes = %q, want %q", got, want)
 	}
 }

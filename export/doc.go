@@ -35,7 +35,7 @@
 // that is not full, the runner performs one step:
 //
 //  1. It examines new events. A note, a correction, an observation or a role change causes that person's days to be
-//     recomputed. Any other change to the past moves "through" back, because the not_taken flag depends on the
+//     recomputed. Any other change to the past moves "through" back, because the code "unknown" depends on the
 //     check-ins of classmates.
 //  2. It computes a bounded number of days after "through", up to the last finished day, and writes the rows that
 //     changed.

@@ -39,7 +39,6 @@ func TestCardsAndPINsAreMaskedAlsoInEarlierRows(t *testing.T) {
 	r.close()
 	r.exec(`UPDATE attendance_logs SET payload = REPLACE(REPLACE(payload, '"` + card.Masked().Value +
 		`"', '"0563537489"'), '"` + pin.Masked().Value + `"', '"66551"')`)
-	r.exec(`ALTER TABLE attendance_days DROP COLUMN not_taken`)
 	wantWhole(1)
 	r.step(t.Context())
 	wantWhole(0)

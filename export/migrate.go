@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/export/report"
@@ -33,8 +34,8 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	case err != nil:
 		return err
 	case have == newestSchema:
-		// The schema is complete if it also has the one column that no version covers; see addNotTaken.
-		if has, err := hasNotTaken(ctx, d, db); has || err != nil {
+		// The schema is up to date unless it has the one column that no version covers; see dropNotTaken.
+		if has, err := hasNotTaken(ctx, db); !has || err != nil {
 			return err
 		}
 	case have > newestSchema:
@@ -53,35 +54,42 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	if err := runMigrations(ctx, d, t.Kind, longDB); err != nil {
 		return err
 	}
-	return addNotTaken(ctx, d, longDB)
+	return dropNotTaken(ctx, t.Kind, longDB)
 }
 
-// addNotTaken adds the column attendance_days.not_taken if it is missing. The column flags a session in which a class's
-// attendance was not taken.
+// dropNotTaken converts the table attendance_days of releases 0.4.0 to 0.8.0, which store an unknown code as "absent"
+// with not_taken = 1. The column is dropped, so that a query which subtracts it from the absences fails instead of
+// returning too few.
 //
-// This step has no schema version: databases of version 10 exist with the column and, from release 0.3.0 or earlier,
-// without it.
-func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
-	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
+// This step has no schema version, because 0.8.0 must be able to take the database over again, as the leader of a
+// rolling upgrade or after a rollback. That release then adds the column, and recomputes all days.
+func dropNotTaken(ctx context.Context, kind report.Kind, db *sql.DB) error {
+	if has, err := hasNotTaken(ctx, db); !has || err != nil {
 		return err
 	}
 
-	// Deleting the cursor recomputes all days. That is also needed if a user has dropped the column.
-	if _, err := db.ExecContext(ctx, `DELETE FROM hadir_days`); err != nil {
+	// MySQL commits before a schema change, so the rows must be consistent while the column still exists.
+	const convert = `UPDATE attendance_days SET code = 'unknown', not_taken = 0 WHERE not_taken = 1`
+	// Without the pragma, SQLite refuses to drop a column that a user's view reads. That would stop the whole export.
+	const drop = "-- +sqlite PRAGMA legacy_alter_table = ON;\nALTER TABLE attendance_days DROP COLUMN not_taken"
+	return inTransaction(ctx, db, func(tx *sql.Tx) error {
+		if _, err := tx.ExecContext(ctx, convert); err != nil {
+			return err
+		}
+		_, err := tx.ExecContext(ctx, render(drop, kind))
 		return err
-	}
-	_, err := db.ExecContext(ctx, `ALTER TABLE attendance_days ADD COLUMN not_taken TINYINT NOT NULL DEFAULT 0`)
-	return err
+	})
 }
 
-// hasNotTaken reports whether the column exists. A query for a missing column fails with the reason report.Drift.
-func hasNotTaken(ctx context.Context, d dialect, db *sql.DB) (bool, error) {
-	var n int
-	err := db.QueryRowContext(ctx, `SELECT COUNT(not_taken) FROM attendance_days WHERE 1 = 0`).Scan(&n)
-	if c, reason := d.classify(err); c == stopsTarget && reason == report.Drift {
-		return false, nil
+// hasNotTaken reports whether the table attendance_days has the column not_taken.
+func hasNotTaken(ctx context.Context, db *sql.DB) (bool, error) {
+	rows, err := db.QueryContext(ctx, `SELECT * FROM attendance_days WHERE 1 = 0`)
+	if err != nil {
+		return false, err
 	}
-	return err == nil, err
+	defer rows.Close()
+	columns, err := rows.Columns()
+	return slices.Contains(columns, "not_taken"), errors.Join(err, rows.Err())
 }
 
 func schemaError(have int) error {

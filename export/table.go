@@ -74,7 +74,6 @@ var (
 	}}
 	daysTable = &table{"attendance_days", []string{"date", "user_id", "session"}, []column{
 		{"user_id", integer}, {"date", date}, {"session", integer}, {"code", text}, {"late_minutes", integer}, {"as_of_seq", integer},
-		{"not_taken", integer},
 	}}
 	daysCursorTable = &table{"hadir_days", []string{"id"}, []column{
 		{"id", integer}, {"cluster", text}, {"epoch", integer}, {"seq", integer}, {"dropped", integer}, {"through", date},

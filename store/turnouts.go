@@ -67,8 +67,8 @@ func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnou
 	}
 }
 
-// Judge computes a person's attendance on a day like [attendance.Judge], and sets the flag NotTaken on unknown
-// absences. The day may be outside t's range.
+// Judge computes a person's attendance on a day like [attendance.Judge], and replaces Absent by Unknown where
+// [Turnouts.IsUnknown] says so. The day may be outside t's range.
 func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attendance.Day) (attendance.Verdict, error) {
 	v := attendance.Judge(f, day, t.asOf)
 	for i, m := range v.Marks {
@@ -81,7 +81,7 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attenda
 			return v, err
 		}
 		if unknown {
-			v.Marks[i].Flags |= attendance.NotTaken
+			v.Marks[i].Code = attendance.Unknown
 		}
 	}
 	return v, nil

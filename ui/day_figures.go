@@ -16,9 +16,9 @@ const (
 	Absent   Code = "absent"
 	NotYet   Code = "not_yet" // has not come, but does not count as absent yet
 	NoSchool Code = "no_school"
-	Unknown  Code = "not_taken" // neither a roll call nor check-ins show whether the person has come
-	Later    Code = "later"     // like NotYet, but check-ins have not opened; only today's lists have it
-	Skipped  Code = "skipped"   // in a lesson: missing, although at school
+	Unknown  Code = "unknown" // neither a roll call nor check-ins show whether the person has come
+	Later    Code = "later"   // like NotYet, but check-ins have not opened; only today's lists have it
+	Skipped  Code = "skipped" // in a lesson: missing, although at school
 
 	// Uncounted is shown instead of NoSchool until the school counts attendance. A [Count] includes it in NoSchool.
 	Uncounted Code = "uncounted"

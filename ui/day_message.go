@@ -175,7 +175,7 @@ func (m DayMessage) headline(f DayFigures, came string) string {
 	case m.Counting.NotYet: // The school has not started to count attendance.
 		return m.Lang.Text("code.uncounted")
 	case f.IsUntaken:
-		return m.Lang.Text("code.not_taken")
+		return m.Lang.Text("code.unknown")
 	case !f.Start.IsZero():
 		return m.Lang.Text("board.starts", m.Lang.Time(f.Start))
 	case f.Due > 0:

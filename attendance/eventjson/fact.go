@@ -258,7 +258,11 @@ func (w *writer) lesson(l attendance.Lesson) {
 func (w *writer) observation(o attendance.Observation) {
 	w.string("date", o.Day.String())
 	w.uint("session", uint64(o.Session))
-	w.string("code", o.Saw.String())
+	code := o.Saw.String()
+	if o.Saw == attendance.Unknown { // SQL exports contain this name, and are verified against their events.
+		code = "not_taken"
+	}
+	w.string("code", code)
 	w.time("at", o.At)
 	w.flag("afterwards", o.Afterwards)
 	if o.GroupID != 0 {

@@ -818,7 +818,7 @@ paths:
                     type: [string, 'null']
                     format: date-time
                     description: >-
-                      Next time at which a code changes from not_yet to absent; null if no such change is due.
+                      Next time at which a code changes from not_yet to absent or unknown; null if none is due.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
@@ -6045,7 +6045,7 @@ components:
           type: string
           examples: [absent]
           description: >-
-            Attendance code that the message reports. It is not_yet for an unconfirmed absence. The field is omitted for
+            Attendance code that the message reports. It is not_yet if the code is unknown. The field is omitted for
             a day without a code.
         released:
           type: boolean
@@ -6124,7 +6124,7 @@ components:
           examples: [held]
           description: >-
             Notification status. asked: a guardian has requested leave. stuck: the gateway is failing. retracted: the
-            pupil is absent again after a retraction. not_taken: the absence is unconfirmed.
+            pupil is absent again after a retraction. not_taken: the attendance code is unknown.
         open: {type: boolean, examples: [true], description: True if a member of staff must follow up.}
         type: {enum: [absent, late, retraction], examples: [absent], description: Type of the most urgent message.}
         notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: Ids of the unsent messages.}
@@ -6151,7 +6151,7 @@ components:
           type: string
           examples: [absent]
           description: >-
-            Attendance code that the message reports. It is not_yet for an unconfirmed absence. The field is omitted for
+            Attendance code that the message reports. It is not_yet if the code is unknown. The field is omitted for
             a day without a code.
         released:
           type: boolean
@@ -6369,7 +6369,7 @@ components:
                 description: >-
                   True if the code is uncertain; otherwise omitted. skipped is uncertain while a leave request is
                   pending, or if a single observation is the only evidence that the pupil was at school. absent is
-                  uncertain while the day's absence is unconfirmed. Both are uncertain if a pending offline check-in
+                  uncertain while the day's attendance code is unknown. Both are uncertain if a pending offline check-in
                   would change them.
         is_roll: {type: boolean, description: True if this request also stored a roll call; otherwise omitted.}
         incomplete: {$ref: '#/components/schemas/Incomplete'}
@@ -6428,7 +6428,7 @@ components:
         not_taken:
           type: array
           items: {$ref: '#/components/schemas/NotTakenSession'}
-          description: Sessions in which at least one person has an unconfirmed absence, in ascending order.
+          description: Sessions in which at least one person has the code unknown, in ascending order.
     NotTakenSession:
       type: object
       required: [date, session]
@@ -6450,7 +6450,7 @@ components:
         sex: {type: string, enum: ['', male, female], description: Sex; empty if unknown.}
         days:
           type: array
-          items: {type: array, items: {enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]}}
+          items: {type: array, items: {enum: [present, late, sick, excused, on_duty, absent, unknown, not_yet, no_school]}}
           description: >-
             Attendance codes for each day, only with view=days. A day on which the person was not in the group has no
             codes.
@@ -6458,7 +6458,7 @@ components:
         not_taken:
           type: array
           items: {$ref: '#/components/schemas/NotTakenSession'}
-          description: Sessions in which the person has an unconfirmed absence; omitted if there are none.
+          description: Sessions in which the person has the code unknown; omitted if there are none.
         minutes:
           $ref: '#/components/schemas/WorkMinutes'
           description: >-
@@ -6474,8 +6474,8 @@ components:
       properties:
         sick: {type: number, description: 'Sick days.'}
         excused: {type: number, description: 'Excused days.'}
-        absent: {type: number, description: 'Days absent without an excuse. Unlike in totals, they exclude not_taken.'}
-        not_taken: {type: number, description: 'Days with an unconfirmed absence that no earlier totals cover.'}
+        absent: {type: number, description: 'Days absent without an excuse.'}
+        not_taken: {type: number, description: 'Days with the code unknown that no earlier totals cover.'}
         covered_from:
           $ref: '#/components/schemas/Date'
           description: >-
@@ -6555,17 +6555,12 @@ components:
       properties:
         code:
           type: string
-          enum: ['', present, late, sick, excused, on_duty, absent, not_yet, no_school]
+          enum: ['', present, late, sick, excused, on_duty, absent, unknown, not_yet, no_school]
           description: Attendance code, as in GET /recap; empty for a person in no group.
         kind:
           type: string
-          enum: ['', present, late, sick, excused, annual_leave, official_travel, on_duty, absent]
+          enum: ['', present, late, sick, excused, annual_leave, official_travel, on_duty, absent, unknown]
           description: Field of totals in which the session is counted; empty if it is not counted.
-        not_taken:
-          type: boolean
-          description: >-
-            True if the absence is unconfirmed, as with the flag not_taken of GET /days; otherwise omitted. The web
-            pages show "?".
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at:
           type: [string, 'null']
@@ -6628,8 +6623,8 @@ components:
     WorkTotals:
       type: object
       required:
-        [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
-         worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
+        [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, unknown, late_minutes,
+         left_early_minutes, worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
       properties:
         work_days:
           type: number
@@ -6644,11 +6639,7 @@ components:
         official_travel: {type: number, description: 'Days of official travel (dinas luar). The recap counts them as on duty.'}
         on_duty: {type: number, description: 'Days on other duty.'}
         absent: {type: number, description: 'Days absent.'}
-        not_taken:
-          type: number
-          description: >-
-            Days with an unconfirmed absence. They are included in absent and work_days here, but web pages and files
-            exclude them. Omitted if 0.
+        unknown: {type: number, description: 'Days with the code unknown. They are neither absences nor work days.'}
         late_minutes: {type: integer, description: 'Minutes late.'}
         left_early_minutes: {type: integer, description: 'Minutes left early.'}
         worked_minutes: {type: integer, description: 'Minutes worked.'}
@@ -6663,25 +6654,20 @@ components:
           description: Number of check-ins that may have been made away from school. Omitted if 0.
     DayTotals:
       type: object
-      required: [present, late, sick, excused, on_duty, absent, not_taken, school_days, percent, exact_percent]
+      required: [present, late, sick, excused, on_duty, absent, unknown, school_days, percent, exact_percent]
       properties:
         present: {type: number, description: 'Days on time. On a day with two sessions, each counts as half a day.'}
         late: {type: number, description: 'Days late.'}
         sick: {type: number, description: 'Days sick.'}
         excused: {type: number, description: 'Days excused.'}
         on_duty: {type: number, description: 'Days on school duty.'}
-        absent: {type: number, description: 'Days absent, including not_taken.'}
-        not_taken:
-          type: number
-          description: >-
-            Days with an unconfirmed absence; see the flag not_taken of GET /days. The web pages show them as "?".
+        absent: {type: number, description: 'Days absent without an excuse.'}
+        unknown: {type: number, description: 'Days with the code unknown. They are neither absences nor school days.'}
         school_days: {type: number, description: 'Sum of present, late, sick, excused, on_duty and absent.'}
         percent:
           type: integer
           examples: [3]
-          description: >-
-            Sick, excused and absent days as a percentage of the school days, rounded half up. Days in not_taken are
-            excluded from both numbers.
+          description: Sick, excused and absent days as a percentage of the school days, rounded half up.
         exact_percent: {type: number, examples: [3.04], description: 'Like percent, with two decimals.'}
     RiskLimits:
       type: object
@@ -6847,7 +6833,7 @@ components:
         next_change_at:
           type: [string, 'null']
           format: date-time
-          description: Next time at which a code changes from not_yet to absent; null if no such change is due.
+          description: Next time at which a code changes from not_yet to absent or unknown; null if none is due.
         pending_claims:
           type: array
           items: {type: integer}
@@ -6858,8 +6844,10 @@ components:
       properties:
         code:
           type: string
-          enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]
-          description: Attendance code.
+          enum: [present, late, sick, excused, on_duty, absent, unknown, not_yet, no_school]
+          description: >-
+            Attendance code. unknown means that no teacher has marked the person absent, and the check-ins do not prove
+            an absence, for example because the gate was down. The web pages show it as "?".
         late_minutes:
           type: integer
           description: >-
@@ -6870,11 +6858,8 @@ components:
           description: Minutes from the departure to the session's end, excluding leave; 0 within the tolerance.
         flags:
           type: array
-          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home, not_taken]}
-          description: >-
-            Remarks on the attendance code, explained in docs/integrate/facts.md. not_taken means that an absence is
-            unconfirmed: no teacher has marked the person absent, and the check-ins do not prove the absence, for
-            example because the gate was down.
+          items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home]}
+          description: Remarks on the attendance code, explained in docs/integrate/facts.md.
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
         left_at:
           type: [string, 'null']

@@ -346,7 +346,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 				return x.ID == note.ID && x.State != attendance.Refused.String()
 			})
 		})
-		isMissing := (m.Missing() && !isUnknown(m)) || m.Skipping() || m.IsUnconfirmed()
+		isMissing := (m.Missing() && !m.ShowsUnknown()) || m.Skipping() || m.IsUnconfirmed()
 		// A member who is not missing needs a row only if excused, and not merely by a note for many people at once.
 		if hasListedRequest || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
 			continue

@@ -54,10 +54,6 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 	return c
 }
 
-// isUnknown reports whether a member's row shows "?" for not taken. Without a gate, it does so even before the session
-// opens.
-func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 }
-
 // summaryOf returns today's counts for some classes. Without a gate, the attendance rate covers only the classes whose
 // roll call is taken.
 func summaryOf(classes []register.Roll) ui.Summary {
@@ -142,10 +138,9 @@ var codes = [...]ui.Code{
 	attendance.NotYet: ui.NotYet, attendance.NoSchool: ui.NoSchool, attendance.Unknown: ui.Unknown,
 }
 
-// codeOf returns the code that pages show for a mark. The flag NotTaken shows as "?" even if the code is NotYet;
-// [register.Person.AsShown] sets the flag in that case.
+// codeOf returns the code that pages show for a mark.
 func codeOf(m attendance.Mark) ui.Code {
-	if m.Flags&attendance.NotTaken != 0 {
+	if m.ShowsUnknown() {
 		return ui.Unknown
 	}
 	return codes[m.Code]
@@ -181,7 +176,7 @@ var filters = map[string]func(register.Member) bool{
 	"excused":   isIn(ui.Excused),
 	"on_duty":   isIn(ui.OnDuty),
 	"absent":    isIn(ui.Absent),
-	"not_taken": isIn(ui.Unknown),
+	"unknown":   isIn(ui.Unknown),
 	"not_yet":   isIn(ui.NotYet),
 	"later":     isIn(ui.Later),
 	"no_school": isIn(ui.NoSchool),

@@ -114,7 +114,7 @@ func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 	z := siteZone(tx.Params().Zone)
 	member := ui.Member{
 		Name: name, Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
-		Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),
+		Flags: m.Flags.Names(), NotInClass: z.local(m.NotInClassAt),
 		RemoteIn: ui.Label(m.Remote.In.String()), RemoteOut: ui.Label(m.Remote.Out.String()),
 		IsUnconfirmed: m.IsUnconfirmed(),
 	}

@@ -22,7 +22,7 @@ const maxContacts = 200
 // attendance is not taken, who may be in the classroom. It also excludes a pupil with a leave request, or with a
 // check-in that is still queued on this node.
 func (b rows) awaits(m register.Member) bool {
-	isMissing := m.Missing() && !isUnknown(m)
+	isMissing := m.Missing() && !m.ShowsUnknown()
 	return m.Role == attendance.Student && isMissing && !hasRequest(m) && b.queued[m.ID].At == 0
 }
 

@@ -231,7 +231,7 @@ func (all leaveForms) addSheet(tx *access.Scope, p personDay, code string, d *ui
 // mayHaveDeparted reports whether the caller may enter a departure on the page's day. Only a person who has come, or
 // whose attendance is unknown, can leave.
 func (p personDay) mayHaveDeparted(tx *access.Scope) bool {
-	mayHaveCome := func(m attendance.Mark) bool { return m.Code.IsAttending() || m.Flags&attendance.NotTaken != 0 }
+	mayHaveCome := func(m attendance.Mark) bool { return m.Code.IsAttending() || m.ShowsUnknown() }
 	return p.day <= tx.Today() && slices.ContainsFunc(p.marks, mayHaveCome) && mayExcuse(tx, p.user.ID, p.day)
 }
 

@@ -240,7 +240,7 @@ func fillTimesheets(report timesheet.Report, choice partChoice, lang ui.Lang, d 
 
 // kindTones maps a kind of day to the colour of its chip. The kinds of leave are omitted, and get "info".
 var kindTones = map[timesheet.Kind]string{
-	timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad", timesheet.NotTaken: "warn",
+	timesheet.Present: "good", timesheet.Late: "warn", timesheet.Absent: "bad", timesheet.Unknown: "warn",
 }
 
 // staffChips returns a chip (a small coloured label) for each total that is not 0.
@@ -250,7 +250,7 @@ func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 			chips = append(chips, ui.Chip{Tone: tone, Text: number + " " + strings.ToLower(lang.Text(name))})
 		}
 	}
-	for k := timesheet.Present; k <= timesheet.NotTaken; k++ {
+	for k := timesheet.Present; k <= timesheet.Unknown; k++ {
 		add(t.Days[k] > 0, cmp.Or(kindTones[k], "info"), lang.Decimal(t.Days[k].Days()), "sheet.staff.kind."+k.String())
 	}
 	if minutes := int(t.Worked); minutes > 0 {

@@ -212,7 +212,7 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 		c.ArrivedAt = siteZone(tx.Params().Zone).local(m.ArrivedAt)
 	case attendance.Sick, attendance.Excused, attendance.OnDuty:
 		c.Letter = m.Code.String()
-	case attendance.NotYet, attendance.Absent:
+	case attendance.NotYet, attendance.Absent, attendance.Unknown:
 		c.IsAwaited = day == tx.Today()
 	}
 	return c, nil

@@ -117,21 +117,19 @@ type totalsJSON struct {
 	Excused      float64 `json:"excused"`
 	OnDuty       float64 `json:"on_duty"`
 	Absent       float64 `json:"absent"`
-	NotTaken     float64 `json:"not_taken"`
+	Unknown      float64 `json:"unknown"`
 	SchoolDays   float64 `json:"school_days"`
 	Percent      int     `json:"percent"`
 	ExactPercent float64 `json:"exact_percent"`
 }
 
-// jsonTotals converts totals for the API. A day that is not taken counts as absent and as a school day, because the API
-// reports its attendance code as absent. The percentages exclude such a day.
+// jsonTotals converts totals for the API. An unknown day counts in no other number.
 func jsonTotals(t attendance.Totals) totalsJSON {
-	unknown := t[attendance.Unknown]
 	return totalsJSON{
 		Present: t[attendance.Present].Days(), Late: t[attendance.Late].Days(), Sick: t[attendance.Sick].Days(),
 		Excused: t[attendance.Excused].Days(), OnDuty: t[attendance.OnDuty].Days(),
-		Absent: (t[attendance.Absent] + unknown).Days(), NotTaken: unknown.Days(),
-		SchoolDays: (t.SchoolDays() + unknown).Days(), Percent: t.Rate(100), ExactPercent: recap.ExactPercent(t),
+		Absent: t[attendance.Absent].Days(), Unknown: t[attendance.Unknown].Days(),
+		SchoolDays: t.SchoolDays().Days(), Percent: t.Rate(100), ExactPercent: recap.ExactPercent(t),
 	}
 }
 
@@ -171,13 +169,13 @@ func jsonSheet(printed recap.Sheet) sheetJSON {
 	return out
 }
 
-// jsonLetters returns the attendance codes (letters) of each day's sessions. An unknown code is reported as absent.
+// jsonLetters returns the attendance codes (letters) of each day's sessions.
 func jsonLetters(days []attendance.Letters) [][]string {
 	out := make([][]string, len(days))
 	for i, day := range days {
 		out[i] = []string{}
 		for _, code := range day.Codes() {
-			out[i] = append(out[i], code.Judged().String())
+			out[i] = append(out[i], code.String())
 		}
 	}
 	return out

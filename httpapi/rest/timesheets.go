@@ -57,12 +57,10 @@ type workDayJSON struct {
 	Sessions []workJSON        `json:"sessions"`
 }
 
-// workJSON is one session of a day. NotTaken means that its attendance is unknown. Stays are the spans between a
-// check-in and a check-out.
+// workJSON is one session of a day. Stays are the spans between a check-in and a check-out.
 type workJSON struct {
 	Code       string            `json:"code"`
 	Kind       string            `json:"kind"`
-	NotTaken   bool              `json:"not_taken,omitempty"`
 	ArrivedAt  web.Time          `json:"arrived_at"`
 	LeftAt     web.Time          `json:"left_at"`
 	Late       attendance.Minute `json:"late_minutes"`
@@ -105,7 +103,7 @@ type workTotalsJSON struct {
 	OfficialTravel  float64           `json:"official_travel"`
 	OnDuty          float64           `json:"on_duty"`
 	Absent          float64           `json:"absent"`
-	NotTaken        float64           `json:"not_taken,omitempty"`
+	Unknown         float64           `json:"unknown"`
 	LateMinutes     attendance.Minute `json:"late_minutes"`
 	EarlyMinutes    attendance.Minute `json:"left_early_minutes"`
 	Worked          attendance.Minute `json:"worked_minutes"`
@@ -116,16 +114,14 @@ type workTotalsJSON struct {
 	Remote          int               `json:"remote,omitempty"`
 }
 
-// jsonWorkTotals converts totals for the API. A day whose attendance was not taken counts as absent and as a work day,
-// because the API reports its attendance code as absent.
+// jsonWorkTotals converts totals for the API. An unknown day counts neither as absent nor as a work day.
 func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 	days := func(k timesheet.Kind) float64 { return t.Days[k].Days() }
-	unknown := days(timesheet.NotTaken)
 	return workTotalsJSON{
-		WorkDays: t.WorkDays().Days() + unknown, Present: days(timesheet.Present), Late: days(timesheet.Late),
+		WorkDays: t.WorkDays().Days(), Present: days(timesheet.Present), Late: days(timesheet.Late),
 		Sick: days(timesheet.Sick), Excused: days(timesheet.Excused), AnnualLeave: days(timesheet.AnnualLeave),
 		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty),
-		Absent: days(timesheet.Absent) + unknown, NotTaken: unknown,
+		Absent: days(timesheet.Absent), Unknown: days(timesheet.Unknown),
 		LateMinutes: t.Late, EarlyMinutes: t.Early, Worked: t.Worked, WorkedOnDaysOff: t.WorkedOnDaysOff,
 		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful, Remote: t.Remote, Break: t.Break,
 	}
@@ -144,9 +140,6 @@ func jsonWork(s timesheet.Session) workJSON {
 		Code: s.Code.String(), Kind: s.Kind.String(), ArrivedAt: web.Time(s.ArrivedAt), LeftAt: web.Time(s.LeftAt),
 		Late: s.Late, LeftEarly: s.LeftEarly, Worked: s.Worked, NoCheckOut: s.NoCheckOut, Running: s.Running,
 		Corrected: s.Flags&attendance.Corrected != 0, Break: s.Break, Stays: []stayJSON{}, Doubtful: []doubtfulJSON{},
-	}
-	if s.Kind == timesheet.NotTaken {
-		out.Kind, out.NotTaken = timesheet.Absent.String(), true
 	}
 	for _, stay := range s.Stays {
 		out.Stays = append(out.Stays, stayJSON{web.Time(stay.From), web.Time(stay.Until)})

@@ -173,9 +173,7 @@ func (c *comparison) worksOtherHours(u attendance.User, before, after attendance
 }
 
 // isRecorded reports whether a session has an entry such as an arrival or leave, rather than the lack of one.
-func isRecorded(m attendance.Mark) bool {
-	return m.Code != attendance.Absent && m.Code != attendance.NotYet && m.Code != attendance.NoSchool
-}
+func isRecorded(m attendance.Mark) bool { return !m.Code.IsMissing() && m.Code != attendance.NoSchool }
 
 // impact returns the collected differences.
 func (c *comparison) impact() (Impact, error) {

@@ -253,7 +253,7 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 			return err
 		}
 
-		row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark, Session: ofDay}
+		row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Code, Mark: mark.LessonMark, Session: ofDay}
 		if err := row.expect(s, p.facts, d.Slot, stored); err != nil {
 			return err
 		}

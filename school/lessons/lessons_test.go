@@ -132,7 +132,7 @@ func TestDraftFollowsTheLastLessonOfItsSubject(t *testing.T) {
 		return ReadDraft(scope, first.ID)
 	})
 	s.Must(err)
-	wantSeats(t, d, "Ani absent:missing, Budi present:present, Citra not_taken:not_part")
+	wantSeats(t, d, "Ani absent:missing, Budi present:present, Citra unknown:not_part")
 }
 
 func TestFormOfAnOlderVersionIsRefused(t *testing.T) {

@@ -191,7 +191,7 @@ func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson)
 	if err != nil {
 		return attendance.LessonMark{}, err
 	}
-	mark.Unsure = ofDay.Letter() == attendance.Unknown
+	mark.Unsure = ofDay.Code == attendance.Unknown
 	return mark, nil
 }
 

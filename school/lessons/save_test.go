@@ -80,7 +80,7 @@ func TestRequestAfterMidnightIsForTheNight(t *testing.T) {
 	s.wantMarks(saved.ID, attendance.Excused, attendance.Sick, attendance.Skipped)
 
 	s.At(monday+1, "09:00")
-	wantSeats(t, s.draft(inGroup(class7A)), "Ani not_taken:, Budi not_taken:, Citra not_taken:")
+	wantSeats(t, s.draft(inGroup(class7A)), "Ani unknown:, Budi unknown:, Citra unknown:")
 }
 
 func TestNoteForTheOtherSessionReplacesNoRequest(t *testing.T) {
@@ -176,20 +176,20 @@ func TestAttendanceCodesFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) 
 	e.ID, e.Seq = saved.ID, saved.Seq
 	e.Answers = map[uint64]Answer{ani: Missing, budi: Late, citra: NotPart}
 	saved = s.teach(e)
-	s.wantLetters("absent late not_taken")
+	s.wantLetters("absent late unknown")
 
 	s.At(monday+1, "08:49")
 	for _, step := range []struct {
 		day  attendance.Day
 		want string
-	}{{monday + 1, "not_taken not_taken not_taken"}, {monday, "absent late not_taken"}} {
+	}{{monday + 1, "unknown unknown unknown"}, {monday, "absent late unknown"}} {
 		e.Seq, e.Date = saved.Seq, step.day.String()
 		saved = s.teach(e)
 		s.wantLetters(step.want)
 	}
 
 	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", saved.ID))
-	s.wantLetters("not_taken not_taken not_taken")
+	s.wantLetters("unknown unknown unknown")
 }
 
 func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
@@ -205,7 +205,7 @@ func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
 	e.Answers = map[uint64]Answer{budi: Present, citra: Missing}
 	s.teach(e)
 	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", first.ID))
-	s.wantLetters("present absent not_taken")
+	s.wantLetters("present absent unknown")
 }
 
 func TestLessonThatWaitedBeyondTheClosingOfItsMonthIsRefused(t *testing.T) {

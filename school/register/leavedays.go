@@ -75,7 +75,7 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
 	excused := d.withNote(attendance.Sick, 0)
 	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {
-		isAbsent := func(m attendance.Mark) bool { return m.Letter() == attendance.Absent }
+		isAbsent := func(m attendance.Mark) bool { return m.Code == attendance.Absent }
 		i := slices.IndexFunc(d.person.Verdict(day).Marks, isAbsent)
 		if i < 0 || (isOwn && d.person.hasWholeDayLeave(day)) {
 			continue
@@ -160,7 +160,6 @@ func (p Person) mayMiss(day attendance.Day) bool {
 // isMissing reports whether the person is known to have come to no session of a day, and has no leave.
 func (p Person) isMissing(day attendance.Day) bool {
 	marks := p.Verdict(day).Marks
-	isOpen := func(m attendance.Mark) bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
-	isSettled := func(m attendance.Mark) bool { return !isOpen(m) }
-	return len(marks) > 0 && marks[0].Flags&attendance.NotTaken == 0 && !slices.ContainsFunc(marks, isSettled)
+	isSettled := func(m attendance.Mark) bool { return !m.Code.IsMissing() }
+	return len(marks) > 0 && !marks[0].ShowsUnknown() && !slices.ContainsFunc(marks, isSettled)
 }

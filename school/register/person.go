@@ -46,7 +46,7 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 
 // AsShown returns the person set up to produce the marks that pages show, as every [Attendee] and [Member] is. In a
 // school without a gate (a check-in point at the entrance), nothing is known until a teacher takes the roll call. Until
-// then, the code NotYet gets the flag NotTaken.
+// then, the code NotYet gets the flag AwaitsRoll.
 func (p Person) AsShown(tx *store.ReadTx) Person {
 	p.noGate = !settings.Gate.IsOn(tx)
 	return p
@@ -57,8 +57,8 @@ func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
 	return p.noGate && !p.Facts.Absence(day, number).IsStated
 }
 
-// Verdict returns the current attendance codes for a day of the period. It sets the flag NotTaken on each session for
-// which neither a check-in nor a teacher has shown whether the person has come.
+// Verdict returns the current attendance codes for a day of the period. Unlike [attendance.Judge], it tells Absent
+// from Unknown.
 func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	v := attendance.Judge(p.Facts, day, p.now)
 	var letters attendance.Letters
@@ -67,8 +67,11 @@ func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	}
 
 	for i, m := range v.Marks {
-		if letters[i] == attendance.Unknown || (m.Code == attendance.NotYet && p.awaitsRoll(day, uint8(i+1))) {
-			v.Marks[i].Flags |= attendance.NotTaken
+		switch {
+		case m.Code == attendance.Absent && letters[i] == attendance.Unknown:
+			v.Marks[i].Code = attendance.Unknown
+		case m.Code == attendance.NotYet && p.awaitsRoll(day, uint8(i+1)):
+			v.Marks[i].Flags |= attendance.AwaitsRoll
 		}
 	}
 	return v

@@ -97,7 +97,7 @@ type Member struct {
 	steady   attendance.Span     // the period in which only an event can change this value
 
 	lostSince  attendance.Millis   // when the person went missing after being seen; see IsDoubtful
-	absence    *attendance.Absence // nil unless the code is Absent
+	absence    *attendance.Absence // nil unless the code is Absent or Unknown
 	observedAt attendance.Millis   // when a teacher first marked the person in the session; 0 for never
 
 	// These fields refer to the day of the session.
@@ -117,7 +117,7 @@ func (m Member) IsLate() bool { return m.Code == attendance.Late }
 func (m Member) Excused() bool { return m.Code >= attendance.Sick && m.Code <= attendance.OnDuty }
 
 // Missing reports whether the person is expected and has not come.
-func (m Member) Missing() bool { return m.Code == attendance.NotYet || m.Code == attendance.Absent }
+func (m Member) Missing() bool { return m.Code.IsMissing() }
 
 // Skipping reports whether the person was at school, and missing at the roll call or in a lesson.
 func (m Member) Skipping() bool {
@@ -257,7 +257,7 @@ func (all attendees) member(a Attendee) Member {
 	// Keep what is needed to decide later whether an absence is certain, and whether the roll call was taken.
 	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
-	if m.Code == attendance.Absent && m.Session.Number != 0 {
+	if (m.Code == attendance.Absent || m.Code == attendance.Unknown) && m.Session.Number != 0 {
 		m.absence = new(a.Facts.Absence(day, m.Session.Number))
 	}
 	if seen := a.Facts.Observations.In(day, m.Session.Number); len(seen) > 0 {

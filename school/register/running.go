@@ -81,7 +81,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 		m.Code = attendance.Present
 	// The school has no check-in point, so nothing is known until a teacher takes the roll call.
 	case a.noGate:
-		m.Code, m.Flags = attendance.NotYet, m.Flags|attendance.NotTaken
+		m.Code, m.Flags = attendance.NotYet, m.Flags|attendance.AwaitsRoll
 	default:
 		m.Code = attendance.NotYet
 	}

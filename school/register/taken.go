@@ -105,4 +105,4 @@ func (r Roll) count(counts func(*Member) bool) (n int) {
 }
 
 // IsUnknown reports whether the session has opened, and neither a teacher nor a gate has shown if the person has come.
-func (m Member) IsUnknown() bool { return m.Flags&attendance.NotTaken != 0 && !m.IsLater }
+func (m Member) IsUnknown() bool { return m.ShowsUnknown() && !m.IsLater }

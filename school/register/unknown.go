@@ -8,7 +8,7 @@ import (
 )
 
 // unknowns finds the absences on class lists that are not certain. If too few members of a class have checked in, the
-// card reader may have been off. A missing check-in then proves nothing, and the absence gets the flag NotTaken.
+// card reader may have been off. A missing check-in then proves nothing, and the member gets the code Unknown.
 //
 // [store.Turnouts] makes that decision from a group's turnout: how many of its members have come to a session, a block
 // of school hours. unknowns passes it the members that Rolls has cached, so that one check-in does not make a page
@@ -39,8 +39,8 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 	return roll, err
 }
 
-// members returns the members of a group, with the flag NotTaken on each unknown absence. It copies the cached members
-// only if it sets a flag.
+// members returns the members of a group, with Unknown in place of each unproven absence. It copies the cached members
+// only if it replaces a code.
 func (u unknowns) members(group uint64) ([]Member, error) {
 	j, err := u.rolls.judged(u.all, u.key, group)
 	if err != nil {
@@ -64,7 +64,7 @@ func (u unknowns) members(group uint64) ([]Member, error) {
 		if isShared {
 			members, isShared = slices.Clone(members), false
 		}
-		members[i].Flags |= attendance.NotTaken
+		members[i].Code = attendance.Unknown
 	}
 	return members, nil
 }
@@ -90,7 +90,7 @@ func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnou
 	return sum, true, nil
 }
 
-// findUnknown sets the flag NotTaken on the unknown absences of the session's day.
+// findUnknown determines which absences of the session's day are Unknown.
 func (a *Attendee) findUnknown(t *store.Turnouts) error {
 	v, err := t.Judge(a.User, a.Facts, a.Session.Day)
 	if err != nil {

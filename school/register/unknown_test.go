@@ -37,7 +37,7 @@ func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance
 	return sum
 }
 
-// plainVerdict computes a day's attendance, and takes the flag NotTaken from plainTurnouts.
+// plainVerdict computes a day's attendance, and takes the code Unknown from plainTurnouts.
 func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day) attendance.Verdict {
 	turnouts := scope.Turnouts(day.Only(), scope.Now())
 	turnouts.Kept = func(group uint64, day attendance.Day) (attendance.Turnouts, bool, error) {

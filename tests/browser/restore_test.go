@@ -7,7 +7,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"slices"
 	"testing"
 	"time"
 
@@ -117,7 +116,6 @@ func (s *singleServer) arrivalsOn(t *testing.T, date string) map[uint64]arrival 
 			UserID   uint64 `json:"user_id"`
 			Sessions []struct {
 				Code      string
-				Flags     []string
 				ArrivedAt string `json:"arrived_at"`
 			}
 		}
@@ -127,7 +125,7 @@ func (s *singleServer) arrivalsOn(t *testing.T, date string) map[uint64]arrival 
 	all := make(map[uint64]arrival)
 	for _, day := range days.Items {
 		session := day.Sessions[0]
-		if slices.Contains(session.Flags, "not_taken") {
+		if session.Code == "unknown" {
 			session.Code = "?"
 		}
 		all[day.UserID] = arrival{session.Code, session.ArrivedAt}

@@ -79,15 +79,12 @@ func anyEvent(random *rand.Rand, today string) (request, body string) {
 	return "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, user)
 }
 
-// codes returns the attendance codes of a user on a day, by the API. An unknown one is "not_taken", as on the pages.
+// codes returns the attendance codes of a user on a day, by the API.
 func (s school) codes(user int, day string) (codes []string) {
 	s.t.Helper()
 	var page struct {
 		Items []struct {
-			Sessions []struct {
-				Code  string
-				Flags []string
-			}
+			Sessions []struct{ Code string }
 		}
 	}
 	request := fmt.Sprintf("GET /days?user_id=%d&date=%s", user, day)
@@ -96,9 +93,6 @@ func (s school) codes(user int, day string) (codes []string) {
 	}
 	for _, item := range page.Items {
 		for _, m := range item.Sessions {
-			if slices.Contains(m.Flags, "not_taken") {
-				m.Code = "not_taken"
-			}
 			codes = append(codes, m.Code)
 		}
 	}
@@ -108,13 +102,7 @@ func (s school) codes(user int, day string) (codes []string) {
 // codesOn returns the attendance codes of a row on a day, as codes does.
 func (r sheetRow) codesOn(day string) []string {
 	number, _ := strconv.Atoi(day[8:])
-	codes := slices.Clone(r.Days[number-1])
-	for _, n := range r.NotTaken {
-		if n.Date == day {
-			codes[n.Session-1] = "not_taken"
-		}
-	}
-	return codes
+	return r.Days[number-1]
 }
 
 func (s school) wantAgreement() {

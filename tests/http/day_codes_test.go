@@ -115,7 +115,7 @@ func (s school) letters(query string) string {
 // The results of the method letters for "?" (not taken). An absence is not taken in a class without punctual check-ins
 // and without a roll call.
 const (
-	unknown     = "absent not_taken"
+	unknown     = "unknown"
 	bothUnknown = unknown + "/" + unknown
 )
 
@@ -264,7 +264,8 @@ func TestPupilWhoMovesHasDaysInBothClasses(t *testing.T) {
 	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"2026-11-16"}`)
 	s.setClock("2026-12-01", "07:00")
 	for group, want := range map[string]int{"1": 10, "2": 11} {
-		if got := s.letters("from=2026-11-01&to=2026-11-30&user_id=3&group_id=" + group); strings.Count(got, "absent") != want {
+		got := s.letters("from=2026-11-01&to=2026-11-30&user_id=3&group_id=" + group)
+		if strings.Count(got, unknown) != want {
 			t.Errorf("class %s: %s", group, got)
 		}
 	}
@@ -338,7 +339,7 @@ func TestBufferedCheckInsAreDecidedAtTheirOwnTime(t *testing.T) {
 
 func TestClaimNeedsAPersonOnlyIfItWouldChangeAnAttendanceCode(t *testing.T) {
 	t.Parallel()
-	const pending = "absent claim_pending not_taken"
+	const pending = "unknown claim_pending"
 	for name, c := range map[string]struct {
 		claimed, delivered       string
 		then                     step

@@ -97,7 +97,7 @@ func TestScenariosOfCorrections(t *testing.T) {
 			fill("code=sick"), shows("code", "sick"), fill("out=12:00"), is("sick corrected"),
 			fill("in=07:30"), is("late 30 -135 left_early corrected"), fill("out="), is("late 30 corrected"),
 			fill("code=absent"), fill("code="), is("late 30 corrected"),
-			fill("in="), is("absent corrected not_taken"),
+			fill("in="), is("unknown corrected"),
 		},
 		"an old form keeps the work of another teacher": {
 			func(s school) {
@@ -198,7 +198,7 @@ func TestClosedMonthOffersNoDeletion(t *testing.T) {
 	wantAbsent(t, s.page(adminID, anisMonday), `name="delete"`)
 	s.sendFix(s.fixForm(), http.StatusOK, "code=")
 	fill("code=", "past_since="+monday, "closed.2026-11=on")(s)
-	s.wantAni(monday, "absent corrected not_taken")
+	s.wantAni(monday, "unknown corrected")
 }
 
 func TestRecapCountsAStayAcrossTwoSessions(t *testing.T) {

@@ -78,29 +78,21 @@ func (s school) decode(who int, request string, into any) {
 	}
 }
 
-// shownLetters returns the attendance codes of each pupil of class 3 by GET /days, with "?" for the flag not_taken.
+// shownLetters returns the attendance codes of each pupil of class 3 by GET /days.
 func (s school) shownLetters(dates string) []string {
 	s.t.Helper()
 	var page struct {
 		Items []struct {
 			UserID   int `json:"user_id"`
-			Sessions []struct {
-				Code  string
-				Flags []string
-			}
+			Sessions []struct{ Code string }
 		}
 	}
 	s.decode(adminID, "GET /days?group_id=3&"+dates, &page)
 
-	letters := map[string]string{"present": "H", "sick": "S", "absent": "A", "not_yet": "–"}
+	letters := map[string]string{"present": "H", "sick": "S", "absent": "A", "unknown": "?", "not_yet": "–"}
 	all := make([]string, weekSize)
 	for _, item := range page.Items {
-		m := item.Sessions[0]
-		if m.Code == "absent" && slices.Contains(m.Flags, "not_taken") {
-			all[item.UserID-firstPupil] += "?"
-		} else {
-			all[item.UserID-firstPupil] += letters[m.Code]
-		}
+		all[item.UserID-firstPupil] += letters[item.Sessions[0].Code]
 	}
 	return all
 }
@@ -145,7 +137,7 @@ func TestStaffFollowTheGateOfAnyClass(t *testing.T) {
 	t.Parallel()
 	const tuesday = "date=2026-11-24"
 	for want, before := range map[string]func(school){
-		"absent not_taken": func(school) {},
+		"unknown": func(school) {},
 		"absent": func(s school) {
 			s.setClock("2026-11-24", "06:55")
 			s.must(deviceID, "POST /checkins", `{"user_id":5,"type":"in"}`)
@@ -187,9 +179,7 @@ func TestDayWithoutAnyRecordRaisesNobodysRisk(t *testing.T) {
 		s.must(adminID, "POST /special-days", holiday)
 		want := s.riskFigures()
 		for _, p := range want {
-			p.Totals["absent"]++
-			p.Totals["not_taken"]++
-			p.Totals["school_days"]++
+			p.Totals["unknown"]++
 		}
 		if diff := cmp.Diff(want, got); diff != "" || len(got) != weekSize {
 			t.Errorf("day %d, %d pupils: %s", dark, len(got), diff)
@@ -236,13 +226,13 @@ func TestPagesFilesAndAPIAgreeOnUnknownAttendanceCodes(t *testing.T) {
 				attendance.Absent:  attendance.Halves(absent),
 				attendance.Present: attendance.Halves(5 - absent - unknown),
 			}.Rate(100)
-			got := fmt.Sprint(totals["absent"], totals["not_taken"], totals["school_days"], totals["percent"])
-			if got != fmt.Sprint(absent+unknown, unknown, 5, percent) || !cmp.Equal(totals, risks[i].Totals) {
+			got := fmt.Sprint(totals["absent"], totals["unknown"], totals["school_days"], totals["percent"])
+			if got != fmt.Sprint(absent, unknown, 5-unknown, percent) || !cmp.Equal(totals, risks[i].Totals) {
 				t.Errorf("seed %d: %s has the totals %v and %v", seed, want, totals, risks[i].Totals)
 			}
 
 			month := s.page(adminID, fmt.Sprintf("/people/%d/days/2026-11-01", firstPupil+i))
-			if n := strings.Count(month, `class="letter not_taken"`); n != unknown {
+			if n := strings.Count(month, `class="letter unknown"`); n != unknown {
 				t.Errorf("seed %d: the month of %s has %d unknown letters", seed, want, n)
 			}
 		}
@@ -251,7 +241,7 @@ func TestPagesFilesAndAPIAgreeOnUnknownAttendanceCodes(t *testing.T) {
 			Weeks []struct{ Totals map[string]float64 }
 		}
 		s.decode(adminID, "GET /weeks?"+weekClass, &weeks)
-		if !cmp.Equal(api.Totals, weeks.Weeks[0].Totals) || api.Totals["not_taken"] < weekSize-1 {
+		if !cmp.Equal(api.Totals, weeks.Weeks[0].Totals) || api.Totals["unknown"] < weekSize-1 {
 			t.Errorf("seed %d: the recap has %v, and the week %v", seed, api.Totals, weeks.Weeks[0].Totals)
 		}
 	}
@@ -294,7 +284,7 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	s := newWeekWithout(t, func(pupil, day int) bool { return day >= 3 || (pupil == 0 && day == 2) })
 	s.setClock("2026-11-27", "08:00")
 	wantParts(t, s.page(adminID, "/dashboard"), ">11 not marked<")
-	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not marked<`)
+	wantParts(t, s.page(adminID, "/groups/3"), `?show=unknown">8 not marked<`)
 	wantParts(t, s.page(adminID, "/desk"), ">11 not marked<")
 	wantAbsent(t, s.page(adminID, "/desk"), `id="absent-7"`)
 
@@ -307,8 +297,8 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, firstPupil+pupil))
 	}
 	class = wordsOf(s.page(teacherID, "/groups/3"))
-	wantAbsent(t, class, texttest.Phrase(t, "code.not_taken", "ot taken"),
-		texttest.Phrase(t, "tallied.not_taken", "ot marked"))
+	wantAbsent(t, class, texttest.Phrase(t, "code.unknown", "ot taken"),
+		texttest.Phrase(t, "tallied.unknown", "ot marked"))
 	if strings.Count(class, "No roll") != 1 || !strings.Contains(class, "No roll for Thursday") {
 		t.Errorf("three quarters have come: %s", class)
 	}
@@ -326,7 +316,7 @@ func TestClosingAsksFirstAndKeepsUnknownAttendanceCodes(t *testing.T) {
 
 	draft := cellsOf(s.page(teacherID, path))
 	s.form(adminID, path, "anyway=on", http.StatusSeeOther)
-	if got := s.sheet(november); got.Revision != 1 || got.Totals["not_taken"] != weekSize {
+	if got := s.sheet(november); got.Revision != 1 || got.Totals["unknown"] != weekSize {
 		t.Errorf("revision %d with %v", got.Revision, got.Totals)
 	}
 
@@ -366,7 +356,7 @@ func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing
 	const path = "/recap?" + november
 	s := newWeekWithout(t, withoutPowerOnTuesday)
 	s.closeAt(release030)
-	if got := s.sheet(november); got.Revision != 1 || got.Totals["absent"] != 10 || got.Totals["not_taken"] != 0 {
+	if got := s.sheet(november); got.Revision != 1 || got.Totals["absent"] != 10 || got.Totals["unknown"] != 0 {
 		t.Errorf("revision %d with %v", got.Revision, got.Totals)
 	}
 
@@ -376,7 +366,7 @@ func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing
 		t.Errorf("%d cells differ: %s", n, wordsOf(page))
 	}
 	for _, query := range []string{weekClass, "view=report_card&" + weekClass} {
-		if got := s.sheet(query).Totals; got["not_taken"] != 0 || got["absent"] != 9 {
+		if got := s.sheet(query).Totals; got["unknown"] != 0 || got["absent"] != 9 {
 			t.Errorf("%s has the totals %v", query, got)
 		}
 	}
@@ -387,7 +377,7 @@ func TestMonthThatWasClosedWithoutUnknownAttendanceCodesKeepsItsSheet(t *testing
 		wantAbsent(t, wordsOf(s.page(adminID, path)),
 			texttest.Phrase(t, "board.roll_wanted", "not taken"), texttest.Phrase(t, "untaken.day", "No roll"),
 			texttest.Phrase(t, "desk.uncalled", "without a roll"),
-			texttest.Phrase(t, "tallied.not_taken", "not marked"),
+			texttest.Phrase(t, "tallied.unknown", "not marked"),
 			texttest.Phrase(t, "summons.not_taken", "Not recorded"))
 	}
 }

@@ -44,7 +44,7 @@ func TestAbsenceFromBeforeARestoreIsUnknownUntilTheRollCallIsSavedAgain(t *testi
 			s.setClock(c.day, "10:00")
 			s.markRestored()
 			s.resend(first, second)
-			s.wantClass(monday, "present, absent not_taken, present")
+			s.wantClass(monday, "present, unknown, present")
 
 			s.setClock(c.day, "10:05")
 			s.openRoll(teacherID, "/groups/1/roll-call?date="+monday).save()
@@ -89,7 +89,7 @@ func TestResentRollCallNeverMakesALateArrivalPunctual(t *testing.T) {
 		isFrom060     bool
 	}{
 		{arrival: "07:40", want: "late"},
-		{arrival: "07:40", want: "absent not_taken", isFrom060: true},
+		{arrival: "07:40", want: "unknown", isFrom060: true},
 		{arrival: "07:00", want: "present", isFrom060: true},
 	} {
 		lost, s := newSchoolByRoll(t), newSchoolByRoll(t)

@@ -393,7 +393,7 @@ func TestRollCallTurnsNoUnknownAttendanceCodeIntoAbsentBehindItsForm(t *testing.
 	const roll = `{"group_id":3,"date":"2026-11-20","all_present":true}`
 	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "All present", "!Eka")
 	s.must(teacherID, "POST /roll-calls", roll)
-	wantParts(t, s.letters("user_id=8&date="+lastFriday), "absent not_taken")
+	wantParts(t, s.letters("user_id=8&date="+lastFriday), "unknown")
 
 	s.must(adminID, "POST /roll-calls", roll)
 	wantAbsent(t, s.letters("group_id=3&date="+lastFriday), "absent")
@@ -414,7 +414,7 @@ func TestRollCallSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
 	s.addTwoPupils()
 	form.save()
 	s.setClock(monday, "09:00")
-	s.wantClass(monday, "present, absent, present, absent not_taken, absent not_taken")
+	s.wantClass(monday, "present, absent, present, unknown, unknown")
 	s.wantWords(teacherID, "/groups/1", "2 not marked")
 
 	s.openRoll(teacherID, rollOfClass).set(7, "present").save()
@@ -434,7 +434,7 @@ func TestRollCallOfANightSaysNothingOfThePupilsOfTheDay(t *testing.T) {
 
 	s.setClock(tuesday, "00:30")
 	s.openRoll(teacherID, rollOfClass).all().set(budiID, "absent").save()
-	s.wantClass(monday, "present, absent, present, present, absent not_taken")
+	s.wantClass(monday, "present, absent, present, present, unknown")
 }
 
 func TestRollCallGivesAttendanceCodesThroughTheAPI(t *testing.T) {

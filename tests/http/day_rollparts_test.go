@@ -102,7 +102,7 @@ func TestPartsOfARollCallPassOverNobodyWhenTheMembersChange(t *testing.T) {
 	s.wantWords(teacherID, next, "Part 1 of 2", "Dewi")
 	s.wantCode(first+396, "excused")
 	s.setClock(monday, "18:00")
-	if got := s.letters(fmt.Sprintf("date=%s&user_id=%d", monday, joiner)); !strings.Contains(got, "not_taken") {
+	if got := s.letters(fmt.Sprintf("date=%s&user_id=%d", monday, joiner)); !strings.Contains(got, "unknown") {
 		t.Errorf("the pupil who was on no form has %q, want an unknown attendance", got)
 	}
 }

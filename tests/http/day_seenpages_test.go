@@ -27,10 +27,10 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRollCall(t *testing.T) {
 	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
 	s.wantWords(adminID, "/dashboard", "1 roll not taken yet", "!%")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "wa.me")
-	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
+	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), `"code":"unknown"`)
 
 	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
-	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!"+texttest.English(t, "tallied.not_taken", 1))
+	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!"+texttest.English(t, "tallied.unknown", 1))
 	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
 }
 
@@ -105,8 +105,8 @@ func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {
 	wantAbsent(t, s.page(sariID, "/timesheets?"+day), roll)
 
 	wantParts(t, string(s.must(adminID, "GET /timesheets?user_id=7&"+day, "").body),
-		`"code":"absent","kind":"absent","not_taken":true`, `"work_days":1,`, `"absent":1,"not_taken":1,`)
-	wantParts(t, string(s.must(adminID, "GET /recap?group_id=3&"+day, "").body), `"absent":1,"not_taken":1,`)
+		`"code":"unknown","kind":"unknown",`, `"work_days":0,`, `"absent":0,"unknown":1,`)
+	wantParts(t, string(s.must(adminID, "GET /recap?group_id=3&"+day, "").body), `"absent":0,"unknown":1,`)
 	file := s.csvOf("GET /timesheets?user_id=7&" + day)
 	absent, last := slices.Index(file[0], "A"), len(file[0])-1
 	if got := fmt.Sprintln(file[1][absent], file[0][last], file[1][last]); got != "0 Days not taken 1\n" {

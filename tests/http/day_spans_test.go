@@ -28,21 +28,21 @@ func TestLeaveOverSeveralDaysMeansWhatItsFormSays(t *testing.T) {
 	const day, days = "/people/%d/days/2026-11-16", "code=excused&first=2026-11-16&last=2026-11-18"
 	s.must(deviceID, "POST /checkins", offline("in", "2026-11-18", "09:05"))
 	s.form(teacherID, fmt.Sprintf(day, aniID)+"/notes", otherDates+days+"&from=11:00&until=09:00", http.StatusSeeOther)
-	s.wantCodes(aniID, "not_taken excused present not_taken")
+	s.wantCodes(aniID, "unknown excused present unknown")
 	s.wantWords(teacherID, fmt.Sprintf(day, aniID), "16 Nov 2026, 11:00 – ", "18 Nov 2026, 09:00")
 
 	budi := fmt.Sprintf(day, budiID)
 	s.form(teacherID, budi+"/notes", otherDates+days+"&from=11:00&until=09:00&continuous=false", http.StatusBadRequest)
 	s.form(teacherID, budi+"/notes", otherDates+days+"&from=11:00&continuous=false", http.StatusSeeOther)
 	s.form(teacherID, budi+"/notes/end", "form=end-2&id=2&seq=999&last=2026-11-19", http.StatusSeeOther)
-	s.wantCodes(budiID, "not_taken not_taken not_taken not_taken")
+	s.wantCodes(budiID, "unknown unknown unknown unknown")
 	s.wantWords(teacherID, budi, "19 Nov 2026 · each day from 11:00")
 
 	citra := fmt.Sprintf(day, citraID)
 	s.form(adminID, citra+"/notes", otherDates+"code=sick&first=2026-11-16&from=11:00&continuous=true",
 		http.StatusSeeOther)
 	s.form(adminID, citra+"/notes/end", "form=end-3&id=3&seq=999&last=2026-11-17", http.StatusSeeOther)
-	s.wantCodes(citraID, "not_taken sick not_taken")
+	s.wantCodes(citraID, "unknown sick unknown")
 }
 
 func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
@@ -50,10 +50,10 @@ func TestHoursOfTheAPIApplyOnEachDayUnlessTheyAreContinuous(t *testing.T) {
 	s := newSchool(t)
 	const note = `{"user_id":3,"first":"2026-11-16","last":"2026-11-18","code":"excused","from":"11:00"`
 	wantAbsent(t, string(s.must(teacherID, "POST /notes", note+"}").body), "continuous")
-	s.wantCodes(aniID, "not_taken not_taken not_taken")
+	s.wantCodes(aniID, "unknown unknown unknown")
 	changed := s.must(teacherID, "PATCH /notes/1", `{"continuous":true,"yields":false}`)
 	wantParts(t, string(changed.body), `"continuous":true`)
-	s.wantCodes(aniID, "not_taken excused excused")
+	s.wantCodes(aniID, "unknown excused excused")
 
 	s = newSchool(t)
 	s.must(teacherID, "POST /notes", note+`,"continuous":false,"yields":false}`)
@@ -164,7 +164,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.must(adminID, "POST /groups/promote", `{"from":2,"graduate":true,"on":"2026-11-18"}`)
 	s.setClock(monday, "09:00")
 
-	s.wantCodes(citraID, "not_taken not_taken")
+	s.wantCodes(citraID, "unknown unknown")
 	letters := map[int]string{teacherID: unknown, aniID: unknown, citraID: "no_school", dewiID: "no_school"}
 	for user, want := range letters {
 		s.wantLetters(user, monday, want)

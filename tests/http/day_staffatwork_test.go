@@ -65,8 +65,8 @@ func TestLateRollCallLeavesItsTeacherNoAbsence(t *testing.T) {
 		want       string
 	}{
 		{monday, "15:30", false, "present"},
-		{monday, "19:00", true, "absent not_taken"},
-		{tuesday, "06:30", false, "absent not_taken"},
+		{monday, "19:00", true, "unknown"},
+		{tuesday, "06:30", false, "unknown"},
 	} {
 		s := newHomeroom(t)
 		form := s.openRoll(sariID, rollOfClass).all().takenAt("07:20")
@@ -113,7 +113,7 @@ func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
 		s.must(deviceID, "POST /checkins", `{"user_id":4,"type":"in"}`)
 		late.with("anyway=on").saved()
 		repair.with("anyway=on").saved()
-		s.wantLetters(subjectTeacherID, monday, "absent not_taken")
+		s.wantLetters(subjectTeacherID, monday, "unknown")
 		s.wantLetters(otherTeacherID, monday, "absent")
 	}
 }
@@ -236,7 +236,7 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 	s.setClock(wednesday, "13:00")
 	s.form(adminID, "/admin/checklist/staff", "staff_attendance=yes", http.StatusSeeOther)
 	s.setClock(thursday, "09:00")
-	letters := map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "absent not_taken"}
+	letters := map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "unknown"}
 	for day, want := range letters {
 		if got := s.letters("user_id=7&date=" + day); got != want {
 			t.Errorf("on %s Sari has %q, want %q", day, got, want)

@@ -99,18 +99,18 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	}})
 	s.setClock(tuesday, "07:12")
 	s.wantWords(principalID, "/dashboard/board", "No school today Libur",
-		"!"+texttest.Phrase(t, "code.not_taken", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
+		"!"+texttest.Phrase(t, "code.unknown", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
 		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
-		"!"+texttest.Phrase(t, "tallied.not_taken", "not marked"))
+		"!"+texttest.Phrase(t, "tallied.unknown", "not marked"))
 
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	s.node.setUp(t, attendance.SetParams{Params: params})
 	s.setClock("2026-11-30", "07:12")
 	s.wantWords(principalID, "/dashboard/board", "does not count yet",
-		"!"+texttest.Phrase(t, "code.not_taken", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
+		"!"+texttest.Phrase(t, "code.unknown", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
 		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
-		"!"+texttest.Phrase(t, "tallied.not_taken", "not marked"), "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
+		"!"+texttest.Phrase(t, "tallied.unknown", "not marked"), "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
 	s.wantWords(teacherID, "/groups/1", "does not count yet", "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
 }
 

@@ -94,7 +94,7 @@ func TestClassPageExplainsTheUnknownAbsencesOfALostInterval(t *testing.T) {
 	for _, day := range []string{monday, tuesday} {
 		s.setClock(day, "09:05")
 		wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "was restored", "06:59 to", "09:00 may be missing")
-		wantParts(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
+		wantParts(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), `"code":"unknown"`)
 	}
 }
 

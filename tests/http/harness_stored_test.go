@@ -85,8 +85,10 @@ func downgradeClosing(x *attendance.Closing, level uint32) {
 	for i, line := range x.Lines {
 		x.Lines[i] = attendance.Line{UserID: line.UserID}
 		for _, day := range line.Days {
-			if level <= release030 {
-				day = day.Judged()
+			for session, code := range day {
+				if level <= release030 && code == attendance.Unknown {
+					day[session] = attendance.Absent
+				}
 			}
 			x.Lines[i].Days = append(x.Lines[i].Days, day)
 		}

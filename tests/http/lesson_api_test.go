@@ -317,13 +317,13 @@ func TestFirstLessonCanBeTheRollCall(t *testing.T) {
 	for range 2 {
 		r := s.teach(asRoll, "Idempotency-Key", key1)
 		wantParts(t, string(r.body), `"is_roll":true`)
-		s.wantClass(monday, "present, present, sick, late, absent, absent not_taken")
+		s.wantClass(monday, "present, present, sick, late, absent, unknown")
 	}
 	wantParts(t, string(s.must(adminID, "GET /roll-calls", "").body), `"missing":[11]`)
 
 	r := s.must(subjectTeacherID, "PATCH /lessons/1", `{"present":[9,11],"missing":[4],"as_roll":true}`)
 	wantAbsent(t, string(r.body), "is_roll")
-	s.wantClass(monday, "present, absent, sick, late, present, absent not_taken")
+	s.wantClass(monday, "present, absent, sick, late, present, unknown")
 	s.wantCount("corrections", 0)
 
 	for request, body := range map[string]string{

@@ -126,7 +126,7 @@ func TestPeoplePagesWithoutAGateHaveNoCards(t *testing.T) {
 		}
 	}
 	wantParts(t, s.page(adminID, "/admin/people/4"), `name="card"`)
-	wantParts(t, s.page(adminID, "/admin/people?q=ani"), `class="chip not_taken"`)
+	wantParts(t, s.page(adminID, "/admin/people?q=ani"), `class="chip unknown"`)
 }
 
 func TestNicknameGreetsAndOutlivesOtherChanges(t *testing.T) {

@@ -131,7 +131,7 @@ func TestScreenXLSXAndCSVAreEqualCellByCell(t *testing.T) {
 	s := newNovember(t)
 	want := map[string]float64{
 		"present": 731, "late": 1, "sick": 9, "excused": 5, "on_duty": 1, "absent": 9, "school_days": 756, "percent": 3, "exact_percent": 3.04,
-		"not_taken": 0,
+		"unknown": 0,
 	}
 	if diff := cmp.Diff(want, s.sheet(november).Totals); diff != "" {
 		t.Error(diff)

@@ -120,7 +120,7 @@ func TestStaffRollCallSuggestsPresentAfterALateRollCall(t *testing.T) {
 		late.save()
 
 		form := s.openRoll(adminID, staffRoll)
-		s.wantLetters(sariID, monday, "absent not_taken")
+		s.wantLetters(sariID, monday, "unknown")
 		if want == "absent" {
 			form = form.set(sariID, want).sure()
 		}

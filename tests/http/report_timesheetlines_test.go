@@ -77,7 +77,7 @@ func TestTimesheetOfAnyDates(t *testing.T) {
 	const dates = "from=2026-11-26&to=2026-12-25"
 
 	got := s.timesheets(sariID, "user_id=7&"+dates)[0]
-	if len(got.Days) != 30 || got.Totals["work_days"] != 5 || got.Totals["worked_minutes"] != 150 || got.Changed {
+	if len(got.Days) != 30 || got.Totals["work_days"] != 4 || got.Totals["worked_minutes"] != 150 || got.Changed {
 		t.Errorf("got %+v", got)
 	}
 	wantParts(t, string(s.must(adminID, "GET /timesheets?"+dates, "").body),

@@ -81,9 +81,8 @@ type timesheet struct {
 	Days              []struct {
 		Date     string
 		Sessions []struct {
-			Code     string
-			Running  bool
-			NotTaken bool `json:"not_taken"`
+			Code    string
+			Running bool
 		}
 	}
 }
@@ -102,8 +101,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 	s := newStaffWeek(t)
 	t.Run("totals", func(t *testing.T) {
 		want := map[string]float64{
-			"work_days": 7, "present": 1, "late": 1, "sick": 1, "excused": 1, "annual_leave": 1, "official_travel": 1,
-			"on_duty": 0, "absent": 1, "not_taken": 1, "late_minutes": 20, "left_early_minutes": 15,
+			"work_days": 6, "present": 1, "late": 1, "sick": 1, "excused": 1, "annual_leave": 1, "official_travel": 1,
+			"on_duty": 0, "absent": 0, "unknown": 1, "late_minutes": 20, "left_early_minutes": 15,
 			"worked_minutes": 490, "days_off_minutes": 150, "no_check_outs": 1, "doubtful": 0, "break_minutes": 0,
 		}
 		if diff := cmp.Diff(want, s.timesheets(sariID, sarisMonth)[0].Totals); diff != "" {
@@ -135,7 +134,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 					codes := []string{}
 					for n, session := range day.Sessions {
 						codes = append(codes, session.Code)
-						if session.NotTaken {
+						if session.Code == "unknown" {
 							got.NotTaken = append(got.NotTaken, untakenSession{day.Date, n + 1})
 						}
 					}
@@ -144,7 +143,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 				sums, recap := sheet.Totals, rows[i].Totals
 				if diff := cmp.Diff(rows[i], got); diff != "" || sums["work_days"] != recap["school_days"] ||
 					sums["excused"]+sums["annual_leave"] != recap["excused"] ||
-					sums["absent"] != recap["absent"] || sums["not_taken"] != recap["not_taken"] {
+					sums["absent"] != recap["absent"] || sums["unknown"] != recap["unknown"] {
 					t.Errorf("%s: %s %v", query, diff, sums)
 				}
 			}

@@ -9,7 +9,7 @@ var lessonMutants = []mutant{
 	},
 	{
 		name: "dead-gate-is-sure", breaks: "an absence in a lesson looks certain on a day without the gate",
-		edits: []edit{{"school/lessons/marks.go", "ofDay.Letter() == attendance.Unknown", "ofDay.Letter() == 0"}},
+		edits: []edit{{"school/lessons/marks.go", "ofDay.Code == attendance.Unknown", "ofDay.Code == 0"}},
 		pkgs:  []string{"./tests/http"}, run: "TestAbsenceInAClassThatIsNotTakenIsUnsure",
 	},
 	{

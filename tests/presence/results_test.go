@@ -2,14 +2,13 @@ package presence_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 )
 
 // letterOf maps each attendance code of the API to its abbreviation.
 var letterOf = map[string]string{
 	"present": "H", "late": "T", "sick": "S", "excused": "I", "on_duty": "D", "absent": "A", "skipped": "B",
-	"not_yet": "-", "no_school": "/",
+	"unknown": "?", "not_yet": "-", "no_school": "/",
 }
 
 func codeOf(letter string) string {
@@ -27,10 +26,7 @@ func (s *school) letters(c class) map[uint64]string {
 	var days struct {
 		Items []struct {
 			User     uint64 `json:"user_id"`
-			Sessions []struct {
-				Code  string
-				Flags []string
-			}
+			Sessions []struct{ Code string }
 		}
 	}
 	s.call(s.admin, fmt.Sprintf("GET /days?group_id=%d&date=%s", c.id, s.day), nil, &days)
@@ -38,11 +34,7 @@ func (s *school) letters(c class) map[uint64]string {
 	letters := make(map[uint64]string)
 	for _, d := range days.Items {
 		for _, session := range d.Sessions {
-			letter := letterOf[session.Code]
-			if slices.Contains(session.Flags, "not_taken") {
-				letter = "?"
-			}
-			letters[d.User] += letter
+			letters[d.User] += letterOf[session.Code]
 		}
 	}
 	return letters

@@ -340,7 +340,7 @@ func (y *schoolYear) liveMorning(day time.Time, pupils int) {
 	if !slices.Equal(regexp.MustCompile(`\d+`).FindAllString(today, -1), want) {
 		y.t.Errorf("%s: %q, want all %d pupils at school", day.Format(time.DateOnly), today, pupils)
 	}
-	y.admin.await("!document.querySelector('#summary .absent, #summary .not_taken')")
+	y.admin.await("!document.querySelector('#summary .absent, #summary .unknown')")
 }
 
 // printedCodes returns the codes on the printed cards. Pages have them only as pictures, so it reads them from the

@@ -109,7 +109,7 @@ func ofTheDay(s *source) map[string]values {
 		"session.*":   numbers(0, 2),
 
 		"code.*":       codes,
-		"flag.*":       s.from(rules, "flagNames").but("not_taken"),
+		"flag.*":       s.from(rules, "flagNames"),
 		"kind.*":       kinds,
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
 		"tallied.*":    codes.and(s.among("ui", "left arrived visitors requests")),
@@ -127,12 +127,12 @@ func ofTheDay(s *source) map[string]values {
 		"batch.*":         s.among(pages, "approve withdraw"),
 		"decider.*":       s.from("school/facts", "Decider"),
 		"leavereason.*":   reasons,
-		"leaveword.*":     s.from("school/reports/timesheet", "kindNames").but("absent not_taken"),
+		"leaveword.*":     s.from("school/reports/timesheet", "kindNames").but("absent unknown"),
 		"note.*":          s.from("school/facts", "NoteActs"),
 		"call.obstacle.*": s.from("school/register", "Obstacle").but("too_old before_first_day"),
 		"notestate.*":     s.from(rules, "noteStateNames"),
 		"request.*":       reasons.and(s.among(rules, "sick excused on_duty late")),
-		"staffleave.*":    s.from("school/reports/timesheet", "kindNames").but("present absent not_taken"),
+		"staffleave.*":    s.from("school/reports/timesheet", "kindNames").but("present absent unknown"),
 
 		"gatewayfault.*": s.from("export/gateway", "Fault"),
 		"gatewaymode.*":  s.from("demo", "gatewayModes"),

@@ -13,8 +13,7 @@ import (
 
 // This file reads what a guardian sees on a pupil's page: whether the child is at school, and the attendance of other
 // days. A session is a block of school hours, such as 07:00 to 14:00. A mark is the attendance in one session: a code
-// such as Present or Absent, with its times. Mark.Letter returns the code as people see it, and a Verdict contains the
-// marks of one day.
+// such as Present or Absent, with its times. A Verdict contains the marks of one day.
 
 // Child contains the data that a guardian sees about a pupil. It is valid as long as the transaction of the
 // access.Scope from which it was read.
@@ -58,7 +57,7 @@ func ReadChild(
 	}
 	// Show an absence as NotYet while a check-in may be missing, so as not to alarm the guardian.
 	for i, m := range c.Marks {
-		if m.Letter() != attendance.Absent {
+		if m.Code != attendance.Absent {
 			continue
 		}
 		isInDoubt, err := notices.IsInDoubt(s, s.Viewer.ID, c.Session.Day, uint8(i+1), report)

@@ -61,7 +61,7 @@ func (c Child) hasSchool(day attendance.Day) bool {
 func (c Child) MayMissToday() bool {
 	return slices.ContainsFunc(c.Marks, func(m attendance.Mark) bool {
 		// The child has not come yet, attendance was not taken, or the only check-in was made from outside school.
-		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.IsUnconfirmed()
-		return m.Letter() == attendance.Absent || (isOpen && (c.Unsure || !c.hasEnded))
+		isOpen := m.Code == attendance.NotYet || m.Code == attendance.Unknown || m.IsUnconfirmed()
+		return m.Code == attendance.Absent || (isOpen && (c.Unsure || !c.hasEnded))
 	})
 }

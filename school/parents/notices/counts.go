@@ -80,13 +80,13 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
-	// The pupil is absent, or has not come yet and has no leave for a part of the session.
-	isAway := m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0)
+	// Until the cut-off, a pupil with leave for a part of the session is not expected.
+	isAway := m.Code.IsMissing() && (m.Code != attendance.NotYet || m.Leave == 0)
 	s.isDue = isAway || m.Code.IsAttending() || m.ArrivedAt != 0
 	s.isMissing = isAway && !a.IsStated
 	s.isLate = m.Code == attendance.Late && m.Late > 0 && m.Flags&attendance.Corrected == 0 && !a.IsStated
 
-	if m.Code == attendance.Absent || m.Code == attendance.NotYet {
+	if m.Code.IsMissing() {
 		s.isConfirmed, s.isUnlisted = a.IsConfirmed, a.IsUnlisted
 		s.mayBeOnTime = a.Session.HasEarlyCutOff() && !a.IsCorrected
 		if s.gateWorked, err = v.turnouts.GateWorked(a); err != nil {

@@ -183,7 +183,7 @@ func missingIn(rolls []register.Roll) map[pupilDay]bool {
 	missing := make(map[pupilDay]bool)
 	for _, roll := range rolls {
 		for i := range roll.Members {
-			if m := &roll.Members[i]; m.Role == attendance.Student && m.Letter() == attendance.Absent {
+			if m := &roll.Members[i]; m.Role == attendance.Student && m.Code == attendance.Absent {
 				missing[pupilDay{m.Session.Day, m.ID}] = true
 			}
 		}

@@ -14,9 +14,9 @@ import (
 // retraction: a second message that corrects it.
 //
 // A notice is the stored state of one message to one phone. A session is a block of school hours, and a mark is a
-// pupil's attendance in one session: a code with its times. Mark.Letter returns the code as people see it, which is
-// Unknown for an absence without evidence. The examples use a session from 07:00 to 14:00 with its cut-off at 08:00,
-// when missing pupils become absent. A remote check-in is one that may have been sent from outside the school.
+// pupil's attendance in one session: a code with its times. An absence without evidence has the code Unknown. The
+// examples use a session from 07:00 to 14:00 with its cut-off at 08:00, when missing pupils become absent. A remote
+// check-in is one that may have been sent from outside the school.
 
 const (
 	second attendance.Millis = 1_000
@@ -110,14 +110,14 @@ func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
 // code returns a session's attendance code as a notice stores it. An unknown code is stored as NotYet, because older
 // releases also read notices.
 func (l letters) code(session uint8) attendance.Code {
-	if letter := l.mark(session).Letter(); letter != attendance.Unknown {
-		return letter
+	if code := l.mark(session).Code; code != attendance.Unknown {
+		return code
 	}
 	return attendance.NotYet
 }
 
 // isUnknown reports whether a session's attendance code is unknown.
-func (l letters) isUnknown(session uint8) bool { return l.mark(session).Letter() == attendance.Unknown }
+func (l letters) isUnknown(session uint8) bool { return l.mark(session).Code == attendance.Unknown }
 
 // mark returns the mark of a session; zero for a person without attendance codes on the day.
 func (l letters) mark(session uint8) attendance.Mark {
@@ -144,7 +144,7 @@ func (l letters) atSchool() letters {
 // school, or 0. While only a remote check-in shows the pupil, the mark is unknown.
 func (l letters) reported(session uint8) attendance.Mark {
 	if l.mark(session).IsUnconfirmed() {
-		return attendance.Mark{Code: attendance.Absent, Flags: attendance.NotTaken}
+		return attendance.Mark{Code: attendance.Unknown}
 	}
 	m := l.mark(session)
 	m.ArrivedAt = l.atSchool().mark(session).ArrivedAt

@@ -24,7 +24,7 @@ func (s *school) wantCode(pupil uint64, want attendance.Code) {
 		v := newView(tx, Settings{}, s.Now())
 		l, err := v.letters(pupil, v.today)
 		s.Must(err)
-		if got := l.mark(1).Letter(); got != want {
+		if got := l.mark(1).Code; got != want {
 			s.T.Errorf("pupil %d has %v, want %v", pupil, got, want)
 		}
 		return nil

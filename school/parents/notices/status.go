@@ -196,6 +196,8 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 		t.Status = StatusWaiting
 	case told != "":
 		t.Status = told
+	case p.isUnknown(session) && isEnabled:
+		t.Status = StatusNotTaken
 	case p.mark(session).Code == attendance.Absent && isEnabled:
 		t.Status = p.untold(t.byHand())
 	}
@@ -205,8 +207,6 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 // untold returns the status of an absence for which no notice is stored.
 func (p plan) untold(key attendance.NoticeKey) Status {
 	switch {
-	case p.isUnknown(key.Session):
-		return StatusNotTaken
 	case p.isAskedFor(key):
 		return StatusAsked
 	case len(p.phones) == 0:

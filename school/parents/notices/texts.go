@@ -128,7 +128,7 @@ func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	_, minute := c.Zone.Day(at)
 	clock := p.clock(minute)
 
-	status := p.status(c.Mark.Letter())
+	status := p.status(c.Mark.Code)
 	if c.Mark.ArrivedAt != 0 && c.Mark.Code.IsAttending() {
 		status = p.Text("message.arrived", status, clock)
 	}

@@ -240,7 +240,7 @@ func (v *view) findStanding(notices []store.Notice, stored baseline) (map[uint64
 			return nil, err
 		}
 		if !p.find(n.Retraction()).State.IsOpen() && p.differsByRule(n) {
-			all[n.ID] = standing{Code: p.mark(n.Session).Letter(), Since: since}
+			all[n.ID] = standing{Code: p.mark(n.Session).Code, Since: since}
 		}
 	}
 	return all, nil
@@ -251,7 +251,7 @@ func (v *view) findStanding(notices []store.Notice, stored baseline) (map[uint64
 // check-in, and needs its retraction. A release that changes the rules must add its cases here.
 func (p plan) differsByRule(n store.Notice) bool {
 	m := p.mark(n.Session)
-	switch m.Letter() {
+	switch m.Code {
 	case attendance.Unknown: // Up to 0.4.0, an absence needed less evidence.
 		return true
 	case attendance.NoSchool: // In 0.3.0, a pupil who was only in a club had to attend.
@@ -276,7 +276,7 @@ func (l letters) hasLeaveBefore(seq uint64) bool {
 // school.
 func (p plan) stands(n store.Notice) bool {
 	s, ok := p.baseline.Standing[n.ID]
-	if !ok || s.Code != p.mark(n.Session).Letter() {
+	if !ok || s.Code != p.mark(n.Session).Code {
 		return false
 	}
 	hasRecord := slices.ContainsFunc(p.facts.Records, func(r attendance.Sighting) bool { return r.Seq >= s.Since })

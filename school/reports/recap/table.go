@@ -169,7 +169,7 @@ func (s Sheet) teacherSignature(l sheet.Language) sheet.Signature {
 }
 
 // unknownClass is the CSS class of the column that counts the days on which attendance was not taken.
-const unknownClass = "total unknown"
+const unknownClass = "total not_taken"
 
 // columns returns the columns of the view.
 func (s Sheet) columns(l sheet.Language) []sheet.Column {

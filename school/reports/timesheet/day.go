@@ -28,11 +28,11 @@ const (
 	OfficialTravel // dinas luar; its attendance code is D (on duty)
 	OnDuty
 	Absent
-	NotTaken // attendance was not taken; counts neither as a work day nor as an absence
+	Unknown // attendance was not taken; counts neither as a work day nor as an absence
 )
 
 var kindNames = [...]string{
-	"", "present", "late", "sick", "excused", "annual_leave", "official_travel", "on_duty", "absent", "not_taken",
+	"", "present", "late", "sick", "excused", "annual_leave", "official_travel", "on_duty", "absent", "unknown",
 }
 
 // String returns the name used in the API; "" for Uncounted.
@@ -86,7 +86,7 @@ type Day struct {
 // Letters returns the day's attendance codes as the recap shows them.
 func (d Day) Letters() (l attendance.Letters) {
 	for i, s := range d.Sessions {
-		l[i] = s.Letter()
+		l[i] = s.Code
 	}
 	return l
 }
@@ -115,7 +115,7 @@ func (d Day) Totals() (t Totals) {
 
 // Totals are the sums of some days.
 type Totals struct {
-	Days                [NotTaken + 1]attendance.Halves // by Kind
+	Days                [Unknown + 1]attendance.Halves // by Kind
 	Late, Early, Worked attendance.Minute
 	WorkedOnDaysOff     attendance.Minute // a part of Worked
 	Break               attendance.Minute // deducted from Worked
@@ -126,16 +126,16 @@ type Totals struct {
 
 // WorkDays returns the days whose attendance code is decided.
 func (t Totals) WorkDays() (sum attendance.Halves) {
-	for _, days := range t.Days[Present:NotTaken] {
+	for _, days := range t.Days[Present:Unknown] {
 		sum += days
 	}
 	return sum
 }
 
-// lastKind returns the last kind that a sheet lists. NotTaken is listed only if it occurs.
+// lastKind returns the last kind that a sheet lists. Unknown is listed only if it occurs.
 func (t Totals) lastKind() Kind {
-	if t.Days[NotTaken] > 0 {
-		return NotTaken
+	if t.Days[Unknown] > 0 {
+		return Unknown
 	}
 	return Absent
 }
@@ -174,7 +174,7 @@ func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.
 				s.Saved = o.Saw
 			}
 		}
-		s.Code = letters[i].Judged()
+		s.Code = letters[i]
 		if s.Code != 0 && s.Code != attendance.NoSchool {
 			s.explain(f.NotesOn(date, uint8(i+1)))
 		}
@@ -189,7 +189,7 @@ func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.
 
 // explain sets Kind and Leave from the session's approved notes; see attendance.JudgeInput.NotesOn.
 func (s *Session) explain(notes []attendance.Note) {
-	s.Kind = KindOf(s.Letter(), 0)
+	s.Kind = KindOf(s.Code, 0)
 	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {
 		s.Kind = KindOf(s.Code, notes[i].Reason)
 	}

@@ -55,8 +55,8 @@ func (r Report) FileTable(form sheet.Form, missing incomplete.Reasons, lang shee
 			return l.Text("sheet.staff.computed")
 		}))
 	}
-	if r.Totals.Days[NotTaken] > 0 { // Programs read the file, so a new column comes last.
-		add(l.days(l.Text("sheet.column.not_taken"), NotTaken))
+	if r.Totals.Days[Unknown] > 0 { // Programs read the file, so a new column comes last.
+		add(l.days(l.Text("sheet.column.not_taken"), Unknown))
 	}
 	if r.Totals.Remote > 0 {
 		add(l.remote())

@@ -187,7 +187,7 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 			all = append(all, remark)
 		}
 	}
-	add(s.Kind > Late, l.kind(s.Kind)) // The kinds after Late are leave, absence and NotTaken.
+	add(s.Kind > Late, l.kind(s.Kind)) // The kinds after Late are leave, absence and Unknown.
 	add(s.Code == attendance.NoSchool, l.Text("sheet.staff.day_off"))
 	for _, n := range s.Leave {
 		all = append(all, l.leave(n))

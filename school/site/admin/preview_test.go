@@ -39,9 +39,9 @@ func TestPreviewCountsChangedCodesAndStoresNothing(t *testing.T) {
 	for minutes, changes := range map[attendance.Millis]string{
 		-15: "[]",
 		25:  "[{present late 3}]",
-		90:  "[{present late 3} {absent not_taken 1}]",
-		24 * 60: "[{present not_taken 3} {not_taken present 3} {sick not_taken 1} {absent not_taken 1} " +
-			"{not_taken sick 1} {not_taken absent 1}]",
+		90:  "[{present late 3} {absent unknown 1}]",
+		24 * 60: "[{present unknown 3} {unknown present 3} {sick unknown 1} {absent unknown 1} " +
+			"{unknown sick 1} {unknown absent 1}]",
 	} {
 		shift.From-- // Each proposed correction needs its own ID.
 		shift.By = minutes * attendance.MinuteMillis
