@@ -3,7 +3,7 @@ package attendance
 import "slices"
 
 // A card reader at a gate has no buttons for "in" and "out". This file infers the direction of a scan from the
-// schedule.
+// schedule. exit.go adds the scans of people who leave early.
 //
 // A session is a block of school hours with one arrival, such as a morning. It opens for arrivals some time before its
 // start, and closes for departures some time after its end. A [JudgeInput] holds all the data from which one person's

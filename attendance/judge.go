@@ -42,6 +42,7 @@ type Sighting struct {
 
 	Remoteness Remoteness // the reason to suspect that it was made away from school; 0 for none
 	IsBare     bool       // it has no evidence of presence at school; see [Evidence.IsBare]
+	IsGuess    bool       // hadir has inferred Kind; set only on the days of [JudgeInput.ExitDays]
 }
 
 // Judge computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and

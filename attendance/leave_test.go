@@ -238,48 +238,6 @@ func TestPersonWhoIsSentHomeGetsTheCodeOfTheNote(t *testing.T) {
 	}
 }
 
-func TestPresenceFollowsLeave(t *testing.T) {
-	const permit, home = "in 06:55, leave 0 09:00-10:00 permit", "in 06:55, leave 0 09:00- sent_home"
-	atSchool, unsure := Presence{AtSchool: true}, Presence{MayHaveLeft: true}
-	away, perhapsAway := Presence{OnLeave: true}, Presence{MayHaveLeft: true, OnLeave: true}
-	for _, c := range []struct {
-		sessions    []Hours
-		events, now string
-		want        Presence
-	}{
-		{oneSession, permit, "08:59", atSchool},
-		{oneSession, permit, "09:00", away},
-		{oneSession, permit, "10:00", unsure},
-		{oneSession, permit + ", in 09:02", "09:30", perhapsAway},
-		{oneSession, permit + ", in 09:40", "09:45", atSchool},
-		{oneSession, permit + ", in 10:20", "10:30", atSchool},
-		{oneSession, permit + ", out 09:00", "10:30", Presence{}},
-		{oneSession, permit + ", leave 0 11:00- permit", "11:00", away},
-		{oneSession, home, "20:00", away},
-		{oneSession, home + ", in 11:00", "11:00", atSchool},
-		{oneSession, home + ", fix 1 present", "11:00", perhapsAway},
-		{oneSession, "in 09:00, leave 0 09:00- sent_home", "09:00", away},
-		{oneSession, "fix 1 present, leave 0 09:00- sent_home", "09:00", away},
-		{oneSession, "in 06:55, leave 0 09:00-10:00", "09:30", perhapsAway},
-		{oneSession, "in 06:55, leave 0 09:00-10:00", "10:00", atSchool},
-		{oneSession, "leave 0 07:00-10:00", "09:00", Presence{}},
-		{oneSession, "leave 0 07:00-10:00, in 07:00", "09:00", atSchool},
-		{twoSessions, "in 07:55, leave 0 09:00- sent_home", "15:00", away},
-		{nightShift, "in 21:55, leave 0 02:00- sent_home", "25:59", atSchool},
-		{nightShift, "in 21:55, leave 0 02:00- sent_home", "26:00", away},
-	} {
-		f, now := story(t, c.sessions, c.events), storyTime(t, c.now)
-		today, _ := f.Zone.Day(now)
-		for _, day := range []Day{today, f.Running(now).Day} {
-			got := f.Presence(day, now)
-			got.Since, got.NextChange = 0, 0
-			if got != c.want {
-				t.Errorf("%s, at %s: %+v, want %+v", c.events, c.now, got, c.want)
-			}
-		}
-	}
-}
-
 func TestLateFromIsTheFirstMinuteOfALateArrival(t *testing.T) {
 	for _, leave := range []string{"leave 0 07:00-10:00", "leave 0 07:10-09:00", "leave 0 07:11-09:00"} {
 		f := story(t, oneSession, leave)

@@ -108,6 +108,9 @@ const (
 	// differ in CheckIn.Offline.
 	ReceiptLevel = 20
 	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
-	// direction (Tap.MayReverse).
+	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20
+	// ExitLevel makes a card scan a departure after an exit pass, being sent home, or the closure of the school; see
+	// [JudgeInput.IsLeaving].
+	ExitLevel = 20
 )

@@ -81,7 +81,7 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 
 	if corrected != 0 || j.firstSeen(i, &leave, m.ArrivedAt) != 0 {
 		// The person has been at school in this session, and may have left since.
-		if p := then.Presence(s.Day, l.leaveAt); (p.AtSchool || p.MayHaveLeft) && !p.OnLeave {
+		if p := then.Presence(s.Day, l.leaveAt); p.MayBeInside() && !p.OnLeave && p.Exit.Reason == 0 {
 			return ExpectInside
 		}
 		return ExpectAway

@@ -86,7 +86,7 @@ func TestRowBeginsWithWhatIsKnown(t *testing.T) {
 		{"in 06:55, miss 1 07:19", "08:49", ExpectInside},
 		{"in 06:55, out 14:20", "15:00", ExpectInside},
 		{"note 0, in 06:55", "08:49", ExpectInside},
-		{"in 06:55, leave 0 07:30-08:30 permit", "08:49", ExpectInside},
+		{"in 06:55, leave 0 07:30-08:30 permit", "08:49", ExpectAway},
 		{"in 06:55, leave 0 10:10-11:00 permit", "15:00", ExpectInside},
 		{"in 06:55, leave 0 10:20- sent_home", "15:00", ExpectInside},
 		{"in 06:55, leave 0 08:20- sent_home", "08:49", ExpectAway},

@@ -201,7 +201,7 @@ func (a *applier) directionOf(in attendance.CheckIn, userID uint64, at attendanc
 	if !in.BySchedule {
 		return in.Kind, nil
 	}
-	return a.Direction(userID, at)
+	return a.DirectionFor(a.level, userID, at)
 }
 
 // timeOf returns the time at which a check-in counts, and a reason if that time needs a review.

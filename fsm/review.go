@@ -116,7 +116,7 @@ func (a *applier) completeReview(
 		tap.UserID = holder
 	}
 	if tap.BySchedule {
-		kind, err := a.Direction(tap.UserID, tap.At)
+		kind, err := a.DirectionFor(a.level, tap.UserID, tap.At)
 		if err != nil {
 			return attendance.Tap{}, err
 		}

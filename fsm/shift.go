@@ -320,7 +320,7 @@ func (a *applier) decideAsSender(
 	day, minute := a.Params().Zone.Day(tap.At)
 	tap.Day, tap.Minute = day, uint16(minute)
 	if tap.BySchedule { // The schedule determines whether this is an arrival or a departure.
-		if tap.Kind, err = a.Direction(tap.UserID, tap.At); err != nil {
+		if tap.Kind, err = a.DirectionFor(a.level, tap.UserID, tap.At); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}

@@ -95,23 +95,6 @@ func (r *ReadTx) SharedPINs() (sets [][]uint64) {
 	return sets
 }
 
-// Direction returns whether a card scan at the given time is an arrival or a departure, according to the user's
-// schedule. For user 0, it uses the school's default schedule.
-func (r *ReadTx) Direction(user uint64, at attendance.Millis) (_ attendance.Kind, err error) {
-	var u attendance.User
-	if user != 0 {
-		if u, err = r.User(user); err != nil {
-			return 0, err
-		}
-	}
-	day, _ := r.params.Zone.Day(at)
-	f, err := r.ScheduleOf(u, day.Only().Widen(1))
-	if err != nil {
-		return 0, err
-	}
-	return f.Direction(at), nil
-}
-
 // TakesPart reports whether a user is a member or a teacher of one of the groups.
 func (r *ReadTx) TakesPart(user uint64, groups []uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool {

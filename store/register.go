@@ -245,7 +245,8 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	}
 	reversals = slices.DeleteFunc(reversals, func(x attendance.Sighting) bool { return slices.Contains(repeats, x) })
 	f.Records = append(append(f.Records, repeats...), reversals...)
-	return f, nil
+	err = g.tx.readExits(u.ID, &f)
+	return f, err
 }
 
 // judgedDays returns, by group, the days for which a user gets attendance codes. These are the days of membership,

@@ -10,7 +10,7 @@ import (
 // A pupil checks in at 07:00, checks out by mistake at 07:01, and checks in again at 07:02. The third check-in is a
 // duplicate, because she has an arrival within five minutes. It still shows that she is at school. Such a check-in is a
 // reversal: it repeats a record, and follows a check-in in the other direction. Reversals are derived on each read, so
-// the order in which the check-ins were decided does not matter.
+// the order in which the check-ins were decided does not matter. exits.go adds the reversals that follow an exit pass.
 
 // reversalReach returns the distance between the first_seen_at of two records, from which their check-ins cannot
 // alternate. A shorter window than the default does not shorten it, so that setting keeps past reversals.
@@ -28,23 +28,28 @@ func (r *ReadTx) reversals(
 		if !r.isNearOpposite(records, i, claims) {
 			continue
 		}
-		more, err := r.repeatsOf(x.Seq, user)
+		more, err := r.countingRepeats(user, x)
 		if err != nil {
 			return nil, err
 		}
-		if len(more) == 0 {
-			continue
-		}
-		// A correction that discards the record also discards its duplicates so far.
-		after, _, err := r.discardOf(user, r.DayAt(x.At), attendance.Discard{Kind: x.Kind, At: x.At})
-		if err != nil {
-			return nil, err
-		}
-		more = slices.DeleteFunc(more, func(y attendance.Sighting) bool { return y.Seq <= after })
 		repeats = append(repeats, more...)
 	}
 
 	return following(repeats, records, claims), nil
+}
+
+// countingRepeats is like repeatsOf, but omits discarded check-ins. A correction that discards a record also discards
+// its duplicates so far.
+func (r *ReadTx) countingRepeats(user uint64, record attendance.Sighting) ([]attendance.Sighting, error) {
+	all, err := r.repeatsOf(record.Seq, user)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	after, _, err := r.discardOf(user, r.DayAt(record.At), attendance.Discard{Kind: record.Kind, At: record.At})
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(x attendance.Sighting) bool { return x.Seq <= after }), nil
 }
 
 // compareSightings orders check-ins as [attendance.Judge] does: by time, and an arrival before a departure.
@@ -159,6 +164,10 @@ func sightingOf(e attendance.Event, user uint64) attendance.Sighting {
 // Reverses reports whether a duplicate that is about to be stored is a reversal, given the check-ins so far. The state
 // machine stores the result, so changing it requires a new command level.
 func (r *ReadTx) Reverses(tap attendance.Tap) (bool, error) {
+	if isReturn, err := r.isReturn(tap); err != nil || isReturn {
+		return isReturn, err
+	}
+
 	reach := r.reversalReach()
 	claims, err := r.Claims(tap.UserID, tap.At-reach, tap.At+1)
 	if err != nil {

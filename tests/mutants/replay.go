@@ -87,6 +87,7 @@ var replayMutants = []mutant{
 	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
+	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }
 
 var (
