@@ -106,6 +106,8 @@ func (b AgendaBoard) NeedsDialog() bool {
 // OwnClass is a group of the teacher, with the members who are missing.
 type OwnClass struct {
 	Card
+	Headcount Headcount
+
 	Rows []Pupil
 	More int // missing members without a row
 	// MayCall reports whether the teacher may take the roll call.

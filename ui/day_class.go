@@ -1,11 +1,13 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// Class is the page on which a teacher follows today's attendance of a group. Open lists the members who need
-// attention, such as those who are missing or on leave. A session is a part of a day with its own attendance, and a
-// stand-in is a teacher who replaces the homeroom teacher. In a school without a gate, pupils do not check in, and only
-// the roll call shows who has come.
+// Class is the page on which a teacher follows where the members of a group are today. A session is a part of a day
+// with its own attendance, and a stand-in is a teacher who replaces the homeroom teacher. In a school without a gate,
+// pupils do not check in, and only the roll call shows who has come.
 type Class struct {
 	Inputs
 	Live
@@ -20,10 +22,16 @@ type Class struct {
 	// Hours contains the times of the present session, or is nil.
 	Hours *Hours
 	// Show is the filter that the user has chosen for Open, or "".
-	Show     string
-	Open     []Pupil
-	Arrivals []Pupil   // the members who are not in Open
-	Called   time.Time // time of the session's roll call; zero for none
+	Show string
+
+	// Each member is in one of the following lists, or in InBatch.
+	Headcount Headcount
+	Open      []Pupil // those who have not come, or those whom Show selects
+	Out       []Pupil // those who have come and left; empty once school has ended
+	Actions   []Pupil // those who have come and need attention, for example because they skip class
+	AtSchool  []Pupil // the others who have come
+
+	Called time.Time // time of the session's roll call; zero for none
 	// MayCall reports whether the user may take the roll call.
 	MayCall bool
 
@@ -36,8 +44,7 @@ type Class struct {
 	// NotYetOnLeave counts the members who have not come yet and have leave for some hours. They become absent later
 	// than Hours says.
 	NotYetOnLeave int
-	// Truants is the number of rows in Open whose pupils have come to school, but skip class.
-	Truants     int
+
 	MayExcuse   bool   // the user may enter leave for the members
 	IsClass     bool   // false for a department
 	StandInHref string // "" unless the user may name a stand-in
@@ -58,29 +65,14 @@ type Class struct {
 	Coming ComingClass // has pupils only before the class's first day
 }
 
-// OtherTallies counts the rows of Open that are on leave or skip class. The heading lists them after the missing.
-func (c Class) OtherTallies() []Tally {
-	var rows Count
-	for _, p := range c.Open {
-		if p.Code == Sick || p.Code == Excused || p.Code == OnDuty {
-			rows.Add(p.Code)
-		}
-	}
+// NotCome returns how many members have not come.
+func (c Class) NotCome() int { return len(c.Open) + len(c.InBatch) }
 
-	all := rows.Only(Sick, Excused, OnDuty)
-	if c.Truants > 0 {
-		all = append(all, Tally{"skipped", c.Truants})
-	}
-	return all
-}
-
-// OtherRows returns how many rows of Open are neither among the missing nor in OtherTallies.
-func (c Class) OtherRows() int {
-	n := len(c.Open) - c.Missing()
-	for _, t := range c.OtherTallies() {
-		n -= t.Count
-	}
-	return max(0, n)
+// UnfoldsOpen reports whether a member who has not come needs the teacher's attention.
+func (c Class) UnfoldsOpen() bool {
+	return slices.ContainsFunc(c.Open, func(p Pupil) bool {
+		return p.Request != nil || slices.Contains([]Code{Absent, Unknown, NotYet}, p.Code)
+	})
 }
 
 // OffersAllPresent reports whether the page offers the roll call with all members marked present. It does while the

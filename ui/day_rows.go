@@ -40,8 +40,10 @@ type Pupil struct {
 	// IsTruant reports whether the pupil skips class. The row then shows that first, and omits the attendance code.
 	IsTruant         bool
 	OnlyNamesRequest bool // the row has no buttons for Request
-	// MayReturn reports whether the person has left with a permit, and is expected back.
-	MayReturn bool
+
+	Exit        Exit
+	MayBeInside bool // the person counts as out, but may be at school
+	MayReturn   bool // the row offers to record that the person is back
 
 	ArrivesIn uint64 // the group whose roll call can record the person's arrival; 0 for none
 }

@@ -146,4 +146,5 @@ type Sought struct {
 	LastTick   Seen
 	NotInClass time.Time // when a teacher has marked the person absent; zero for never
 	Remote     Remote    // the check-in that puts the person on the list, if it may be from elsewhere
+	Exit       Exit
 }

@@ -72,7 +72,7 @@ func deskPages() map[string]any {
 		"doubts":    ui.Doubts{Lists: []ui.DoubtList{{Kind: "shared", People: doubts}, {Kind: "new"}, {Kind: "outside"}}},
 		"no doubts": ui.Doubts{Admin: true},
 		"class": ui.Class{
-			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &ui.Hours{}, Open: pupils, Arrivals: pupils,
+			Count: count, Name: bad, Others: []ui.Link{{Name: bad}}, Hours: &ui.Hours{}, Open: pupils, Out: pupils,
 			Called: at, MayCall: true, MayExcuse: true, Batches: batches, InBatch: pupils,
 		},
 		"new batch":      ui.NewBatch{Inputs: inputs, Groups: boxes, OnlyToday: true},

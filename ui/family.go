@@ -54,7 +54,7 @@ type FamilyToday struct {
 	Unsure bool
 	// Reported is the attendance code of a request for leave that covers the whole day and awaits a decision, or "".
 	Reported Code
-	SentHome time.Time // when the child was sent home ill; zero for never
+	Exit     Exit // the note by which the child is out of school now
 }
 
 // HasCode reports whether a session of the day has the attendance code.

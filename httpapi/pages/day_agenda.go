@@ -301,6 +301,7 @@ const recentFor attendance.Millis = 15 * 60_000
 //   - A member who was just excused keeps the row for recentFor, so that a wrong tap can be undone.
 //   - Members whose attendance is not taken get no rows of their own.
 //   - Without a gate, the rows show the result of the roll call, so excused members keep their rows.
+//   - A member who is out during school counts as missing.
 //   - Members who have only checked in remotely come last.
 func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, g.id)
@@ -319,6 +320,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	refreshAt(&d.Live, roll)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
 	class := ui.OwnClass{Card: cardsOf(r, []register.Roll{roll})[0], MayCall: mayCall(b.tx, roll), StandIn: g.standIn}
+	class.Headcount = b.headcount(roll)
 	if d.Counting.NotYet && class.People > 0 && class.Expected() == 0 {
 		// Attendance does not count yet. Omit the class, so that the day does not look like a holiday.
 		return nil
@@ -346,7 +348,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 				return x.ID == note.ID && x.State != attendance.Refused.String()
 			})
 		})
-		isMissing := (m.Missing() && !m.ShowsUnknown()) || m.Skipping() || m.IsUnconfirmed()
+		isMissing := (m.Missing() && !m.ShowsUnknown()) || m.Skipping() || m.IsUnconfirmed() || b.isOutNow(m)
 		// A member who is not missing needs a row only if excused, and not merely by a note for many people at once.
 		if hasListedRequest || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
 			continue
@@ -430,7 +432,7 @@ func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 
 	var waiting []listed
 	for m, group := range everyone(classes) {
-		if hasRequest(*m) || m.Skipping() || m.IsLate() || b.isOverdue(*m) {
+		if hasRequest(*m) || m.Skipping() || m.IsLate() || b.isOverdue(*m) || b.where(*m).IsAwaited() {
 			waiting = append(waiting, listed{Member: m, group: group.Name})
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the class page, on which a teacher sees who is missing today, and acts on it. A roll
+// This file contains the class page, on which a teacher sees where each pupil is, and acts on it. A roll
 // (register.Roll) is a group with each member's attendance in the current session, which is a block of school hours
 // such as 07:00 to 13:00. A school with a gate records arrivals at its entrance; other schools rely on the teacher's
 // roll call.
@@ -87,7 +87,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 
 	// Show whether the parents of absent pupils were told. This may ask the leader, so it follows the transaction.
 	statuses.complete()
-	statuses.annotate(d.Open)
+	statuses.annotate(d.Open, d.Actions)
 	d.Untold = statuses.untold(0, "")
 	if d.Own {
 		r.nav = "class"
@@ -95,15 +95,14 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 	return err
 }
 
-// readPupils sorts the members into the lists of the class page. d.Open gets those who need the teacher's attention, or
-// those whom the filter selects. d.InBatch gets those who are excused together, as for a trip. d.Arrivals gets the
-// rest.
+// readPupils sorts the members into the lists of the class page.
 func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Roll, d *ui.Class) error {
 	b, errRows := s.newRows(tx, day, classPath(d.ID))
 	absent, err := s.Rolls.AbsentDays(tx, roll)
 	if err := errors.Join(errRows, err); err != nil {
 		return err
 	}
+	d.Headcount = b.headcount(roll)
 	for _, m := range roll.Members {
 		if d.Show != "" && !filters[d.Show](m) {
 			continue
@@ -125,25 +124,38 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		offerArrival(tx, roll, m, &p)
 		d.NotYetOnLeave += oneIf(codeOf(m.Mark) == ui.NotYet && m.Leave != 0)
 		d.Batches = withBatches(d.Batches, entered, m.Session.Day)
-		if d.Show == "" && m.Excused() && p.Request == nil && isOnlyInBatch(m) {
-			d.InBatch = append(d.InBatch, p)
-			continue
-		}
-		// A pupil who has come still needs attention with an open leave request, while out with a permit, when skipping
-		// class, or if the check-in is doubtful.
-		came := m.Arrived() && !isVisitor(m)
-		if d.Show != "" || !came || p.Request != nil || p.MayReturn || m.Skipping() || p.Evidence.IsDoubtful() {
-			d.Open = append(d.Open, p)
-			d.Truants += oneIf(came && m.Skipping())
-			continue
-		}
-		d.Arrivals = append(d.Arrivals, p)
+		list := listOf(d, m, b.where(m), p)
+		*list = append(*list, p)
 	}
+
 	// Pupils with a leave request come first, then the most urgent attendance codes, then the longest absences.
 	slices.SortStableFunc(d.Open, func(a, b ui.Pupil) int {
-		return cmp.Or(oneIf(b.Request != nil)-oneIf(a.Request != nil), byUrgency(a.Member, b.Member), b.AbsentDays-a.AbsentDays)
+		requests := oneIf(b.Request != nil) - oneIf(a.Request != nil)
+		return cmp.Or(requests, byUrgency(a.Member, b.Member), b.AbsentDays-a.AbsentDays)
+	})
+	// Those who are due back come before those who have left for the day.
+	slices.SortStableFunc(d.Out, func(a, b ui.Pupil) int {
+		return oneIf(a.Exit.Due.IsZero()) - oneIf(b.Exit.Due.IsZero())
 	})
 	return nil
+}
+
+// listOf returns the list of the class page to which a member's row p belongs.
+func listOf(d *ui.Class, m register.Member, where attendance.Presence, p ui.Pupil) *[]ui.Pupil {
+	needsAction := p.Request != nil || m.Missing() || m.Skipping() || p.Evidence.IsDoubtful()
+	switch {
+	case d.Show != "":
+		return &d.Open
+	case !where.HasCome && m.Excused() && p.Request == nil && isOnlyInBatch(m):
+		return &d.InBatch
+	case !where.HasCome:
+		return &d.Open
+	case where.IsOut() && !d.Headcount.IsOver:
+		return &d.Out
+	case needsAction || where.IsAwaited():
+		return &d.Actions
+	}
+	return &d.AtSchool
 }
 
 // readSession reads the hours and the roll call of the group's running session.

@@ -156,7 +156,7 @@ func partOf(m register.Member) ui.Code {
 
 func hasRequest(m register.Member) bool { return m.HasLeave(attendance.Requested) }
 
-// isAway reports whether a member is known not to be at school.
+// isAway reports whether a member's attendance code is one of absence.
 func isAway(m register.Member) bool {
 	return m.Excused() || partOf(m) == ui.Absent || partOf(m) == ui.NotYet
 }

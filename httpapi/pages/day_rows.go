@@ -102,11 +102,17 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 			p.Leave = append(p.Leave, note)
 		}
 	}
+
+	where := b.where(m)
+	if where.Exit.Reason != 0 { // The person had permission to leave.
+		m.Flags &^= attendance.LeftEarly
+	}
 	if len(p.Leave) > 0 { // The row shows the notes, so these flags would repeat them.
 		m.Flags &^= attendance.OnLeave | attendance.WasSentHome
 		p.Flags = uiToday(b.tx, m).Flags
 	}
-	p.MayReturn = m.IsAwaited(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
+	p.Exit, p.MayBeInside = uiExit(b.tx, where.Exit), where.MayHaveLeft
+	p.MayReturn = b.mayReturn(m)
 	return p, nil
 }
 

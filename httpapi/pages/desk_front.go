@@ -163,13 +163,12 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 	}
 
 	p = p.WithoutButtons(m.SentHomeAt != 0)
-	isInside := m.Inside(b.queued[m.ID])
 	switch {
 	case b.mayArrive(m): // A missing pupil arrives.
 		p.MayArrive = true
-	case m.IsAwaited(b.queued[m.ID]): // The person has left with a permit, and is expected back.
-		p.MayReturn = b.tx.NeedNow(m.ID) == nil
-	case !isInside || m.IsUnconfirmed(): // The person is not here, or has only checked in remotely.
+	case b.mayReturn(m):
+		p.MayReturn = true
+	case !b.where(m).AtSchool || m.IsUnconfirmed(): // The person is not here, or has only checked in remotely.
 		p.MayCheckIn = !m.Excused()
 	case m.IsLate():
 		p.MayPrintSlip = true
@@ -201,28 +200,27 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 		for _, roll := range slices.Concat(classes, others, []register.Roll{rest}) {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
-				isInside, remote := m.Inside(b.queued[m.ID]), m.RemoteCheckIn(b.queued[m.ID])
-				// A check-out over the internet does not show that the person has left the building.
-				mayHaveStayed := remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet
+				where := b.where(m)
 				// List each person once, and skip those who are known to be outside.
-				if listed[m.ID] || !isInside && !m.IsUnknown() && !mayHaveStayed {
+				if listed[m.ID] || !where.MayBeInside() && !m.IsUnknown() {
 					continue
 				}
 
 				listed[m.ID] = true
 				// To help find the person, show where a teacher last marked them present, and when they were missed.
-				seen, err := register.ReadSeen(tx.ReadTx, m.LastTick())
+				seen, err := register.ReadSeen(tx.ReadTx, where.Tick)
 				if err != nil {
 					return err
 				}
 				missedAt := siteZone(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
 				name := tx.NameInClass(m.ID, m.Name)
 				person := ui.Sought{Name: name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
-				person.Remote = uiRemote(tx, remote)
+				person.Remote = uiRemote(tx, m.RemoteCheckIn(b.queued[m.ID]))
+				person.Exit = uiExit(tx, where.Exit)
 				switch {
-				case mayHaveStayed || m.MayHaveLeft(b.queued[m.ID]):
+				case where.MayHaveLeft:
 					d.Unsure = append(d.Unsure, person)
-				case !isInside:
+				case !where.AtSchool:
 					d.Unknown = append(d.Unknown, person)
 				default:
 					room.People = append(room.People, person)

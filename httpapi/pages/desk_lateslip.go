@@ -20,7 +20,7 @@ import (
 
 // mayArrive reports whether a member is a missing pupil whom the caller may check in.
 func (b rows) mayArrive(m register.Member) bool {
-	return m.Role == attendance.Student && m.Missing() && !m.Inside(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
+	return m.Role == attendance.Student && m.Missing() && !b.where(m).MayBeInside() && b.tx.NeedNow(m.ID) == nil
 }
 
 // readLateSlip reads the slip of a late person, or the form for a pupil who arrives at the desk now.

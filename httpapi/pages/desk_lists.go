@@ -53,7 +53,7 @@ type deskLists struct {
 	notYet       deskList // missing pupils who do not count as absent yet
 	leave        deskList // people who are excused for the session
 	notes        deskList // people with leave for some hours, or with a refused request
-	early        deskList // people who left early, or were sent home ill
+	early        deskList // people who are out, and have left before the end of school
 	teachers     deskList // staff who have not arrived
 	others       deskList // people outside the classes who are late or have leave
 }
@@ -66,7 +66,7 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	for m, group := range everyone(rolls) {
 		person := listed{Member: m, group: group.Name}
 		// The desk acts on a leave request, on skipping class, on being sent home ill, and on a return from a permit.
-		if hasRequest(*m) || m.Skipping() || m.SentHomeAt != 0 || m.IsAwaited(b.queued[m.ID]) {
+		if hasRequest(*m) || m.Skipping() || m.SentHomeAt != 0 || b.where(*m).IsAwaited() {
 			l.actions.add(person)
 		}
 		if isMissingTeacher(*m) {
@@ -77,6 +77,9 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 			l.sortCounted(person)
 		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
 			l.others.add(person)
+		}
+		if seen <= counted && b.isOutEarly(*m) {
+			l.early.add(person)
 		}
 		if seen <= counted && !m.Excused() && hasDecidedLeave(*m) {
 			noted = append(noted, person)
@@ -100,9 +103,6 @@ func (l *deskLists) sortCounted(person listed) {
 		l.absent.add(person)
 	case isPupil && part == ui.NotYet:
 		l.notYet.add(person)
-	}
-	if m.SentHomeAt != 0 || m.LeftEarly != 0 && m.Left() {
-		l.early.add(person)
 	}
 	if m.Excused() {
 		l.leave.addWithNotes(person, m.Notes)
@@ -190,7 +190,7 @@ func (b rows) readLate(l deskList, d *ui.DeskBoard) error {
 			return err
 		}
 		p = p.WithoutButtons(false)
-		p.MayPrintSlip = true
+		p.MayPrintSlip, p.Exit = true, ui.Exit{} // The row shows the lateness, even if the pupil is out now.
 		d.LateList.Rows = append(d.LateList.Rows, p)
 	}
 	return nil
@@ -201,7 +201,7 @@ func (b rows) readLate(l deskList, d *ui.DeskBoard) error {
 func (b rows) readActions(l deskList, d *ui.DeskBoard) error {
 	var open []listed
 	for _, m := range l.members {
-		isOpen := hasRequest(*m.Member) || m.Skipping() || m.IsAwaited(b.queued[m.ID])
+		isOpen := hasRequest(*m.Member) || m.Skipping() || b.where(*m.Member).IsAwaited()
 		if !isOpen {
 			var err error
 			if isOpen, err = notices.HasFailedSentHome(b.tx.ReadTx, m.ID, m.Session.Day); err != nil {
@@ -234,10 +234,10 @@ func (b rows) firstRows(members []listed, n int) (first []ui.Pupil, err error) {
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(members, func(a, b listed) int {
-		requests := oneIf(hasRequest(*b.Member)) - oneIf(hasRequest(*a.Member))
-		awaited := oneIf(b.IsAwaited(attendance.Sighting{})) - oneIf(a.IsAwaited(attendance.Sighting{}))
-		return cmp.Or(requests, awaited, cmp.Compare(b.changed, a.changed))
+	slices.SortStableFunc(members, func(x, y listed) int {
+		requests := oneIf(hasRequest(*y.Member)) - oneIf(hasRequest(*x.Member))
+		awaited := oneIf(b.where(*y.Member).IsAwaited()) - oneIf(b.where(*x.Member).IsAwaited())
+		return cmp.Or(requests, awaited, cmp.Compare(y.changed, x.changed))
 	})
 
 	for _, m := range members[:min(len(members), n)] {

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/hadir-school/hadir/ui"
@@ -50,8 +51,8 @@ func deskEntry(p ui.Pupil, lang ui.Lang) entry {
 	if p.Code == ui.Late && !p.In.IsZero() {
 		notes = append(notes, lang.Time(p.In))
 	}
-	if !p.Out.IsZero() {
-		notes = append(notes, lang.Text("group.out", lang.Time(p.Out)))
+	if out := cmp.Or(p.Out, p.Exit.From); !out.IsZero() {
+		notes = append(notes, lang.Text("group.out", lang.Time(out)))
 	}
 	return entry{p.Class, withNote(p.Name, strings.Join(notes, " · "))}
 }

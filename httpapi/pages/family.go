@@ -136,7 +136,7 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 	d := ui.FamilyToday{
 		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
 		Day: child.Session.Day.Time(), Unsure: child.Unsure,
-		SentHome: siteZone(tx.Params().Zone).local(child.SentHomeAt), Acting: child.Acting,
+		Exit: uiExit(tx, child.Exit), Acting: child.Acting,
 	}
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, uiMemberOn(tx, child.Session.Day, "", m))

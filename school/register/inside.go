@@ -1,8 +1,6 @@
 package register
 
 import (
-	"slices"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
 )
@@ -44,22 +42,39 @@ func OnNoRoll(
 	return users, nil
 }
 
-// Inside reports whether the person is or may be at school now, whatever the attendance code is. queued is a check-in
-// that waits for its decision, or zero.
-func (m Member) Inside(queued attendance.Sighting) bool {
-	if queued.At > m.presence.Since {
-		return queued.Kind == attendance.In
+// Where returns the person's whereabouts now. Every page that shows them uses this method. queued is a check-in that
+// waits for its decision, or zero.
+func (m Member) Where(queued attendance.Sighting) attendance.Presence {
+	p := m.withQueued(queued)
+	// A check-out over the internet does not show that the person has left the building.
+	if remote := m.RemoteCheckIn(queued); remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet {
+		p.AtSchool, p.MayHaveLeft = false, true
 	}
-	return m.presence.AtSchool || m.presence.MayHaveLeft
+	return p
 }
 
-// MayHaveLeft reports whether the person counts as inside only for lack of a check-out. See Inside for queued.
-func (m Member) MayHaveLeft(queued attendance.Sighting) bool {
-	return m.presence.MayHaveLeft && queued.At <= m.presence.Since
+// withQueued returns the whereabouts after a queued check-in, if that is the newest evidence.
+func (m Member) withQueued(queued attendance.Sighting) attendance.Presence {
+	if queued.At <= m.presence.Since {
+		return m.presence
+	}
+	p := attendance.Presence{AtSchool: queued.Kind == attendance.In, Since: queued.At}
+	p.HasCome = p.AtSchool || (m.presence.HasCome && !m.Missing())
+	if !p.AtSchool && m.presence.Exit.Reason != 0 { // The scan may also be an early return.
+		p.Exit, p.OnLeave = m.presence.Exit, m.presence.OnLeave
+		p.HasCome, p.MayHaveLeft = true, true
+	}
+	return p
 }
 
-// RemoteCheckIn returns the remote check-in that determines the result of Inside, or zero if the result would be the
-// same without remote check-ins. See Inside for queued.
+// Left reports whether the person has come and is out, according to the decided check-ins.
+func (m Member) Left() bool { return m.Where(attendance.Sighting{}).IsOut() }
+
+// Where returns the person's whereabouts now, without regard to queued and remote check-ins; see [Member.Where].
+func (a Attendee) Where() attendance.Presence { return a.Facts.Presence(a.Session.Day, a.now) }
+
+// RemoteCheckIn returns the remote check-in that decides whether the person is inside, or zero if the result would be
+// the same without remote check-ins. See Where for queued.
 func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 	if queued.At <= m.presence.Since {
 		return m.remote
@@ -67,8 +82,8 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 
 	// The queued check-in is the newest evidence. m.remote is set only if remote check-ins reverse the stored result,
 	// so this is the result without the queued check-in and without any remote check-in.
-	isInsideOtherwise := m.Inside(attendance.Sighting{}) != (m.remote.At != 0)
-	if queued.Remoteness == 0 || m.Inside(queued) == isInsideOtherwise {
+	isInsideOtherwise := m.presence.MayBeInside() != (m.remote.At != 0)
+	if queued.Remoteness == 0 || m.withQueued(queued).MayBeInside() == isInsideOtherwise {
 		return attendance.Sighting{}
 	}
 	return queued
@@ -90,33 +105,11 @@ func decidingRemote(
 
 	// The remote check-ins decide nothing if the person is equally inside or outside without them.
 	rest := f.WithoutRemote(attendance.In, attendance.Out)
-	if other := rest.Presence(day, now); (other.AtSchool || other.MayHaveLeft) == (p.AtSchool || p.MayHaveLeft) {
+	if rest.Presence(day, now).MayBeInside() == p.MayBeInside() {
 		return attendance.Sighting{}
 	}
 	return last
 }
 
-// LastTick returns the teacher's mark that shows the person at school, if it is newer than any check-in. Otherwise it
-// returns zero.
-func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
-
 // IsOnLeave reports whether the person came to school, and is now on leave for part of the day.
 func (m Member) IsOnLeave() bool { return m.presence.OnLeave }
-
-// IsAwaited reports whether the person has left with a permit, and has not checked in again. Only a permit with a
-// return time counts, such as leave to see the dentist until 11:00. See Inside for queued.
-func (m Member) IsAwaited(queued attendance.Sighting) bool {
-	if !m.Arrived() {
-		return false
-	}
-	if m.Inside(queued) && !m.MayHaveLeft(queued) { // The person is back.
-		return false
-	}
-	if m.LeftAt != 0 && m.LeftEarly == 0 { // The person has gone home at the usual time.
-		return false
-	}
-	return slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
-		n, _ := f.Content.(attendance.Note)
-		return n.Reason == attendance.Permit && n.State == attendance.Approved && n.Until.Set
-	})
-}

@@ -124,10 +124,6 @@ func (m Member) Skipping() bool {
 	return m.Flags&attendance.NotInClass != 0 || m.Lessons.SkippedAt != 0
 }
 
-// Left reports whether the person has checked out and has not come back. A departure that a correction sets for a
-// future time counts only from that time on.
-func (m Member) Left() bool { return m.LeftAt != 0 && !m.Inside(attendance.Sighting{}) }
-
 // HasLeave reports whether a note about leave in the session has one of the states.
 func (m Member) HasLeave(states ...attendance.NoteState) bool {
 	return slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
@@ -277,6 +273,9 @@ func (all attendees) member(a Attendee) Member {
 
 	// Determine where the person is now. That may change sooner than the attendance code does.
 	m.presence = a.Facts.Presence(day, all.at)
+	if m.Missing() && m.LeftAt == 0 && !m.presence.MayBeInside() && m.presence.Exit.Reason == 0 {
+		m.presence.HasCome = false // The person has only come for an earlier session.
+	}
 	m.remote = decidingRemote(&a.Facts, day, all.at, m.presence)
 	if at := m.presence.NextChange; at != 0 && (m.NextChange == 0 || at < m.NextChange) {
 		m.NextChange = at

@@ -152,7 +152,7 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 	p.awaitText(".toast", "1 change will be sent later")
 	d.restart(t)
 	p.await(`document.querySelector(".toast").innerText === ""`)
-	d.class.awaitText("#headline", "1 not here yet")
+	d.class.awaitText("#figures", "1 not here yet")
 	d.class.awaitText("#figures", "30 on time")
 }
 

@@ -85,9 +85,9 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 
 	p.open("/groups/1")
 	p.awaitText(".night", session)
-	p.awaitText("#headline", "2 absent")
+	p.awaitText("#figures", "2 absent")
 	p.click(row("person", sick) + " button[value=sick]")
-	p.awaitText("#headline", "1 absent")
+	p.awaitText("#figures", "1 absent")
 	p.open("/groups/1/roll-call")
 	p.click(fmt.Sprintf("[name='pick.%d']", found.ID))
 	p.click(".roll button.main")

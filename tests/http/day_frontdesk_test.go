@@ -87,7 +87,8 @@ func TestFrontDeskCountsAllAndItsReportListsAll(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"sick","reason":"x"}`)
 	s.checkInAt("07:01", citraID, "in")
 	s.checkInAt("10:00", citraID, "out")
-	s.wantWords(adminID, "/desk", "32 absent Dimas", "1 sick, on leave or on school duty Budi", "1 left early Citra")
+	s.wantWords(adminID, "/desk", "32 absent Dimas", "1 sick, on leave or on school duty Budi",
+		"1 left early or with a pass Citra")
 	if rows := strings.Count(s.page(adminID, "/desk"), `<li id="absent-`); rows != 30 {
 		t.Errorf("the desk has %d absent pupils, want the first 30", rows)
 	}

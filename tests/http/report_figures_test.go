@@ -50,7 +50,7 @@ func TestNumbersAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 			chips + " 1 with no school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
 			"Needs action 1 Ani", "2 absent Agus", "3 sick, on leave or on school duty", "Sinta X-1 · Sick",
 		},
-		"/groups/1": {chips + " 1 left", "2 absent · 1 sick · 1 excused · 1 on school duty"},
+		"/groups/1": {chips + " 1 left", "X-1 · 1 at school 2 of 7 have come today", "Not come 5"},
 		"/groups/1/members": {
 			"2 of 7 have arrived 1 on time · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent",
 		},

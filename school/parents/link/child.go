@@ -29,7 +29,7 @@ type Child struct {
 	// contains NotYet instead of Absent.
 	Unsure bool
 
-	SentHomeAt attendance.Millis // when the child was sent home ill on that day; 0 for never
+	Exit attendance.Exit // the note by which the child is out of school now; zero for none
 
 	Days attendance.DayRange // the days for which Verdict may be called
 
@@ -51,7 +51,7 @@ func ReadChild(
 		Name: s.Viewer.Name, Session: running.Session, Marks: running.Verdict(running.Session.Day).Marks,
 		Days: days,
 	}
-	c.SentHomeAt = running.Facts.SentHomeIll(c.Session.Day, c.Marks).At
+	c.Exit = running.Where().Exit
 	if len(c.Marks) == 1 {
 		c.Marks[0] = running.Mark()
 	}
