@@ -59,7 +59,7 @@ type Expectation uint8
 // Expectation values.
 const (
 	ExpectUnknown Expectation = iota // "all present" selects only these rows
-	ExpectInside                     // preselected as present; confirming that stores nothing
+	ExpectInside                     // preselected as present
 	ExpectAway                       // because of leave, a request, a correction, a check-out or an absent mark
 )
 
@@ -95,6 +95,25 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 		return ExpectAway
 	}
 	return ExpectUnknown
+}
+
+// ExpectFromRecords is like [JudgeInput.Expect], but ignores the teachers' marks. A teacher can take her mark back, so
+// another teacher's mark must not depend on it.
+func (f *JudgeInput) ExpectFromRecords(l Look) Expectation {
+	records := *f
+	records.Observations = nil
+	return records.Expect(l)
+}
+
+// NeedsRepeatedTick reports whether a row that a form has prefilled as present must store its own observation. For
+// example, a pupil without a card is marked present at 07:19, and the lesson at 08:49 repeats that. She then stays
+// present if the first mark is deleted.
+//
+// A check-in or a correction needs no repetition. A prefilled row also must not bring back a pupil who has checked out
+// or got leave since the form was opened.
+func (f *JudgeInput) NeedsRepeatedTick(l Look) bool {
+	byRecords := f.ExpectFromRecords(l)
+	return byRecords == ExpectUnknown || (byRecords == ExpectAway && f.Expect(l) == ExpectInside)
 }
 
 // Confirms reports whether marking the person absent again at l adds information. It does if it is the first such mark

@@ -24,10 +24,14 @@ var observations = Kind{Of: attendance.ObservationFact}
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
 // lesson.
 //
-// The form is prefilled from what is already known, and a prefilled value is not new evidence. So a pupil who was
-// prefilled as present gets no observation. If that pupil's card was scanned by a friend and the check-in is later
-// discarded, the pupil is absent. A new lesson that is saved exactly as prefilled normally stores only the absences in
-// confirmed. Editing a lesson replaces only the observations of the changed rows.
+// Each row stores its own observation, so deleting or changing one lesson keeps what the others saw. Two kinds of row
+// only repeat the gate, and store nothing:
+//
+//   - A tick for a pupil who has checked in. If a friend scanned the card and the check-in is later discarded, the
+//     pupil is absent.
+//   - A miss in a row that opened blank, if the teacher has saved the whole form as it was prefilled.
+//
+// Editing a lesson replaces only the observations of the changed rows.
 //
 // A row is compared with what the form showed. The server's state is used instead only if there is no form, as for an
 // API client. So the result is the same even if later forms and check-ins reach the server first.
@@ -46,10 +50,9 @@ func observeLesson(
 			return attendance.ObservationChanges{}, err
 		}
 	}
-	// If the teacher has only accepted what was prefilled, keep just the confirmed absences. A form that newly marks
-	// many pupils absent is deliberate, because the page asks about it first.
-	if !x.mustStore && !x.rows.MissesMany() {
-		x.changes.Added = x.confirmed
+	// A form that newly marks many pupils absent is deliberate, because the page asks about it first.
+	if x.isDeliberate || x.rows.MissesMany() {
+		x.changes.Added = append(x.changes.Added, x.blank...)
 	}
 	return x.changes, nil
 }
@@ -62,10 +65,10 @@ type lessonObserver struct {
 	before, lesson attendance.Lesson // the stored version, and the new one
 	form           LessonForm
 
-	changes   attendance.ObservationChanges
-	rows      attendance.Rows          // counts the rows, for MissesMany
-	mustStore bool                     // the teacher has entered something new, so all added observations are stored
-	confirmed []attendance.Observation // absent marks that are always stored; see [attendance.JudgeInput.Confirms]
+	changes      attendance.ObservationChanges
+	blank        []attendance.Observation // the misses of the rows that opened blank
+	rows         attendance.Rows          // counts the rows, for MissesMany
+	isDeliberate bool                     // the teacher has changed a row, so she has checked the blank rows too
 }
 
 // observe replaces the lesson's observation of a user, if the row or the hours have changed.
@@ -85,7 +88,7 @@ func (x *lessonObserver) observe(user uint64) error {
 	}
 
 	// Editing a stored lesson is always deliberate.
-	x.mustStore = x.mustStore || (x.id != 0 && isSameClass)
+	x.isDeliberate = x.isDeliberate || (x.id != 0 && isSameClass)
 	if earlier.ID != 0 {
 		x.changes.Deleted = attendance.Union(x.changes.Deleted, []uint64{earlier.ID})
 	}
@@ -96,7 +99,7 @@ func (x *lessonObserver) observe(user uint64) error {
 	return x.add(user, savedAt)
 }
 
-// add adds the observation of a row that was saved at a time, unless it repeats what is known.
+// add adds the observation of a row that was saved at a time, unless it only repeats the gate.
 func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	u, f, err := x.register.Read(user)
 	if err != nil {
@@ -127,50 +130,39 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 
 // addMiss adds the observation of an absent pupil. f has the facts up to the time of saving.
 func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
-	known := f.Expect(look)
 	shown, isOnForm := x.form.Shown[o.UserID]
 	if !isOnForm {
-		shown = known
+		shown = f.Expect(look)
 	}
 	x.rows.Add(shown, true)
-	x.mustStore = x.mustStore || shown == attendance.ExpectInside
+	x.isDeliberate = x.isDeliberate || shown == attendance.ExpectInside
 	if !x.lesson.HasPeriods { // Missing an activity outside the timetable, such as a prayer, is no absence.
 		return
 	}
 
-	x.changes.Added = append(x.changes.Added, o)
-	// A prefilled absence is still stored if it confirms what was uncertain: an absent mark from before the deadline
-	// for arrivals, or an absence that a restore has put in doubt. After a restore, the mark that the form has shown
-	// may also still wait on another phone, so that the server knows nothing about the overdue pupil.
-	mayConfirm := f.Confirms(look) || (known == attendance.ExpectUnknown && f.IsOverdue(look))
-	if shown == attendance.ExpectAway && (mayConfirm || f.ResolvesDoubt(look.Session, look.At)) {
-		x.confirmed = append(x.confirmed, o)
+	if shown == attendance.ExpectUnknown {
+		x.blank = append(x.blank, o)
+		return
 	}
+	x.changes.Added = append(x.changes.Added, o)
 }
 
 // addTick adds the observation of a pupil who is present or late. f has the facts up to the time of saving.
 func (x *lessonObserver) addTick(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
-	shown, isOnForm := x.form.Shown[o.UserID]
-	// If the form showed nothing about the pupil, ignore other teachers' observations. They may be taken back later,
-	// and this teacher's mark must then still count.
-	if isOnForm && shown == attendance.ExpectUnknown {
-		f.Observations = nil
-	}
-
 	// The form may have been open since the lesson began. Its present mark does not override a later departure.
 	start, _ := f.LookAtLesson(x.lesson.Slot, 0)
-	wasInside := f.Expect(look) == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
-	// The mark is news if the form (or, without a form, the state) did not have the pupil inside the school.
-	isNews := !wasInside
-	if isOnForm {
-		isNews = shown != attendance.ExpectInside
+	isInside := func(expect func(attendance.Look) attendance.Expectation) bool {
+		return expect(look) == attendance.ExpectInside || expect(start) == attendance.ExpectInside
 	}
 
+	shown, isOnForm := x.form.Shown[o.UserID]
+	isPrefilled := shown == attendance.ExpectInside || (!isOnForm && isInside(f.Expect))
 	x.rows.Add(shown, false)
-	x.mustStore = x.mustStore || isNews || o.Saw == attendance.Late
-	if isNews && !wasInside {
-		x.changes.Added = append(x.changes.Added, o)
+	x.isDeliberate = x.isDeliberate || !isPrefilled || o.Saw == attendance.Late
+	if isInside(f.ExpectFromRecords) || (isPrefilled && !f.NeedsRepeatedTick(look)) {
+		return
 	}
+	x.changes.Added = append(x.changes.Added, o)
 }
 
 // earlier returns the stored lesson's observation of a user, or zero.

@@ -59,6 +59,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 
 		observed := len(roll.Observations.Added)
 		isMissing, isDecided := t.deriveRow(&roll, row, c)
+		row.repeatTick(&roll, c)
 		if !isDecided {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}

@@ -111,6 +111,30 @@ func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	return !hasLeave
 }
 
+// repeatTick adds the roll call's own present mark for a pupil whose row another teacher's mark had prefilled, so that
+// she stays present if that lesson is deleted. Only the roll call's first answer about her does so: saving it again
+// for a classmate says nothing new.
+func (s Row) repeatTick(roll *attendance.PutRoll, c Change) {
+	isPrefilled := c.Was == Present && s.shown.shownEvidence == SeenByTeacher
+	if !c.Shown { // An API client has no form.
+		isPrefilled = s.Answer == Present && c.Answer == Present
+	}
+	isFirst := len(s.own) == 0 && len(s.laterAnswers(roll.Call.GroupID)) == 0
+	isKept := cmp.Or(c.Answer, Present) == Present
+	if s.Role != attendance.Student || !isPrefilled || !isKept || !isFirst {
+		return
+	}
+
+	isMarked := slices.ContainsFunc(roll.Observations.Added, func(o attendance.Observation) bool {
+		return o.UserID == s.ID
+	})
+	if !isMarked && s.person.Facts.NeedsRepeatedTick(s.look) {
+		tick := s.look.Observation(s.ID, roll.Call.GroupID, attendance.Present)
+		tick.Yields = c.yielding()
+		roll.Observations.Added = append(roll.Observations.Added, tick)
+	}
+}
+
 // forgetIfFound clears m.lostSince, the time at which the member was first missed after being seen, if a later roll
 // call does not list the member as missing; see [Member.IsDoubtful].
 func (all attendees) forgetIfFound(m *Member) error {
