@@ -53,6 +53,9 @@ const (
 	Cursor     Code = "cursor"
 )
 
+// NotYet is the code for a corrected arrival in the future.
+const NotYet Code = "not_yet"
+
 // Codes for lessons.
 const (
 	ManyCharacters Code = "many_characters" // maximum
@@ -345,6 +348,8 @@ var texts = map[Code]string{
 	Teaches:    "cannot be student while the person is responsible for a group",
 	NewGroup:   "is only for an existing group",
 	ManyGroups: "names the group %q, of which there are several",
+
+	NotYet: "is in the future: correct an arrival after it has happened",
 
 	ManyCharacters: "is longer than %v characters",
 	NotBegun:       "is in the future: enter a lesson once it begins",

@@ -2404,9 +2404,9 @@ paths:
                 in:
                   type: string
                   description: >-
-                    Corrected arrival, as a time of day up to 47:59. The default, keep, leaves the arrival unchanged.
-                    The value none discards the check-in that currently counts as the arrival.
-                out: {type: string, description: Corrected departure. Accepts the same values as the field in.}
+                    Corrected arrival, as a time of day up to 47:59 that is not in the future. The default, keep, leaves
+                    the arrival unchanged. The value none discards the check-in that currently counts as the arrival.
+                out: {type: string, description: 'Corrected departure. Like the field in, but it may be in the future.'}
                 clear:
                   type: array
                   items: {type: string, enum: [in, out, code, discards]}

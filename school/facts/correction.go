@@ -86,9 +86,13 @@ const maxParts = 4
 func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	before := as[attendance.Correction](old.Content)
 	c, isPut := changed.(attendance.Correction)
-	switch {
-	case !isPut: // a deletion
+	if !isPut { // a deletion
 		return changed, nil
+	}
+	if err := checkArrival(s, before, c); err != nil {
+		return nil, err
+	}
+	switch {
 	case old.Content != nil && !before.IsPartial() && c.Clears != 0: // A whole correction cannot undo single values.
 		return nil, problem.InvalidField("clear", invalid.Unknown)
 	case old.Content == nil:
@@ -121,6 +125,16 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 		c.Discards = append(c.Discards, attendance.Discard{Kind: attendance.Out, At: m.LeftAt})
 	}
 	return c, nil
+}
+
+// checkArrival refuses a new arrival time that is still to come. At 07:10, it accepts 07:10 and refuses 07:11. A
+// departure may be entered ahead: the person is then at school until that time.
+func checkArrival(s *access.Scope, before, c attendance.Correction) error {
+	isNew := c.In != before.In || c.Day != before.Day
+	if isNew && c.In.Set && c.In.At != attendance.NoTime && s.Params().Zone.At(c.Day, c.In.At) > s.Now() {
+		return problem.InvalidField("in", invalid.NotYet)
+	}
+	return nil
 }
 
 // markWith computes the attendance of the session of c as if c had replaced the correction with the given id. It

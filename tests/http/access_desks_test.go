@@ -429,7 +429,7 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-03","session":1,"code":"sick"}`)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-04","last":"2026-11-21","code":"excused"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-02","in":"07:15","reason":"x"}`)
-	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-27","in":"07:40","reason":"yet to come"}`)
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-27","code":"late","reason":"yet to come"}`)
 	s.checkInAt("07:11", aniID, "in")
 	s.form(aniID, "/history", otherDates+"code=excused&first=2026-12-02&text=nikahan", http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(aniID, "/history")),

@@ -188,6 +188,33 @@ func TestScenariosOfCorrections(t *testing.T) {
 	}
 }
 
+func TestCorrectedArrivalInTheFutureIsRefused(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "07:10")
+
+	form := s.fixForm()
+	form.Set("in", "19:20")
+	form.Set("reason", "kartu tertinggal")
+	page := s.do(adminID, "POST", anisMonday+"/corrections", form.Encode(),
+		"Content-Type", formMedia, "Accept-Language", "en")
+	s.want(page, http.StatusBadRequest, "")
+	wantParts(t, string(page.body), texttest.English(t, "wrong.in"), `value="19:20"`, "kartu tertinggal")
+
+	const ani = `{"user_id":3,"reason":"kartu",`
+	for _, fields := range []string{`"date":"2026-11-23","in":"07:11"}`, `"date":"2026-11-24","in":"06:55"}`} {
+		r := s.send(adminID, "POST /corrections", ani+fields)
+		s.want(r, http.StatusBadRequest, "invalid_body")
+		wantParts(t, string(r.body), "in the future")
+	}
+	s.wantCount("corrections", 0)
+
+	// A departure may be entered ahead.
+	s.must(teacherID, "POST /corrections", ani+`"date":"2026-11-23","in":"07:10","out":"12:00"}`)
+	s.want(s.send(teacherID, "PATCH /corrections/1", `{"in":"09:30"}`), http.StatusBadRequest, "invalid_body")
+	s.want(s.send(adminID, "PATCH /corrections/1", `{"date":"2026-11-24"}`), http.StatusBadRequest, "invalid_body")
+}
+
 func TestClosedMonthOffersNoDeletion(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

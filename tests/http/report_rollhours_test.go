@@ -21,6 +21,7 @@ func TestTimesheetStartsAtTheRollCall(t *testing.T) {
 	const byRoll = "H|07:31|14:20|6:49|||took a roll at school"
 	correct := func(fields string) func(school) {
 		return func(s school) {
+			s.setClock(monday, "09:00")
 			s.must(adminID, "POST /corrections", `{"user_id":7,"date":"`+monday+`","reason":"x",`+fields+`}`)
 		}
 	}
