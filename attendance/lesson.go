@@ -88,16 +88,21 @@ type Lesson struct {
 	Unmentioned []uint64
 }
 
-// LeaveReport is a teacher's statement that a missing pupil is sick or excused.
+// LeaveReport is a teacher's statement that a missing pupil is sick or excused. With the code Absent, the teacher takes
+// that statement back; see [LeaveReport.IsRetraction].
 type LeaveReport struct {
 	UserID uint64
-	Code   Code // Sick or Excused
+	Code   Code // Sick, Excused or Absent
 
 	// The receiving node sets these.
 	Session  uint8 // the pupil's session; see [JudgeInput.SessionOf]
 	InNight  bool  // that session began on the day before the lesson
 	AtSchool bool  // the pupil came to school on the day of that session
 }
+
+// IsRetraction reports whether the report only withdraws the lesson's pending request. The receiving node adds such a
+// report when a teacher changes a row from sick or excused to missing.
+func (r LeaveReport) IsRetraction() bool { return r.Code == Absent }
 
 // day returns the day of the report's session. For a lesson on Tuesday at 01:00 during Monday's night, it is Monday.
 func (r LeaveReport) day(s Slot) Day {
@@ -190,9 +195,20 @@ func (l Lesson) Request(r LeaveReport) Note {
 	return n
 }
 
-// IsKnownFrom reports whether n makes a leave request for r redundant. That is the case if n applies to the session,
-// overlaps the lesson, and is pending, approved, or refused with the same code.
-func (l Lesson) IsKnownFrom(n Note, r LeaveReport) bool {
+// HasRequested reports whether n is a pending request exactly as [Lesson.Request] makes it for a missing pupil.
+func (l Lesson) HasRequested(n Note) bool {
+	return l.Listed(n.UserID) == Absent && n == l.Request(l.ReportOf(n))
+}
+
+// ReportOf is the inverse of [Lesson.Request]. It returns the report from which the lesson would have made n.
+func (l Lesson) ReportOf(n Note) LeaveReport {
+	return LeaveReport{UserID: n.UserID, Code: n.Code, InNight: n.First < l.Day, AtSchool: n.HasHours()}
+}
+
+// IsKnownFrom reports whether n makes a leave request for r redundant at a command level. That is the case if n applies
+// to the session, covers half of the lesson, and is pending, approved, or refused with the same code. Leave until 09:00
+// does not excuse a lesson from 08:45 to 10:15, so that lesson needs its own request.
+func (l Lesson) IsKnownFrom(level uint32, n Note, r LeaveReport) bool {
 	day := r.day(l.Slot)
 	hours := l.within(day)
 	part, ok := n.In(DatedSession{Day: day, Number: r.Session, Hours: Hours{End: max(hours.until, DayMinutes)}})
@@ -200,7 +216,10 @@ func (l Lesson) IsKnownFrom(n Note, r LeaveReport) bool {
 	if !ok || n.Code == Late || n.State == Withdrawn || (n.State == Refused && n.Code != r.Code) {
 		return false
 	}
-	return part.hours().overlaps(hours)
+	if level < LessonReportLevel {
+		return part.hours().overlaps(hours)
+	}
+	return coversHalf([]excusal{{part, part.hours()}}, hours)
 }
 
 // Check returns an invalid.Field for the first field that is not valid.
@@ -262,7 +281,7 @@ func (l Lesson) checkLists() error {
 func (l Lesson) checkReports() error {
 	var users []uint64
 	for _, r := range l.Reports {
-		if l.Listed(r.UserID) != Absent || (r.Code != Sick && r.Code != Excused) {
+		if l.Listed(r.UserID) != Absent || (r.Code != Sick && r.Code != Excused && !r.IsRetraction()) {
 			return errors.New("a report needs a missing pupil who is sick or excused")
 		}
 		users = append(users, r.UserID)
@@ -317,11 +336,31 @@ func (l Lesson) canonLayout5(c codec) Content {
 func (l Lesson) chosen() Content {
 	l.At, l.Observations = 0, ObservationChanges{}
 	l.Unmentioned = nil
-	l.Reports = slices.Clone(l.Reports)
+	l = l.withoutRetractions()
 	for i, r := range l.Reports {
 		l.Reports[i] = LeaveReport{UserID: r.UserID, Code: r.Code}
 	}
 	return l
+}
+
+// withoutRetractions returns the lesson with a copy of its reports that lacks the retractions.
+func (l Lesson) withoutRetractions() Lesson {
+	l.Reports = slices.DeleteFunc(slices.Clone(l.Reports), LeaveReport.IsRetraction)
+	return l
+}
+
+// IsNew implements [NewBody]. A lesson can retract a report from [LessonReportLevel] on.
+func (b PutFact) IsNew() bool {
+	l, _ := b.Content.(Lesson)
+	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction)
+}
+
+// Reduced implements [ReducibleBody]. The request then stays until the homeroom teacher decides it.
+func (b PutFact) Reduced() Body {
+	if l, ok := b.Content.(Lesson); ok {
+		b.Content = l.withoutRetractions()
+	}
+	return b
 }
 
 // DecodeSlot reads only the slot from an encoded lesson fact. It does not allocate, so scanning a year of lessons is

@@ -50,8 +50,8 @@ func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMar
 	}
 
 	session, isDuring := f.SessionOf(l.Slot)
-	x := missedLesson{Lesson: l, user: user, others: others, hours: l.within(session.Day)}
-	x.looked = f.lookedAt(l, session)
+	x := f.missed(l, session)
+	x.user, x.others = user, others
 	if session.Number == 0 {
 		// The pupil has no school on that day, so only leave can explain the absence.
 		return LessonMark{Code: cmp.Or(x.excuse(&f, session, Approved), Absent)}
@@ -74,6 +74,23 @@ type missedLesson struct {
 	others []Lesson
 	hours  interval // counted from the midnight that begins the day of the session
 	looked Millis   // when the teacher took attendance; see lookedAt
+}
+
+// missed returns a lesson of session s as the person has missed it.
+func (f *JudgeInput) missed(l Lesson, s DatedSession) missedLesson {
+	return missedLesson{Lesson: l, hours: l.within(s.Day), looked: f.lookedAt(l, s)}
+}
+
+// RequestedFor returns the code of the pending request that would excuse the person from a lesson, or 0. It also
+// reports whether that lesson has made the request.
+func (f *JudgeInput) RequestedFor(l Lesson) (code Code, isOwn bool) {
+	for _, fact := range f.Entered {
+		if n, ok := fact.Content.(Note); ok && l.HasRequested(n) {
+			return n.Code, true
+		}
+	}
+	session, _ := f.SessionOf(l.Slot)
+	return f.missed(l, session).excuse(f, session, Requested), false
 }
 
 // lookedAt returns when the teacher last marked the person absent in a lesson. For an entry from paper, that is the

@@ -107,6 +107,9 @@ const (
 	// ReceiptLevel makes a check-in count at the earliest time at which any node received it (Tap.CopyOf). A retry may
 	// differ in CheckIn.Offline.
 	ReceiptLevel = 20
+	// LessonReportLevel lets a lesson retract its [LeaveReport]. A note makes a report redundant only if it covers half
+	// of the lesson.
+	LessonReportLevel = 20
 	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
 	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20

@@ -192,6 +192,13 @@ func (all Observations) In(day Day, session uint8) Observations {
 	return all[first:end:end]
 }
 
+// WithoutTicksOf returns a copy without the present and late marks of a lesson. The id 0, a new lesson, has none.
+func (all Observations) WithoutTicksOf(lesson uint64) Observations {
+	return slices.DeleteFunc(slices.Clone(all), func(o Observed) bool {
+		return lesson != 0 && o.LessonID == lesson && o.IsTick()
+	})
+}
+
 // before returns the number of observations before a day. It uses sort.Search, because slices.BinarySearchFunc would
 // copy an observation for each comparison.
 func (all Observations) before(day Day) int {

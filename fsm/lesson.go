@@ -137,6 +137,9 @@ func (a *applier) requestsOf(
 	l attendance.Lesson, outdated []attendance.Fact,
 ) (requests []attendance.Fact, _ attendance.Reason, _ error) {
 	for _, r := range l.Reports {
+		if r.IsRetraction() {
+			continue
+		}
 		request := attendance.Fact{Content: l.Request(r)}
 		entered, err := a.FactsAbout(r.UserID, request.Days())
 		if err != nil {
@@ -145,7 +148,7 @@ func (a *applier) requestsOf(
 		isKnown := slices.ContainsFunc(entered, func(f attendance.Fact) bool {
 			n, isNote := f.Content.(attendance.Note)
 			isOutdated := slices.ContainsFunc(outdated, func(old attendance.Fact) bool { return old.ID == f.ID })
-			return isNote && !isOutdated && l.IsKnownFrom(n, r)
+			return isNote && !isOutdated && l.IsKnownFrom(a.level, n, r)
 		})
 		if isKnown {
 			continue
@@ -162,9 +165,9 @@ func (a *applier) requestsOf(
 // outdatedRequests returns the pending leave requests of lesson id that its next version contradicts. after is zero for
 // a deletion.
 //
-// For example, a teacher reports a pupil sick at 07:20. If she changes that to excused or to late at 07:30, the request
-// is outdated. After a change to late, the request stays as long as another lesson of the group marks the pupil absent,
-// because that lesson's report may have been dropped as a duplicate.
+// For example, a teacher reports a pupil sick at 07:20. If she changes that to excused, missing or late at 07:30, the
+// request is outdated. After a change to late, the request stays as long as another lesson of the group marks the pupil
+// absent, because that lesson's report may have been dropped as a duplicate.
 func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (all []attendance.Fact, _ error) {
 	for _, user := range before.Missing {
 		entered, err := a.FactsAbout(user, before.Days().Widen(1))
@@ -174,8 +177,7 @@ func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (
 
 		for _, f := range entered {
 			n, isNote := f.Content.(attendance.Note)
-			// Consider only a request that is exactly as this lesson would have made it, and so is still pending.
-			if !isNote || n != before.Request(reportOf(n, before.Day)) {
+			if !isNote || !before.HasRequested(n) {
 				continue
 			}
 
@@ -199,12 +201,6 @@ func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (
 	return all, nil
 }
 
-// reportOf is the inverse of [attendance.Lesson.Request]. It returns the report from which a lesson on the given day
-// would have made the leave request n.
-func reportOf(n attendance.Note, day attendance.Day) attendance.LeaveReport {
-	return attendance.LeaveReport{UserID: n.UserID, Code: n.Code, InNight: n.First < day, AtSchool: n.HasHours()}
-}
-
 // isMissedElsewhere reports whether the leave request n covers another lesson of slot's group and day that marks the
 // pupil absent.
 func (a *applier) isMissedElsewhere(id uint64, slot attendance.Slot, n attendance.Note) (bool, error) {
@@ -213,7 +209,8 @@ func (a *applier) isMissedElsewhere(id uint64, slot attendance.Slot, n attendanc
 			return false, err
 		}
 		other, _ := f.Content.(attendance.Lesson)
-		if f.ID != id && other.Listed(n.UserID) == attendance.Absent && other.IsKnownFrom(n, reportOf(n, slot.Day)) {
+		isMissed := f.ID != id && other.Listed(n.UserID) == attendance.Absent
+		if isMissed && other.IsKnownFrom(a.level, n, other.ReportOf(n)) {
 			return true, nil
 		}
 	}

@@ -74,6 +74,37 @@ func TestRefusedLessonStoresNoRequest(t *testing.T) {
 	}
 }
 
+func TestRetractionWithdrawsTheRequestOfItsLesson(t *testing.T) {
+	c, day := newClass(t)
+	l := lessonAt(day, 480)
+	l.Reports = []attendance.LeaveReport{{UserID: 2, Code: attendance.Sick}}
+	stored := c.do(putOf(l))[0]
+
+	l.Reports = []attendance.LeaveReport{{UserID: 2, Code: attendance.Absent}}
+	c.done(attendance.PutFact{ID: stored.ID, Seq: stored.Seq, Content: l})
+	notes := c.factsAbout(2)
+	if n, _ := notes[0].Content.(attendance.Note); len(notes) != 1 || n.State != attendance.Withdrawn {
+		t.Errorf("the pupil has %+v", notes)
+	}
+}
+
+// The result is the number of notes, after leave for the first minute of a lesson and a report in that lesson.
+func TestStoredLogDropsAReportThatLeaveOverlaps(t *testing.T) {
+	wantRuleChange(t, attendance.LessonReportLevel, "1", "2", func(level uint32) any {
+		c := newGateAt(t, level)
+		day, _ := attendance.DefaultParams().Zone.Day(c.now)
+		c.done(attendance.PutFact{Content: attendance.Note{
+			UserID: 2, Dates: attendance.Dates{First: day, Last: day}, Code: attendance.Excused,
+			State: attendance.Approved, Until: attendance.Bound{Set: true, At: 481},
+		}})
+
+		l := lessonAt(day, 480)
+		l.Reports = []attendance.LeaveReport{{UserID: 2, Code: attendance.Sick, Session: 1, AtSchool: true}}
+		c.done(putOf(l))
+		return len(c.factsAbout(2))
+	})
+}
+
 func TestErasureKeepsLessonsAndClearsTheirRequests(t *testing.T) {
 	c, day := newClass(t)
 	l := lessonAt(day, 480)

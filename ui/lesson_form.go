@@ -38,10 +38,18 @@ type Lesson struct {
 }
 
 // IsUnusual reports whether the page must unfold its rarely used fields: the lesson has another state than "held", is
-// taught for another teacher, or has its own times.
+// taught for another teacher, or has periods and its own times. An activity always shows its times.
 func (l Lesson) IsUnusual() bool {
 	v := l.Values
-	return v.Get("state") != "held" || v.Get("for_id")+v.Get("lesson_from")+v.Get("lesson_until") != ""
+	hasOwnTimes := v.Get("first_period") != "" && v.Get("lesson_from")+v.Get("lesson_until") != ""
+	return v.Get("state") != "held" || v.Get("for_id") != "" || hasOwnTimes
+}
+
+// Refill describes the rows that a new form would open differently, after the teacher has chosen other periods or
+// another replaced teacher. A button fills them in, and Save leaves them as they are.
+type Refill struct {
+	Names  []string
+	Fields string // the rows' fields pick.ID and why.ID, encoded as a query
 }
 
 // Period is the time between two bells.

@@ -56,7 +56,8 @@ type RollForm struct {
 	// The server returns the form unsaved, with a question, for one of these reasons. The next save stores it.
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
 	MissesMany   bool      // saving would newly mark more than a quarter of the members absent
-	HasMoved     bool      // the checkboxes of a lesson have changed with its periods
+	NewSubject   bool      // the subject of a lesson has changed with the replaced teacher
+	Refill       Refill    // the rows of a lesson that would open differently for the chosen periods
 	Outside      *Outside  // the periods of a lesson are not during school
 	AgainstLeave []string  // the names of the members with leave who are marked present
 }
@@ -69,7 +70,8 @@ type SkippedRows struct {
 
 // Asks reports whether the form has come back with a question.
 func (r RollForm) Asks() bool {
-	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || r.Outside != nil || len(r.AgainstLeave) > 0
+	isAboutLesson := r.NewSubject || len(r.Refill.Names) > 0 || r.Outside != nil
+	return isAboutLesson || !r.DeviceDay.IsZero() || r.MissesMany || len(r.AgainstLeave) > 0
 }
 
 // IsUntouched reports whether the form is still empty, so that "all are present" is its main button.
@@ -123,6 +125,7 @@ type Seat struct {
 	// HasEvidence reports whether Member contains more than the answer, such as the time of a check-in.
 	HasEvidence bool
 	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
+	IsAwaited   bool   // the row says that Request waits, because its reasons show the request's code
 
 	// Report is a guardian's request for leave, or nil. Saving the row with the request's attendance code approves it.
 	Report *Note

@@ -263,13 +263,19 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 }
 
 // lessonSeat returns the row of a pupil without its answer. It offers the answers sick and excused only if the pupil
-// has no leave yet.
+// has no leave yet. A pending request that the teacher cannot take back is shown like leave.
 func lessonSeat(seat lessons.Row) ui.Seat {
 	row := ui.Seat{
 		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.Letter.String())},
 		Was: formAnswers[seat.Answer], Why: string(ui.Absent), AbsentAs: ui.Code(seat.Mark.Code.String()),
 		Whys:      []string{string(ui.Absent), string(ui.Late), ui.NotPart},
 		IsUnknown: seat.Expected == attendance.ExpectUnknown,
+	}
+	if seat.Requested != 0 {
+		row.Request, row.IsAwaited = seat.Requested.String(), true
+	}
+	if seat.Requested != 0 && seat.Answer != lessons.Sick && seat.Answer != lessons.Excused {
+		row.AbsentAs = ui.Code(row.Request)
 	}
 	if !row.AbsentAs.IsLeave() {
 		row.Whys = slices.Insert(row.Whys, 0, string(ui.Sick), string(ui.Excused))

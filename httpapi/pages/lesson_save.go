@@ -77,8 +77,13 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 	from, hasFrom := attendance.ParseTypedMinute(v.Get("lesson_from"))
 	until, hasUntil := attendance.ParseTypedMinute(v.Get("lesson_until"))
 	until = cmp.Or(until, attendance.DayMinutes) // A field for times has 00:00 for the end of the day.
-	if hasFrom && hasUntil && from < until && until <= attendance.DayMinutes {
-		l.From, l.Until = from, until
+	if !hasFrom || !hasUntil || from >= until || until > attendance.DayMinutes {
+		return l
+	}
+	l.From, l.Until = from, until
+	if v.Get("first_period") == "" { // an activity
+		l.HasPeriods = false
+		l.First, l.Last = 0, 0
 	}
 	return l
 }
@@ -110,27 +115,29 @@ func newDraft(r *request, l attendance.Lesson) (draft lessons.Draft, err error) 
 	return draft, err
 }
 
-// followTimes resets the untouched rows of a new lesson if the teacher has chosen another start, and reports whether a
-// row has changed. For example, a form for yesterday opens with period 1, in which a latecomer is not marked present.
-// She must not count as having skipped the lesson because the teacher then chooses period 5. A change of the start, or
-// of the replaced teacher, also recomputes which pupils are not part of the lesson.
-func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
+// followTimes compares the untouched rows of a new lesson with those of a new form, if the teacher has chosen another
+// start or another replaced teacher. It changes no answer, and returns the rows that would open differently.
+//
+// For example, a form for yesterday opens with period 1, in which a latecomer is not marked present. If the teacher
+// chooses period 5, she must see that before the pupil counts as having skipped it.
+func followTimes(r *request, v url.Values, e lessons.Entry) (refill ui.Refill, _ error) {
 	id, shown, err := askedLesson(r)
-	if err != nil || id != 0 {
-		return false, err
+	if err != nil || id != 0 || len(e.Answers) == 0 {
+		return refill, err
 	}
 	sent := withSentTimes(shown, v)
 	sent.ForID, sent.Title = e.ForID, v.Get("subject")
 	hasMoved := sent.First != shown.First || sent.From != shown.From || sent.HasPeriods != shown.HasPeriods
 	if !hasMoved && sent.ForID == shown.ForID {
-		return false, nil
+		return refill, nil
 	}
 
 	draft, err := newDraft(r, sent)
 	if err != nil {
-		return false, err
+		return refill, err
 	}
 
+	fields := make(url.Values)
 	for _, seat := range draft.Rows {
 		row := strconv.FormatUint(seat.ID, 10)
 		if !v.Has("was."+row) || !isAsShown(v, row) {
@@ -141,25 +148,48 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ 
 			continue // Only the replaced teacher has changed, which does not concern this pupil.
 		}
 
-		togglesBox := v.Has("pick."+row) != (seat.Answer == lessons.Present)
-		hasChanged = hasChanged || joinsOrLeaves || togglesBox
-		resetRow(v, row, seat.Answer)
+		v.Set("was."+row, formAnswers[seat.Answer])
+		// After school, every row without leave opens blank. That is no reason to doubt a tick.
+		isInformed := seat.IsInSession || seat.Answer != lessons.Unknown
+		if joinsOrLeaves || (isInformed && !isAsShown(v, row)) {
+			refill.Names = append(refill.Names, seat.Name)
+			addOpeningFields(fields, row, seat.Answer)
+		}
 	}
-	return hasChanged, nil
+	refill.Fields = fields.Encode()
+	return refill, nil
 }
 
-// resetRow sets the fields of a pupil's row as if the form had opened with this answer. The rows of a new lesson open
-// as present, missing, unknown or not part of the lesson.
-func resetRow(v url.Values, id string, answer lessons.Answer) {
-	v.Set("was."+id, formAnswers[answer])
-	v.Set("why."+id, string(ui.Absent))
-	v.Del("pick." + id)
+// addOpeningFields adds the fields with which a new form opens the row of a pupil: present, missing, unknown or not part
+// of the lesson. An unchecked box is "".
+func addOpeningFields(fields url.Values, id string, answer lessons.Answer) {
+	fields.Set("pick."+id, "")
+	fields.Set("why."+id, string(ui.Absent))
 	if answer == lessons.NotPart {
-		v.Set("why."+id, ui.NotPart)
+		fields.Set("why."+id, ui.NotPart)
 	}
 	if answer == lessons.Present {
-		v.Set("pick."+id, "on")
+		fields.Set("pick."+id, "on")
 	}
+}
+
+// refillRows sets the rows of a form to the encoded fields of a [ui.Refill].
+func refillRows(v url.Values, encoded string) error {
+	fields, err := url.ParseQuery(encoded)
+	if err != nil {
+		return invalid.New("marks", invalid.BadItem)
+	}
+	for _, id := range rowsOf(v) {
+		if !fields.Has("why." + id) {
+			continue
+		}
+		v.Set("why."+id, fields.Get("why."+id))
+		v.Del("pick." + id)
+		if fields.Get("pick."+id) != "" {
+			v.Set("pick."+id, "on")
+		}
+	}
+	return nil
 }
 
 // sentLesson reads the form for the lesson of a request.
@@ -217,19 +247,14 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	return answers, nil
 }
 
-// adaptLesson updates the subject and the rows in v, and the answers in e, if the teacher has chosen another start or
-// another replaced teacher since the form opened. It reports whether it has changed anything that she can see.
-func adaptLesson(r *request, v url.Values, e *lessons.Entry) (hasChanged bool, _ error) {
-	hasNewSubject, err := followSubject(r, v, *e)
-	if err != nil || len(e.Answers) == 0 {
-		return hasNewSubject, err
+// adaptLesson puts into d what follows from another start or another replaced teacher: a new subject, and the rows that
+// would open differently.
+func adaptLesson(r *request, e lessons.Entry, d *ui.Lesson) (err error) {
+	if d.NewSubject, err = followSubject(r, d.Values, e); err != nil {
+		return err
 	}
-	hasNewRows, err := followTimes(r, v, *e)
-	if err != nil {
-		return false, err
-	}
-	e.Answers, err = sentLessonAnswers(v)
-	return hasNewSubject || hasNewRows, err
+	d.Refill, err = followTimes(r, d.Values, e)
+	return err
 }
 
 // askAboutLesson puts into d the questions that the teacher must confirm: whether so many pupils are really absent,
@@ -245,9 +270,9 @@ func askAboutLesson(r *request, in *form, e lessons.Entry, d *ui.Lesson) (err er
 	return err
 }
 
-// saveLesson saves the form, or returns it unsaved in two cases. The buttons "all are present" and "whole class" only
-// check its boxes, as in a roll call. A form that raises a question returns with it, until the teacher confirms with
-// the button "anyway".
+// saveLesson saves the form with the ticks that the teacher sees, or returns it unsaved in two cases. The buttons "all
+// are present", "whole class" and "refill" only check its boxes, as in a roll call. A form that raises a question
+// returns with it, until the teacher confirms with the button "anyway".
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {
@@ -255,20 +280,24 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	}
 
 	isConfirmed := in.values.Has("anyway")
-	onlyTicks := in.values.Has("all") || in.values.Has("whole")
 	if !isConfirmed {
-		hasChanged, err := adaptLesson(r, d.Values, &e)
-		if err != nil {
+		if err := adaptLesson(r, e, d); err != nil {
 			return nil, err
 		}
-		d.HasMoved = hasChanged && !onlyTicks // The teacher must see such a change before it is saved.
 	}
-	if !isConfirmed && !onlyTicks {
+	if in.values.Has("all") || in.values.Has("whole") || in.values.Has("refill") {
+		// The teacher will see the resulting form, so it follows the chosen periods without a question.
+		fields := cmp.Or(in.values.Get("refill"), d.Refill.Fields)
+		d.NewSubject, d.Refill = false, ui.Refill{}
+		return stay(http.StatusOK), refillRows(d.Values, fields)
+	}
+
+	if !isConfirmed {
 		if err := askAboutLesson(r, in, e, d); err != nil {
 			return nil, err
 		}
 	}
-	if d.Asks() || onlyTicks {
+	if d.Asks() {
 		return stay(http.StatusOK), nil
 	}
 
@@ -291,19 +320,24 @@ var shownExpectations = map[string]attendance.Expectation{
 	"": attendance.ExpectUnknown, string(ui.Present): attendance.ExpectInside, string(ui.Absent): attendance.ExpectAway,
 }
 
-// describeRows sets e.Shown to what the rows of a new lesson showed at first. It also sets e.ChangedAt from the fields
-// changed_ID, which contain the time at which the teacher changed a row while the form waited on her phone.
+// describeRows sets e.Shown to what the rows of a new lesson showed at first, and e.Retracted to the rows that showed a
+// report. It also sets e.ChangedAt from the fields changed_ID, which contain the time at which the teacher changed a
+// row while the form waited on her phone.
 func describeRows(v url.Values, e *lessons.Entry) error {
 	e.Shown, e.ChangedAt = make(map[uint64]attendance.Expectation), make(map[uint64]attendance.Millis)
-	for user := range e.Answers {
+	for user, answer := range e.Answers {
 		id := strconv.FormatUint(user, 10)
 		at, err := strconv.ParseUint(cmp.Or(v.Get("changed_"+id), "0"), 10, deviceTimeBits)
 		if err != nil {
 			return invalid.New("marks", invalid.BadItem)
 		}
 		e.ChangedAt[user] = attendance.Millis(at)
-		if shown, ok := shownExpectations[v.Get("was."+id)]; ok && e.ID == 0 {
+		was := v.Get("was." + id)
+		if shown, ok := shownExpectations[was]; ok && e.ID == 0 {
 			e.Shown[user] = shown
+		}
+		if answer == lessons.Missing && (was == string(ui.Sick) || was == string(ui.Excused)) {
+			e.Retracted = append(e.Retracted, user)
 		}
 	}
 	return nil

@@ -185,7 +185,7 @@ func completeLesson(
 	if err != nil {
 		return l, err
 	}
-	if l.Reports, err = completeReports(s, l, form); err != nil {
+	if l.Reports, err = completeReports(s, old.ID, l, form); err != nil {
 		return l, err
 	}
 
@@ -199,9 +199,12 @@ func completeLesson(
 	return l, err
 }
 
-// completeReports returns the reports of a lesson with two additions for each pupil: the session (period of school
-// hours) that contains the lesson, and whether the pupil had come to school when the form was saved.
-func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]attendance.LeaveReport, error) {
+// completeReports returns the reports of lesson id with two additions for each pupil: the session (period of school
+// hours) that contains the lesson, and whether the pupil had come to school when the form was saved. It also adds the
+// form's retractions.
+func completeReports(
+	s *access.Scope, id uint64, l attendance.Lesson, form LessonForm,
+) ([]attendance.LeaveReport, error) {
 	register, err := s.Register(l.Days())
 	if err != nil {
 		return nil, err
@@ -218,12 +221,20 @@ func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]a
 			return nil, err
 		}
 
+		f.Observations = f.Observations.WithoutTicksOf(id) // The report takes back the lesson's own present mark.
 		session, _ := f.SessionOf(l.Slot)
 		report.Session, report.InNight = session.Number, session.Day < l.Day
 		// The pupil had come if the form showed that, or if the day's computed attendance does.
 		report.AtSchool = form.Shown[report.UserID] == attendance.ExpectInside ||
 			slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
 	}
+
+	for _, user := range l.Missing {
+		if slices.Contains(form.Retracted, user) {
+			reports = append(reports, attendance.LeaveReport{UserID: user, Code: attendance.Absent})
+		}
+	}
+	slices.SortFunc(reports, func(a, b attendance.LeaveReport) int { return cmp.Compare(a.UserID, b.UserID) })
 	return reports, nil
 }
 

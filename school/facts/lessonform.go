@@ -21,6 +21,8 @@ type LessonForm struct {
 	// Shown contains, by user, what the form of a new lesson showed before the teacher changed anything: at school,
 	// away, or unknown.
 	Shown map[uint64]attendance.Expectation
+	// Retracted contains the pupils whom the teacher has changed from sick or excused to missing.
+	Retracted []uint64
 	// SkipsLeavers leaves out the pupils who are no longer in the group, instead of refusing the lesson.
 	SkipsLeavers bool
 }

@@ -23,7 +23,7 @@
 //   - A lesson affects attendance codes only through its observations: the stored records that a teacher marked a pupil
 //     present, late or absent. They are updated and deleted with the lesson. They never override a check-in, note or
 //     correction, so a subject teacher needs no permission to make corrections.
-//   - Results contain the pupils' names, their attendance codes for one day, and their latest observations. They
-//     expose no notes, check-ins, identifiers or guardians.
+//   - Results contain the pupils' names, their attendance codes for one day, their latest observations, and the code of
+//     a pending request. They expose no other part of a note, and no check-ins, identifiers or guardians.
 //   - A change carries the version that its form displayed, and is rejected if the lesson has changed since.
 package lessons

@@ -37,6 +37,9 @@ var listAnswers = map[attendance.Code]Answer{
 	attendance.Present: Present, attendance.Late: Late, attendance.Absent: Missing,
 }
 
+// reportAnswers maps the code of a stored lesson's pending request to the answer that made it.
+var reportAnswers = map[attendance.Code]Answer{attendance.Sick: Sick, attendance.Excused: Excused}
+
 // Draft contains the data that a lesson's form shows.
 type Draft struct {
 	ID, Seq           uint64 // 0 for a new lesson
@@ -73,6 +76,12 @@ type Row struct {
 	Letter attendance.Code       // the pupil's attendance code in the school session; Unknown if not taken
 	Mark   attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
 	Answer Answer
+
+	// Requested is the code of a pending request that would excuse the pupil from the lesson, or 0. If the stored lesson
+	// has made that request, Answer is Sick or Excused.
+	Requested attendance.Code
+	// IsInSession reports whether the lesson lies in the pupil's school hours. Otherwise only leave is known.
+	IsInSession bool
 
 	// Expected is whether the pupil is known to be at school, known to be away, or neither. It is always ExpectAway if
 	// the stored lesson lists the pupil.
@@ -225,12 +234,10 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 	if err := cmp.Or(errMembers, err); err != nil {
 		return err
 	}
-	listed := stored.Pupils()
 
-	// Compute each pupil's mark as if all were missing, so that the form can show what the answer Missing would mean,
-	// such as sick or truant.
-	marker, allMissing := NewMarker(s, d.Lesson.Days()), d.Lesson
-	marker.expects, allMissing.At = true, s.Now()
+	marker, listed := NewMarker(s, d.Lesson.Days()), stored.Pupils()
+	marker.expects = true
+	var ids []uint64
 	for _, id := range attendance.Union(members, listed) {
 		p, err := marker.read(id, d.Day)
 		if err != nil {
@@ -238,29 +245,23 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 		}
 		isMember := p.Role == attendance.Student && !p.Erased && p.facts.InAny(d.Day, d.GroupID)
 		if isMember || slices.Contains(listed, id) {
-			allMissing.Missing = append(allMissing.Missing, id)
+			ids = append(ids, id)
 		}
 	}
-
-	marks, err := marker.Marks(allMissing, allMissing.Missing)
+	others, err := marker.attended(attendance.Lesson{Slot: d.Slot, Missing: ids}, ids)
 	if err != nil {
 		return err
 	}
-	for _, mark := range marks {
-		p := marker.pupils[mark.UserID]
-		ofDay, err := marker.sessionMark(p, d.Slot)
+
+	for _, id := range ids {
+		row, err := d.readRow(s, marker, marker.pupils[id], stored, others)
 		if err != nil {
 			return err
 		}
-
-		row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Code, Mark: mark.LessonMark, Session: ofDay}
-		if err := row.expect(s, p.facts, d.Slot, stored); err != nil {
-			return err
-		}
 		switch {
-		case stored.Listed(p.ID) != 0:
-			row.Answer, row.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
-		case len(listed) > 0 || slices.Contains(notPart, p.ID): // A stored lesson omits those who took no part.
+		case stored.Listed(id) != 0:
+			row.Answer, row.Expected = cmp.Or(row.Answer, listAnswers[stored.Listed(id)]), attendance.ExpectAway
+		case len(listed) > 0 || slices.Contains(notPart, id): // A stored lesson omits those who took no part.
 			row.Answer = NotPart
 		default:
 			row.Answer = row.AsPart()
@@ -271,6 +272,40 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 	return nil
 }
 
+// readRow returns what is known about a pupil. It sets Answer only for the stored lesson's pending request. others
+// contains the day's other lessons in which the pupil may have been.
+func (d *Draft) readRow(
+	s *access.Scope, marker *Marker, p pupil, stored Marked, others []attendance.Lesson,
+) (Row, error) {
+	ofDay, err := marker.sessionMark(p, d.Slot)
+	if err != nil {
+		return Row{}, err
+	}
+	row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Code, Session: ofDay}
+
+	// The form shows what the answer Missing would mean, such as sick or truant. A pupil whom the lesson already lists
+	// as missing keeps her mark. Any other would be missed now, and would lose this lesson's present mark.
+	missed, unticked := stored.Lesson, p
+	if stored.Listed(p.ID) != attendance.Absent {
+		missed = d.Lesson
+		missed.Missing, missed.At = []uint64{p.ID}, s.Now()
+		unticked.facts.Observations = p.facts.Observations.WithoutTicksOf(stored.ID)
+	}
+	if row.Mark, err = marker.judge(unticked, missed, others); err != nil {
+		return Row{}, err
+	}
+
+	if row.Mark.Code == attendance.Skipped || row.Mark.Code == attendance.Absent {
+		code, isOwn := p.facts.RequestedFor(missed)
+		row.Requested = code
+		if isOwn && stored.Listed(p.ID) == attendance.Absent {
+			row.Answer = reportAnswers[code]
+		}
+	}
+	err = row.expect(s, p.facts, d.Slot, stored)
+	return row, err
+}
+
 // expectedAnswers has the answer that a row of a new lesson shows at first, by what is known about the pupil.
 var expectedAnswers = map[attendance.Expectation]Answer{
 	attendance.ExpectUnknown: Unknown, attendance.ExpectInside: Present, attendance.ExpectAway: Missing,
@@ -279,8 +314,8 @@ var expectedAnswers = map[attendance.Expectation]Answer{
 // AsPart returns the answer that the row shows at first if the pupil takes part in a new lesson.
 func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
-// expect sets row.Expected and row.Seen from what is known about the pupil. Outside a school session, as for a prayer
-// at 18:00, it considers only the pupil's leave.
+// expect sets row.Expected, row.IsInSession and row.Seen from what is known about the pupil. Outside a school session,
+// as for a prayer at 18:00, it considers only the pupil's leave.
 func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
 	at := s.Now()
 	if stored.ID == 0 && stored.At != 0 {
@@ -295,7 +330,7 @@ func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance
 		return nil
 	}
 
-	row.Expected = f.Expect(look)
+	row.Expected, row.IsInSession = f.Expect(look), true
 	row.Seen, err = register.SeenByOthers(s.ReadTx, f, look, stored.hasObserved)
 	return err
 }

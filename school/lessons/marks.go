@@ -153,7 +153,7 @@ func (m *Marker) attended(l attendance.Lesson, users []uint64) ([]attendance.Les
 	if err != nil {
 		return nil, err
 	}
-	// Omit the stored version of l itself. A draft passes l with other lists of pupils.
+	// Omit the stored version of l itself. A draft passes l with all pupils missing.
 	return slices.DeleteFunc(others, func(other attendance.Lesson) bool { return other.Slot == l.Slot }), nil
 }
 

@@ -192,6 +192,54 @@ func TestAttendanceCodesFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) 
 	s.wantLetters("unknown unknown unknown")
 }
 
+func TestMovedLessonLeavesWhatAnotherLessonSaw(t *testing.T) {
+	for name, move := range map[string]func(*Entry){
+		"to later hours": func(e *Entry) { e.First, e.Last = "7", "8" },
+		"to the evening": func(e *Entry) { e.From, e.Until = "18:00", "18:30" },
+		"to another day": func(e *Entry) { e.Date = (monday + 1).String() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			first, second := maths(monday), maths(monday)
+			first.First, first.Last = "1", "2"
+			first.Answers[budi], second.Answers[budi] = Missing, Missing
+			s.At(monday, "08:05")
+			saved := s.teach(first)
+			s.At(monday, "08:49")
+			s.teach(second)
+
+			s.At(monday+1, "08:49")
+			first.ID, first.Seq = saved.ID, saved.Seq
+			move(&first)
+			s.teach(first)
+			s.wantLetters("present absent present")
+		})
+	}
+}
+
+func TestTakingBackAPresentMarkRemovesItsEvidence(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "08:47")
+	e := maths(monday)
+	saved := s.teach(e)
+
+	s.At(monday, "08:49")
+	draft, err := schooltest.Read(s.School, teacher, func(scope *access.Scope) (Draft, error) {
+		return ReadDraft(scope, saved.ID)
+	})
+	s.Must(err)
+	if got := draft.Rows[0].Mark.Code; got != attendance.Absent {
+		t.Errorf("the form offers %s, want absent", got)
+	}
+
+	e.ID, e.Seq = saved.ID, saved.Seq
+	e.Answers[ani], e.Answers[budi] = Missing, Sick
+	s.teach(e)
+	s.approveRequests(budi)
+	s.wantMarks(saved.ID, attendance.Absent, attendance.Sick, attendance.Present)
+	s.wantLetters("absent sick present")
+}
+
 func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "08:49")

@@ -128,9 +128,10 @@ func TestPupilsOfAFormFollowItsPeriodsAndTheReplacedTeacher(t *testing.T) {
 	s.mustTeach(`"date":"2026-11-16","from":"08:00","until":"08:45","first":2,"last":2,"present":[4]`)
 
 	moved := s.openLesson(subjectTeacherID, newMaths).with("first_period=2&last_period=").back(http.StatusOK)
-	moved.wantFields("pick.3=&why.3=not_part&why.4=absent")
+	moved.wantFields("pick.3=on&why.4=not_part")
+	moved.refilled().wantFields("pick.3=&why.3=not_part&why.4=absent")
 
-	covered := s.openLesson(otherTeacherID, newMaths).with("for_id=7").back(http.StatusOK)
+	covered := s.openLesson(otherTeacherID, newMaths).with("for_id=7").back(http.StatusOK).refilled()
 	covered.wantFields("pick.3=on&pick.4=&why.4=not_part")
 	covered.saved()
 	s.wantMarks(3, "3 present")

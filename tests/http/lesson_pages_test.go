@@ -86,6 +86,15 @@ func (f lessonForm) back(status int) lessonForm {
 	return f.lessonIn(f.who, string(f.post(status).body))
 }
 
+var refillButton = regexp.MustCompile(`name="refill" value="([^"]*)"`)
+
+// refilled returns the form after the button that adjusts its rows to other periods.
+func (f lessonForm) refilled() lessonForm {
+	f.t.Helper()
+	fields := html.UnescapeString(refillButton.FindStringSubmatch(f.page)[1])
+	return f.with("refill=" + url.QueryEscape(fields)).back(http.StatusOK)
+}
+
 // wantFields checks the fields that a query has.
 func (f lessonForm) wantFields(query string) {
 	f.t.Helper()
@@ -239,9 +248,87 @@ func TestRowsOfALessonFromPaperFollowItsPeriods(t *testing.T) {
 	form := s.openLesson(subjectTeacherID, "/lessons/new?group_id=1&subject=IPA&date="+monday)
 	form.wantFields("first_period=1&pick.3=on&pick.4=")
 	form = form.with("first_period=4").back(http.StatusOK)
-	wantParts(t, form.page, "some ticks have changed")
+	wantParts(t, form.page, "would be ticked differently: Budi.")
+	form.wantFields("pick.3=on&pick.4=")
+
+	form = form.refilled()
+	form.wantFields("first_period=4&pick.3=on&pick.4=on")
+	wantAbsent(t, form.page, `name="refill"`)
 	form.saved()
 	s.wantMarks(1, "3 present, 4 present")
+}
+
+func TestSaveStoresTheVisibleTicksForOtherPeriods(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.checkInAt("09:00", budiID, "in")
+	s.setClock(tuesday, "06:00")
+
+	form := s.openLesson(subjectTeacherID, "/lessons/new?group_id=1&subject=IPA&date="+monday)
+	form = form.with("first_period=4").back(http.StatusOK)
+	form.with("refill=%25").post(http.StatusBadRequest)
+	form.saved()
+	s.wantMarks(1, "3 present, 4 skipped")
+}
+
+func TestActivityAfterSchoolKeepsItsTicks(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.checkInAt("09:00", budiID, "in")
+	s.setClock(monday, "15:10")
+
+	form := s.openLesson(subjectTeacherID, newMaths).answer(budiID, "absent")
+	form = form.with("first_period=&last_period=&subject=Pramuka").back(http.StatusBadRequest)
+	form.wantFields("first_period=&pick.3=on&pick.4=")
+	form.with("lesson_from=15.00&lesson_until=16.30").saved()
+	s.wantMarks(1, "3 present, 4 absent")
+}
+
+func TestReopenedLessonShowsItsWaitingReports(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.openLesson(subjectTeacherID, newMaths).answer(aniID, "sick").answer(budiID, "excused").saved()
+
+	form := s.openLesson(subjectTeacherID, "/lessons/1")
+	form.wantFields("pick.3=&why.3=sick&pick.4=&why.4=excused")
+	wantParts(t, wordsOf(form.page), "reported sick, awaits approval", "requests leave, awaits approval")
+	form.with("topic=Pecahan").saved()
+	s.wantCount("notes", 2)
+	s.wantMarks(1, "3 skipped?, 4 absent")
+
+	// The teacher takes one report back.
+	s.openLesson(subjectTeacherID, "/lessons/1").answer(aniID, "absent").saved()
+	s.wantMarks(1, "3 skipped, 4 absent")
+	form = s.openLesson(subjectTeacherID, "/lessons/1")
+	form.wantFields("why.3=absent&why.4=excused")
+	wantAbsent(t, wordsOf(form.page), "reported sick")
+}
+
+func TestLessonShowsAnotherWaitingRequestInsteadOfSkipped(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.must(aniID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick","from":"08:30"}`)
+
+	form := s.openLesson(subjectTeacherID, newMaths).answer(aniID, "absent")
+	wantParts(t, wordsOf(form.page), "reported sick, awaits approval")
+	wantAbsent(t, wordsOf(form.page), "Skipped")
+	form.saved()
+	s.wantCount("notes", 1)
+}
+
+func TestPupilWhomOnlyTheRollCallHasSeenSkips(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
+	s.setClock(monday, "09:35")
+
+	form := s.openLesson(subjectTeacherID, "/lessons/new?date=2026-11-23&first=4&group_id=1&subject=IPA")
+	wantParts(t, form.answer(budiID, "absent").saved(), "1 skipped")
+	s.wantMarks(1, "3 present, 4 skipped")
+	s.wantCSV("GET /lessons?view=pupils&group_id=1&subject=IPA",
+		"No|Name|2026-11-23 09:30|H|T|S|I|D|B|A|?", "1|Ani|H|1|0|0|0|0|0|0|0", "2|Budi|B|0|0|0|0|0|1|0|0")
+	s.wantWords(adminID, "/desk", "Needs action 1 Budi X-1 · not in class 09:30")
+	s.wantWords(teacherID, "/groups/1", "not in class 09:30")
 }
 
 func TestAdministratorEntersTheLessonOfATeacher(t *testing.T) {

@@ -86,6 +86,7 @@ var replayMutants = []mutant{
 	// Level 20.
 	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
+	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }

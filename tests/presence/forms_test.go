@@ -146,6 +146,9 @@ func (s *school) fill(path string, fields map[string]string, e entry) (hasAsked 
 	if hasAsked && !e.isSure {
 		return true
 	}
+	if hasAsked && question.Has("refill") { // She has changed the periods, and lets the untouched rows follow.
+		question = s.form(s.press(b, question, "refill"), "date")
+	}
 	if hasAsked {
 		page = save(question)
 	}

@@ -66,6 +66,14 @@ class OutboxForm {
       event.preventDefault();
       this.save();
     });
+    // After a change of the periods, this button has the rows as a new form would open them.
+    const refill = this.field("refill") as HTMLInputElement | null;
+    refill?.addEventListener("click", (event) => {
+      event.preventDefault();
+      restore(form, Object.fromEntries(new URLSearchParams(refill.value)));
+      refill.remove();
+      edit();
+    });
     form.querySelector("[data-change]")?.addEventListener("click", () => this.pause());
     document.querySelector('form[action$="/delete"]')?.addEventListener("submit", (event) => {
       event.preventDefault();
