@@ -57,8 +57,8 @@ func TestMarkOfAMissingPupil(t *testing.T) {
 		{oneSession, maths, "in 06:55, leave 0 11:00- sent_home", "skipped"},
 		{oneSession, maths, "in 06:55, leave 0 -09:30 on_duty, leave 0 11:00- sent_home", "on_duty"},
 
-		{oneSession, maths, "fix 1 present", "skipped?"},
-		{oneSession, maths, "tick 1 07:19", "skipped?"},
+		{oneSession, maths, "fix 1 present", "skipped"},
+		{oneSession, maths, "tick 1 07:19", "skipped"},
 		{oneSession, maths, "tick 1 11:00", "absent"},
 		{oneSession, maths, "fix 1 present, in 09:30", "absent"},
 		{oneSession, maths, "fix 1 late", "absent"},
@@ -132,13 +132,16 @@ func TestMarkDependsOnWhenTheTeacherLooked(t *testing.T) {
 	}
 }
 
-func TestSecondPresentMarkMakesASkippedLessonCertain(t *testing.T) {
+func TestMonthOfAnEarlierEditionNeedsTwoPresentMarksForACertainSkip(t *testing.T) {
 	later := storyLesson("10:30-12:00")
 	later.Present, later.Missing = []uint64{1}, nil
 	f := story(t, oneSession, "fix 1 present")
+	f.Closed = []ClosedMonth{{GroupID: 1, Days: storyDay.Month(), Edition: RollHoursEdition}}
 
-	if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), []Lesson{later})); got != "skipped" {
-		t.Errorf("the mark is %s", got)
+	for want, others := range map[string][]Lesson{"skipped?": nil, "skipped": {later}} {
+		if got := toldMark(JudgeLesson(f, 1, storyLesson("08:45-10:15"), others)); got != want {
+			t.Errorf("the mark is %s, want %s", got, want)
+		}
 	}
 }
 

@@ -134,9 +134,9 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 
 	switch {
 	case isDuring && wasThere && fix.Code <= Late:
-		// The pupil was at school, and the code is not corrected to Absent. Skipping is certain only with a check-in,
-		// or with "present" or "late" in two forms, and only if no request for leave awaits a decision.
-		isSure := m.ArrivedAt != 0 || j.countTicks(i, x) > 1
+		// The pupil was at school, and the code is not corrected to Absent. Skipping is certain unless a request for
+		// leave awaits a decision. Earlier editions also need a check-in, or "present" or "late" in two forms.
+		isSure := j.Edition(x.Day) >= EvidenceEdition || m.ArrivedAt != 0 || j.countTicks(i, x) > 1
 		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.JudgeInput, s, Requested) != 0}
 	case Sick <= m.Code && m.Code <= OnDuty:
 		// The session's code is Sick, Excused or OnDuty.
@@ -146,8 +146,8 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 }
 
 // countTicks returns the number of roll calls and lessons that marked the pupil present or late. A corrected code
-// counts as the roll call. countTicks reads the lessons' lists, because a mark that repeats what is already known is
-// not stored as an observation.
+// counts as the roll call. countTicks reads the lessons' lists, because earlier releases stored no observation
+// for a mark that repeated another.
 func (j *judge) countTicks(i int, x missedLesson) (n int) {
 	isInRoll := func(o Observed) bool { return o.IsTick() && o.LessonID == 0 }
 	if j.near[i].fix.Code != 0 || slices.ContainsFunc(j.observed(i), isInRoll) {

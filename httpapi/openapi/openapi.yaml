@@ -6368,8 +6368,7 @@ components:
                 type: boolean
                 description: >-
                   True if the code is uncertain; otherwise omitted. skipped is uncertain while a leave request is
-                  pending, or if a single observation is the only evidence that the pupil was at school. absent is
-                  uncertain while the day's attendance code is unknown. Both are uncertain if a pending offline check-in
+                  pending, and absent while the day's code is unknown. Both are uncertain if a pending offline check-in
                   would change them.
         is_roll: {type: boolean, description: True if this request also stored a roll call; otherwise omitted.}
         incomplete: {$ref: '#/components/schemas/Incomplete'}

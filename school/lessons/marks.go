@@ -114,7 +114,8 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 }
 
 // skipped returns the marks of the pupils who have certainly skipped a lesson. The day's other lessons can only excuse
-// or confirm a skip, so it reads them only for a pupil who otherwise counts as having skipped.
+// a skip or, in a month of an earlier edition, confirm it. So it reads them only for a pupil who otherwise counts as
+// having skipped.
 func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 	for _, id := range l.Missing {
 		p, err := m.read(id, l.Day)

@@ -99,6 +99,7 @@ var cases = []struct {
 	// Roll calls, lessons and notes together
 	{"ticked in every lesson", of(10), works + "07:19 L1 a=H; 08:49 L2; 10:34 L3; 30:30", "a: H L1=H L3=H"},
 	{"ticked after the message", of(10), works + "08:49 L2 a=H; 15:00", "a: H told retracted"},
+	{"no gate, and skips two lessons", of(8), "07:10 roll all; 07:19 L1 a=A; 08:49 L2 a=A; 15:00", "a: H L1=B L2=B"},
 	{"lessons alone take the day", of(8), "07:19 L1 all a=A; 08:49 L2; 15:00", "a: A L2=A told; b: H"},
 	{"one tap in an empty roll", of(30), "07:15 roll a=H; 08:01", "b: ?; asks"},
 	{"two doctor's notes, and a dead kiosk", of(30), "06:50 in d-q; 06:51 silent; 30:30 leave b-c S; 31:00",
@@ -146,7 +147,7 @@ var cases = []struct {
 	{"All present at a working gate", of(30), works + "07:19 L1 all; 07:25 roll all; 15:00", "a: A L1=A told"},
 	{"All present after a careful roll", of(30), "07:10 roll all a=A; 07:19 L1 all; 15:00", "a: A L1=A told"},
 	{"All present, then careful teachers (a limit)", of(30), "07:10 roll all; 07:19 L1 a=A; 08:49 L2 a=A; 09:00",
-		"a: H L1=B? inside look"},
+		"a: H L1=B inside look"},
 	{"and the homeroom teacher: Did not come", of(30), "07:10 L1 all; 08:49 L2 a=A; 09:00 roll a=never; 09:05",
 		"a: A L2=A told"},
 	{"a wrong tick in the roll, taken back", of(30), "07:10 roll all; 07:12 roll a=never; 07:30 in a; 15:00", "a: T"},
