@@ -416,7 +416,7 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "check_in Session": true, "check_in OnlineAt": true,
 		"check_in FromOutside": true, "check_in InDoubt": true,
 		"put_fact Seq": true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
-		"replace_secrets Users": true, "replace_secrets Seed": true,
+		"replace_secrets Users": true, "replace_secrets Seed": true, "upload IsMisdated": true,
 	}
 	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason", "Observations"} { // derived
 		added["put_roll "+field] = true

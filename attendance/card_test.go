@@ -109,7 +109,7 @@ func TestGateExpectsDeparturesAroundTheEndOfEachSession(t *testing.T) {
 func TestLargestCommandsOfMachinesFit(t *testing.T) {
 	lines := slices.Repeat([]MachineLine{{strings.Repeat("9", MaxPIN), MaxMillis, Out}}, MaxMachineLines)
 	longest := strings.Repeat("x", MaxKey)
-	upload := Upload{lines, strings.Repeat("9", MaxStamp), Memory{1 << 63, MemoryRewound, true}}
+	upload := Upload{lines, strings.Repeat("9", MaxStamp), Memory{1 << 63, MemoryRewound, true}, true}
 	for _, b := range []Body{upload, DecideLines{1 << 63, true, lines, -MaxMillis}} {
 		c := Command{Principal: Principal{DevicePrincipal, 1 << 63}, Key: longest, Node: longest, Body: b}
 		if _, err := c.Size(); err != nil {

@@ -498,6 +498,7 @@ func validBody(t *rapid.T, op Op) Body {
 		if anyBool(t) {
 			b.Memory = Memory{validID(t), MemoryStage(rapid.IntRange(0, 3).Draw(t, "stage")), anyBool(t)}
 		}
+		b.IsMisdated = anyBool(t)
 		return b
 	case OpDecideLines:
 		b := DecideLines{MachineID: validID(t), Accept: anyBool(t), Lines: validLines(t)}

@@ -159,6 +159,17 @@ type Upload struct {
 	// Memory replaces the stored request state, unless it is zero or an earlier stage of the same request.
 	// MemoryRewound and later stages clear the stored stamp.
 	Memory Memory
+	// IsMisdated means that the machine had delivered all lines up to a later time, so its clock was slow.
+	IsMisdated bool
+}
+
+// IsNew implements [NewBody].
+func (b Upload) IsNew() bool { return b.IsMisdated }
+
+// Reduced implements [ReducibleBody]. The lines still await approval, but like any other old lines.
+func (b Upload) Reduced() Body {
+	b.IsMisdated = false
+	return b
 }
 
 // DecideLines is the command that accepts or discards lines that await approval, and removes them from the machine's

@@ -151,7 +151,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		lines, err := linesOf(m.Lines)
 		memory := Memory{Request: m.MemoryRequest, Stage: MemoryStage(m.MemoryStage), AccessControl: m.AccessControl}
-		return Upload{Lines: lines, Stamp: m.Stamp, Memory: memory}, err
+		return Upload{Lines: lines, Stamp: m.Stamp, Memory: memory, IsMisdated: m.Misdated}, err
 	}),
 	OpDecideLines: decoder(func(m *pb.DecideLines) (Body, error) {
 		lines, err := linesOf(m.Lines)
@@ -355,7 +355,7 @@ func (b DeleteFact) wire() message {
 
 func (b Upload) wire() message {
 	return &pb.Upload{
-		Lines: wireLines(b.Lines), Stamp: b.Stamp,
+		Lines: wireLines(b.Lines), Stamp: b.Stamp, Misdated: b.IsMisdated,
 		MemoryRequest: b.Memory.Request, MemoryStage: uint32(b.Memory.Stage), AccessControl: b.Memory.AccessControl,
 	}
 }

@@ -49,7 +49,8 @@ func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 		if a.KnowsLine(token.ID, key) {
 			continue
 		}
-		if err := a.OpenLine(token.ID, store.WaitingLine{MachineLine: line, Key: key, Received: a.Meta().Clock}); err != nil {
+		waiting := store.WaitingLine{MachineLine: line, Key: key, Received: a.Meta().Clock, IsMisdated: b.IsMisdated}
+		if err := a.OpenLine(token.ID, waiting); err != nil {
 			return attendance.NoReason, err
 		}
 	}

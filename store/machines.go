@@ -78,9 +78,18 @@ type WaitingLine struct {
 	attendance.MachineLine
 	Key      string            // identifies the line, and begins with its time
 	Received attendance.Millis // time of the upload, by the replicated clock
+	// IsMisdated means that a slow clock has dated the line; see [attendance.Upload].
+	IsMisdated bool
 }
 
-func (l *WaitingLine) fields() []any { return []any{&l.PIN, &l.Wall, (*uint8)(&l.Kind), &l.Received} }
+// fields returns the fields of a row. Only the row of a misdated line has that flag, which older releases lack.
+func (l *WaitingLine) fields(withFlag bool) []any {
+	fields := []any{&l.PIN, &l.Wall, (*uint8)(&l.Kind), &l.Received}
+	if withFlag {
+		return append(fields, &l.IsMisdated)
+	}
+	return fields
+}
 
 // CameAhead reports whether the line was dated more than the duplicate window, p.Window, in the future when it was
 // received.
@@ -93,7 +102,10 @@ func keyLine(machine uint64, key string) []byte { return append(keySeq(machine),
 
 func decodeLine(k, v []byte) (WaitingLine, error) {
 	l := WaitingLine{Key: string(k[idLen:])}
-	if err := attendance.DecodeRow(v, l.fields()...); err != nil {
+	if attendance.DecodeRow(v, l.fields(false)...) == nil {
+		return l, nil
+	}
+	if err := attendance.DecodeRow(v, l.fields(true)...); err != nil {
 		return l, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketBundles, err)
 	}
 	return l, nil
@@ -193,7 +205,7 @@ func (r *ReadTx) hasPrefix(bucket, prefix []byte) bool {
 // OpenLine adds a line to the bundle of a machine. The line must be new.
 func (t *Tx) OpenLine(machine uint64, l WaitingLine) error {
 	return errors.Join(
-		t.put(bucketBundles, keyLine(machine, l.Key), attendance.EncodeRow(l.fields()...)),
+		t.put(bucketBundles, keyLine(machine, l.Key), attendance.EncodeRow(l.fields(l.IsMisdated)...)),
 		t.changeMachine(machine, func(m *Machine) { m.Waiting++ }),
 	)
 }

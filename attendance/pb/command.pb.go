@@ -2311,6 +2311,7 @@ type Upload struct {
 	MemoryRequest uint64                 `protobuf:"varint,3,opt,name=memory_request,json=memoryRequest,proto3" json:"memory_request,omitempty"` // 0 leaves it and the next two as they are; since level 14
 	MemoryStage   uint32                 `protobuf:"varint,4,opt,name=memory_stage,json=memoryStage,proto3" json:"memory_stage,omitempty"`
 	AccessControl bool                   `protobuf:"varint,5,opt,name=access_control,json=accessControl,proto3" json:"access_control,omitempty"`
+	Misdated      bool                   `protobuf:"varint,6,opt,name=misdated,proto3" json:"misdated,omitempty"` // since level 20
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2376,6 +2377,13 @@ func (x *Upload) GetMemoryStage() uint32 {
 func (x *Upload) GetAccessControl() bool {
 	if x != nil {
 		return x.AccessControl
+	}
+	return false
+}
+
+func (x *Upload) GetMisdated() bool {
+	if x != nil {
+		return x.Misdated
 	}
 	return false
 }
@@ -3194,13 +3202,14 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x04Line\x12\x10\n" +
 	"\x03pin\x18\x01 \x01(\tR\x03pin\x12\x17\n" +
 	"\awall_ms\x18\x02 \x01(\x03R\x06wallMs\x12\x12\n" +
-	"\x04type\x18\x03 \x01(\rR\x04type\"\xb5\x01\n" +
+	"\x04type\x18\x03 \x01(\rR\x04type\"\xd1\x01\n" +
 	"\x06Upload\x12$\n" +
 	"\x05lines\x18\x01 \x03(\v2\x0e.hadir.v1.LineR\x05lines\x12\x14\n" +
 	"\x05stamp\x18\x02 \x01(\tR\x05stamp\x12%\n" +
 	"\x0ememory_request\x18\x03 \x01(\x04R\rmemoryRequest\x12!\n" +
 	"\fmemory_stage\x18\x04 \x01(\rR\vmemoryStage\x12%\n" +
-	"\x0eaccess_control\x18\x05 \x01(\bR\raccessControl\"\x85\x01\n" +
+	"\x0eaccess_control\x18\x05 \x01(\bR\raccessControl\x12\x1a\n" +
+	"\bmisdated\x18\x06 \x01(\bR\bmisdated\"\x85\x01\n" +
 	"\vDecideLines\x12\x1d\n" +
 	"\n" +
 	"machine_id\x18\x01 \x01(\x04R\tmachineId\x12\x16\n" +

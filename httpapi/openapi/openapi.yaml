@@ -3814,8 +3814,8 @@ paths:
                   type: integer
                   description: >-
                     Time correction in minutes, negative for a fast clock. If it is set, only the lines with an
-                    impossible time are accepted, with this offset added. 0 accepts future-dated lines unchanged, once
-                    their time has passed.
+                    impossible time or from a slow clock are accepted, with this offset added. 0 accepts them
+                    unchanged, once their time has passed.
                   examples: [-60]
                 shift_all:
                   type: boolean

@@ -66,20 +66,26 @@ func newSchool(base *schooltest.School) *school {
 	return s
 }
 
+// call sends a request of the machine, and returns the body of the response.
+func (s *school) call(method, endpoint, query string, body io.Reader) (string, error) {
+	routes := s.handlers.Routes()
+	route := routes[slices.IndexFunc(routes, func(r auth.Route) bool { return r.Method == method })]
+	config := web.Config{Clock: s.Clock, Rand: rand.Reader, Log: discard}
+	response := httptest.NewRecorder()
+	request := httptest.NewRequest(method, "/iclock/"+endpoint+"?SN="+serial+"&"+query, body)
+	r := config.NewRequest(response, request, func(int) error { return nil })
+	r.Match(map[string]string{"name": endpoint}, route.MaxBody)
+
+	err := route.Do(&auth.Request{Request: r})
+	return response.Body.String(), err
+}
+
 // upload sends a body. Without an error, the machine has received OK.
 func (s *school) upload(query string, body io.Reader) error {
 	s.T.Helper()
-	routes := s.handlers.Routes()
-	route := routes[slices.IndexFunc(routes, func(r auth.Route) bool { return r.Method == http.MethodPost })]
-	config := web.Config{Clock: s.Clock, Rand: rand.Reader, Log: discard}
-	response := httptest.NewRecorder()
-	request := httptest.NewRequest(route.Method, "/iclock/cdata?SN="+serial+"&"+query, body)
-	r := config.NewRequest(response, request, func(int) error { return nil })
-	r.Match(map[string]string{"name": "cdata"}, route.MaxBody)
-
-	err := route.Do(&auth.Request{Request: r})
-	if (err == nil) != strings.HasPrefix(response.Body.String(), "OK") {
-		s.T.Errorf("response %q with error %v", response.Body, err)
+	response, err := s.call(http.MethodPost, "cdata", query, body)
+	if (err == nil) != strings.HasPrefix(response, "OK") {
+		s.T.Errorf("response %q with error %v", response, err)
 	}
 	return err
 }

@@ -73,6 +73,7 @@ func (h Handlers) serve(r *auth.Request) error {
 
 	body, err := readBody(r)
 	if err != nil {
+		h.Machines.NoteBacklog(r.Device.Serial) // The machine sends those lines again.
 		return err
 	}
 	response, err := h.dispatch(r, body)

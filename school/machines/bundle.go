@@ -29,7 +29,7 @@ type Obstacle uint8
 // The obstacles.
 const (
 	None       Obstacle = iota
-	WrongTime           // it is dated later than it arrived, or before the school years that are kept
+	WrongTime           // it is misdated, dated later than it arrived, or before the school years that are kept
 	NoHolder            // no user has its PIN
 	OwnLine             // it is the signed-in administrator's own check-in, so another one must accept it
 	Unreadable          // the machine has sent text that cannot be parsed
@@ -86,6 +86,8 @@ func (x examiner) shift(l Line, by attendance.Millis) Line {
 	switch _, isUnreadable := l.Unreadable(); {
 	case isUnreadable:
 		l.Obstacle = Unreadable
+	case l.IsMisdated && by == 0:
+		l.Obstacle = WrongTime
 	// The machine's clock may be ahead by up to p.Window. Check-ins before meta.Floor may have been deleted.
 	case l.At > l.Received+p.Window || !p.CanAccept(attendance.Level, l.At, x.Now(), meta.Floor):
 		l.Obstacle = WrongTime
@@ -110,7 +112,8 @@ type Decision struct {
 	ReceivedSince attendance.Millis // lines that arrived earlier stay
 	ReceivedUntil attendance.Millis // lines that arrived later stay; 0 for now
 	// Shift is the time correction, in minutes. If it is set, the decision covers only the lines with the obstacle
-	// WrongTime, or with ShiftAll all lines. A Shift of 0 accepts future-dated lines whose time has come.
+	// WrongTime, or with ShiftAll all lines. A Shift of 0 accepts misdated lines at their own times, and future-dated
+	// lines whose time has come.
 	Shift    *int
 	ShiftAll bool // Shift also applies to the lines whose time is plausible
 }
@@ -149,7 +152,7 @@ func (d Decision) covers(x examiner, l Line) bool {
 		return false
 	}
 	// Any line can be discarded. A correction without ShiftAll is meant only for lines with a wrong time. If that
-	// correction is 0, a future-dated line is treated as if it had just arrived.
+	// correction is 0, the time is confirmed, so a future-dated line is treated as if it had just arrived.
 	switch {
 	case !d.Accept:
 		return true
@@ -157,7 +160,7 @@ func (d Decision) covers(x examiner, l Line) bool {
 	case l.Obstacle != WrongTime:
 		return false
 	case *d.Shift == 0:
-		l.Received = x.Now()
+		l.Received, l.IsMisdated = x.Now(), false
 	}
 	return x.shift(l, d.shift()).Obstacle == None
 }

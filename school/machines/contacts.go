@@ -42,6 +42,10 @@ type Contact struct {
 	Stranger Finding // a request from outside its network; Text is the sender's address
 	Denied   Finding // it refused a person at its door; Text is the event's code, or "" after a later check-in
 	Table    Finding // an unreadable upload; Text is the name of the uploaded table
+
+	Backlog Finding    // it has sent old lines, or was about to
+	Steady  Connection // its last connection that was long enough to deliver a backlog
+	current Connection // its last connection to this node
 }
 
 // Finding is a condition that a node has observed at a machine, such as a wrong clock.
@@ -64,6 +68,11 @@ func (c Contact) merge(other Contact) Contact {
 	}
 	c.Clock, c.Stranger = later(c.Clock, other.Clock), later(c.Stranger, other.Stranger)
 	c.Denied, c.Table = later(c.Denied, other.Denied), later(c.Table, other.Table)
+	c.Backlog = later(c.Backlog, other.Backlog)
+	if other.Steady.Until >= c.Steady.Until {
+		c.Steady = other.Steady
+	}
+	c.current = cmp.Or(other.current, c.current)
 	return c
 }
 

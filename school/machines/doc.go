@@ -15,6 +15,7 @@
 //	it first arrived future-dated, and now arrives at that time   check it in; see areReal
 //	it is already decided, or in the bundle                       drop it
 //	its time is unreadable, too old, or in the future             add it to the bundle
+//	the machine was caught up after its time; see backlog.go      add it to the bundle, as misdated
 //	it is from an earlier day, and its PIN has no valid holder    add it to the bundle
 //	otherwise                                                     check it in at its own time
 //
@@ -31,5 +32,6 @@
 //
 // # Trade-offs
 //
+//   - A slow clock is detected only after the machine has polled without a backlog, since the nodes started.
 //   - Bundles are written and decided in small sequential commands, so that they do not block live check-ins.
 package machines

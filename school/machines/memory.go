@@ -92,6 +92,7 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 	case request.Stage != attendance.MemoryRepeated:
 		return machine.Stamp, nil
 	}
+	m.NoteBacklog(machine.Serial)
 	return "", nil
 }
 
@@ -107,10 +108,13 @@ func (m *Machines) UseAccessControl(ctx context.Context, c *access.Caller) error
 // Command serves the poll of a machine. It returns the request for which the machine must get a command now, or the
 // zero value.
 func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
-	request, err := pending(ctx, c)
+	machine, err := findCaller(ctx, c)
 	if err != nil {
 		return attendance.Memory{}, err
 	}
+	m.notePoll(machine)
+
+	request := machine.pending()
 	if request.Stage == attendance.MemoryRewound {
 		request.Stage = attendance.MemoryRepeated
 		// The command waits until this stage is stored. Otherwise the next handshake could get a stamp, and the
@@ -122,27 +126,26 @@ func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Me
 	return request, nil
 }
 
-// pending returns the request of the calling machine if that request waits for the result of a command, or else the
-// zero value.
-func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
-	machine, err := findCaller(ctx, c)
-	if err != nil {
-		return attendance.Memory{}, err
-	}
-	stage := machine.Request.Stage
+// pending returns the machine's request if that request waits for the result of a command, or else the zero value.
+func (m Machine) pending() attendance.Memory {
+	stage := m.Request.Stage
 	waits := stage == attendance.MemoryWanted || stage == attendance.MemoryRewound || stage == attendance.MemoryRepeated
 	if !waits {
-		return attendance.Memory{}, nil
+		return attendance.Memory{}
 	}
-	return machine.Request, nil
+	return m.Request
 }
 
 // Confirm records the result that a machine reports for the command with an id. It ignores the id of any other request.
 // After a handshake, even a failure ends the request, because the machine has already received the stamp 0.
 func (m *Machines) Confirm(ctx context.Context, c *access.Caller, id uint64, succeeded bool) error {
-	request, err := pending(ctx, c)
-	if err != nil || id == 0 || request.Request != id {
+	machine, err := findCaller(ctx, c)
+	if err != nil {
 		return err
+	}
+	request := machine.pending()
+	if id == 0 || request.Request != id {
+		return nil
 	}
 	switch {
 	case request.Stage >= attendance.MemoryRewound:

@@ -29,7 +29,17 @@ type checkIn struct {
 
 // Upload stores the new lines of a machine, and then its stamp. After an error the machine sends them again.
 func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attendance.MachineLine, stamp string) error {
+	d, err := m.checkDates(ctx, c, lines)
+	if err != nil {
+		return err
+	}
+	if d.hasBacklog {
+		m.NoteBacklog(c.Device.Serial)
+		defer m.NoteBacklog(c.Device.Serial) // A large upload takes minutes, and the next one may follow it.
+	}
+
 	var u sorted
+	var clock Finding
 	var before Machine
 	var resendProof attendance.Memory
 	// Divide the lines, and see whether they prove that the machine is resending its log as requested.
@@ -37,23 +47,29 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 		if before, err = Find(s.ReadTx, c.Device.ID); err != nil {
 			return err
 		}
-		if resendProof, err = takenBy(s, before, lines); err == nil {
-			u, err = sortLines(s, *c.Device, lines)
+		if resendProof, err = takenBy(s, before, lines); err != nil {
+			return err
 		}
+		if clock, err = readClock(s, *c.Device, lines); err != nil {
+			return err
+		}
+		u, err = sortLines(s, *c.Device, d)
 		return err
 	}); err != nil {
 		return err
 	}
 	// Record the error of the machine's clock, and store the lines.
-	m.AddFindings(Contact{Serial: c.Device.Serial, Clock: u.clock})
+	m.AddFindings(Contact{Serial: c.Device.Serial, Clock: clock})
 	for _, line := range u.recent {
 		req := checkin.Request{Body: line.body, Key: line.key, Received: m.Clock.Now()}
 		if _, err := m.CheckIns.CheckIn(ctx, c, req); err != nil {
 			return err
 		}
 	}
-	if err := addToBundle(ctx, c, u.old); err != nil {
-		return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
+	for _, all := range []attendance.Upload{{Lines: u.old}, {Lines: d.misdated, IsMisdated: true}} {
+		if err := addToBundle(ctx, c, all); err != nil {
+			return fmt.Errorf("cannot add lines to the bundle of machine %d: %w", c.Device.ID, err)
+		}
 	}
 	// Ending the request for the log clears the stored stamp.
 	if resendProof.Request != 0 && m.advance(ctx, c, resendProof) {
@@ -74,9 +90,9 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 
 // addToBundle adds the lines that hadir does not know yet to the machine's bundle. It works in small steps, because one
 // large lookup or command would delay check-ins.
-func addToBundle(ctx context.Context, c *access.Caller, old []attendance.MachineLine) error {
-	for len(old) > 0 {
-		var command attendance.Upload
+func addToBundle(ctx context.Context, c *access.Caller, all attendance.Upload) error {
+	for old := all.Lines; len(old) > 0; {
+		command := attendance.Upload{IsMisdated: all.IsMisdated}
 		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 			for ; len(old) > 0 && len(command.Lines) < linesPerStep; old = old[1:] {
 				line, isKnown, err := lookUp(s.ReadTx, *c.Device, old[0])
@@ -114,19 +130,15 @@ func lookUp(
 type sorted struct {
 	recent []checkIn                // to be checked in now
 	old    []attendance.MachineLine // for the bundle; some may be known
-	clock  Finding                  // the error of the machine's clock; see readClock
 }
 
-// sortLines divides the lines of an upload into check-ins and lines for the bundle. It drops the repeated lines, and
-// the plausible lines that hadir already knows.
-func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (u sorted, err error) {
-	if u.clock, err = readClock(s, machine, lines); err != nil {
-		return u, err
-	}
+// sortLines divides d.others into check-ins and lines for the bundle. It drops the repeated lines, and the plausible
+// lines that hadir already knows.
+func sortLines(s *access.Scope, machine attendance.Token, d dated) (u sorted, err error) {
 	var again []checkIn               // lines that first arrived future-dated
 	var rest []attendance.MachineLine // the other known lines
 	seen := make(map[string]bool)
-	for _, line := range lines {
+	for _, line := range d.others {
 		at := s.Params().Zone.Instant(line.Wall)
 		waits, err := needsPerson(s, line, at)
 		if err != nil {
@@ -166,7 +178,7 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 		}
 	}
 
-	isReal, err := areReal(s, machine, again, slices.Concat(rest, u.old))
+	isReal, err := areReal(s, machine, again, slices.Concat(rest, u.old, d.misdated))
 	if err != nil {
 		return sorted{}, err
 	}

@@ -690,8 +690,8 @@ func (w *writer) machines() {
 	w.mustDo(admin, "", add)
 }
 
-// wrongClock covers a request for the memory, a PIN with zeros, a time correction, and a discarded line from the
-// future.
+// wrongClock covers a request for the memory, a PIN with zeros, a time correction, a discarded line from the
+// future, and a misdated line.
 func (w *writer) wrongClock() {
 	hash := attendance.MachineHash("CKJF2")
 	add := attendance.PutToken{Name: "Mesin", Hash: hash[:], Scope: attendance.MachineScope, Serial: "CKJF2"}
@@ -705,6 +705,8 @@ func (w *writer) wrongClock() {
 	shift := -2 * attendance.DayMillis
 	w.mustDo(admin, "", attendance.DecideLines{MachineID: id, Accept: true, Lines: ahead[:1], Shift: shift})
 	w.mustDo(admin, "", attendance.DecideLines{MachineID: id, Lines: ahead[1:]})
+	behind := []attendance.MachineLine{{PIN: "18", Wall: w.now - attendance.DayMillis}}
+	w.mustDo(device(id), "", attendance.Upload{Lines: behind, IsMisdated: true})
 }
 
 // places covers both shapes, the evidence of a check-in and of a review, and the expiry of coordinates.

@@ -26,6 +26,9 @@ const (
 	maxGap = 2 * minute
 	// MaxDelay is the longest normal delay of a device's check-in. An older check-in is part of a backlog.
 	MaxDelay attendance.Millis = 30_000
+	// UploadPause is how long an attendance machine or a card reader must show no backlog before its next request
+	// proves that it has none. Machines upload once a minute.
+	UploadPause attendance.Millis = 75_000
 )
 
 // Heard contains the time of each device's last request, by the id of its token.

@@ -29,8 +29,6 @@ const (
 	silentAfter = 2 * minute
 	// caughtUpAfter is how long a kiosk must show no backlog before its next request proves that it has none.
 	caughtUpAfter = 10 * second
-	// uploadPause is like caughtUpAfter, but for machines, which upload once a minute, and for card readers.
-	uploadPause = 75 * second
 	// heardDays is the number of school days after its last request for which a gate counts as in use.
 	heardDays = 2
 	// usedDays is the number of school days after a class's last check-in at a gate for which the class counts as using
@@ -234,7 +232,7 @@ func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 func (g gate) isCaughtUp() bool {
 	pause := caughtUpAfter
 	if g.Scope == attendance.MachineScope {
-		pause = uploadPause
+		pause = activity.UploadPause
 	}
 	return g.heard >= max(g.backlog, g.resumed)+pause
 }
@@ -248,7 +246,7 @@ func (g gate) readerDoubts(t classCounts, now attendance.Millis) []Hold {
 	switch {
 	case g.heard < t.opens && g.CreatedAt < t.dayBegins:
 		return []Hold{{Reason: GateSilent, Name: g.Name, Since: g.heard}}
-	case g.backlog >= g.fresh && now < g.backlog+uploadPause:
+	case g.backlog >= g.fresh && now < g.backlog+activity.UploadPause:
 		return []Hold{{Reason: GateDraining, Name: g.Name}}
 	}
 	return nil
