@@ -105,7 +105,7 @@ const (
 // Level 20 is not released yet.
 const (
 	// ReceiptLevel makes a check-in count at the earliest time at which any node received it (Tap.CopyOf). A retry may
-	// differ in CheckIn.Offline.
+	// differ in CheckIn.Offline. Retries and time corrections follow a check-in that was decided again at its own time.
 	ReceiptLevel = 20
 	// LessonReportLevel lets a lesson retract its [LeaveReport]. A note makes a report redundant only if it covers half
 	// of the lesson.

@@ -505,3 +505,34 @@ func TestCheckInCountsAtItsEarliestReceipt(t *testing.T) {
 		}
 	})
 }
+
+// A wrong clock dates a record and its duplicate. A copy of the duplicate then has the record decided again.
+func TestTimeCorrectionFollowsARecordThatACopyHasDecidedAgain(t *testing.T) {
+	m := newMorning(t)
+	m.setTime("06:50:00")
+	wrong := m.setClockWrong(-20 * aMinute)
+	m.propose("n2", "k", m.arrival(), m.at("07:29:00"))
+	m.propose("n2", "other", m.arrival(), m.at("07:26:00"))
+	wrong.correct()
+
+	m.propose("n1", "other", m.arrival(), m.at("06:20:00"))
+	m.wantRecords(m.at("06:20:00"), m.at("07:29:00"))
+	wrong.carryOut()
+	m.wantRecords(m.at("06:20:00"), m.at("07:49:00"))
+	m.wantAnswer(m.at("07:49:00"))
+}
+
+func TestRetryGetsTheDecisionThatAnotherCheckInsCopyHasCaused(t *testing.T) {
+	for name, keys := range map[string][2]string{"record": {"k", "other"}, "duplicate": {"other", "k"}} {
+		t.Run(name, func(t *testing.T) {
+			m := newMorning(t)
+			received := map[string]attendance.Millis{"k": m.at("07:29:00"), "other": m.at("07:26:00")}
+			for _, key := range keys {
+				m.propose("n2", key, m.arrival(), received[key])
+			}
+			m.propose("n1", "other", m.arrival(), m.at("07:09:00"))
+			m.wantRecords(m.at("07:09:00"), m.at("07:29:00"))
+			m.wantAnswer(m.at("07:29:00"))
+		})
+	}
+}

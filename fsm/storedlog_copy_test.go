@@ -26,6 +26,35 @@ func TestStoredLogBindsAKeyToTheOfflineMark(t *testing.T) {
 	})
 }
 
+func TestStoredLogRepeatsTheDuplicateOfAWithdrawnRecord(t *testing.T) {
+	wantRuleChange(t, attendance.ReceiptLevel, "duplicate", "accepted", func(level uint32) any {
+		c := newGateAt(t, level)
+		wrong := c.setClockWrong(-anHour / 2)
+		c.propose("n1", "other", arrivalOf(2), c.now)
+		wrong.shift.Last, wrong.shift.Until = c.meta().Seq, c.now+1
+		c.propose("n1", "k", arrivalOf(2), c.now)
+		c.now += anHour
+		wrong.carryOut()
+		return c.propose("n1", "k", arrivalOf(2), c.now).Status
+	})
+}
+
+// The first correction cannot move the record into the future, so it decides the record again at the same time.
+func TestStoredLogSkipsARecordThatWasDecidedAgain(t *testing.T) {
+	wantRuleChange(t, attendance.ReceiptLevel, "false", "true", func(level uint32) any {
+		c := newGateAt(t, level)
+		wrong := c.setClockWrong(-aMinute)
+		first := c.propose("n1", "k", arrivalOf(2), c.now+1_000)
+		wrong.shift.Last, wrong.shift.Until = first.Seq, c.now+1
+		c.now -= 1_000
+		wrong.carryOut()
+
+		c.now += anHour
+		wrong.carryOut()
+		return c.arrivals(2)[0] == first.At+aMinute
+	})
+}
+
 // The result is the number of check-ins that attendance codes use, so that past days keep their codes.
 func TestStoredLogIgnoresADuplicateAfterADeparture(t *testing.T) {
 	wantRuleChange(t, attendance.ReversalLevel, "2", "3", func(level uint32) any {

@@ -23,6 +23,8 @@ type Copies struct {
 	HadReview bool // a decision has opened a review
 	IsShifted bool // a time correction has moved the check-in
 	hasCopy   bool // a further copy has an event
+	// isRedecided means that First counted, and was decided again at its own time, because a record was withdrawn.
+	isRedecided bool
 }
 
 // Counts reports whether the check-in is a record or a duplicate.
@@ -44,6 +46,9 @@ func (r *ReadTx) Copies(first uint64) (Copies, error) {
 		}
 
 		c.IsShifted = c.IsShifted || isShiftOf(c.Standing, e)
+		if c.Standing.Seq == first && c.Counts() {
+			c.isRedecided = tapTime(e) == tapTime(c.First)
+		}
 		c.Standing = e
 		c.HadReview = c.HadReview || e.Type == attendance.TapReview
 		if seq == first {
@@ -95,16 +100,17 @@ func (r *ReadTx) IsCopyOfRecord(copyOf, record uint64) (bool, error) {
 }
 
 // KeyOutcome returns the outcome for a request whose idempotency key has the decision seq. That is the outcome of this
-// event, unless an earlier copy of a check-in has changed it.
+// event, unless an earlier copy of a check-in has changed it, or the check-in was decided again at the same time.
 func (r *ReadTx) KeyOutcome(seq uint64) (attendance.Outcome, error) {
-	if len(r.Trail(seq, 0, 1)) == 0 {
+	if _, isReplaced := r.ResolvedBy(seq); !isReplaced && len(r.Trail(seq, 0, 1)) == 0 {
 		return r.Outcome(seq)
 	}
 	c, err := r.Copies(seq)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if !c.hasCopy {
+	isChanged := c.hasCopy || c.isRedecided && r.meta.Level >= attendance.ReceiptLevel
+	if !isChanged {
 		return r.OutcomeOf(c.First)
 	}
 

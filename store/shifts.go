@@ -119,18 +119,21 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 // normally the event itself. It is a later event, beyond s.Last, in two cases:
 //
 //   - seq opened a review, and the later event resolved it;
-//   - seq was a duplicate, and was decided again at the same time because another time correction withdrew its record.
+//   - the check-in was decided again at the same time, because a time correction or a copy withdrew its record.
 func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
 	e, err := r.Event(seq)
 	if err != nil {
 		return e, false, err
 	}
-	by, _ := r.ResolvedBy(seq)
-	if by > s.Last && e.Type == attendance.TapReview {
+	followsDuplicate := e.Type.IsDuplicate() && r.meta.Level >= attendance.ClockRunLevel
+	if by, _ := r.ResolvedBy(seq); by > s.Last && e.Type == attendance.TapReview {
 		if e, err = r.Event(by); err != nil {
 			return e, false, err
 		}
-	} else if by > s.Last && e.Type.IsDuplicate() && r.meta.Level >= attendance.ClockRunLevel {
+	}
+
+	followsAny := e.Type.Counts() && r.meta.Level >= attendance.ReceiptLevel
+	if by, _ := r.ResolvedBy(e.Seq); by > s.Last && (followsDuplicate || followsAny) {
 		later, err := r.Event(by)
 		if err != nil {
 			return e, false, err

@@ -85,6 +85,8 @@ var replayMutants = []mutant{
 
 	// Level 20.
 	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
+	fold("redecided-retry", "store/copies.go", "r.meta.Level >= attendance.ReceiptLevel"),
+	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
