@@ -116,7 +116,7 @@ func New(c Config) (*Live, error) {
 	var err error
 	l.hub, err = stream.New(stream.Config{
 		Node: c.Node.Name(), Source: source{c.Node}, Clock: c.Clock, Log: c.Log, Observe: newStreamMetrics(c.Metrics),
-		CheckedIn: l.progress.follow, Status: l.status, Limits: c.Limits,
+		CheckedIn: l.progress.follow, Resumed: l.progress.resume, Status: l.status, Limits: c.Limits,
 	})
 	if err != nil {
 		return nil, err

@@ -5,8 +5,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/store"
 )
 
 // progress tracks the replication and export of the newest check-ins, for users who subscribe to that progress. After a
@@ -14,8 +16,9 @@ import (
 type progress struct {
 	wake chan struct{} // wakes the goroutine of feed; buffers one signal
 
-	mu    sync.Mutex
-	fresh []followed // new check-ins, which take has yet to move to tracked
+	mu      sync.Mutex
+	fresh   []followed // new check-ins, which take has yet to move to tracked
+	resumed []uint64   // users who have resumed their stream, and whose last record is not tracked yet
 
 	tracked []followed // oldest first; only the goroutine of feed uses it
 }
@@ -39,10 +42,31 @@ func (p *progress) follow(seq, user uint64) {
 	p.fresh = append(p.fresh, followed{seq: seq, user: user})
 	p.fresh = p.fresh[max(0, len(p.fresh)-maxFollowed):]
 	p.mu.Unlock()
+	p.signal()
+}
+
+// resume starts to follow the last record of a user, whose stream may have been at another node when it was decided.
+func (p *progress) resume(user uint64) {
+	p.mu.Lock()
+	p.resumed = append(p.resumed, user)
+	p.mu.Unlock()
+	p.signal()
+}
+
+func (p *progress) signal() {
 	select {
 	case p.wake <- struct{}{}:
 	default:
 	}
+}
+
+// takeResumed returns the users who have resumed their stream since the last call.
+func (p *progress) takeResumed() []uint64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	users := p.resumed
+	p.resumed = nil
+	return users
 }
 
 // take returns all check-ins that are followed, including new ones.
@@ -66,9 +90,40 @@ type progressFrame struct {
 	Exported  []string `json:"exported"`
 }
 
+// followResumed follows the last record of each user who has resumed her stream, unless it is over a day old.
+func (l *Live) followResumed(now time.Time) {
+	users := l.progress.takeResumed()
+	if len(users) == 0 {
+		return
+	}
+	_, err := l.Node.Read(l.ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		for _, user := range users {
+			if seq := lastRecord(tx, user, attendance.MillisOf(now)); seq != 0 {
+				l.progress.follow(seq, user)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		l.Log.Debug("cannot read the last records of resumed streams", "error", err)
+	}
+}
+
+// lastRecord returns the seq of the later of a user's last arrival and last departure within a day, or 0.
+func lastRecord(tx *store.ReadTx, user uint64, now attendance.Millis) (seq uint64) {
+	for _, kind := range []attendance.Kind{attendance.In, attendance.Out} {
+		// The leader's clock may be ahead of this node's.
+		if last, _ := tx.Neighbours(user, kind, max(now, tx.Meta().Clock), attendance.DayMillis); last != nil {
+			seq = max(seq, last.Seq)
+		}
+	}
+	return seq
+}
+
 // sendProgress sends progress to the people who checked in. A check-in is tracked for followTime. Without an export
 // target, the tracking ends as soon as all nodes have applied it.
 func (l *Live) sendProgress(now time.Time) {
+	l.followResumed(now)
 	tracked := l.progress.take(now)
 	if len(tracked) == 0 {
 		return

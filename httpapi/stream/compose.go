@@ -142,6 +142,9 @@ func (c *client) resume(out *output) (bool, *closeStatus) {
 	c.started.Store(true)
 	c.markedAt.Store(int64(h.now()))
 	h.started(c)
+	if p != nil && c.sub.Topics.Has(Progress) && h.cfg.Resumed != nil {
+		h.cfg.Resumed(c.user)
+	}
 	return true, nil
 }
 

@@ -654,6 +654,24 @@ func TestProgressEnds(t *testing.T) {
 	}
 }
 
+// A phone's stream may move to this node after its check-in was decided.
+func TestResumedStreamGetsTheProgressOfTheLastRecord(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.node.set(func(n *fakeNode) {
+		n.status = func(s *cluster.Status) { s.Nodes[0].Seq, s.Nodes[1].Seq, s.Nodes[2].Seq = 1<<40, 1<<40, 0 }
+	})
+	epoch := w.subscribe(budiID, "").next("hello")["epoch"]
+	seq := w.checkInSeq(aniID, 1)
+	w.checkInSeq(budiID, 2)
+
+	ani := w.subscribe(aniID, fmt.Sprintf("topics=attendance,progress&epoch=%s&after=%v", epoch, seq))
+	ani.next("hello")
+	if f := ani.next("progress"); field(f, "data", "seq") != seq || field(f, "data", "applied_on") != 2. {
+		t.Errorf("got %s", f["text"])
+	}
+}
+
 func TestStreamsEndWithTheNode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
