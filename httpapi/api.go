@@ -273,7 +273,7 @@ func New(c Config) (*API, error) {
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
-			Outside: c.Outside, SourceDate: c.SourceDate,
+			Jobs: c.Jobs, Copies: databases, Outside: c.Outside, SourceDate: c.SourceDate,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),

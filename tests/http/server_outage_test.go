@@ -5,8 +5,11 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/incomplete"
 )
 
@@ -61,6 +64,22 @@ func TestWarningBeginsWithoutAReload(t *testing.T) {
 		wantAbsent(t, s.open(refresh), `class="state`, "All is well")
 		wantAbsent(t, string(s.get(teacherID, refresh).body), "data-warning", `id="healthy"`)
 	}
+}
+
+func TestFailedWorkIsNotWell(t *testing.T) {
+	t.Parallel()
+	failed := &fakeJobs{jobs: []jobs.Job{{ID: jobID, Kind: "report", State: jobs.Failed}}}
+	w := newWorld(t, func(c *httpapi.Config) { c.Jobs, c.Exports = failed, &fakeExports{} })
+	page := w.englishPage("/admin", "jobs that have failed: 1.", "The export to "+copyName+" has stopped.",
+		"The database "+copyName+" has refused some events.")
+	wantAbsent(t, page, "All is well")
+	wantParts(t, headerOf(w.englishPage("/records")), `class="state warn"`)
+
+	failed.mu.Lock()
+	failed.jobs[0].State = jobs.Done
+	failed.mu.Unlock()
+	w.clock.Advance(10 * time.Second)
+	wantAbsent(t, w.englishPage("/admin"), "job_failed")
 }
 
 func TestPageFromStaleDataIsLoadedAgainAfterTheOutage(t *testing.T) {

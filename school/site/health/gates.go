@@ -4,8 +4,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync/atomic"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
@@ -30,27 +28,13 @@ type Devices interface {
 	Last(ctx context.Context) (last activity.Heard, complete bool)
 }
 
-// heardCache briefly caches the other nodes' responses, because every page that an administrator opens needs them.
-type heardCache struct{ last atomic.Pointer[heardAt] }
-
-// heardAt contains the last contact of each device, by token id, and the time at which the nodes were asked.
-type heardAt struct {
-	heard activity.Heard
-	at    time.Time
-}
-
-// get returns when each device last contacted a node. It returns nil while any node does not respond, because a device
-// that seems silent may be talking to that node.
-func (c *heardCache) get(ctx context.Context, devices Devices, now time.Time) activity.Heard {
-	const keepFor = 10 * time.Second
-	if last := c.last.Load(); last != nil && now.Sub(last.at).Abs() < keepFor {
-		return last.heard
-	}
-	heard, complete := devices.Last(ctx)
+// readHeard returns when each device last contacted a node. It returns nil while any node does not respond, because a
+// device that seems silent may be talking to that node.
+func (c *Checker) readHeard(ctx context.Context) activity.Heard {
+	heard, complete := c.Devices.Last(ctx)
 	if !complete {
-		heard = nil
+		return nil
 	}
-	c.last.Store(&heardAt{heard, now})
 	return heard
 }
 

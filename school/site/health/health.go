@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
@@ -87,17 +88,22 @@ type Checker struct {
 	Backups    *backups.Backups
 	Address    domain.Service // reports the certificates and ports of the school's URL
 	Devices    Devices
+	Jobs       Jobs
+	Copies     Copies
 	Outside    home.ListenerFunc // reports the state of the port for requests from the internet
 	SourceDate time.Time         // date of the binary's source code; zero if it is unknown
 
-	heard heardCache
+	heard cache[activity.Heard]
+	work  cache[work]
 }
 
 // Verdict returns the current health status. The result is valid even with an error, and then contains the finding
 // "unreadable".
 func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	now := c.Clock.Now()
-	v, heard := c.OfServers(), c.heard.get(ctx, c.Devices, now)
+	v := c.OfServers()
+	heard := c.heard.get(now, func() activity.Heard { return c.readHeard(ctx) })
+	errWork := v.addWork(c.work.get(now, func() work { return c.readWork(ctx) }))
 	shifted := c.Doubts().Shifted // the days that pending time corrections affect
 	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		if tx.IsHeld() { // The deletion of old data waits for an administrator's choice.
@@ -109,6 +115,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 			v.addGateway(tx, at), v.addGates(tx, heard, at), v.addHome(tx), v.addRestore(tx),
 		)
 	})
+	err = errors.Join(err, errWork)
 	if err != nil {
 		v = v.WithUnreadable()
 	}
@@ -129,7 +136,7 @@ var (
 	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
 	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{
-		"copy", "gate_silent", "gateway", "held", "no_sheet", "queued", "restored", "set_aside", "sheet",
+		"copy", "gate_silent", "gateway", "held", "job_failed", "no_sheet", "queued", "restored", "set_aside", "sheet",
 	}
 )
 
