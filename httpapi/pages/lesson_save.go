@@ -160,8 +160,8 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (refill ui.Refill, _
 	return refill, nil
 }
 
-// addOpeningFields adds the fields with which a new form opens the row of a pupil: present, missing, unknown or not part
-// of the lesson. An unchecked box is "".
+// addOpeningFields adds the fields with which a new form opens the row of a pupil: present, missing, unknown or not
+// part of the lesson. An unchecked box is "".
 func addOpeningFields(fields url.Values, id string, answer lessons.Answer) {
 	fields.Set("pick."+id, "")
 	fields.Set("why."+id, string(ui.Absent))

@@ -184,7 +184,10 @@ func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
 		{"POST /notes", `{"user_id":99,"first":"2026-11-23","code":"sick"}`, "unknown_user"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23"}`, "reason"},
 		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","clear":["all"],"reason":"x"}`, "clear"},
-		{"POST /corrections", `{"user_id":3,"date":"2026-11-20","in":"09:00","out":"08:00","reason":"x"}`, "is after out"},
+		{
+			"POST /corrections", `{"user_id":3,"date":"2026-11-20","in":"09:00","out":"08:00","reason":"x"}`,
+			"is after out",
+		},
 	} {
 		if r := s.send(adminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.body, []byte(`:"`+c[2]+`"`)) {
 			t.Errorf("%s %s: want %s: %s", c[0], c[1], c[2], r.body)
