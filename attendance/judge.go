@@ -19,10 +19,11 @@ type JudgeInput struct {
 	Records []Sighting
 	Claims  []Claim // ascending by time
 
-	Observations Observations // teachers' marks, including those derived by [RollCall.Observation]
+	Observations Observations // teachers' marks, also from [RollCall.Observation], but not from clubs
 
 	LastDays  []LastDay // days on which the person left all groups between two sessions
 	Classless DaySet    // days on which a pupil is only in clubs, and need not attend
+	IsStaff   bool      // the person is not a pupil, and so has no clubs; see [JudgeInput.IsClub]
 
 	Departments []uint64          // the groups that are not classes
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department

@@ -49,7 +49,7 @@ func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMar
 		return LessonMark{Code: code}
 	}
 
-	session, isDuring := f.SessionOf(l.Slot)
+	session, isDuring := f.SchoolSessionOf(l)
 	x := f.missed(l, session)
 	x.user, x.others = user, others
 	if session.Number == 0 {

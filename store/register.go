@@ -161,6 +161,7 @@ func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendanc
 // observations and check-ins; see facts.
 func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err error) {
 	f = g.site
+	f.IsStaff = u.Role != attendance.Student
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
 	}
@@ -221,6 +222,7 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	if f.Observations, err = g.observations(u.ID, f.Groups); err != nil {
 		return f, err
 	}
+	f.Observations = f.WithoutClubs(f.Observations)
 	// Flag the absent marks that a later restore of a backup has made unreliable.
 	if err := g.tx.markDoubted(&f); err != nil {
 		return f, err

@@ -69,6 +69,7 @@ type AgendaBoard struct {
 	// Untold lists the missing pupils whose parents have not been notified.
 	Untold  Untold
 	Classes []OwnClass
+	Clubs   []Club
 	// Teaches reports whether the teacher records attendance in lessons.
 	Teaches bool
 

@@ -34,6 +34,8 @@ type Class struct {
 	Called time.Time // time of the session's roll call; zero for none
 	// MayCall reports whether the user may take the roll call.
 	MayCall bool
+	// Club is zero unless the group keeps attendance in meetings.
+	Club Club
 
 	// Batches lists the entries of leave for many people, such as a school trip, for today and later.
 	Batches []BatchRow

@@ -57,6 +57,8 @@ var sections = map[string]string{
 	"Weeks":          "counsellor#attendance-by-week",
 	"FindPupil":      "counsellor#find-a-pupil",
 
+	"Meeting":         "lessons#clubs-and-dormitories",
+	"Meetings":        "lessons#clubs-and-dormitories",
 	"TeachingPage":    "lessons#teaching",
 	"Lesson":          "lessons#enter-a-lesson",
 	"Bells":           "lessons#bell-times",

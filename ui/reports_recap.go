@@ -37,6 +37,8 @@ type Recap struct {
 	TooLarge bool // the sheets are too large to download as one file
 
 	List []SheetSummary
+	// Clubs links the meetings of the clubs, which have no sheet of school days.
+	Clubs []Link
 	// School is the sum of List. It is zero unless List has the numbers of all classes.
 	School SchoolRecap
 	Sheets Papers

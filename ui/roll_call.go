@@ -20,9 +20,8 @@ type RollCall struct {
 	// Nights contains the session if it is in progress but belongs to another day, as a night shift does at 02:00.
 	Nights  []Night
 	IsTaken bool
-	// IsPupilsDepartment is set for a department with pupils, such as a dormitory. Its roll call records their school
-	// day, as that of their class does.
-	IsPupilsDepartment bool
+	// Meeting is the URL of the form that a club uses instead, or "".
+	Meeting string
 
 	// Obstacle is why the form cannot be saved, such as "too_old", or "".
 	Obstacle string

@@ -3039,9 +3039,10 @@ paths:
         get the flag not_in_class. With marks or all_present, the roll call also sets attendance codes, for today or an
         earlier day, and changes only the members that it covers. It is stored atomically with its observations, notes
         and corrections. With only missing, it marks no one present, and confirms as absent all members who have not
-        been seen at school.
+        been seen at school. A department's roll call omits the pupils with a class whose hours it does not set. A
+        department with only such pupils is a club, and enters its meetings with POST /lessons.
       x-access: {teacher: group, admin: all}
-      x-problems: [unknown_group, month_closed, fact_changed, too_many, partly_done]
+      x-problems: [unknown_group, group_is_club, month_closed, fact_changed, too_many, partly_done]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -3147,7 +3148,7 @@ paths:
           in: query
           description: >-
             Layout of the file. The view pupils has a row for each pupil and a column for each lesson, and requires
-            group_id and subject.
+            group_id.
           schema: {type: string, enum: [lessons, pupils], default: lessons}
         - name: substitutes
           in: query
@@ -3197,7 +3198,8 @@ paths:
         they head. A substitute in a department must name its head in for_id. If that head is a counsellor or
         non-teaching staff, the head must have held a lesson there within the last 60 days. The front desk may enter any
         teacher's lessons for today. A lesson with pupils can be entered from 15 minutes before its start. Marking
-        pupils present or absent affects their attendance codes for the school session, unless the month is closed.
+        pupils present or absent affects their attendance codes for the school session, unless the month is closed, or
+        the group is a club. A group's head may enter its activities even without bell times, or as non-teaching staff.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, unknown_group, too_many, erased_user, partly_done]
       parameters:

@@ -84,7 +84,7 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	if err := cmp.Or(s.readAgendaBoard(r, &d.Board), readTodaysTeaching(r, d)); err != nil {
 		return err
 	}
-	if len(d.Board.Classes) == 0 && d.Board.School == nil {
+	if len(d.Board.Classes)+len(d.Board.Clubs) == 0 && d.Board.School == nil {
 		return nil
 	}
 
@@ -303,13 +303,26 @@ const recentFor attendance.Millis = 15 * 60_000
 //   - Without a gate, the rows show the result of the roll call, so excused members keep their rows.
 //   - A member who is out during school counts as missing.
 //   - Members who have only checked in remotely come last.
+//   - The pupils of a club get no rows, because their school day belongs to their class. The club gets one instead.
 func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
 		return err
 	}
+	club, err := b.tx.Club(g.id, b.tx.Today())
+	if err != nil {
+		return err
+	}
+	if club.Meets() {
+		row, err := readClub(b.tx, roll.Group)
+		if err != nil {
+			return err
+		}
+		d.Clubs = append(d.Clubs, row)
+		roll = roll.Only(func(m register.Member) bool { return slices.Contains(club.Others, m.ID) })
+	}
 	roll, ok := roll.Counted()
-	if !ok {
+	if !ok || club.OnlyMeets(b.tx.Viewer.ID) {
 		return nil
 	}
 	absentDays, err := s.Rolls.AbsentDays(b.tx, roll)

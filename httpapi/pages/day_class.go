@@ -82,6 +82,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 			return err
 		}
 		readSession(tx, roll, d)
+		if err := readClubOfClass(tx, roll.Group, d); err != nil {
+			return err
+		}
 		return errors.Join(s.readPupils(tx, day, roll, d), readOwnGroups(tx, d), statuses.keep(tx, told))
 	})
 
@@ -171,6 +174,18 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) {
 	}
 }
 
+// readClubOfClass links the meetings of a group that is a club. They replace its roll call, unless it also has members
+// whose school day it records.
+func readClubOfClass(tx *access.Scope, g attendance.Group, d *ui.Class) error {
+	club, err := tx.Club(g.ID, tx.Today())
+	if err != nil || !club.Meets() {
+		return err
+	}
+	d.MayCall = d.MayCall && !club.OnlyMeets(tx.Viewer.ID)
+	d.Club, err = readClub(tx, g)
+	return err
+}
+
 // mayCall reports whether a group has a running session whose roll call the caller may take.
 func mayCall(tx *access.Scope, roll register.Roll) bool {
 	session := roll.Session()
@@ -182,7 +197,7 @@ func mayCall(tx *access.Scope, roll register.Roll) bool {
 // twice. Each link leads to the pupil's row in the roll call.
 func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 	for _, m := range roll.Members {
-		if m.IsDoubtful() && mayCall(tx, roll) {
+		if m.IsDoubtful() && roll.Calls(m) && mayCall(tx, roll) {
 			href := rollCallPath(roll.Group.ID, m.Session.Day, m.Session.Number)
 			all = append(all, ui.Link{Name: tx.NameInClass(m.ID, m.Name), Href: fmt.Sprint(href, "#seat-", m.ID)})
 		}

@@ -119,7 +119,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 // offerArrival adds the button "has come" to the row of a member who was marked absent in the roll call. If the school
 // has a gate (a check-in point at its entrance), the member checks in there instead.
 func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui.Pupil) {
-	if roll.NoGate && roll.CalledAt != 0 && m.Missing() && !m.IsLater && mayCall(tx, roll) {
+	if roll.NoGate && roll.CalledAt != 0 && m.Missing() && !m.IsLater && roll.Calls(m) && mayCall(tx, roll) {
 		p.ArrivesIn = roll.Group.ID
 	}
 }

@@ -25,13 +25,14 @@ var failoverRoutes = map[string][]string{
 		firstPath, checkInPath, historyPath, mePath, "/dashboard", "/groups", "/groups/{id}", rollCallRoute,
 		teachingPath, newLessonRoute, lessonRoute, dayPath, deskPath, deskPath + "/inside", recordsPath, onlinePath,
 		doubtsPath, adminPath, clusterPath, queuePath, "/assets/{name}",
+		newMeetingRoute, meetingRoute, meetingsRoute,
 		auth.KioskPath, auth.KioskPath + "/state", auth.GatePath, auth.GatePath + "/state",
 		auth.DisplayPath, auth.DisplayPath + "/state",
 	},
 	http.MethodPost: {
 		checkInPath, auth.KioskPath + "/cards", rollCallRoute, newLessonRoute, lessonRoute, lessonRoute + "/delete",
 		"/groups/{id}/arrivals", "/people/{id}/check-in", "/people/{id}/notes", "/people/{id}/sent-home",
-		"/people/{id}/messages", "/notes/{id}", "/sign-out",
+		"/people/{id}/messages", "/notes/{id}", "/sign-out", newMeetingRoute, meetingRoute, meetingRoute + "/delete",
 	},
 }
 

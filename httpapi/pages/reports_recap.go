@@ -40,7 +40,7 @@ func Language(tag string) sheet.Language {
 }
 
 // readRecap reads a single sheet, or a list of several. For the month of a staff department, it redirects to the
-// department's timesheet. It has these parameters besides the selection:
+// department's timesheet, and for a club to its meetings. It has these parameters besides the selection:
 //
 // "all" shows all sheets, for printing. "start" is the first group for which a long list shows numbers. "letters" shows
 // a department's attendance codes instead of redirecting. "sort" orders the rows for a phone.
@@ -86,8 +86,15 @@ func readRecap(r *request, d *ui.Recap) error {
 		if sel.View == recap.ReportCard && sel.GroupID == 0 { // Staff get no report card.
 			list.Sheets = slices.DeleteFunc(list.Sheets, recap.Sheet.IsOfStaff)
 		}
+		if !letters && r.status == http.StatusOK {
+			if list.Sheets, d.Clubs, err = withoutClubs(tx, list.Sheets, sel); err != nil {
+				return err
+			}
+		}
 		labels = readSheetNames(tx, list.Sheets)
-		if !all && !letters && r.status == http.StatusOK {
+		if len(list.Sheets) == 0 && len(d.Clubs) == 1 && !d.Parts.IsDivided() {
+			redirectTo = d.Clubs[0].Href
+		} else if !all && !letters && r.status == http.StatusOK {
 			redirectTo, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
 		if err == nil && len(list.Sheets) == 1 {

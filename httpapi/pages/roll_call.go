@@ -74,6 +74,9 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if err != nil {
 			return err
 		}
+		if call.Obstacle == register.OnlyMeets {
+			d.Meeting = address(newMeetingRoute, "group_id", fmt.Sprint(d.ID), "date", call.Session.Day.String())
+		}
 		if d.Conflicts, err = readConflicts(r, tx, call, overruled.openIn(call)); err != nil {
 			return err
 		}
@@ -140,8 +143,6 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
 	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
-	isPupil := func(row register.Row) bool { return row.Role == attendance.Student }
-	d.IsPupilsDepartment = call.Group.Kind == attendance.Department && slices.ContainsFunc(call.Rows, isPupil)
 	d.IsToday = isForToday(d.Values, session.Day == tx.Today() || !call.IsOver)
 	if call.Obstacle == register.BeforeFirstDay && call.FirstDay != attendance.Undecided {
 		d.FirstDay, d.IsSchoolsFirstDay = call.FirstDay.Time(), call.FirstDay == tx.Params().CountsFrom

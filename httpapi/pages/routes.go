@@ -33,6 +33,7 @@ func (s *Site) Routes() []auth.Route {
 		s.practiceRoutes(),
 		s.teachingRoutes(),
 		s.lessonRoutes(),
+		s.meetingRoutes(),
 		s.deskRoutes(),
 		s.todaysHoursRoutes(),
 		s.untakenRoutes(),

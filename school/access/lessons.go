@@ -41,26 +41,32 @@ func (s *Scope) HasLessons() bool { return s.ItemVersion(BellsItem) != 0 }
 // HasOwnLessons reports whether lessons are on, and the caller is not among the non-teaching staff.
 func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTeaching }
 
-// NeedToEnterLesson returns a problem unless lessons are on, and the caller may enter, change and delete a lesson. The
-// permission includes the names of the group's pupils and their attendance codes for that day, and nothing else about
-// them.
+// NeedToEnterLesson returns a problem unless the caller may enter, change and delete a lesson. The permission includes
+// the names of the group's pupils and their attendance codes for that day, and nothing else about them.
 //
 // On Tuesday at 08:00, any teacher may enter her own lesson in any class, back to the Tuesday before. The front desk
 // may also enter Tuesday's lessons of other teachers. In a department, such as an elective, a teacher may enter a
 // lesson only as one of its heads, or as the substitute for a head who teaches there. So other teachers cannot read the
 // members of a counselling group.
+//
+// A lesson with periods needs bell times, and so does every permission that a teacher has only as a subject teacher. An
+// activity needs none: the head of a group enters its meetings in any school, even if she does not teach.
 func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	s.MarkChecked()
-	if !s.HasLessons() {
+	if l.HasPeriods && !s.HasLessons() {
 		return ErrLessonsOff
 	}
 
 	// own contains the categories of people whom the caller may teach. It applies only to the caller's own lessons.
 	var own audience
-	if l.TeacherID == s.Viewer.ID {
+	if l.TeacherID == s.Viewer.ID && s.HasLessons() {
 		own = s.granted(teach, l.Days()).always
 	}
-	may, err := s.includesGroup(own|s.granted(changeLessons, l.Days()).always, l.GroupID)
+	reached := own | s.granted(changeLessons, l.Days()).always
+	if l.TeacherID == s.Viewer.ID && !l.HasPeriods {
+		reached |= s.granted(holdActivities, l.Days()).always
+	}
+	may, err := s.includesGroup(reached, l.GroupID)
 	if may || err != nil {
 		return err
 	}
@@ -71,7 +77,10 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 		}
 	}
 
-	if s.Viewer.NonTeaching {
+	if !s.HasLessons() && !slices.Contains(s.groups, l.GroupID) {
+		return ErrLessonsOff
+	}
+	if s.Viewer.NonTeaching && (l.HasPeriods || !slices.Contains(s.groups, l.GroupID)) {
 		return errNonTeaching
 	}
 	return errCannotTeach

@@ -23,6 +23,7 @@ var rights = [...][]right{
 	subjectTeacher: {{pupils | ownGroups, recentDays, teach}},
 	homeroomTeacher: {
 		{ownGroups, daysInGroup, ordinary | seeLessons},
+		{ownGroups, recentDays, holdActivities},
 		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
 	},
 	frontDesk: {
@@ -177,6 +178,7 @@ const (
 	tellParents                        // see and decide the messages to guardians: TellsParents
 	reissue                            // replace a pupil's card and password: Reissues, Shown
 	teach                              // enter and read own lessons: NeedToEnterLesson, SeesLessons
+	holdActivities                     // enter own lessons without periods, even without bell times: NeedToEnterLesson
 	seeLessons                         // read the lessons of any teacher: SeesLessons
 	changeLessons                      // enter the lessons of any teacher: NeedToEnterLesson
 	copyTotals                         // copy earlier totals from a paper register: ChangesEarlierTotals

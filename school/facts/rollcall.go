@@ -24,6 +24,10 @@ var rollCalls = Kind{
 	checksAdmins: true,
 }
 
+// ErrClubRoll refuses the roll call of a group that sets no member's school day.
+var ErrClubRoll = problem.New(problem.CodeClub,
+	"The group does not set its members' hours. Enter the meeting with POST /lessons, without first and last.")
+
 // readRollCall reads a new roll call from a request. The session defaults to the first of the day.
 func readRollCall(r reader, _ attendance.Content) attendance.Content {
 	call := attendance.RollCall{GroupID: r.ID("group_id"), Session: 1}
@@ -44,10 +48,17 @@ func checkRollCall(s *access.Scope, c attendance.Content) error {
 	if err := s.NeedGroup(call.GroupID); err != nil {
 		return err
 	}
+	club, err := s.Club(call.GroupID, call.Day)
+	if err != nil {
+		return err
+	}
+	if club.OnlyMeets(s.Viewer.ID) {
+		return ErrClubRoll
+	}
+
 	// Only members can be missing. That includes a person who was in the group on that day and has left it since.
 	members := attendance.Union(s.PeopleOf(call.GroupID, store.Member), s.FormerMembers(call.GroupID, call.Days()))
 	if call.Day != s.Today() {
-		var err error
 		if members, err = s.MembersDuring(call.GroupID, call.Days()); err != nil {
 			return err
 		}

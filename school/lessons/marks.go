@@ -184,7 +184,7 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 // school.
 func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
 	mark := attendance.JudgeLesson(p.facts, p.ID, l, others)
-	if _, isDuring := p.facts.SessionOf(l.Slot); mark.Code != attendance.Absent || mark.Unsure || !isDuring {
+	if _, isDuring := p.facts.SchoolSessionOf(l); mark.Code != attendance.Absent || mark.Unsure || !isDuring {
 		return mark, nil
 	}
 

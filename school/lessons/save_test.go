@@ -102,7 +102,7 @@ func TestNoteForTheOtherSessionReplacesNoRequest(t *testing.T) {
 func TestPresentMarkInAnotherRoomOverridesAnAbsentMark(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "07:20")
-	choir := Entry{GroupID: club, Date: monday.String(), First: "1", Subject: "Paduan suara"}
+	choir := Entry{GroupID: class7A, Date: monday.String(), First: "1", Subject: "Paduan suara"}
 	choir.Answers = map[uint64]Answer{ani: Present}
 	_, err := s.save(coach, choir)
 	s.Must(err)

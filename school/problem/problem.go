@@ -75,6 +75,7 @@ const (
 	CodeManyDays        Code = "too_many_days"
 	CodeLessonExists    Code = "lesson_exists"
 	CodeLessonsOff      Code = "lessons_off"
+	CodeClub            Code = "group_is_club"
 	CodePhotosOff       Code = "photos_off"
 	CodePhotoExists     Code = "photo_exists"
 	CodePhotoDeleted    Code = "photo_deleted"
@@ -125,6 +126,7 @@ var meanings = map[Code]meaning{
 	CodeNotNow:          {status: 409, title: "Not possible in the present state"},
 	CodeMonthClosed:     {status: 403, title: "The month is closed"},
 	CodeLessonsOff:      {status: 409, title: "Lessons are off"},
+	CodeClub:            {status: 409, title: "A club has meetings instead of roll calls"},
 	CodePhotosOff:       {status: 409, title: "Photos are off"},
 	CodePhotoDeleted:    {status: 410, title: "The note had a photo"},
 	CodeNotAnImage:      {status: 422, title: "The file is not a readable image"},

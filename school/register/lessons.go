@@ -214,7 +214,7 @@ func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 			continue
 		}
 		own = append(own, *x.Lesson)
-		if session, isDuring := a.Facts.SessionOf(x.Lesson.Slot); isDuring && session.Is(day, a.Session.Number) {
+		if s, isDuring := a.Facts.SchoolSessionOf(*x.Lesson); isDuring && s.Is(day, a.Session.Number) {
 			marks = append(marks, x)
 		}
 	}

@@ -102,6 +102,7 @@ type Member struct {
 
 	// These fields refer to the day of the session.
 	groups   []uint64               // the groups of which the person is a member
+	clubs    []uint64               // those of them that have no part in the person's school day
 	turnouts attendance.OwnTurnouts // what the person adds to those groups' counts of who has come
 }
 
@@ -252,6 +253,7 @@ func (all attendees) member(a Attendee) Member {
 
 	// Keep what is needed to decide later whether an absence is certain, and whether the roll call was taken.
 	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
+	m.clubs = a.Facts.Clubs(day)
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
 	if (m.Code == attendance.Absent || m.Code == attendance.Unknown) && m.Session.Number != 0 {
 		m.absence = new(a.Facts.Absence(day, m.Session.Number))

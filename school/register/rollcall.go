@@ -143,6 +143,7 @@ const (
 	BeforeFirstDay Obstacle = "before_first_day"
 	TooOld         Obstacle = "too_old"
 	MonthClosed    Obstacle = "month_closed"
+	OnlyMeets      Obstacle = "club" // the group is a club; see [store.Club]
 )
 
 var errNoSession = problem.InvalidField("date", invalid.Choice, "a day on which the group has that session")
@@ -154,6 +155,7 @@ var obstacleProblems = map[Obstacle]error{
 	TooOld: problem.Forbidden(problem.RuleRecentDays,
 		"That day is too long ago for a teacher's roll call. Ask an administrator."),
 	MonthClosed: facts.ErrClosedRoll,
+	OnlyMeets:   facts.ErrClubRoll,
 }
 
 // ReadRollCall returns the roll call of a group for one session, or an error unless the caller may act for the group on
@@ -161,7 +163,7 @@ var obstacleProblems = map[Obstacle]error{
 // that session's day, and the first session on any other day.
 //
 // The rows are the members on that day who have the session, and whose attendance the caller may correct. The caller
-// therefore has no row.
+// therefore has no row. Neither has a pupil for whom the group is only a club.
 func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint8) (RollCall, error) {
 	all := newAttendees(s, s.Now())
 	day, number, err := all.sessionOf(group, day, number)
@@ -193,6 +195,16 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 		return r, err
 	}
 	r.stored, r.IsTaken = stored.Content.(attendance.RollCall)
+
+	club, err := s.Club(group, day)
+	if err != nil {
+		return r, err
+	}
+	if club.OnlyMeets(s.Viewer.ID) {
+		r.Obstacle = OnlyMeets
+		return r, nil
+	}
+	users = attendance.Minus(users, club.Members)
 
 	if err := r.readRows(all, mine, attendance.Minus(users, []uint64{s.Viewer.ID})); err != nil {
 		return r, err

@@ -59,7 +59,7 @@ func (r Roll) TakenAt() attendance.Millis {
 
 // IsWanted reports whether a teacher still needs to take the roll call. If the school has a gate, an untaken roll call
 // is needed while any member is unknown. A class without a gate needs one as soon as the session opens, even if pupils
-// have checked in by phone, unless all members are on leave.
+// have checked in by phone, unless all members are on leave. A club never needs one.
 func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 
 // WantedSession returns the session whose roll call is wanted, or zero.
@@ -68,7 +68,7 @@ func (r Roll) WantedSession() attendance.DatedSession {
 		m := &r.Members[i]
 		// Without a gate, even a member who has checked in needs the teacher's mark. Only leave makes it unnecessary.
 		needsTeacher := m.IsUnknown() || (r.dependsOnRoll() && (m.Arrived() || m.Missing()))
-		if m.Session.Number == 0 || m.IsLater || !needsTeacher {
+		if m.Session.Number == 0 || m.IsLater || !needsTeacher || !r.Calls(*m) {
 			continue
 		}
 		if r.TakenAt() != 0 {
@@ -78,6 +78,9 @@ func (r Roll) WantedSession() attendance.DatedSession {
 	}
 	return attendance.DatedSession{}
 }
+
+// Calls reports whether the group's roll call includes a member. It omits a pupil for whom the group is only a club.
+func (r Roll) Calls(m Member) bool { return !slices.Contains(m.clubs, r.Group.ID) }
 
 // IsUntaken reports whether pages show "not taken" in place of the group's totals. If a gate has seen most members,
 // pages show the totals even though the roll call is wanted.

@@ -439,7 +439,18 @@ var probes = map[string]probe{
 	"GET /lessons/{id}":          {path: "/lessons/{group}", noOwn: true},
 	"POST /lessons/{id}":         {path: "/lessons/{group}", body: "all=1", media: formMedia, noOwn: true},
 	"POST /lessons/{id}/delete":  button("/lessons/{group}/delete", "delete=1&date="+monday),
-	"GET /teaching/journal":      {path: "/teaching/journal?group_id={group}", noOwn: true},
+
+	// The matrix has no club, so the form of a meeting leads to that of a lesson.
+	"GET /meetings/new":  {path: "/meetings/new?group_id=2&date=" + monday, want: []int{http.StatusSeeOther}},
+	"POST /meetings/new": button("/meetings/new?group_id=2", cancelledLesson),
+	"GET /meetings/{id}": {path: "/meetings/{group}", noOwn: true, want: []int{http.StatusSeeOther}},
+	"POST /meetings/{id}": { // Only a permitted caller is told what the form lacks.
+		path: "/meetings/{group}", body: "seq=1", media: formMedia, noOwn: true, want: []int{http.StatusBadRequest},
+	},
+	"POST /meetings/{id}/delete": button("/meetings/{group}/delete", "delete=1&group_id={group}&date="+monday),
+	"GET /groups/{id}/meetings":  {path: "/groups/{group}/meetings", noOwn: true},
+
+	"GET /teaching/journal": {path: "/teaching/journal?group_id={group}", noOwn: true},
 
 	"GET /api/v1/roll-calls":      {shows: `"group_id":{group},`, noOwn: true},
 	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},

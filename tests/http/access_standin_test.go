@@ -127,7 +127,8 @@ func TestHeadOfAClubRepairsSevenDaysAndNoSignedAttendanceCode(t *testing.T) {
 		}
 	}
 
-	// The club's roll call has marked Ani present, and her class has signed that.
+	// The group now sets its members' hours. Its roll call has marked Ani present, and her class has signed that.
+	s.assignHours(`"group_id":4,"replaces_class":true`, "07:00", "14:15")
 	s.must(adminID, "POST /roll-calls", `{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
 	s.must(adminID, "POST /closings", `{"month":"2026-12","group_id":1}`)
 	signed := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)

@@ -486,12 +486,3 @@ func TestBlankListsHaveTheNamesAndNoAttendanceCodes(t *testing.T) {
 		"!"+texttest.Phrase(t, "blank.all", "all classes"))
 	s.wantWords(adminID, "/class-lists", "1 Ani 2 Budi", "Attendance list · X-2", "1 Citra")
 }
-
-func TestRollCallOfPupilsInADepartmentSaysThatItCountsForSchool(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	notice := texttest.English(t, "call.department")
-	s.wantWords(adminID, fmt.Sprintf("/groups/%v/roll-call", s.addDepartment("Asrama", "3,5")), notice)
-	s.wantWords(adminID, fmt.Sprintf("/groups/%v/roll-call", s.addDepartment("Guru", "2")), "!"+notice)
-	s.wantWords(adminID, "/groups/1/roll-call", "!"+notice)
-}

@@ -109,7 +109,7 @@ func TestJournalFollowsThePermissions(t *testing.T) {
 		s.want(s.send(adminID, "GET /lessons?format=csv&"+query, ""), http.StatusNotFound, "not_found")
 	}
 	for _, query := range []string{
-		"view=pupils", "format=csv&view=pupils&group_id=1", "format=csv&view=x", "format=csv&limit=5",
+		"view=pupils", "format=csv&view=pupils&subject=IPA", "format=csv&view=x", "format=csv&limit=5",
 		"format=csv&from=2025-01-01&to=2026-11-24",
 	} {
 		s.want(s.send(adminID, "GET /lessons?"+query, ""), http.StatusBadRequest, "invalid_query")

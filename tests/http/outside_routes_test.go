@@ -54,6 +54,8 @@ var (
 		GET /groups/{id}/notes, POST /groups/{id}/notes, POST /groups/{id}/notes/choose,
 		GET /teaching, GET /lessons/new, POST /lessons/new,
 		GET /lessons/{id}, POST /lessons/{id}, POST /lessons/{id}/delete,
+		GET /meetings/new, POST /meetings/new, GET /meetings/{id}, POST /meetings/{id}, POST /meetings/{id}/delete,
+		GET /groups/{id}/meetings,
 		GET /note-batches, POST /note-batches, GET /note-batches/{id}, POST /note-batches/{id},
 
 		GET /desk, GET /desk/board, GET /desk/inside, GET /desk/inside/list, POST /desk/hours, POST /desk/hours/delete,

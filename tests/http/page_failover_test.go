@@ -228,6 +228,7 @@ func TestFailoverTokenChangesOnlyTheSchoolDay(t *testing.T) {
 	want := routeList(`POST /api/v1/checkins, POST /check-in, POST /kiosk/cards, POST /sign-out,
 		POST /groups/{id}/roll-call, POST /groups/{id}/arrivals, POST /notes/{id},
 		POST /lessons/new, POST /lessons/{id}, POST /lessons/{id}/delete,
+		POST /meetings/new, POST /meetings/{id}, POST /meetings/{id}/delete,
 		POST /people/{id}/check-in, POST /people/{id}/notes, POST /people/{id}/sent-home, POST /people/{id}/messages`)
 	var got []string
 	for _, route := range newWorld(t).api.Routes() {

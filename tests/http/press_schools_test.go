@@ -99,6 +99,8 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 	s.addMessages()
 	if hasGate {
 		s.addGateTrouble()
+	} else {
+		s.addClub()
 	}
 
 	s.setClock(livedToday, "09:10")
@@ -107,6 +109,15 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 		s.codes[scope] = fmt.Sprint(r.at("pairing_code"))
 	}
 	return s
+}
+
+// addClub adds the scouts, whom the teacher of X-1 leads, with a meeting on the day before.
+func (s *livedSchool) addClub() {
+	id := s.addDepartment("Pramuka", "3,4")
+	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", id), `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	s.must(teacherID, "POST /lessons", fmt.Sprintf(
+		`{"group_id":%v,"date":%q,"from":"15:00","until":"16:30","subject":"Pramuka","present":[3],"missing":[4]}`,
+		id, livedYesterday))
 }
 
 // withServices adds jobs, a journal, an export and a backup to the node.

@@ -194,6 +194,14 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		return err
 	}
 
+	if len(observed) > 0 {
+		f, err := tx.register.Schedule(user)
+		if err != nil {
+			return err
+		}
+		observed = f.WithoutClubs(observed)
+	}
+
 	day := c.day
 	if c.atNight {
 		f, err := c.scheduleOf(tx, user)

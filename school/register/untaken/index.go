@@ -191,8 +191,8 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// groupsOf returns the groups of the people whom an effect concerns. For example, a club's roll call can change whether
-// a pupil's attendance in class is known.
+// groupsOf returns the groups of the people whom an effect concerns. For example, the roll call of a work placement can
+// change whether a pupil's attendance in class is known.
 func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 	users, err := tx.UsersOf(effect)
 	if err != nil {

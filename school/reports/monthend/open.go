@@ -56,9 +56,11 @@ func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
 		}
 
 		roll := Roll{GroupID: group.GroupID, Name: group.Name}
+		isDepartment := slices.ContainsFunc(m.Staff, func(x recap.Sheet) bool { return x.GroupID == group.GroupID })
 		for _, row := range group.Rows {
 			people[row.ID] = true
-			if row.ID != s.Viewer.ID {
+			// A pupil's missing roll call is that of her class, even if she shares a club with staff.
+			if row.ID != s.Viewer.ID && (!isDepartment || row.Role != attendance.Student) {
 				roll.Sessions.Add(m.Days.Since, row.Days...)
 			}
 			gap, err := m.readGap(s, row)

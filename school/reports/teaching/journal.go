@@ -48,8 +48,8 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	switch {
 	case !sel.ByPupil && view != "" && view != "lessons":
 		q.Wrong("view", invalid.Choice, "lessons, pupils")
-	case sel.ByPupil && (sel.GroupID == 0 || sel.Subject == ""):
-		q.Wrong("view", invalid.Requires, "group_id, subject")
+	case sel.ByPupil && sel.GroupID == 0:
+		q.Wrong("view", invalid.Requires, "group_id")
 	}
 	return sel
 }

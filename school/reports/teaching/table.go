@@ -229,10 +229,16 @@ func (l layout) legend(rows []counts) []string {
 	return []string{l.Text("teachingsheet.legend")}
 }
 
-// addPupils fills t with a row for each pupil, and a column for each meeting.
-func (l layout) addPupils(t *sheet.Table) {
+// PupilTotal is a pupil with the number of her marks in a journal, by code. Uncertain marks count as Unknown.
+type PupilTotal struct {
+	attendance.User
+	Marks map[attendance.Code]int
+}
+
+// PupilTotals returns the totals of the pupils, by name. The journal must be read with ByPupil.
+func (j Journal) PupilTotals() (all []PupilTotal) {
 	byPupil := make(map[uint64]counts)
-	for _, e := range l.Entries {
+	for _, e := range j.Entries {
 		for _, m := range e.Counted {
 			if byPupil[m.UserID] == nil {
 				byPupil[m.UserID] = make(counts)
@@ -240,21 +246,29 @@ func (l layout) addPupils(t *sheet.Table) {
 			byPupil[m.UserID].add(m)
 		}
 	}
-	pupils := slices.Sorted(maps.Keys(byPupil))
-	names.Sort(pupils, func(id uint64) string { return l.Users[id].Name })
+	for _, id := range slices.Sorted(maps.Keys(byPupil)) {
+		all = append(all, PupilTotal{j.Users[id], byPupil[id]})
+	}
+	names.Sort(all, func(p PupilTotal) string { return p.Name })
+	return all
+}
+
+// addPupils fills t with a row for each pupil, and a column for each meeting.
+func (l layout) addPupils(t *sheet.Table) {
+	pupils := l.PupilTotals()
 
 	t.Title, t.Len = l.Text("teachingsheet.by_pupil"), len(pupils)
 	t.Columns = []sheet.Column{sheet.RowNumbers(l), {
 		Class: "name", Title: l.Text("sheet.column.name"), Width: 32, Foot: sheet.Text(l.Text("sheet.sum")),
-		Cell: func(i int) sheet.Cell { return sheet.Text(l.Users[pupils[i]].Name) },
+		Cell: func(i int) sheet.Cell { return sheet.Text(pupils[i].Name) },
 	}}
 	for _, m := range meetingsOf(l.Entries) {
 		t.Columns = append(t.Columns, l.marksOf(m, pupils))
 	}
 
 	rows := make([]counts, len(pupils))
-	for i, id := range pupils {
-		rows[i] = byPupil[id]
+	for i, p := range pupils {
+		rows[i] = p.Marks
 	}
 	t.Columns = append(t.Columns, l.totals(rows)...)
 	t.Notes = append(l.legend(rows), l.Text("teachingsheet.not_part"))
@@ -289,7 +303,7 @@ func meetingsOf(entries []Entry) (all []meeting) {
 }
 
 // marksOf returns the column of a meeting. Its total counts the pupils who were there.
-func (l layout) marksOf(m meeting, pupils []uint64) sheet.Column {
+func (l layout) marksOf(m meeting, pupils []PupilTotal) sheet.Column {
 	cells, there := make(map[uint64]sheet.Cell), 0
 	for user, mark := range m.marks {
 		cells[user] = markCell(mark, l.Language)
@@ -300,7 +314,7 @@ func (l layout) marksOf(m meeting, pupils []uint64) sheet.Column {
 
 	c := sheet.Column{
 		Class: "meeting", Title: shortDate(m.first.Day), Width: 6, Centred: true, Foot: sheet.Number(float64(there)),
-		Cell: func(i int) sheet.Cell { return cells[pupils[i]] },
+		Cell: func(i int) sheet.Cell { return cells[pupils[i].ID] },
 	}
 	if l.isCSV {
 		c.Title = fmt.Sprint(m.first.Day, " ", m.first.From)

@@ -1,0 +1,128 @@
+package pages
+
+import (
+	"cmp"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/teaching"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// This file contains the report of a club or a dormitory: its meetings of a semester, and each member's totals. It
+// takes the place of the recap, whose school days belong to the members' classes.
+
+func meetingsPath(group uint64) string { return classPath(group) + "/meetings" }
+
+// readMeetings reads the semester that contains the parameter date, or today.
+func readMeetings(r *request, d *ui.Meetings) error {
+	group, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	day, _ := r.query.Day("date")
+	return r.readState(func(tx *access.Scope) error {
+		days := recap.Semester(cmp.Or(day, tx.Today()))
+		sel := teaching.Selection{List: lessons.List{Days: days, GroupID: group}, ByPupil: true}
+		j, err := teaching.Read(tx, sel)
+		if err != nil {
+			return err
+		}
+		if d.Club, err = readClub(tx, attendance.Group{ID: group, Name: j.Groups[group]}); err != nil {
+			return err
+		}
+
+		r.days, d.IsPartial = days, j.IsPartial
+		d.Period = recap.Selection{Days: days, View: recap.Totals}.Heading(langOf(r.Request))
+		d.Previous = address(meetingsPath(group), "date", (days.Since - 1).String())
+		d.Next = address(meetingsPath(group), "date", days.Until.String())
+		d.Sheet = address(teachingJournalPath, journalParams(sel)...)
+		for i := range j.Entries {
+			if e := j.Entries[len(j.Entries)-1-i]; len(e.Marks) > 0 {
+				d.Lines = append(d.Lines, meetingLine(tx, e.Marked))
+			}
+		}
+		for _, total := range j.PupilTotals() {
+			d.Totals = append(d.Totals, uiMeetingTotal(tx, total))
+		}
+		return nil
+	})
+}
+
+func uiMeetingTotal(tx *access.Scope, total teaching.PupilTotal) ui.MeetingTotal {
+	row := ui.MeetingTotal{Name: tx.NameInClass(total.ID, total.Name)}
+	for code, n := range total.Marks {
+		row.Listed += n
+		row.There += n * oneIf(code.IsAttending())
+		row.OnLeave += n * oneIf(ui.Code(code.String()).IsLeave())
+	}
+	return row
+}
+
+// meetingLine returns the summary of a meeting. It links the form if the caller may change the meeting.
+func meetingLine(tx *access.Scope, m lessons.Marked) ui.MeetingLine {
+	line := ui.MeetingLine{
+		Day: m.Day.Time(), From: wallTime(m.From), Until: wallTime(m.Until),
+		There: len(m.Present) + len(m.Late), Pupils: len(m.Pupils()),
+	}
+	if tx.NeedToEnterLesson(m.Lesson) == nil {
+		line.Href = meetingPath(m.ID)
+	}
+	return line
+}
+
+// readClub returns a club with its latest meeting of today, and the link to its form if the caller may enter one.
+func readClub(tx *access.Scope, g attendance.Group) (ui.Club, error) {
+	club := ui.Club{ID: g.ID, Name: g.Name}
+	own := attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, TeacherID: tx.Viewer.ID, Day: tx.Today()}}
+	if !tx.IsArchived(g.ID) && tx.NeedToEnterLesson(own) == nil {
+		club.NewMeeting = newMeetingPath(g.ID)
+	}
+
+	today, err := lessons.List{Days: own.Days(), GroupID: g.ID}.Unmarked(tx)
+	if err != nil || len(today) == 0 {
+		return club, err
+	}
+	club.Last = new(meetingLine(tx, today[len(today)-1]))
+	return club, nil
+}
+
+// meetingsInstead returns the URL of the report that replaces a group's recap for a selection, or "" if the group is no
+// club. A month that a club has closed while it still counted for the school day keeps its sheet.
+func meetingsInstead(tx *access.Scope, group uint64, sel recap.Selection) (string, error) {
+	day := max(sel.Days.Since, min(sel.Days.Until-1, tx.Today()))
+	club, err := tx.Club(group, day)
+	if err != nil || !club.OnlyMeets(tx.Viewer.ID) || sel.Revision != 0 {
+		return "", err
+	}
+	closings, err := tx.Closings(group, sel.Days)
+	if err != nil {
+		return "", err
+	}
+
+	if sel.View == recap.Days && len(closings) > 0 && closings[0].Edition < attendance.EvidenceEdition {
+		return "", nil
+	}
+	return address(meetingsPath(group), "date", day.String()), nil
+}
+
+// withoutClubs separates the clubs from a list of sheets, and returns the links to their meetings. A closed sheet
+// that has changed stays, so that it can be closed again.
+func withoutClubs(
+	tx *access.Scope, all []recap.Sheet, sel recap.Selection,
+) (sheets []recap.Sheet, clubs []ui.Link, _ error) {
+	for _, s := range all {
+		href, err := meetingsInstead(tx, s.GroupID, sel)
+		if err != nil {
+			return nil, nil, err
+		}
+		if href == "" || s.HasChanged() {
+			sheets = append(sheets, s)
+		} else {
+			clubs = append(clubs, ui.Link{Name: s.Name, Href: href})
+		}
+	}
+	return sheets, clubs, nil
+}

@@ -1,0 +1,251 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
+)
+
+// club is a school without bell times in which Ani and Budi of class 1 are scouts. The coach has no class.
+type club struct {
+	school
+	id uint64
+}
+
+const coachID = subjectTeacherID
+
+// newClub returns the club on Monday at 09:00. Ani has come at 06:55, and Budi has not.
+func newClub(t *testing.T) club {
+	t.Helper()
+	s := newLessonSchool(t)
+	s.must(adminID, "DELETE /bells", "")
+	id, err := strconv.ParseUint(fmt.Sprint(s.addDepartment("Pramuka", "3,4")), 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := club{s, id}
+	c.join(coachID, true)
+	return c
+}
+
+func (c club) join(user int, asTeacher bool) {
+	c.t.Helper()
+	body := fmt.Sprintf(`{"users":[%d],"as_teachers":%t,"since":"2026-11-01"}`, user, asTeacher)
+	c.must(adminID, fmt.Sprintf("POST /groups/%d/join", c.id), body)
+}
+
+func (c club) path(rest string) string { return fmt.Sprint("/groups/", c.id, rest) }
+
+func (c club) newMeeting() string { return fmt.Sprint("/meetings/new?group_id=", c.id) }
+
+func (c club) takeRoll(fields string) reply {
+	c.t.Helper()
+	return c.send(coachID, "POST /roll-calls", fmt.Sprintf(`{"group_id":%d,"date":%q,%s}`, c.id, monday, fields))
+}
+
+// submit sends a meeting's form, and returns the response.
+func (c club) submit(path string, f rollForm, status int) reply {
+	c.t.Helper()
+	return c.form(coachID, path, f.values.Encode(), status)
+}
+
+// meet saves the form of the current meeting, with some pupils missing.
+func (c club) meet(missing ...int) {
+	c.t.Helper()
+	f := c.openMeeting(c.newMeeting())
+	for _, user := range missing {
+		f = f.set(user, "absent")
+	}
+	c.submit(c.newMeeting(), f, http.StatusSeeOther)
+}
+
+func (c club) openMeeting(path string) rollForm {
+	c.t.Helper()
+	page := c.page(coachID, path)
+	f := c.rollIn(coachID, page)
+	for _, name := range []string{"date", "lesson_from", "lesson_until"} {
+		_, field, _ := strings.Cut(page, `name="`+name+`"`)
+		_, value, _ := strings.Cut(field, ` value="`)
+		value, _, _ = strings.Cut(value, `"`)
+		f.values.Set(name, value)
+	}
+	return f
+}
+
+func (c club) wantHours(want string) {
+	c.t.Helper()
+	v := c.openMeeting(c.newMeeting()).values
+	if got := v.Get("lesson_from") + "-" + v.Get("lesson_until"); got != want {
+		c.t.Errorf("the form has the hours %s, want %s", got, want)
+	}
+}
+
+// wantSchoolDay checks that the day is what the gate has shown.
+func (c club) wantSchoolDay() {
+	c.t.Helper()
+	c.wantLetters(aniID, monday, "present")
+	c.wantLetters(budiID, monday, "absent")
+}
+
+func TestMeetingDuringSchoolChangesNoSchoolDay(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.must(adminID, "PUT /bells", usualBells)
+	c.submit(c.newMeeting(), c.openMeeting(c.newMeeting()).set(aniID, "absent").set(budiID, "present"), http.StatusSeeOther)
+	c.wantSchoolDay()
+	c.wantMarks(1, "3 absent, 4 present")
+}
+
+func TestLessonOfAnElectiveChangesNoSchoolDayButCanBeSkipped(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.must(adminID, "PUT /bells", usualBells)
+	c.must(coachID, "POST /lessons", lessonBody(fmt.Sprintf(`"group_id":%d,"present":[4],"missing":[3]`, c.id)))
+	c.wantSchoolDay()
+	c.wantMarks(1, "3 skipped, 4 present")
+}
+
+func TestClubIsAskedForMeetingsAndNeverForARollCall(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	for _, path := range []string{"/", c.path(""), c.path("/roll-call")} {
+		page := c.page(coachID, path)
+		if !strings.Contains(page, `href="/meetings/new?`) || strings.Contains(page, `href="`+c.path("/roll-call")) {
+			t.Errorf("%s must link the meeting and no roll call: %s", path, wordsOf(page))
+		}
+	}
+	c.want(c.takeRoll(`"all_present":true`), http.StatusConflict, "group_is_club")
+	c.want(c.takeRoll(`"missing":[3]`), http.StatusConflict, "group_is_club")
+
+	// A form that has waited on a phone is refused with its reason.
+	waiting := "date=" + monday + "&session=1&was.3=present&why.3=never&was.4=&pick.4=on&why.4=absent"
+	r := c.do(coachID, "POST", c.path("/roll-call"), waiting, "Content-Type", formMedia, "Accept-Language", "en")
+	c.wantPage(r, http.StatusConflict, texttest.English(t, "call.obstacle.club"))
+	c.wantSchoolDay()
+}
+
+func TestMixedDepartmentCallsOnlyItsStaff(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.join(otherTeacherID, false)
+	c.wantWords(coachID, c.path("/roll-call"), "Guru 8", "!Ani", "!Budi")
+	c.wantWords(coachID, c.newMeeting(), "Ani", "Budi", "!Guru 8")
+	c.want(c.takeRoll(`"all_present":true`), http.StatusCreated, "")
+	c.wantLetters(otherTeacherID, monday, "present")
+	c.wantSchoolDay()
+}
+
+func TestWorkPlacementKeepsItsRollCall(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.assignHours(fmt.Sprintf(`"group_id":%d,"replaces_class":true`, c.id), "08:55", "16:00")
+	c.want(c.takeRoll(`"all_present":true`), http.StatusCreated, "")
+	c.wantLetters(budiID, monday, "present")
+	c.wantWords(coachID, "/", "!"+texttest.English(t, "meeting.take"))
+}
+
+func TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	day, err := attendance.ParseDay(monday)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tick := attendance.Observation{
+		UserID: budiID, Day: day, Session: 1, Saw: attendance.Present, GroupID: c.id,
+		At: attendance.MillisOf(c.clock.Now()),
+	}
+	c.node.setUp(t, attendance.PutRoll{
+		Request: [32]byte{1}, Seq: 1 << 40, Reason: "roll call",
+		Call:         attendance.RollCall{GroupID: c.id, Day: day, Session: 1, ByName: true, IsObserved: true},
+		Observations: attendance.ObservationChanges{Added: []attendance.Observation{tick}},
+	})
+	c.wantSchoolDay()
+
+	c.setClock("2026-12-01", "09:00")
+	month := day.Month()
+	line := attendance.Line{UserID: budiID, Days: make([]attendance.Letters, month.Len())}
+	c.node.setUp(t, attendance.PutFact{Content: attendance.Closing{
+		GroupID: c.id, Month: month.Since, Revision: 1, Name: "Pramuka", Edition: attendance.RollHoursEdition,
+		Lines: []attendance.Line{line},
+	}})
+	c.wantLetters(budiID, monday, "present")
+	c.wantWords(coachID, fmt.Sprintf("/recap?group_id=%d&month=2026-11", c.id), "Budi")
+}
+
+func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.must(adminID, "PATCH /users/7", `{"non_teaching":true}`)
+	c.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
+	c.setClock(monday, "15:10")
+	c.wantWords(coachID, c.newMeeting(), "Budi Sick today", "of 2 at Pramuka")
+
+	f := c.openMeeting(c.newMeeting())
+	f.values.Set("lesson_until", "14.00")
+	f = c.rollIn(coachID, string(c.submit(c.newMeeting(), f, http.StatusBadRequest).body))
+	if !f.values.Has("pick.3") || f.values.Has("pick.4") {
+		t.Fatalf("the refused form has other ticks: %v", f.values)
+	}
+	c.meet()
+	c.wantMarks(1, "3 present, 4 sick")
+	c.wantWords(coachID, c.path("/meetings"), "15:00–16:00 · 1 of 2 here", "Ani At 1 of 1", "Budi At 0 of 1 · 1 with leave")
+
+	r := c.do(coachID, "GET", "/recap", "")
+	if to := r.Header.Get("Location"); !strings.HasPrefix(to, c.path("/meetings")) {
+		t.Errorf("the coach's recap leads to %q", to)
+	}
+
+	c.submit("/meetings/1", c.openMeeting(c.newMeeting()).set(budiID, "present"), http.StatusSeeOther)
+	c.wantMarks(1, "3 present, 4 present")
+	c.wantLetters(budiID, monday, "sick")
+	c.form(coachID, "/meetings/1/delete", fmt.Sprintf("delete=1&group_id=%d&date=%s", c.id, monday), http.StatusSeeOther)
+	c.wantWords(coachID, c.path("/meetings"), texttest.English(t, "meeting.none"))
+}
+
+func TestSecondFormOfAMeetingAsksBeforeItReplacesTheFirst(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	second := c.openMeeting(c.newMeeting()).set(budiID, "present")
+	c.meet(aniID)
+	page := string(c.submit(c.newMeeting(), second, http.StatusConflict).body)
+	c.wantMarks(1, "3 absent, 4 absent")
+
+	returned := c.rollIn(coachID, page)
+	for _, name := range []string{"date", "lesson_from", "lesson_until"} {
+		returned.values.Set(name, second.values.Get(name))
+	}
+	c.submit("/meetings/1", returned, http.StatusSeeOther)
+	c.wantMarks(1, "3 present, 4 present")
+}
+
+func TestDormitoryGetsTheHoursOfEachOfItsDailyChecks(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	c.setClock("2026-11-24", "05:40")
+	c.wantHours("05:30-06:30")
+	c.meet()
+	c.setClock("2026-11-24", "21:05")
+	c.wantHours("21:00-22:00")
+	c.meet()
+
+	c.setClock("2026-11-25", "06:10")
+	c.wantHours("05:30-06:30")
+	c.meet()
+	c.setClock("2026-11-25", "21:40")
+	c.wantHours("21:00-22:00")
+}
+
+func TestWithoutBellTimesATeacherReachesNoOtherGroup(t *testing.T) {
+	t.Parallel()
+	c := newClub(t)
+	activity := `{"group_id":%d,"date":"2026-11-23","from":"09:00","until":"10:00","subject":"Doa","present":[3]}`
+	c.want(c.send(coachID, "POST /lessons", fmt.Sprintf(activity, 1)), http.StatusConflict, "lessons_off")
+	c.want(c.send(otherTeacherID, "POST /lessons", fmt.Sprintf(activity, c.id)), http.StatusConflict, "lessons_off")
+	c.must(coachID, "POST /lessons", fmt.Sprintf(activity, c.id))
+}
