@@ -48,3 +48,22 @@ func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
 		}
 	}
 }
+
+func TestMeetingOfALargeDormitoryFitsACommandOfTheNewLevel(t *testing.T) {
+	for pupils, level := range map[int]uint32{maxSmallLesson: MinLevel, maxSmallLesson + 1: Level, MaxLessonPupils: Level} {
+		l := Lesson{Slot: Slot{GroupID: 1, TeacherID: 1, Day: 20_780, Until: 60}, Title: "Asrama", State: LessonHeld}
+		for i := range pupils {
+			user := uint64(1<<28 + i)
+			l.Missing = append(l.Missing, user)
+			l.Observations.Added = append(l.Observations.Added, Observation{
+				UserID: user, Day: l.Day, Session: 1, Saw: Absent, At: MaxMillis, GroupID: 1, Origin: Origin{Until: 60},
+			})
+		}
+
+		c := SystemCommand("n1", "", PutFact{Content: l})
+		_, err := EncodeEntry(Entry{Level: level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
+		if err != nil || c.Level() != level {
+			t.Errorf("%d pupils need level %d, want %d: %v", pupils, c.Level(), level, err)
+		}
+	}
+}

@@ -21,12 +21,15 @@ import (
 
 // Limits of lessons.
 const (
-	MaxLessons      = 40  // per group and day
-	MaxLessonPupils = 200 // in Present, Late and Missing together
-	MaxPeriod       = 20  // the highest number of a period; the lowest is 0
-	MaxSubject      = 40  // characters
-	MaxTopic        = 300 // characters
+	MaxLessons      = 40         // per group and day
+	MaxLessonPupils = MaxMissing // in Present, Late and Missing together; as many as in a roll call
+	MaxPeriod       = 20         // the highest number of a period; the lowest is 0
+	MaxSubject      = 40         // characters
+	MaxTopic        = 300        // characters
 )
+
+// maxSmallLesson is the number of pupils that a lesson may list below [LargeLessonLevel].
+const maxSmallLesson = 200
 
 // LessonState specifies whether a lesson took place. The values are append-only.
 type LessonState uint8
@@ -147,6 +150,9 @@ func (l Lesson) Periods() string {
 
 // Pupils returns the users of all three lists, ascending.
 func (l Lesson) Pupils() []uint64 { return Union(l.Present, Union(l.Late, l.Missing)) }
+
+// isLarge reports whether the lesson needs [LargeLessonLevel], as the meeting of a large dormitory does.
+func (l Lesson) isLarge() bool { return len(l.Present)+len(l.Late)+len(l.Missing) > maxSmallLesson }
 
 // Without returns a copy of the lesson without the given pupils and their reports.
 func (l Lesson) Without(users []uint64) Lesson {
@@ -352,7 +358,7 @@ func (l Lesson) withoutRetractions() Lesson {
 // IsNew implements [NewBody]. A lesson can retract a report from [LessonReportLevel] on.
 func (b PutFact) IsNew() bool {
 	l, _ := b.Content.(Lesson)
-	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction)
+	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction) || l.isLarge()
 }
 
 // Reduced implements [ReducibleBody]. The request then stays until the homeroom teacher decides it.

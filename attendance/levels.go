@@ -116,4 +116,6 @@ const (
 	// ExitLevel makes a card scan a departure after an exit pass, being sent home, or the closure of the school; see
 	// [JudgeInput.IsLeaving].
 	ExitLevel = 20
+	// LargeLessonLevel lets a [Lesson] list as many pupils as a roll call, instead of 200.
+	LargeLessonLevel = 20
 )

@@ -60,7 +60,7 @@ func (op Op) Quiet() bool {
 }
 
 // maxFactCommand is the usual size limit of a PutFact. It fits a monthly report ([Closing]) of 100 people with their
-// minutes worked, and a lesson with a mark for each pupil.
+// minutes worked, and a lesson with a mark for each of maxSmallLesson pupils.
 const maxFactCommand = 4 * MaxCommandBytes
 
 // maxBytes returns the largest size limit of any encoded command with this operation. It applies before the body is
@@ -96,6 +96,9 @@ func maxBytesOf(b Body) int {
 			return maxFactCommand
 		}
 	case Lesson:
+		if x.isLarge() {
+			return maxRollCommand
+		}
 		if x.At != 0 || x.hasLayout3() || x.hasLayout4() || x.hasLayout5() {
 			return maxFactCommand
 		}

@@ -3239,7 +3239,7 @@ paths:
                 present: &lesson_present
                   type: array
                   items: {type: integer}
-                  description: Ids of the group's pupils who were present. All lists together are limited to 200 pupils.
+                  description: Ids of the group's pupils who were present. All lists together are limited to 1000 pupils.
                 late: &lesson_late {type: array, items: {type: integer}, description: 'Pupils who came late.'}
                 missing: &lesson_missing {type: array, items: {type: integer}, description: 'Pupils who were not there.'}
                 sick: &lesson_sick
