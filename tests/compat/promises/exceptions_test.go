@@ -11,19 +11,19 @@ type exception struct {
 // exceptions contains the corrected results of each release, and the breaks for clients of the previous release.
 // CHANGELOG.md says for each of them what to do.
 var exceptions = []exception{
-	{"0.2.0", storage, newFlagInStoredDay, unknownWasAbsent},
-	{"0.3.0", storage, newFlagInStoredDay, unknownWasAbsent},
+	{"0.2.0", storage, unknownInStoredDay, unknownWasAbsent},
+	{"0.3.0", storage, unknownInStoredDay, unknownWasAbsent},
 	{"0.2.0", storage, maskedInEvent, eventsOpenedTheGate},
 	{"0.3.0", storage, maskedInEvent, eventsOpenedTheGate},
 
-	{"0.4.0", storage, newFlagInStoredDay, absentWithoutAGate},
+	{"0.4.0", storage, unknownInStoredDay, absentWithoutAGate},
 	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
-	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
+	{"0.4.0", storage, unknownInSQL, absentWithoutAGate},
 	{"0.4.0", storage, unsureAfterRestore, "a pupil whose check-in a restore may have lost was absent"},
 
-	{"0.5.0", storage, `^restore: ` + newFlagInStoredDay, absentAfterRestore},
+	{"0.5.0", storage, `^restore: ` + unknownInStoredDay, absentAfterRestore},
 	{"0.5.0", storage, doubtedInJournal, absentAfterRestore},
-	{"0.6.0", storage, `^restore: ` + newFlagInStoredDay, absentAfterRestore},
+	{"0.6.0", storage, `^restore: ` + unknownInStoredDay, absentAfterRestore},
 	{"0.6.0", storage, doubtedInJournal, absentAfterRestore},
 
 	{"0.8.0", programs, `^POST /users/import is gone$`, secondImport},
@@ -36,7 +36,13 @@ var exceptions = []exception{
 		"0.8.0", programs, `^GET /notices(/pupils)?: response: \S+\.(holds\[\]\.not_taken|sign|sign_at) is gone$`,
 		"the document described fields that no response contained",
 	},
+	{"0.8.0", programs, `\.(totals|sessions\[\])\.not_taken is gone$`, unknownWasWrittenAsAbsent},
+	{"0.8.0", programs, `\.sessions\[\]\.(code|kind) was absent, is unknown$`, unknownWasWrittenAsAbsent},
+	{"0.8.0", programs, `^letters of \d+: \S+\.flags had 1 items, has 0$`, unknownWasWrittenAsAbsent},
+	{"0.8.0", programs, `^\w+ table attendance_days: \.not_taken is gone$`, unknownWasWrittenAsAbsent},
 }
+
+const unknownWasWrittenAsAbsent = `the API and SQL reported "?" as absent, with the mark not_taken`
 
 const secondImport = "POST /users/import followed other rules than POST /imports"
 
@@ -63,5 +69,6 @@ const (
 // The class of the story has sessions that are not taken.
 const (
 	unknownWasAbsent   = "a session that no teacher had taken counted against its pupils"
-	newFlagInStoredDay = `GET /days\?\S+ \.items\[\]\.sessions\[\]\.flags had 0 items, has 1$`
+	unknownInStoredDay = `GET /days\?\S+ \.items\[\]\.sessions\[\]\.code was absent, is unknown$`
+	unknownInSQL       = `table attendance_days: absent\.code was absent, is unknown$`
 )

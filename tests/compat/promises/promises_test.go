@@ -13,7 +13,8 @@
 // release has imported must change nothing when the current binary imports them again.
 //
 // Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
-// attendance codes may differ only between absent (A) and unknown (?).
+// attendance codes may differ only between absent (A) and unknown (?). Stored data is compared in the current notation
+// for "?"; see unknown_test.go.
 //
 // The story represents a client written for the releases. It uses no server types, and may only be extended: if a
 // request must change, compatibility is broken. The test fails if the story omits a route, event type or fact kind

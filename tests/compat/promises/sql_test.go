@@ -204,7 +204,8 @@ func (g *guard) compareDays(where string, old, current []object) {
 	}
 
 	signed := monthsBefore(g.school.stored.at, 1, 1)[:len("2006-01")]
-	for _, was := range old {
+	for _, row := range old {
+		was := dayInCurrentNotation(row)
 		promise, is := storage, byKey[key(was)]
 		isStaff := text(was, "user_id") == fmt.Sprint(teacher)
 		if strings.HasPrefix(text(was, "date"), signed) && !isStaff {

@@ -107,7 +107,7 @@ func (g *guard) compareReads(when string, at *site, reads object) {
 				promise = signatures
 			}
 			where := when + ": GET " + digits.ReplaceAllString(path, "N")
-			g.addAll(promise, where, changed(was, at.read(n, path), "", everything))
+			g.addAll(promise, where, changed(inCurrentNotation(g.t, was), at.read(n, path), "", everything))
 		}
 	}
 	g.addAll(storage, when+": settings", changed(stored.settings, at.settings(), "", everything))
