@@ -71,6 +71,7 @@ func TestThreeDesksOnOneMorning(t *testing.T) {
 	d := openDesks(t, s, b)
 	var before struct{ Index uint64 }
 	d.call(t, http.MethodGet, "/notes?consistency=strong", nil, &before)
+	d.largeTextCutsNoHeading(t)
 	d.fivePupilsTakeFiveTaps(t)
 	d.front.click("#leave > summary")
 	d.approvalShowsOnAllThreePages(before.Index)
@@ -100,6 +101,19 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 		t.Errorf("the rows were %v, and are %v", before, after)
 	}
 	value[bool](p, "clearInterval(window.touching); true")
+}
+
+func (d desks) largeTextCutsNoHeading(t *testing.T) {
+	const cut = `(() => {
+		document.documentElement.style.fontSize = "200%";
+		const all = [...document.querySelectorAll("#headline > *, #not-come > summary .grow")];
+		const whole = all.filter((e) => e.scrollWidth <= e.clientWidth && e.getBoundingClientRect().right <= innerWidth);
+		document.documentElement.style.fontSize = "";
+		return whole.length !== 3;
+	})()`
+	if value[bool](d.class, cut) {
+		t.Error("with large text, a heading of the class page is cut off")
+	}
 }
 
 func (d desks) approvalShowsOnAllThreePages(before uint64) {

@@ -92,7 +92,7 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s.wantWords(adminID, "/desk/inside", "!Ani")
 	wantAbsent(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 	s.form(teacherID, "/groups/1/roll-call", "was.3=away&why.3=away&session=1&date="+monday, http.StatusSeeOther)
-	s.wantWords(teacherID, "/groups/1", "Out now Ani Due back at 10:00 H Back",
+	s.wantWords(teacherID, "/groups/1", "Out now Ani Due back at 10:00 · left 09:00 H Back",
 		"!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 
 	s.setClock(monday, "10:20")
