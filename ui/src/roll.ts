@@ -54,5 +54,5 @@ async function sendAll(): Promise<void> {
 void sendAll();
 
 // Firefox asks the user for this permission, so it is requested only on a phone that has a form to keep.
-const keepsForms = document.querySelector("form.roll") !== null || confirmed(sender).length > 0;
+const keepsForms = document.querySelector(".roll") !== null || confirmed(sender).length > 0;
 if (isAboutRolls && keepsForms) optional(() => navigator.storage?.persist());
