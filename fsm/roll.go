@@ -34,8 +34,8 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 
 	call.At = a.Meta().Clock
 	before, _ := old.Content.(attendance.RollCall)
-	// The API can send a roll call without observations (IsObserved is false), which only lists the missing members. It
-	// replaces the earlier absent marks. Present marks stay.
+	// Up to 0.8.0, the API could send a roll call without observations (IsObserved is false), which only lists the
+	// missing members. It replaces the earlier absent marks. Present marks stay.
 	if before.IsObserved && !call.IsObserved {
 		isAbsentMark := func(o attendance.Observed) bool {
 			return o.IsOfRoll() && o.GroupID == call.GroupID && o.Session == call.Session && !o.IsTick()

@@ -98,9 +98,9 @@ func (a *applier) deriveRoll(h history) error {
 	return a.saveDerived(h, f)
 }
 
-// withDefaultMarks returns a history in which the default marks that still apply count as mentioned. An API request
-// that creates a roll call marks the members whom it omits absent by default, unless there is evidence about them. Such
-// a mark applies unless an earlier save of the correct session has mentioned the member.
+// withDefaultMarks returns a history in which the default marks that still apply count as mentioned. Up to 0.8.0, an
+// API request that created a roll call marked the members whom it omitted absent, unless there was evidence about them.
+// Such a mark applies unless an earlier save of the correct session has mentioned the member.
 //
 // For example, Tuesday's roll call is saved under Monday. The clock is fixed, and a request reports only Ani as absent.
 // It finds no roll call, and so marks everyone absent. After the time correction, the others have the teacher's marks.

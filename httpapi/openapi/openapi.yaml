@@ -3035,12 +3035,11 @@ paths:
       tags: [Days]
       summary: Take a roll call
       description: >-
-        Replaces the previous roll call of that group and session. Members who are at school but missing from the room
-        get the flag not_in_class. With marks or all_present, the roll call also sets attendance codes, for today or an
-        earlier day, and changes only the members that it covers. It is stored atomically with its observations, notes
-        and corrections. With only missing, it marks no one present, and confirms as absent all members who have not
-        been seen at school. A department's roll call omits the pupils with a class whose hours it does not set. A
-        department with only such pupils is a club, and enters its meetings with POST /lessons.
+        Marks members of a group present or absent in one session, for today or an earlier day. A member whom the
+        request omits stays as before, unless all_present is set. Members who are at school but missing from the room
+        get the flag not_in_class. The roll call is stored atomically with its observations, notes and corrections. A
+        department's roll call omits the pupils with a class whose hours it does not set. A department with only such
+        pupils is a club, and enters its meetings with POST /lessons.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_group, group_is_club, month_closed, fact_changed, too_many, partly_done]
       parameters:
@@ -3057,14 +3056,14 @@ paths:
                 group_id: {type: integer, description: Id of the group.}
                 date:
                   $ref: '#/components/schemas/Date'
-                  description: Day of the roll call. A past day requires marks or all_present.
+                  description: Day of the roll call.
                 session: {type: integer, description: 'Session of the day, 1 or 2; defaults to 1.'}
                 missing:
                   type: array
                   items: {type: integer}
                   description: >-
                     Ids of up to 1000 members who are not in the room. A member who was seen at school keeps their
-                    attendance code. Required unless marks or all_present is sent.
+                    attendance code, and any other is absent. Required unless marks or all_present is sent.
                 all_present:
                   type: boolean
                   description: >-
@@ -3092,7 +3091,7 @@ paths:
                   type: string
                   description: >-
                     Reason stored with any corrections that marks or all_present cause; defaults to "roll call".
-            example: {group_id: 1, date: '2026-11-23', missing: [7]}
+            example: {group_id: 1, date: '2026-11-23', all_present: true, missing: [7]}
       responses:
         '201':
           description: The roll call.
@@ -6087,7 +6086,7 @@ components:
           reason:
             enum:
               ['off', no_leader, node_away, queued, set_aside, gate_silent, gate_draining, bundle, undecided,
-               requested, class_missing, few_cards, unlisted, restored, overdue]
+               requested, class_missing, few_cards, restored, overdue]
             examples: [gate_silent]
             description: >-
               Reason for the hold. off: messages are disabled. no_leader, node_away, queued, set_aside: check-ins may be
@@ -6097,7 +6096,7 @@ components:
               messages. overdue: the message is over an hour late or from before an upgrade, or the pupil joined late.
               class_missing: over half of the class is late or missing, which holds only messages about lateness.
               few_cards: the class uses cards, too few pupils checked in at the gate, and no teacher has marked the
-              pupil absent since absent_from. unlisted: a roll call with only the list missing did not name the pupil.
+              pupil absent since absent_from.
           name:
             type: string
             examples: [Gerbang depan]

@@ -36,6 +36,7 @@ func factRoutes() (table []auth.Route) {
 			del(one, k.Rights.Delete, c.delete),
 		)
 	}
+	table = append(table, post("/roll-calls", access.Staff.About(access.OneGroup), postRollCall))
 	// A kind omits an operation by declaring no permissions for it.
 	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.Access == access.Access{} })
 }
@@ -79,6 +80,29 @@ func (c collection) post(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
+	return sendCreatedFact(r, f)
+}
+
+// postRollCall saves a roll call like a teacher's form.
+func postRollCall(r *auth.Request) error {
+	in := r.ReadJSON()
+	key, err := r.IdempotencyKey()
+	if err != nil {
+		return err
+	}
+	answers, err := register.ReadAnswers(in)
+	if err != nil {
+		return err
+	}
+
+	f, err := register.TakeRollCall(r.Context(), r.Caller, key, answers)
+	if err != nil {
+		return err
+	}
+	return sendCreatedFact(r, f)
+}
+
+func sendCreatedFact(r *auth.Request, f attendance.Fact) error {
 	r.Header().Set("Location", fmt.Sprintf("%s/%d", r.Route.Path, f.ID))
 	return r.SendJSON(http.StatusCreated, jsonFact(f))
 }
@@ -95,20 +119,12 @@ func (c collection) patch(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, jsonFact(f))
 }
 
-// put changes the fact with this id, or creates a fact if id is 0. A roll call whose body contains attendance codes is
-// saved like a teacher's form.
+// put changes the fact with this id, or creates a fact if id is 0.
 func (c collection) put(r *auth.Request, id uint64) (attendance.Fact, error) {
 	in := r.ReadJSON()
 	key, err := r.IdempotencyKey()
 	if err != nil {
 		return attendance.Fact{}, err
-	}
-	if c.kind.Of == attendance.RollCallFact && register.HasAnswers(in) {
-		answers, err := register.ReadAnswers(in)
-		if err != nil {
-			return attendance.Fact{}, err
-		}
-		return register.TakeRollCall(r.Context(), r.Caller, key, answers)
 	}
 	return c.kind.Put(r.Context(), r.Caller, key, id, in)
 }

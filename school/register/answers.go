@@ -138,8 +138,8 @@ func (s Row) answerOnArrival() Answer {
 	return Late
 }
 
-// changeOf returns the change of a row. ok is false for a blank row, and for a member who has joined since the form
-// was read.
+// changeOf returns the change of a row. ok is false if the answers omit the member: the row is blank, the member has
+// joined since the form was read, or an API request does not name the member.
 func (t Answers) changeOf(s Row) (c Change, ok bool) {
 	if c, isNamed := t.Changes[s.ID]; isNamed {
 		return c, true
@@ -147,7 +147,7 @@ func (t Answers) changeOf(s Row) (c Change, ok bool) {
 	if opened, isShown := t.Opened[s.ID]; isShown {
 		return Change{Shown: true, Was: opened.Answer}, !opened.IsBlank
 	}
-	return Change{Answer: t.Rest, ByAll: t.Rest == Present}, t.Shown == nil || slices.Contains(t.Shown, s.ID)
+	return Change{Answer: t.Rest, ByAll: t.Rest == Present}, t.Rest != Unknown
 }
 
 // Questions are the reasons for which a form asks for confirmation before it saves.
@@ -253,10 +253,7 @@ func ParseAnswer(name string) (Answer, bool) {
 	return a, slices.Contains([]Answer{Present, Late, Sick, Excused, Absent, Away, Never}, a)
 }
 
-// HasAnswers reports whether the body of a roll call contains attendance codes, so that ReadAnswers reads it.
-func HasAnswers(in *input.Body) bool { return in.Has("marks") || in.Has("all_present") }
-
-// ReadAnswers reads an API roll call that contains attendance codes.
+// ReadAnswers reads an API roll call.
 func ReadAnswers(in *input.Body) (Answers, error) {
 	t := Answers{GroupID: in.ID("group_id"), Changes: make(map[uint64]Change)}
 	in.Require("group_id", t.GroupID != 0)
@@ -265,6 +262,7 @@ func ReadAnswers(in *input.Body) (Answers, error) {
 	session, _ := in.Int("session", 1, attendance.MaxSessions)
 	t.Day, t.Session = day, uint8(max(session, 1))
 	t.Reason, _ = in.Text("reason", attendance.MaxText)
+	in.Require("missing", in.Has("missing") || in.Has("marks") || in.Has("all_present"))
 	if in.Flag("all_present") {
 		t.Rest = Present
 	}

@@ -47,6 +47,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	for _, row := range r.Rows {
 		c, ok := t.changeOf(row)
 		if !ok {
+			row.keepImpliedMark(&roll, r.stored)
 			continue
 		}
 		// A caller who may not approve a guardian's leave request enters its code as her own answer instead.
@@ -63,11 +64,10 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		if !isDecided {
 			isMissing = slices.Contains(r.stored.Missing, row.ID)
 		}
-		// The member is mentioned if this save stores the first observation, other than by default, or if the teacher's
-		// answer agrees with what is stored. row.own contains this roll call's earlier observations of the member.
+		// The member is mentioned if this save stores the first observation, or if the teacher's answer agrees with
+		// what is stored. row.own contains this roll call's earlier observations of the member.
 		isFirstMark := len(row.own) == 0 && len(roll.Observations.Added) > observed
-		isDefaultMark := !r.IsTaken && c == Change{} // The request creates the roll call, and omits the member.
-		if (isFirstMark && !isDefaultMark) || c.says(!isMissing || row.isLeftPresent(c)) {
+		if isFirstMark || c.says(!isMissing || row.isLeftPresent(c)) {
 			mentioned = append(mentioned, row.ID)
 		}
 
@@ -103,7 +103,11 @@ func (t Answers) admitStandIn(s *access.Scope) (bool, error) {
 func (t Answers) checkMembers(r RollCall) error {
 	isEmpty := t.Shown != nil && !slices.ContainsFunc(t.Shown, r.hasRow)
 	for user, c := range t.Changes {
-		if isEmpty || (!c.Shown && !c.ByAll && !r.hasRow(user)) {
+		isStranger := !c.Shown && !c.ByAll && !r.hasRow(user)
+		if isStranger && c.Answer == Away {
+			return problem.InvalidField("missing", invalid.BadItem)
+		}
+		if isStranger || isEmpty {
 			return problem.InvalidField("marks", invalid.BadItem)
 		}
 	}
@@ -119,7 +123,7 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 		if s.lacksWhatWasShown(c) {
 			return false, false
 		}
-		isMissing = t.isMissing(s)
+		isMissing = !s.Answer.isThere() || s.Skipping()
 		if !isMissing || !s.needsMiss(c) {
 			return isMissing, len(s.laterAnswers(t.GroupID)) == 0
 		}
@@ -136,16 +140,6 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 	s.shown.enter(roll, answer, c)
 	roll.Observations.Deleted = append(roll.Observations.Deleted, s.yieldingTo(t.GroupID, answer)...)
 	return isMissing, true
-}
-
-// isMissing reports whether a member is missing for whom the teacher has given no answer.
-func (t Answers) isMissing(s Row) bool {
-	// Only a check-in from outside the school shows the member. A form would show that row without a present mark, but
-	// this request comes from no form.
-	if t.Shown == nil && s.IsUnconfirmed() {
-		return s.Skipping() || s.Expected == attendance.ExpectAway
-	}
-	return !s.Answer.isThere() || s.Skipping()
 }
 
 // needsMiss reports whether an absent mark must be stored for a missing member, although answerFor returned no answer
@@ -171,6 +165,18 @@ func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
 	listPresent(&roll.Call, s.ID)
 }
 
+// keepImpliedMark adds the observation that the stored roll call only implies about a member whom the answers omit. An
+// older release stored roll calls without observations, and replacing such a roll call must not change the member's day.
+func (s Row) keepImpliedMark(roll *attendance.PutRoll, stored attendance.RollCall) {
+	o, isImplied := stored.Observation(s.ID)
+	if s.oldTick.IsTick() {
+		roll.Observations.Added = append(roll.Observations.Added, s.oldTick)
+	} else if stored.At != 0 && isImplied && (o.Saw == attendance.Absent || s.Missing()) {
+		o.Saw = attendance.Absent
+		roll.Observations.Added = append(roll.Observations.Added, o)
+	}
+}
+
 // listPresent adds a user to the list Present, unless that list is full.
 func listPresent(call *attendance.RollCall, user uint64) {
 	if len(call.Present) < attendance.MaxMissing {
@@ -184,12 +190,8 @@ func (s Row) isLeftPresent(c Change) bool {
 }
 
 // says reports whether the teacher's answer agrees with isThere about whether the member is in the room. If the teacher
-// left the row unchanged, the answer that the form showed counts. It is always false for a member whom an API request
-// does not name.
+// left the row unchanged, the answer that the form showed counts.
 func (c Change) says(isThere bool) bool {
 	answer := cmp.Or(c.Answer, c.Was)
-	if answer == Unknown && !c.Shown {
-		return false
-	}
 	return isThere == (answer.isThere() || answer == Came)
 }

@@ -18,6 +18,8 @@ type Roll struct {
 
 	CalledAt attendance.Millis // when the running session's roll call was saved; 0 for never. See also TakenAt
 	NoGate   bool              // the school has no check-in point, so only teachers show who has come
+
+	listsPresent bool // that roll call lists at least one member as present
 }
 
 // Only returns the class list with the members that keep selects.

@@ -13,22 +13,23 @@ import (
 // reader at the entrance. A member is unknown if neither a check-in nor a teacher has shown whether they have come; see
 // [Member.IsUnknown].
 
-// readCalledAt returns when the roll call of the running session was saved; 0 for none.
-func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
+// readCall sets the fields that describe the stored roll call of the running session.
+func (r *Roll) readCall(tx *store.ReadTx) error {
 	session := r.Session()
 	if session.Number == 0 {
-		return 0, nil
+		return nil
 	}
 
 	f, err := tx.RollCall(r.Group.ID, session.Day, session.Number)
 	if errors.Is(err, store.ErrNotFound) {
-		return 0, nil
+		return nil
 	}
 	if err != nil {
-		return 0, err
+		return err
 	}
 	call, _ := f.Content.(attendance.RollCall)
-	return call.At, nil
+	r.CalledAt, r.listsPresent = call.At, len(call.Present) > 0
+	return nil
 }
 
 // TakenAt returns when the roll call was taken, or 0. A roll call from 07:12 stays taken if a pupil joins at 10:00.
@@ -37,7 +38,8 @@ func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
 //
 // If no roll call was saved, lesson attendance counts as one once teachers have marked at least three times as many
 // members as remain unknown. A first lesson with the whole class therefore serves as its roll call, but a lesson with
-// half the class does not.
+// half the class does not. The same test applies to a roll call that lists no member as present, such as an API request
+// that reports one sick pupil.
 func (r Roll) TakenAt() attendance.Millis {
 	first := r.CalledAt
 	observed := 0
@@ -51,7 +53,7 @@ func (r Roll) TakenAt() attendance.Millis {
 			first = at
 		}
 	}
-	if r.CalledAt == 0 && observed < 3*r.count((*Member).IsUnknown) {
+	if !r.listsPresent && observed < 3*r.count((*Member).IsUnknown) {
 		return 0
 	}
 	return first

@@ -35,7 +35,7 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 	}
 
 	roll := Roll{Group: g, Members: members, NoGate: !u.key.hasGate}
-	roll.CalledAt, err = roll.readCalledAt(u.all.s.ReadTx)
+	err = roll.readCall(u.all.s.ReadTx)
 	return roll, err
 }
 

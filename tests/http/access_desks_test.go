@@ -265,12 +265,14 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	wantAbsent(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
-	again := s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","session":1,"missing":[]}`)
+	again := s.must(teacherID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","session":1,"all_present":true}`)
 	s.wantAni(monday, "present")
 	for _, path := range []string{again.Header.Get("Location"), "/api/v1/roll-calls?group_id=1&date=" + monday} {
 		wantParts(t, string(s.get(teacherID, path).body), `{"id":1,`, `"at":"2026-11-23T00:30:00.000Z","missing":[]`)
 	}
-	for _, body := range []string{`"date":"2026-11-20","missing":[]`, `"date":"2026-11-23","missing":[2]`, `"date":"2026-11-23"`} {
+	for _, body := range []string{
+		`"date":"2026-11-24","missing":[]`, `"date":"2026-11-23","missing":[2]`, `"date":"2026-11-23"`,
+	} {
 		s.want(s.send(adminID, "POST /roll-calls", `{"group_id":1,`+body+`}`), http.StatusBadRequest, "invalid_body")
 	}
 }

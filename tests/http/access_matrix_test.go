@@ -453,8 +453,10 @@ var probes = map[string]probe{
 	"GET /teaching/journal": {path: "/teaching/journal?group_id={group}", noOwn: true},
 
 	"GET /api/v1/roll-calls":      {shows: `"group_id":{group},`, noOwn: true},
-	"POST /api/v1/roll-calls":     {body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true},
 	"GET /api/v1/roll-calls/{id}": {path: "/api/v1/roll-calls/{group}", noOwn: true},
+	"POST /api/v1/roll-calls": { // The matrix has no school day; only a permitted caller is told that.
+		body: `{"group_id":{group},"date":"2026-11-23","missing":[]}`, noOwn: true, want: []int{http.StatusBadRequest},
+	},
 
 	"GET /api/v1/at-risk":        {path: "/api/v1/at-risk?all=true", shows: `"user_id":{user},`, noOwn: true},
 	"GET /api/v1/weeks":          {path: "/api/v1/weeks", shows: `"group_id":{group},`, noOwn: true},

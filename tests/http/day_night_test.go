@@ -43,7 +43,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	t.Parallel()
 	s := newNightSchool(t, func(s school) {
 		s.must(adminID, "POST /roll-calls",
-			`{"group_id":1,"date":"2026-11-20","marks":[{"user_id":3,"code":"present"}]}`)
+			`{"group_id":1,"date":"2026-11-20","marks":[{"user_id":3,"code":"present"}],"missing":[4]}`)
 	})
 	const night = "Session of Monday, 23 November 2026, 22:00–06:00"
 	s.wantRows(teacherID, "/groups/1",

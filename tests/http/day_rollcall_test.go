@@ -459,6 +459,34 @@ func TestRollCallGivesAttendanceCodesThroughTheAPI(t *testing.T) {
 	s.wantClass(lastFriday, "present, sick, absent")
 }
 
+func TestRollCallThroughTheAPILeavesOmittedPupilsAsTheyWere(t *testing.T) {
+	t.Parallel()
+	for _, names := range []string{`"missing":[3]`, `"marks":[{"user_id":3,"code":"absent"}]`} {
+		s := newSchoolByRoll(t)
+		s.setClock(monday, "08:05")
+		others := s.letters("user_id=4") + s.letters("user_id=5")
+		s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23",`+names+`}`)
+
+		s.wantAni(monday, "absent")
+		if got := s.letters("user_id=4") + s.letters("user_id=5"); got != others {
+			t.Errorf("%s has changed the others from %q to %q", names, others, got)
+		}
+		s.openRoll(teacherID, "/").wantAnswers("absent absent absent") // The teacher still has to take the roll call.
+	}
+}
+
+func TestReplacingAnOldRollCallKeepsWhatItImplied(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	old := attendance.RollCall{GroupID: 1, Day: mustDay(t, monday), Session: 1, Missing: []uint64{aniID}}
+	s.node.setUp(t, attendance.PutFact{Content: old})
+	s.setClock(monday, "08:05")
+	s.wantClass(monday, "absent, absent, absent")
+
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":5,"code":"sick"}]}`)
+	s.wantClass(monday, "absent, absent, sick")
+}
+
 func TestStatsCountThoseWhomARollCallHasMadePresent(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)

@@ -148,9 +148,9 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 		texttest.Phrase(t, "family.talk", "Please talk"), texttest.Phrase(t, "family.absent", "No arrival"),
 		texttest.English(t, "code.excused")+" –")
 
-	// A roll call that marks nobody absent has found Ani in the room, so her check-in is in doubt.
-	s.callRoll(1, tuesday)
-	mother.open(anisPage, http.StatusOK, "Not known yet", "Absent –", "19 days have a “?”")
+	// A roll call that omits Ani changes nothing.
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"`+tuesday+`","missing":[]}`)
+	mother.open(anisPage, http.StatusOK, "Absent –", "20 days have a “?”")
 
 	roll := attendance.RollCall{GroupID: 1, Day: mustDay(t, tuesday), Session: 1, Missing: []uint64{aniID}}
 	s.node.setUp(t, attendance.PutFact{Content: roll})

@@ -48,7 +48,7 @@ func TestShareLeavesOutAClassThatIsNotTaken(t *testing.T) {
 	s.must(deviceID, "POST /checkins", `{"user_id":7,"type":"in"}`)
 	s.wantWords(adminID, "/dashboard/board", "1 pupil has arrived", "!100%")
 
-	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-27","missing":[8]}`)
+	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-27","missing":[8,9,10,11,12,13,14]}`)
 	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-1", "12% 1 of 8 pupils came to school",
 		"3 pupils not marked, so not counted.")
 

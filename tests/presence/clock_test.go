@@ -118,7 +118,7 @@ var stoodStill = []struct {
 	{
 		name: "the API names only those present", group: of(8),
 		monday: "07:10", tuesday: "07:05 marks a-f=H",
-		want: [2]string{"? ? ? ? ? ? ? ?", "H H H H H H A A"},
+		want: [2]string{"? ? ? ? ? ? ? ?", "H H H H H H ? ?"},
 	},
 	{
 		name: "the API names one pupil after the clock is set", group: of(8),
@@ -133,7 +133,7 @@ var stoodStill = []struct {
 	{
 		name: "the API completes a misdated part", group: of(8),
 		monday: "07:10", tuesday: "07:05 part a-d all b=A", afterwards: "07:10 marks e-g=H",
-		want: [2]string{"? ? ? ? ? ? ? ?", "H A H H H H H A"},
+		want: [2]string{"? ? ? ? ? ? ? ?", "H A H H H H H ?"},
 	},
 }
 
@@ -223,8 +223,8 @@ func TestTimeCorrectionDoesNotMoveTheWinnerOfAConflict(t *testing.T) {
 	}
 }
 
-// After Monday's roll call, the clock jumps to Tuesday. A request finds no roll call there, and marks everyone absent.
-func TestTimeCorrectionDoesNotMoveDefaultMarksOverATeachersMarks(t *testing.T) {
+// After Monday's roll call, the clock jumps to Tuesday. A request finds no roll call there, and names one pupil.
+func TestTimeCorrectionKeepsATeachersMarksOfPupilsWhomARequestOmits(t *testing.T) {
 	t.Parallel()
 	p := newPlay(t, of(8), "07:10 roll all a=A; 07:12")
 	p.day++

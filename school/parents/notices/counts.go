@@ -39,7 +39,6 @@ type pupilState struct {
 
 	isConfirmed bool // a teacher has stated the absence by a correction, or after the cut-off for arriving
 	mayBeOnTime bool // the teacher may have confirmed the absence while an arrival was still on time
-	isUnlisted  bool // the absence follows only from a roll call that does not list the pupil
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
 	isUndecided bool // a check-in that would change the attendance code waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
@@ -87,7 +86,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	s.isLate = m.Code == attendance.Late && m.Late > 0 && m.Flags&attendance.Corrected == 0 && !a.IsStated
 
 	if m.Code.IsMissing() {
-		s.isConfirmed, s.isUnlisted = a.IsConfirmed, a.IsUnlisted
+		s.isConfirmed = a.IsConfirmed
 		s.mayBeOnTime = a.Session.HasEarlyCutOff() && !a.IsCorrected
 		if s.gateWorked, err = v.turnouts.GateWorked(a); err != nil {
 			return s, err

@@ -36,7 +36,6 @@ const (
 	Undecided    Reason = "undecided"     // with Name and Count: a check-in of the pupil awaits a review
 	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
 	FewCards     Reason = "few_cards"     // the class has cards, but too few of its pupils have checked in
-	Unlisted     Reason = "unlisted"      // a roll call of the class implies the absence, but omits the pupil
 
 	// settling is the normal wait for a gate's first request after the due time. People do not see it.
 	settling Reason = "settling"
@@ -218,9 +217,6 @@ func latenessDoubts(t classCounts, pupil pupilState, by attendance.Millis) []Hol
 // absenceDoubts returns a hold if the pupil may be in class without a check-in. If few of the class have checked in, a
 // pupil whom a teacher marked absent at 07:19 may have come at 07:30 and, like the others, not have checked in.
 func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
-	if pupil.isUnlisted {
-		return []Hold{{Reason: Unlisted}}
-	}
 	// The school and the class normally check in with cards, but few classmates did on this day.
 	if !pupil.isConfirmed && !pupil.gateWorked && t.hasCards() && settings.Gate.IsOn(in.ReadTx) {
 		return []Hold{{Reason: FewCards}}
@@ -238,9 +234,6 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 		return false, err
 	}
 	a := p.facts.Absence(day, session)
-	if a.IsUnlisted {
-		return true, nil
-	}
 
 	isDoubt := func(h Hold) bool { return h.Reason != Off && h.Reason != Requested && h.Reason != Overdue }
 	holdsOf := report.holdsLookup()

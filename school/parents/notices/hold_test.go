@@ -364,16 +364,3 @@ func TestRollCallBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
 }
-
-// An API client's roll call can leave a pupil absent although it has found the pupil in the room.
-func TestRollCallWithoutMarksHoldsTheMessagesOfUnlistedPupils(t *testing.T) {
-	s := newSchool(t)
-	s.morning(1, 2, 3)
-	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
-	s.runUntil("08:02")
-	s.wantStates("1 absent sent", "2 absent unlisted", "3 absent unlisted")
-
-	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1, 2}})
-	s.runUntil("08:03")
-	s.wantStates("1 absent sent", "2 absent sent", "3 absent unlisted")
-}
