@@ -188,6 +188,15 @@ func TestPupilWhoMovesIsOnBothSheets(t *testing.T) {
 	}
 }
 
+func TestRecapOpensAPupilOnHerFirstSchoolDayInTheClass(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.must(adminID, "POST /groups/2/join", `{"users":[7],"since":"2026-11-16"}`)
+	for group, want := range map[string]string{"3": "2026-11-02", "2": "2026-11-16"} {
+		wantParts(t, s.page(adminID, "/recap?month=2026-11&group_id="+group), "/people/7/days/"+want)
+	}
+}
+
 func TestRecapCountsHalfDaysAndNoFutureOnes(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

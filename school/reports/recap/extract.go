@@ -1,6 +1,8 @@
 package recap
 
 import (
+	"slices"
+
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
 )
@@ -55,7 +57,6 @@ func (r reader) limit(s *Sheet) error {
 			return err
 		}
 		first, sees := visible.Find(r.Days)
-		row.First = max(first.Since, r.Days.Since)
 		for i, letters := range row.Days {
 			days := (r.Days.Since + attendance.Day(i)).Only()
 			if r.View == ReportCard {
@@ -65,6 +66,10 @@ func (r reader) limit(s *Sheet) error {
 				row.Days[i] = attendance.Letters{}
 				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
 			}
+		}
+		row.First = max(first.Since, r.Days.Since)
+		if i := slices.IndexFunc(row.Days, IsSchoolDay); i >= 0 {
+			row.First = max(row.First, r.Days.Since+attendance.Day(i))
 		}
 		// Totals that were copied from a paper register stay only if the caller may see their last day or a later one.
 		if n := len(row.Earlier); n > 0 && !visible.Overlaps(row.Earlier[n-1].Last.Onwards()) {

@@ -46,7 +46,7 @@ type Sheet struct {
 // Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
 type Row struct {
 	attendance.User
-	First    attendance.Day // the first selected day on which the caller may see the person
+	First    attendance.Day // the person's first school day that the caller may see, or else the first such day
 	Days     []attendance.Letters
 	Totals   attendance.Totals
 	NotTaken NotTaken
