@@ -65,6 +65,27 @@ func (p *tab) clickWhenLoaded(selector string) {
 	p.click(selector)
 }
 
+func TestTickingPupilsOneByOneShowsTheReasonsOfTheOthers(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	zone, env := zoneAtHalfPastMidnight(t)
+	s := startDemo(t, harness.DemoOptions{Env: env})
+	defer s.Close()
+	class := s.classWithoutGate(t, time.Now().In(zone).Format(time.DateOnly))
+
+	p := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
+	p.signIn(s.account(t, "admin"))
+	p.open(fmt.Sprintf("/groups/%d/roll-call", class))
+	const shown = `[...document.querySelectorAll(".reasons")].filter((reasons) => reasons.offsetHeight > 0).length`
+	p.await(shown + " === 0")
+
+	tick := fmt.Sprintf("[name='pick.%d']", s.students[3].ID)
+	p.clickWhenLoaded(tick)
+	p.await(shown + " === 31")
+	p.click(tick)
+	p.await(shown + " === 32")
+}
+
 // classWithoutGate returns the id of a class of 32 that has school on each day since a date, from 00:15 to 06:00.
 func (s *demo) classWithoutGate(t *testing.T, since string) uint64 {
 	type object = map[string]any
