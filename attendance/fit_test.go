@@ -51,6 +51,21 @@ func TestCommandIsFittedToTheLevel(t *testing.T) {
 	}
 }
 
+func TestRollCallLosesTheFlagBlindDuringAnUpgrade(t *testing.T) {
+	var roll PutRoll
+	roll.Observations.Added = []Observation{{Origin: Origin{Yields: YieldsToAll | Blind}}}
+	for level, want := range map[uint32]Yielding{MinLevel: YieldsToAll, Level: YieldsToAll | Blind} {
+		fitted, ok := Command{Body: roll}.Fit(level)
+		got, _ := fitted.Body.(PutRoll)
+		if !ok || got.Observations.Added[0].Yields != want {
+			t.Errorf("at level %d: %+v, %t; want the yielding %d", level, got.Observations, ok, want)
+		}
+	}
+	if !roll.IsNew() {
+		t.Error("fitting has changed the caller's command")
+	}
+}
+
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	commands := []Command{SystemCommand("n1", "", newAudit{Audit{Action: "a", Note: "new"}})}
 	for level, want := range map[uint32]error{MinLevel: ErrMalformed, Level: nil} {

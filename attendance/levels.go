@@ -104,6 +104,8 @@ const (
 
 // Level 20 is not released yet.
 const (
+	// DisputeLevel adds the flag [Blind] to the observations of a roll call.
+	DisputeLevel = 20
 	// ReceiptLevel makes a check-in count at the earliest time at which any node received it (Tap.CopyOf). A retry may
 	// differ in CheckIn.Offline. Retries and time corrections follow a check-in that was decided again at its own time.
 	ReceiptLevel = 20

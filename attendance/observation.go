@@ -62,7 +62,17 @@ const (
 	YieldsToNothing Yielding = 0 // The teacher has answered for this person.
 	YieldsToReasons Yielding = 1 // The answer replaces present and absent, but neither sick, excused nor late.
 	YieldsToAll     Yielding = 2 // The answer is "all are present", "not in class", or an untouched row.
+
+	// Blind is a flag on those values. It marks an answer on a blank row: the teacher has seen no earlier answer about
+	// the person. See [Dispute]. It needs [DisputeLevel].
+	Blind Yielding = 4
 )
+
+// Rule returns y without the flag [Blind].
+func (y Yielding) Rule() Yielding { return y &^ Blind }
+
+// IsBlind reports whether y has the flag [Blind].
+func (y Yielding) IsBlind() bool { return y&Blind != 0 }
 
 func (o *Origin) originFields(c codec) {
 	c.fields((*uint8)(&o.Yields), (*int32)(&o.From), (*int32)(&o.Until))
@@ -105,7 +115,7 @@ func (o Observation) check() error {
 	}
 	return cmp.Or(
 		CheckDay("date", o.Day), checkRange("session", o.Session, 1, MaxSessions), checkRange("at", o.At, 1, MaxMillis),
-		checkRange("yields", o.Yields, 0, YieldsToAll),
+		checkRange("yields", o.Yields.Rule(), 0, YieldsToAll),
 		checkRange("from", o.From, 0, 2*DayMinutes), checkRange("until", o.Until, o.From, 2*DayMinutes),
 	)
 }

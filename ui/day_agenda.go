@@ -65,6 +65,7 @@ type AgendaBoard struct {
 	Untaken      []Untaken
 	Requests     []LeaveRequest
 	MoreRequests ByClass
+	Disputed     []Link // pupils about whom two teachers disagree
 	Doubtful     []Link // pupils who were seen at school, and then marked absent twice
 	// Untold lists the missing pupils whose parents have not been notified.
 	Untold  Untold
@@ -84,7 +85,7 @@ type AgendaBoard struct {
 
 // Waits reports whether something waits for the teacher.
 func (b AgendaBoard) Waits() bool {
-	return len(b.Untaken)+len(b.Requests)+len(b.Doubtful)+b.Untold.Pupils > 0
+	return len(b.Untaken)+len(b.Requests)+len(b.Disputed)+len(b.Doubtful)+b.Untold.Pupils > 0
 }
 
 // OnlyClassOff returns the id of the teacher's class if she has exactly one, and it has no school. Otherwise it returns

@@ -56,6 +56,8 @@ type Class struct {
 	Untaken []Untaken
 	// Doubtful lists the pupils who were seen at school, and then marked absent twice.
 	Doubtful []Link
+	// Disputed lists the pupils about whom two teachers disagree.
+	Disputed []Link
 	// Untold lists the missing pupils whose parents have not been notified.
 	Untold   Untold
 	HasLinks bool // the user may print the secret URLs at which guardians see their child's attendance

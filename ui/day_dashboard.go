@@ -46,6 +46,8 @@ type Dashboard struct {
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
+	// Disputed lists the pupils about whom two teachers disagree.
+	Disputed []Link
 	// ToDecide lists the requests for leave that wait for the user's decision.
 	ToDecide []LeaveRequest
 	// WithTeachers lists the pupils' requests that wait for the decision of another user.

@@ -96,6 +96,7 @@ func deskPages() map[string]any {
 					{Card: ui.Card{Count: count}, ByRoll: true, TakenAt: at, StandIn: &ui.Covering{Teacher: bad}},
 				},
 				School: &count, IsDesk: true, AtDesk: pupils, Doubtful: []ui.Link{{Name: bad}},
+				Disputed: []ui.Link{{Name: bad}},
 			},
 		},
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
@@ -106,8 +107,13 @@ func deskPages() map[string]any {
 				Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away", "never"},
 				Seen: seen,
 			}}, Skipped: ui.SkippedRows{Names: []string{bad}, HasOthers: true}},
+			Disputes: []ui.Dispute{{
+				Name: bad, RowForm: ui.RowForm{Action: "/x"},
+				Decisions: []ui.Decision{{Answer: "absent", Sends: "never"}},
+				Answers:   []ui.AnswerSource{{Kind: "recorded", Answer: "absent", By: bad}},
+			}},
 			Conflicts: []ui.Conflict{{
-				Name: bad, Stored: "sick", KeepHref: "/x", Overruling: "present", Action: "/x",
+				Name: bad, Stored: "sick", KeepHref: "/x", Overruling: "present", RowForm: ui.RowForm{Action: "/x"},
 				Other: ui.AnswerSource{Kind: "recorded", Answer: "sick", By: bad},
 				Own:   ui.AnswerSource{Kind: "recorded", Answer: "present", IsOwn: true},
 			}},

@@ -32,6 +32,7 @@ type RollCall struct {
 	IsSchoolsFirstDay bool // the whole school begins then, and not only this class
 
 	Conflicts []Conflict
+	Disputes  []Dispute
 	// Parts divides a group that is too large for one form.
 	Parts PrintParts
 
@@ -43,7 +44,7 @@ type RollForm struct {
 	Title string // shown above the rows until the form is started; "" shows the instruction
 	// Seats has a row for each member.
 	Seats []Seat
-	// IsStarted reports whether the form is stored or partly filled in. All unchecked rows then show their reasons.
+	// IsStarted reports whether the form is stored or mostly filled in, so that the task is to uncheck rows.
 	IsStarted bool
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
 	IsToday   bool // the form was opened for the day or the night that was running

@@ -8,17 +8,35 @@ import (
 // Conflict is a member for whom a roll call has kept another entry instead of the teacher's answer. For example, a
 // colleague has entered the pupil as sick while the teacher's form was open.
 type Conflict struct {
-	ID     uint64
 	Name   string
 	Stored string // the answer that counts now
 	// Other is the entry that was kept, and Own is the teacher's answer.
 	Other, Own AnswerSource
 	KeepHref   string // the same page without this conflict
 
-	// The remaining fields fill a form with which the teacher insists on her answer. It is a roll call with a single
-	// row. Overruling is the answer to send. It is "" if there is no such form.
-	Overruling  string
+	// RowForm lets the teacher insist on her answer. Overruling is the answer to send, or "" if there is no such form.
+	RowForm
+	Overruling string
+}
+
+// Dispute is a member whom one teacher has marked present and another absent, without having seen each other's answer.
+type Dispute struct {
+	Name    string
+	Answers []AnswerSource // the earlier one first
+
+	RowForm
+	Decisions []Decision
+}
+
+// Decision is a button that ends a dispute. It is labelled with Answer, and submits the answer Sends.
+type Decision struct{ Answer, Sends string }
+
+// RowForm is a roll call with a single row.
+type RowForm struct {
 	Action, Key string
+	Date        string
+	Session     uint8
+	ID          uint64 // the member
 	// Was and Evidence describe the member's state when the form was read; see Seat.
 	Was, Evidence string
 }

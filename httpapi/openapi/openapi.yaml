@@ -6086,7 +6086,7 @@ components:
           reason:
             enum:
               ['off', no_leader, node_away, queued, set_aside, gate_silent, gate_draining, bundle, undecided,
-               requested, class_missing, few_cards, restored, overdue]
+               requested, class_missing, few_cards, disputed, restored, overdue]
             examples: [gate_silent]
             description: >-
               Reason for the hold. off: messages are disabled. no_leader, node_away, queued, set_aside: check-ins may be
@@ -6096,7 +6096,7 @@ components:
               messages. overdue: the message is over an hour late or from before an upgrade, or the pupil joined late.
               class_missing: over half of the class is late or missing, which holds only messages about lateness.
               few_cards: the class uses cards, too few pupils checked in at the gate, and no teacher has marked the
-              pupil absent since absent_from.
+              pupil absent since absent_from. disputed: two teachers contradict each other in the roll call.
           name:
             type: string
             examples: [Gerbang depan]

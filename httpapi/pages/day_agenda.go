@@ -331,6 +331,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	}
 
 	refreshAt(&d.Live, roll)
+	d.Disputed = append(d.Disputed, disputedIn(b.tx, roll)...)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
 	class := ui.OwnClass{Card: cardsOf(r, []register.Roll{roll})[0], MayCall: mayCall(b.tx, roll), StandIn: g.standIn}
 	class.Headcount = b.headcount(roll)
@@ -439,6 +440,11 @@ func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 
 	d.School = new(countOf(classes...))
 	refreshAt(&d.Live, classes...)
+	for _, pupil := range disputedIn(b.tx, classes...) {
+		if !slices.Contains(d.Disputed, pupil) { // The teacher's own classes are already listed.
+			d.Disputed = append(d.Disputed, pupil)
+		}
+	}
 	if !d.IsDesk {
 		return nil
 	}

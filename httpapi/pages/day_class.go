@@ -69,6 +69,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 
 		// Read the warnings, and then the members' rows.
 		d.Nights, d.Doubtful = nightsOf(tx, roll), doubtfulIn(tx, roll)
+		d.Disputed = disputedIn(tx, roll)
 		d.MayExcuse = mayExcuseRoll(tx, roll, cmp.Or(roll.Session().Day, day))
 		refreshAt(&d.Live, roll)
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {

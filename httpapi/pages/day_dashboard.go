@@ -118,6 +118,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 // belongs to the first class that needs a stand-in (a substitute for its teacher on leave), or else to the first
 // request.
 func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dashboard) (err error) {
+	d.Disputed = disputedIn(tx, classes...)
 	if d.Untaken, err = readWantedRolls(tx, classes); err != nil {
 		return err
 	}

@@ -77,7 +77,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 				return err
 			}
 		}
-		d.Uncalled = uncalled(classes)
+		d.Uncalled, d.Disputed = uncalled(classes), disputedIn(tx, classes...)
 		// Read the lists of people. The printed report (IsWhole) omits the guardians' numbers.
 		rolls := slices.Concat(classes, others)
 		b.tooMany = d.IsWhole

@@ -77,7 +77,11 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if call.Obstacle == register.OnlyMeets {
 			d.Meeting = address(newMeetingRoute, "group_id", fmt.Sprint(d.ID), "date", call.Session.Day.String())
 		}
-		if d.Conflicts, err = readConflicts(r, tx, call, overruled.openIn(call)); err != nil {
+		conflicts := overruled.openIn(call)
+		if d.Conflicts, err = readConflicts(r, tx, call, conflicts); err != nil {
+			return err
+		}
+		if d.Disputes, err = readDisputes(r, tx, call, conflicts); err != nil {
 			return err
 		}
 		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
@@ -104,7 +108,14 @@ func fillRollCall(
 		if _, isSent := sent.Opened[seat.ID]; !isSent && change.Answer == register.Unknown {
 			change = seat.Suggestion()
 		}
-		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, call.IsOver)
+		// A teacher who unchecks a box takes back her own mark. After the session, that applies to any mark in this roll
+		// call, because she can no longer look into the room.
+		takesBack, err := seat.RestsOnCaller(tx)
+		if err != nil {
+			return err
+		}
+		takesBack = takesBack || (call.IsOver && !seat.IsVouchedFor)
+		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, takesBack)
 
 		// The teacher sees the room, and so can verify a doubtful arrival, such as one from a shared phone.
 		arrival, err := evidenceAt(tx.ReadTx, seat.Arrival)
@@ -156,8 +167,8 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 }
 
 // uiSeat returns the row of a member. c is the teacher's change of the row, or zero. ticksAll applies the button "all
-// are present". isOver means that the session has ended.
-func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, isOver bool) ui.Seat {
+// are present". takesBack means that unchecking the box removes the evidence that the member has come.
+func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, takesBack bool) ui.Seat {
 	if !c.Shown {
 		c.Was = seat.Answer
 	}
@@ -173,13 +184,12 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 	}
 
 	// missed contains the answers for a member who is missing without a reason. Its first answer is preselected when
-	// the box is unchecked. After the session, a teacher unchecks a box to fix her own mistake, so Never comes first,
-	// unless a check-in at school or another teacher confirms that the member came.
+	// the box is unchecked.
 	missed := []string{string(register.Absent)}
 	if seat.Arrived() || answer == register.Away {
 		missed = []string{string(register.Away), string(register.Never)}
 	}
-	if isOver && !seat.IsVouchedFor {
+	if takesBack {
 		slices.Reverse(missed)
 	}
 

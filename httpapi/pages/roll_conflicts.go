@@ -46,10 +46,7 @@ func readConflicts(
 
 // readConflict describes both sides of one conflict: who entered the stored answer, and the teacher's own answer.
 func readConflict(r *request, tx *access.Scope, row register.Row, own overruledAnswer) (ui.Conflict, error) {
-	c := ui.Conflict{
-		ID: row.ID, Name: tx.NameInClass(row.ID, row.Name), Stored: string(row.StoredAnswer()),
-		Was: string(row.Answer), Evidence: string(row.Evidence()),
-	}
+	c := ui.Conflict{Name: tx.NameInClass(row.ID, row.Name), Stored: string(row.StoredAnswer())}
 	source, err := row.Source(tx.ReadTx, r.Principal())
 	if err != nil {
 		return c, err
@@ -64,9 +61,18 @@ func readConflict(r *request, tx *access.Scope, row register.Row, own overruledA
 			return c, err
 		}
 	}
-	// The conflict's form needs its own idempotency key, because a draft of the whole roll call may use the page's key.
-	c.Key, err = r.NewKey()
+	c.RowForm, err = newRowForm(r, row)
 	return c, err
+}
+
+// newRowForm returns the fields of a roll call with a single row. The form needs its own idempotency key, because a
+// draft of the whole roll call may use the page's key.
+func newRowForm(r *request, row register.Row) (ui.RowForm, error) {
+	key, err := r.NewKey()
+	return ui.RowForm{
+		Key: key, ID: row.ID, Date: row.Session.Day.String(), Session: row.Session.Number,
+		Was: string(row.Answer), Evidence: string(row.Evidence()),
+	}, err
 }
 
 // markLessonConflicts handles a submitted form that conflicts with a stored lesson. It adds the stored answer to each

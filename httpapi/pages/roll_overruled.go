@@ -55,7 +55,8 @@ func (r *request) readOverruled() overruledParams {
 	return all
 }
 
-// openIn returns the overruled answers that still differ from the stored rows of a roll call.
+// openIn returns the overruled answers that still differ from the stored rows of a roll call. It omits the
+// disputed rows, which have a card of their own.
 func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
 	open := make(overruledAnswers)
 	for _, row := range call.Rows {
@@ -64,7 +65,7 @@ func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
 				open[row.ID] = cmp.Or(open[row.ID], own) // A known answer wins over the zero answer of kept.
 			}
 		}
-		if own := open[row.ID]; own.answer != register.Unknown && row.AgreesWith(own.answer) {
+		if own := open[row.ID]; row.IsDisputed || (own.answer != register.Unknown && row.AgreesWith(own.answer)) {
 			delete(open, row.ID)
 		}
 	}

@@ -74,8 +74,8 @@ func (c Change) isFirstAnswer() bool { return c.Shown && c.Was == Unknown }
 // teacher's answer overrides everything that the form showed. If something else was entered after the form was loaded,
 // the more specific entry wins:
 //
-//   - "All are present" yields to an answer in this roll call, leave and a check-in.
-//   - Absent yields to leave, lateness and a check-in. It replaces present in this roll call.
+//   - "All are present" yields to the teacher's own answer in this roll call, leave and a check-in.
+//   - Absent yields to leave, lateness and a check-in. It replaces the teacher's own present mark.
 //   - Sick and excused become a note, so a check-in at school takes precedence.
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
@@ -103,7 +103,7 @@ func (c Change) answerFor(known Row) Answer {
 	case c.Answer == Absent || c.Answer == Never:
 		hasUnseenCheckIn := known.checkedInAt != s.checkedInAt && !s.Arrived()
 		applies = !hasCome && !hasUnseenCheckIn && !(isUnseen && (s.Excused() || s.Answer == Late))
-	case c.Answer == Sick || c.Answer == Excused:
+	case c.Answer.isLeave():
 		applies = !hasCome
 	}
 	if !applies {
@@ -180,13 +180,13 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 }
 
 // Overruled returns the users whose rows differ from the teacher's answer, because something was entered after her form
-// was read. r is the roll call after the answers were saved.
+// was read, and the users about whom two teachers disagree. r is the roll call after the answers were saved.
 func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Rows {
 		c := t.Changes[s.ID]
 		// The teacher has accepted a guardian's leave request, but the member has no leave.
 		isReportOpen := t.Reports[s.ID] != 0 && !s.Excused()
-		if isReportOpen || (c.Shown && !s.AgreesWith(c.Answer)) {
+		if isReportOpen || s.IsDisputed || (c.Shown && !s.AgreesWith(c.Answer)) {
 			users = append(users, s.ID)
 		}
 	}

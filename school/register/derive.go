@@ -119,6 +119,11 @@ func (t Answers) checkMembers(r RollCall) error {
 func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing, isDecided bool) {
 	answer := c.answerFor(s)
 	isMissing = !answer.isThere()
+	// "All are present" never overrides leave, but it disputes a colleague's answer "sick" or "excused".
+	if c.ByAll && s.Excused() && hasChosenMark(s.earlierRivals) {
+		roll.Observations.Added = append(roll.Observations.Added, s.newObservation(t.GroupID, attendance.Present, c))
+		return true, true
+	}
 	if answer == Unknown { // There is no answer to store, but a missing member may still need a miss.
 		if s.lacksWhatWasShown(c) {
 			return false, false
@@ -137,9 +142,13 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 		}
 		return false, false
 	}
-	s.shown.enter(roll, answer, c)
+	if answer.isLeave() && hasChosenMark(s.laterRivals) {
+		s.shown.observe(roll, answer, c) // A colleague's later present mark would have withdrawn the note.
+	} else {
+		s.shown.enter(roll, answer, c)
+	}
 	roll.Observations.Deleted = append(roll.Observations.Deleted, s.yieldingTo(t.GroupID, answer)...)
-	return isMissing, true
+	return isMissing, len(s.laterRivals) == 0
 }
 
 // needsMiss reports whether an absent mark must be stored for a missing member, although answerFor returned no answer
@@ -166,7 +175,7 @@ func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
 }
 
 // keepImpliedMark adds the observation that the stored roll call only implies about a member whom the answers omit. An
-// older release stored roll calls without observations, and replacing such a roll call must not change the member's day.
+// older release stored roll calls without observations, and replacing one must not change the member's day.
 func (s Row) keepImpliedMark(roll *attendance.PutRoll, stored attendance.RollCall) {
 	o, isImplied := stored.Observation(s.ID)
 	if s.oldTick.IsTick() {

@@ -23,11 +23,7 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	}
 	// First an observation.
 	want, hasCode := attendance.ParseCode(string(answer))
-	if answer.isThere() {
-		s.tick(roll, want, c)
-	} else {
-		s.miss(roll, answer == Away, c)
-	}
+	s.observe(roll, answer, c)
 
 	// letter collects the note or correction for the member, and is empty so far.
 	letter := attendance.RollLetter{UserID: s.ID}
@@ -47,7 +43,7 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 
 	// Then revert an earlier correction, add a note, and as the last resort replace both with a new correction.
 	letter.Clears = s.HasCorrectedLetter
-	if (answer == Sick || answer == Excused) && !s.gets(want, *roll, letter) {
+	if answer.isLeave() && !s.gets(want, *roll, letter) {
 		letter.Note = want
 	}
 	if !s.gets(want, *roll, letter) {
@@ -59,25 +55,50 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	}
 }
 
+// observe adds the observation of an answer. Leave for a member whom the form showed as present needs none, because it
+// overrides the present mark. Withdrawing that leave then makes the member present again.
+func (s Row) observe(roll *attendance.PutRoll, answer Answer, c Change) {
+	if answer.isThere() {
+		saw, _ := attendance.ParseCode(string(answer))
+		s.tick(roll, saw, c)
+		return
+	}
+	if answer.isLeave() && c.Was.isThere() && !s.wasBlank && !s.IsDisputed {
+		return
+	}
+	s.miss(roll, answer == Away, c)
+}
+
+// newObservation returns the observation with which a change marks the member.
+func (s Row) newObservation(group uint64, saw attendance.Code, c Change) attendance.Observation {
+	o := s.look.Observation(s.ID, group, saw)
+	o.Yields = c.yielding()
+	if s.wasBlank {
+		o.Yields |= attendance.Blind
+	}
+	return o
+}
+
 // tick marks the member present or late, replacing this roll call's earlier observations. If it replaces a present or
 // late mark, it keeps that mark's time. It stores nothing for a member who is known to be inside. An absent mark from
 // before the member arrived was correct, and stays.
 func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
-	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
-	tick.Yields = c.yielding()
-	mustStore := s.Expected != attendance.ExpectInside
+	x, tick := &roll.Observations, s.newObservation(roll.Call.GroupID, saw, c)
+	// The answer Late is also stored after a late check-in, so that the row shows it again.
+	mustStore := s.Expected != attendance.ExpectInside || (saw == attendance.Late && s.IsLate())
 	for _, o := range slices.Backward(s.own) {
 		if o.IsTick() {
 			// Store an individual answer even if "all are present" has already marked the member. Otherwise an absent
 			// mark that arrives late would replace that weaker mark.
-			mustStore = o.Saw != saw || (c.isFirstAnswer() && tick.Yields < o.Yields)
+			mustStore = o.Saw != saw || (c.isFirstAnswer() && tick.Yields.Rule() < o.Yields.Rule())
 		}
 		if o.IsTick() && o.Saw != saw {
 			tick.At, tick.Afterwards = o.At, o.Afterwards
 		}
 		isOtherTick := o.IsTick() && o.Saw != saw
-		// A miss is wrong if the member had no arrival, or if it shows the member as at school but not in class.
-		isWrongMiss := !o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)
+		// A miss is wrong if the member had no arrival, if it is disputed, or if it shows the member as at school but
+		// not in class.
+		isWrongMiss := !o.IsTick() && (!s.Arrived() || s.IsDisputed || o.At == s.NotInClassAt || isAwayAfterwards(o))
 		if isOtherTick || isWrongMiss {
 			x.Deleted = append(x.Deleted, o.ID)
 		}
@@ -90,8 +111,7 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 // miss marks the member absent, unless the roll call already has an equal observation. With keepsTick, for the answer
 // Away, it keeps the roll call's present or late mark, which was correct at its time.
 func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
-	x, miss := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent)
-	miss.Yields = c.yielding()
+	x, miss := &roll.Observations, s.newObservation(roll.Call.GroupID, attendance.Absent, c)
 	// Store a miss if there is none yet, if the member was marked present, if a new miss adds evidence, or if the row
 	// was blank on the form. The loop cancels that if a miss with the same time exists.
 	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss() || c.isFirstAnswer()
@@ -105,6 +125,12 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 	if mustStore || s.resolvesDoubt() {
 		x.Added = append(x.Added, miss)
 	}
+}
+
+// isAwayAfterwards reports whether o is the answer Away from after the session's end. It sets no flag, because its time
+// is unknown, but the form shows it again.
+func isAwayAfterwards(o attendance.Observed) bool {
+	return o.Afterwards && !o.IsTick() && o.Yields == attendance.YieldsToAll
 }
 
 // lacksMiss reports whether the roll call must store an absent mark for a member who is not marked present. Saving a

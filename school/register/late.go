@@ -13,11 +13,11 @@ import (
 //
 //  1. An answer is evaluated against the facts up to the time at which the teacher saved it.
 //  2. An answer overrules only the evidence that its form has shown. Other evidence may still be on its way.
-//  3. An answer yields to a later one exactly if the later one would have replaced it.
+//  3. An answer yields to a later one exactly if the later one would have replaced it. A colleague's opposite answer
+//     on a blank row replaces nothing; see dispute.go.
 //
 // A teacher marks Ani absent at 07:19, and her phone sends that at 13:00. If a lesson has marked Ani present at 08:49,
-// Ani is late. If the principal has marked her present in the same roll call, she is present. If he has only pressed
-// "all are present", she is absent.
+// Ani is late. If the principal has marked her sick in the same roll call, she is sick.
 //
 // An answer is what the teacher enters for one member of the group, and the server stores it as an observation. The
 // facts are all the data about that member. They include notes (reports of sickness or leave) and corrections (codes or
@@ -62,11 +62,21 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	}
 
 	for i, row := range r.Rows {
-		c, _ := t.changeOf(row)
+		c, isAnswered := t.changeOf(row)
 		if row, err = r.rewind(s, row, cmp.Or(c.At, t.TakenAt)); err != nil {
 			return RollCall{}, err
 		}
-		shown, err := r.withEvidence(s, row, t.evidenceOf(row, c))
+		row.wasBlank, row.shownEvidence = t.wasBlank(row, c), t.Opened[row.ID].Evidence
+		if row.wasBlank {
+			row.shownEvidence = NoEvidence
+		}
+		if isAnswered {
+			if row, err = r.withoutRivals(s, row, c); err != nil {
+				return RollCall{}, err
+			}
+		}
+
+		shown, err := r.withShownEvidence(s, row)
 		if err != nil {
 			return RollCall{}, err
 		}
@@ -76,14 +86,10 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	return r, nil
 }
 
-// evidenceOf returns the evidence that the form has shown in a row, or "" if that is unknown. It returns NoEvidence for
-// a row that was blank, and for a row that the teacher changed on her phone later, if no evidence is noted for it.
-func (t Answers) evidenceOf(s Row, c Change) Evidence {
-	shown := t.Opened[s.ID].Evidence
-	if c.isFirstAnswer() || (c.At != 0 && shown == "") {
-		return NoEvidence
-	}
-	return shown
+// wasBlank reports whether the form has shown neither an answer nor evidence in a row. If the teacher changed the row
+// on her phone later, c.Was is her own earlier answer, and only a row that opened with an answer has evidence.
+func (t Answers) wasBlank(s Row, c Change) bool {
+	return c.isFirstAnswer() || (c.At != 0 && t.Opened[s.ID].Evidence == "")
 }
 
 // rewind returns the row as it was at the time to; 0 means now. The time comes from a phone, so it is clamped: it is no
@@ -104,10 +110,10 @@ func (r RollCall) rewind(s *access.Scope, row Row, to attendance.Millis) (Row, e
 	return r.reread(s, row, p)
 }
 
-// withEvidence returns the row as computed without the check-ins and lessons that the teacher's form did not show. An
-// API client and a form from 0.5.0 are assumed to know all of them.
-func (r RollCall) withEvidence(s *access.Scope, row Row, shown Evidence) (_ Row, err error) {
-	row.shownEvidence = shown
+// withShownEvidence returns the row as computed without the check-ins and lessons that the teacher's form did not show.
+// An API client and a form from 0.5.0 are assumed to know all of them.
+func (r RollCall) withShownEvidence(s *access.Scope, row Row) (_ Row, err error) {
+	shown := row.shownEvidence
 	if shown != NoEvidence && shown != SeenByTeacher {
 		return row, nil
 	}
@@ -136,8 +142,7 @@ func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
 	if err != nil {
 		return Row{}, err
 	}
-	row.later, row.shownEvidence = old.later, old.shownEvidence
-	row.oldTick = old.oldTick
+	row.answered, row.oldTick = old.answered, old.oldTick
 	return row, nil
 }
 
@@ -180,7 +185,8 @@ func (s Row) laterAnswers(group uint64) attendance.Observations {
 // to. For example, a mark from "all are present" yields to an answer with a reason, such as Sick or Late.
 func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool) {
 	for _, o := range slices.Backward(s.laterAnswers(group)) {
-		if o.Yields == attendance.YieldsToNothing || (o.Yields == attendance.YieldsToReasons && !answer.hasReason()) {
+		yields := o.Yields.Rule()
+		if yields == attendance.YieldsToNothing || (yields == attendance.YieldsToReasons && !answer.hasReason()) {
 			return o, true
 		}
 	}
@@ -193,7 +199,7 @@ func (s Row) yieldingTo(group uint64, answer Answer) (ids []uint64) {
 	// A later present or late mark yields only to an answer that counts. An absent mark during leave does not count.
 	counts := answer.isThere() || s.person.Facts.IsMiss(s.Session, s.look.Observation(s.ID, group, attendance.Absent))
 	for _, o := range s.laterAnswers(group) {
-		if o.Yields == attendance.YieldsToReasons || (o.IsTick() && counts) {
+		if o.Yields.Rule() == attendance.YieldsToReasons || (o.IsTick() && counts) {
 			ids = append(ids, o.ID)
 		}
 	}

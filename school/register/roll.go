@@ -91,6 +91,7 @@ type Member struct {
 	Lessons    InLessons         // zero in a roll call, and while lessons are off
 
 	HasCorrectedLetter bool // staff have set the attendance code by hand, so a note has no effect
+	IsDisputed         bool // two teachers contradict each other; see [attendance.Dispute]
 	IsLater            bool // the session does not accept check-ins yet, like an afternoon session at 09:00
 	IsUncounted        bool // the day is before the school counts attendance
 
@@ -257,6 +258,7 @@ func (all attendees) member(a Attendee) Member {
 	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
 	m.clubs = a.Facts.Clubs(day)
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
+	_, m.IsDisputed = a.Facts.Dispute(m.Session, m.Mark)
 	if (m.Code == attendance.Absent || m.Code == attendance.Unknown) && m.Session.Number != 0 {
 		m.absence = new(a.Facts.Absence(day, m.Session.Number))
 	}

@@ -42,6 +42,9 @@ const (
 // isThere reports whether the answer finds a member in the room.
 func (a Answer) isThere() bool { return a == Present || a == Late }
 
+// isLeave reports whether the answer is one that a teacher stores as a note.
+func (a Answer) isLeave() bool { return a == Sick || a == Excused }
+
 // hasReason reports whether the answer contains more information than whether the member is in the room.
 func (a Answer) hasReason() bool { return a == Late || a == Sick || a == Excused || a == OnDuty }
 
@@ -100,10 +103,17 @@ type Row struct {
 	tookRoll   bool // the member is a teacher who saved a roll call or lesson that day
 	mayApprove bool // the caller may approve Report, on all of its days
 
-	// [Answers.Read] sets these.
-	later         store.Later // what was entered after the teacher's answer
-	shown         *Row        // the row without the evidence that its form has not shown
+	shown *Row // the row without the evidence that its form has not shown; set by [Answers.Read]
+	answered
+}
+
+// answered contains the circumstances of a teacher's answer in a row. [Answers.Read] sets it.
+type answered struct {
+	later         store.Later // what was entered after the answer, except for laterRivals
 	shownEvidence Evidence
+	wasBlank      bool // the form showed no answer and no evidence in the row
+
+	earlierRivals, laterRivals attendance.Observations // colleagues' opposite marks; see dispute.go
 }
 
 // isTickedByAll reports whether the API's all_present marks the row present. It skips a member who has leave or has
@@ -126,6 +136,15 @@ func (s Row) Suggestion() Change {
 		return Change{}
 	}
 	return Change{Answer: Present, ByAll: s.Expected == attendance.ExpectUnknown}
+}
+
+// RestsOnCaller reports whether only the caller's own marks in this roll call show that the member has come.
+func (s Row) RestsOnCaller(scope *access.Scope) (bool, error) {
+	if s.IsVouchedFor || !slices.ContainsFunc(s.own, attendance.Observed.IsTick) {
+		return false, nil
+	}
+	colleaguesTicks, err := oppositeMarks(scope, s.own, false)
+	return len(colleaguesTicks) == 0, err
 }
 
 // hasOwn reports whether this roll call has stored an observation of one kind.
@@ -363,6 +382,8 @@ func (r *RollCall) answerOf(s Row) Answer {
 		return Unknown
 	// The member counts as arrived, but only by a remote check-in, or is probably not in the room at the moment.
 	case s.IsUnconfirmed(), !r.IsOver && (s.Skipping() || s.Expected != attendance.ExpectInside):
+		return Away
+	case slices.ContainsFunc(s.own, isAwayAfterwards):
 		return Away
 	// Only lateness that staff have entered shows as Late. After a late check-in, the row shows Present.
 	case s.IsLate() && (s.HasCorrectedLetter || s.hasOwn(attendance.Late)):

@@ -58,5 +58,5 @@ func TestTeachersFirstPageWithoutAGate(t *testing.T) {
 		document.querySelector(%q).dispatchEvent(new Event("pointermove", {bubbles: true})), 100)`
 	value[int](p, fmt.Sprintf(keepTouching, row))
 	p.clickWhenLoaded(row + " [data-done] button")
-	p.awaitText(row+"[inert] .grow", "Mark arrived")
+	p.awaitText(row+"[inert] .grow", "Has arrived")
 }

@@ -76,7 +76,7 @@ func (w *writer) delayedForms() {
 
 	call := attendance.RollCall{GroupID: class, Day: day, Session: 1, ByName: true, IsObserved: true, SavedAt: savedAt}
 	roll := attendance.PutRoll{Request: [32]byte{2}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
-	o.Saw, o.Yields = attendance.Present, attendance.YieldsToAll
+	o.Saw, o.Yields = attendance.Present, attendance.YieldsToAll|attendance.Blind
 	roll.Observations.Added = []attendance.Observation{o}
 	roll.Letters = []attendance.RollLetter{{UserID: pupil, Corrected: attendance.Late}}
 	w.mustDo(admin, "delayed", roll)

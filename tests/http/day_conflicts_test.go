@@ -44,16 +44,11 @@ func (s school) conflictButtons(path string, pupil int) (keep string, overrule f
 
 func TestConflictShowsBothAnswersAndStoresTheChosenOne(t *testing.T) {
 	t.Parallel()
-	roll := func(answer string) func(school) {
-		return func(s school) {
-			form := s.openRoll(adminID, rollOfClass).all().set(budiID, answer).takenAt("07:25")
-			if answer == "present" { // "All present" would yield to the earlier answer.
-				form.values.Del("all.4")
-			}
-			form.save()
-		}
-	}
+	late := func(s school) { s.openRoll(adminID, rollOfClass).all().set(budiID, "late").takenAt("07:25").save() }
 	api := func(request, body string) func(school) { return func(s school) { s.must(adminID, request, body) } }
+	mark := func(code string) func(school) {
+		return api("POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"`+code+`"}]}`)
+	}
 	correct := api("POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"excused","reason":"trip"}`)
 	checkIn := api("POST /checkins", `{"user_id":4,"type":"in"}`)
 	refuse := func(s school) {
@@ -66,10 +61,10 @@ func TestConflictShowsBothAnswersAndStoresTheChosenOne(t *testing.T) {
 		meanwhile   func(school)
 		other       string
 	}{
-		{"present", "sick", roll("sick"), "Admin recorded sick at 07:25."},
-		{"present", "absent", roll("absent"), "Admin recorded absent at 07:25."},
-		{"present", "late", roll("late"), "Admin recorded late at 07:25."},
-		{"absent", "present", roll("present"), "Admin recorded present at 07:25."},
+		{"present", "sick", mark("sick"), "Admin recorded sick at 08:30."},
+		{"present", "absent", mark("absent"), "Admin recorded absent at 08:30."},
+		{"present", "late", late, "Admin recorded late at 07:25."},
+		{"absent", "present", mark("present"), "Admin recorded present at 08:30."},
 		{"sick", "excused", correct, "Admin recorded excused at 08:30."},
 		{"sick", "absent", refuse, "Admin refused the request for sick at 08:30."},
 		{"absent", "late", checkIn, "Checked in at 08:30."},
@@ -104,8 +99,8 @@ func TestDecidingOneConflictLeavesTheOthers(t *testing.T) {
 	s := newRollSchool(t)
 	form := s.openRoll(teacherID, rollOfClass).all().takenAt("07:20")
 	s.setClock(tuesday, "07:05")
-	other := s.openRoll(adminID, rollOfClass+"?date="+monday)
-	other.set(aniID, "sick").set(budiID, "sick").set(citraID, "excused").save()
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":3,"code":"sick"},`+
+		`{"user_id":4,"code":"sick"},{"user_id":5,"code":"excused"}]}`)
 
 	page := form.save()
 	s.wantWords(teacherID, page, "3 pupils were marked differently by another teacher",

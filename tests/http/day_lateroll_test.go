@@ -73,12 +73,12 @@ func TestLateRollCallKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 		isKept    bool
 	}{
 		"nothing":                  {"absent", func(school) {}, "absent", false},
-		"a tick after a miss":      {"absent", ticksBudi, "present", true},
-		"a tick after sick":        {"sick", ticksBudi, "present", true},
-		"a miss after late":        {"late", roll("absent"), "late", false},
-		"all present after a miss": {"absent", roll("present"), "absent", false},
-		"all present after sick":   {"sick", roll("present"), "sick", false},
-		"a miss after all present": {"", roll("absent"), "absent", true},
+		"a tick after a miss":      {"absent", ticksBudi, "late", true},
+		"a tick after sick":        {"sick", ticksBudi, "late", true},
+		"a miss after late":        {"late", roll("absent"), "late", true},
+		"all present after a miss": {"absent", roll("present"), "late", true},
+		"all present after sick":   {"sick", roll("present"), "sick", true},
+		"a miss after all present": {"", roll("absent"), "present not_in_class", true},
 		"a note after excused":     {"excused", note, "sick", true},
 		"a note after late":        {"late", note, "sick", true},
 		"a correction after sick":  {"sick", correction, "excused corrected", true},

@@ -179,7 +179,7 @@ func TestUndoingPresentLeavesTheAttendanceCodeToLaterEvidence(t *testing.T) {
 func TestRollCallThatMarksAPupilAbsentKeepsWhatWasSeen(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)
-	s.openRoll(teacherID, rollOfClass).all().set(citraID, "absent").save()
+	s.openRoll(adminID, rollOfClass).all().set(citraID, "absent").save()
 	s.checkInAt("07:30", citraID, "in")
 
 	s.setClock(monday, "11:00")
@@ -267,27 +267,38 @@ func TestTwoTeachersWhoSaveAtOnceLoseNothing(t *testing.T) {
 	type fill func(rollForm) rollForm
 	for name, c := range map[string]struct {
 		first, second fill
-		want          string
+		want          string // who is disputed, and Citra's answer
 	}{
 		"each ticks some": {
 			func(f rollForm) rollForm { return f.set(aniID, "present").sure() },
 			func(f rollForm) rollForm { return f.set(budiID, "present").set(citraID, "sick") },
-			"ticked ticked sick",
+			"Ani Budi sick",
 		},
 		"each misses another": {
 			func(f rollForm) rollForm { return f.all().set(aniID, "absent") },
 			func(f rollForm) rollForm { return f.all().set(citraID, "excused") },
-			"absent ticked excused",
+			"Ani Citra excused",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, path := range []string{rollOfClass, rollOfFriday} {
+				check := func(s school) {
+					page := s.page(teacherID, path)
+					var got []string
+					for _, name := range disputedNames.FindAllStringSubmatch(page, -1) {
+						got = append(got, name[1])
+					}
+					got = append(got, s.rollIn(teacherID, page).answer(citraID))
+					if strings.Join(got, " ") != c.want {
+						t.Errorf("%s has %q, want %q", path, got, c.want)
+					}
+				}
 				for _, order := range [][2]int{{0, 1}, {1, 0}} {
 					s := newRollSchool(t)
 					forms := []rollForm{c.first(s.openRoll(teacherID, path)), c.second(s.openRoll(adminID, path))}
 					forms[order[0]].save()
 					forms[order[1]].save()
-					s.openRoll(teacherID, path).wantAnswers(c.want)
+					check(s)
 				}
 
 				s := newRollSchool(t)
@@ -297,7 +308,7 @@ func TestTwoTeachersWhoSaveAtOnceLoseNothing(t *testing.T) {
 					saves.Go(func() { form.save() })
 				}
 				saves.Wait()
-				s.openRoll(teacherID, path).wantAnswers(c.want)
+				check(s)
 			}
 		})
 	}

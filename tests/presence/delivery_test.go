@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // TestDeliveryTimeChangesNoCodeAndNoMark lives through each day in three schools. In the first, half of the forms and
@@ -20,6 +22,9 @@ func TestDeliveryTimeChangesNoCodeAndNoMark(t *testing.T) {
 	eachSchool(t, 2*schools, func(t *testing.T, k kindOfSchool, random *rand.Rand) {
 		delayed, prompt := newTerm(t, k), newTerm(t, k)
 		shuffled := newTerm(t, k)
+		for _, s := range []*term{delayed, prompt, shuffled} {
+			s.shareClassesWithDesk()
+		}
 		for range days {
 			w := newWorld(k, random)
 			w.addSecondRolls()
@@ -42,7 +47,14 @@ func TestDeliveryTimeChangesNoCodeAndNoMark(t *testing.T) {
 // lastDelivery is when everything about a day has arrived.
 const lastDelivery = fromPaper + 20
 
-// addSecondRolls adds another save of the roll call of some classes, from another device.
+// shareClassesWithDesk makes the front desk a teacher of each class, so that its forms also count on the next day.
+func (s *term) shareClassesWithDesk() {
+	for _, c := range s.classes {
+		s.Do(attendance.Join{GroupID: c.id, Users: []uint64{s.desk}, AsTeachers: true, DayRange: s.day.Onwards()})
+	}
+}
+
+// addSecondRolls adds another save of the roll call of some classes, from another device or by a colleague.
 func (w *world) addSecondRolls() {
 	for class := range classSizes {
 		a := act{at: oneOf[minute](w.random, 0, 7*60+5, 8*60+30, 10*60+50), kind: takesRoll, class: class}
@@ -50,6 +62,7 @@ func (w *world) addSecondRolls() {
 			continue
 		}
 		a.isCareful, a.saw = w.isCareful(), w.rollAt(class, a.at)
+		a.isByDesk = class > 0
 		w.acts = append(w.acts, a)
 	}
 	slices.SortStableFunc(w.acts, func(a, b act) int { return cmp.Compare(a.at, b.at) })

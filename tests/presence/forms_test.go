@@ -51,15 +51,20 @@ func (s *school) takeRoll(c class, session int, e entry) (hasAsked bool) {
 	return s.fill(fmt.Sprintf("/groups/%d/roll-call?date=%s&session=%d", c.id, s.day, session), nil, e)
 }
 
-// takePart saves a roll call with only the rows of some members, as one part of a large group does.
-func (s *school) takePart(c class, members []uint64, e entry) {
+// keepRoll fills in a roll call, and keeps it on the phone.
+func (s *school) keepRoll(c class, e entry) keptForm {
 	s.T.Helper()
 	f := s.begin(fmt.Sprintf("/groups/%d/roll-call?date=%s", c.id, s.day), nil, e)
 	for pupil, a := range e.answers {
 		s.Must(setAnswer(f, pupil, a))
 	}
+	return s.keep(f, e.by)
+}
 
-	kept := s.keep(f, e.by)
+// takePart saves a roll call with only the rows of some members, as one part of a large group does.
+func (s *school) takePart(c class, members []uint64, e entry) {
+	s.T.Helper()
+	kept := s.keepRoll(c, e)
 	for _, id := range attendance.Minus(c.members, members) {
 		for _, field := range []string{"was.", "pick.", "why.", "all.", "evidence_"} {
 			kept.fields.Del(fmt.Sprint(field, id))
@@ -121,12 +126,12 @@ func (s *school) deleteLesson(c class, subject string, by uint64) {
 func (s *school) begin(path string, fields map[string]string, e entry) presstest.Form {
 	s.T.Helper()
 	b := s.browser(e.by, e.fromHome)
-	f := s.form(s.open(b, path), "date")
+	f := s.form(s.open(b, path), "taken_at")
 	for name, value := range fields {
 		s.Must(f.Set(name, value))
 	}
 	if e.ticksAll && f.Has("all") {
-		f = s.form(s.press(b, f, "all"), "date")
+		f = s.form(s.press(b, f, "all"), "taken_at")
 	}
 	return f
 }

@@ -42,6 +42,7 @@ type play struct {
 	pupils   class              // whom the staff teaches
 	session  attendance.Hours   // the first
 	closing  attendance.Closing // the last
+	waiting  []keptForm         // on phones without a signal
 	hasAsked bool               // the last form has asked, and was not saved
 }
 
@@ -60,6 +61,8 @@ type play struct {
 //	signed WHO A                  an earlier release has closed the month with that attendance code
 //	starts 09:00, joins Z         the day has other hours, or the class a new pupil
 //	roll [pm] [all] [sure] a=A    "all" is All present, "sure" confirms a question, and a=A is an [answer]
+//	offline [desk] [all] a=A      a roll call that waits on a phone; "desk" is by the front desk, also for roll
+//	sends                         the phones send their roll calls
 //	part WHO [all] a=A            a roll call whose form has only some rows
 //	marks [all] a=A               a roll call through the API; "all" is all_present
 //	edit L1 [a=A]                 the API changes the topic of a lesson, and replaces the lists of the answers
@@ -156,6 +159,12 @@ func (p *play) do(verb string, args []string) {
 			session = 2
 		}
 		p.noteQuestion(e, p.takeRoll(p.class, session, e))
+	case "offline":
+		p.waiting = append(p.waiting, p.keepRoll(p.class, p.entry(p.homeroom, args)))
+	case "sends":
+		for _, f := range p.waiting {
+			p.send(f)
+		}
 	case "part":
 		p.takePart(p.class, p.who(args[0]), p.entry(p.homeroom, args))
 	case "marks":
@@ -232,6 +241,9 @@ func (p *play) teacherOf(subject string) uint64 {
 
 func (p *play) entry(by uint64, args []string) entry {
 	e := entry{by: by, answers: make(map[uint64]answer), isSuggested: !slices.Contains(args, "blank")}
+	if slices.Contains(args, "desk") {
+		e.by = p.desk
+	}
 	e.ticksAll, e.isSure = slices.Contains(args, "all"), slices.Contains(args, "sure")
 	for _, arg := range args {
 		who, a, ok := strings.Cut(arg, "=")

@@ -102,6 +102,9 @@ func (s *term) entryOf(a act) entry {
 	if a.kind == savesLesson {
 		e.by = s.teachers[a.slot%2]
 	}
+	if a.isByDesk {
+		e.by = s.desk
+	}
 	for seat, saw := range a.saw {
 		if a.isCareful || saw == notPart {
 			e.answers[s.classes[a.class].members[seat]] = saw

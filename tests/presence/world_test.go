@@ -109,6 +109,7 @@ type act struct {
 	readAt minute // of a card
 
 	slot      int
+	isByDesk  bool     // The front desk takes the roll call, not the homeroom teacher.
 	isCareful bool     // Otherwise the teacher presses "All present" if she can, and looks at no child.
 	saw       []answer // by seat: what a careful teacher enters
 }

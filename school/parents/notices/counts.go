@@ -40,6 +40,7 @@ type pupilState struct {
 	isConfirmed bool // a teacher has stated the absence by a correction, or after the cut-off for arriving
 	mayBeOnTime bool // the teacher may have confirmed the absence while an arrival was still on time
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
+	isDisputed  bool // two teachers contradict each other; see [attendance.Dispute]
 	isUndecided bool // a check-in that would change the attendance code waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
 }
@@ -84,6 +85,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	s.isDue = isAway || m.Code.IsAttending() || m.ArrivedAt != 0
 	s.isMissing = isAway && !a.IsStated
 	s.isLate = m.Code == attendance.Late && m.Late > 0 && m.Flags&attendance.Corrected == 0 && !a.IsStated
+	_, s.isDisputed = l.facts.Dispute(a.Session, m)
 
 	if m.Code.IsMissing() {
 		s.isConfirmed = a.IsConfirmed

@@ -36,6 +36,7 @@ const (
 	Undecided    Reason = "undecided"     // with Name and Count: a check-in of the pupil awaits a review
 	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
 	FewCards     Reason = "few_cards"     // the class has cards, but too few of its pupils have checked in
+	Disputed     Reason = "disputed"      // two teachers contradict each other in the roll call
 
 	// settling is the normal wait for a gate's first request after the due time. People do not see it.
 	settling Reason = "settling"
@@ -100,6 +101,9 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	}
 	if pupil.isUndecided {
 		holds = append(holds, Hold{Reason: Undecided, Name: pupil.user.Name, Count: 1})
+	}
+	if pupil.isDisputed {
+		holds = append(holds, Hold{Reason: Disputed})
 	}
 	if n.About == attendance.Late {
 		holds = append(holds, latenessDoubts(t, pupil, n.Due)...)

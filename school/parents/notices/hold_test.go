@@ -364,3 +364,23 @@ func TestRollCallBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.runUntil("08:03")
 	s.wantStates("1 absent gate_silent Gate")
 }
+
+func TestDisputeHoldsTheMessageUntilATeacherDecides(t *testing.T) {
+	s := newSchool(t)
+	s.configure(func(m *Settings) { m.Lateness = true })
+	s.morning(1)
+	s.jump("07:22")
+	s.miss(1)
+
+	s.jump("07:40")
+	tick := s.look(attendance.Present, 1)
+	tick.Added[0].Yields = attendance.YieldsToAll | attendance.Blind
+	call := attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, ByName: true, IsObserved: true}
+	s.Do(attendance.PutRoll{Seq: s.Meta().Seq, Call: call, Reason: "roll call", Observations: tick})
+	s.runUntil("08:02")
+	s.wantStates("1 late disputed")
+
+	s.correct(1, attendance.Absent)
+	s.runUntil("08:04")
+	s.wantTaken("p1 absent")
+}
