@@ -13,12 +13,16 @@ type exception struct {
 var exceptions = []exception{
 	{"0.2.0", storage, unknownInStoredDay, unknownWasAbsent},
 	{"0.3.0", storage, unknownInStoredDay, unknownWasAbsent},
+	{"0.2.0", storage, unknownInSQL, unknownWasAbsent},
+	{"0.3.0", storage, unknownInSQL, unknownWasAbsent},
+	{"0.3.0", storage, unknownInTimesheet, unknownWasAbsent},
 	{"0.2.0", storage, maskedInEvent, eventsOpenedTheGate},
 	{"0.3.0", storage, maskedInEvent, eventsOpenedTheGate},
 
 	{"0.4.0", storage, unknownInStoredDay, absentWithoutAGate},
 	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
 	{"0.4.0", storage, unknownInSQL, absentWithoutAGate},
+	{"0.4.0", storage, unknownInTimesheet, absentWithoutAGate},
 	{"0.4.0", storage, unsureAfterRestore, "a pupil whose check-in a restore may have lost was absent"},
 
 	{"0.5.0", storage, `^restore: ` + unknownInStoredDay, absentAfterRestore},
@@ -71,4 +75,6 @@ const (
 	unknownWasAbsent   = "a session that no teacher had taken counted against its pupils"
 	unknownInStoredDay = `GET /days\?\S+ \.items\[\]\.sessions\[\]\.code was absent, is unknown$`
 	unknownInSQL       = `table attendance_days: absent\.code was absent, is unknown$`
+	unknownInTimesheet = `GET /timesheets\?user_id=\S+ \S*\.((code|kind) was absent, is unknown|` +
+		`totals\.(absent|work_days) was \d+, is \d+)$`
 )
