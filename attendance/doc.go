@@ -49,8 +49,11 @@
 //
 // When sources disagree, the order of precedence is: a correction, a check-in, a leave note, and a teacher's mark. For
 // example, a pupil with a sick note for the day stays sick after a teacher marks the whole class present, but is
-// present after scanning a card on time. A teacher's mark is stored as an [Observation]. Lesson attendance, the
-// teacher's forms ([Look]) and the evacuation list ([Presence]) also read observations.
+// present after scanning a card on time. There are two exceptions: a note outlasts a visit in the second half of the
+// session, and replaces an earlier correction to Absent.
+//
+// A teacher's mark is stored as an [Observation]. Lesson attendance, the teacher's forms ([Look]) and the evacuation
+// list ([Presence]) also read observations.
 //
 // Judge evaluates one person at a time. If no teacher has reported an [Absence], the [Turnout] of the class determines
 // whether the person is [Absent] or [Unknown]. In a closed month, the last revision of the closing determines that

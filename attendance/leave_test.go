@@ -100,17 +100,16 @@ func TestLeaveForHoursStopsTheClocks(t *testing.T) {
 func TestLeaveThatFillsASessionExcusesEveryMinute(t *testing.T) {
 	const trip, travel = "leave 0 - on_duty", "leave 0 - official_travel"
 	for _, c := range []storyCase{
-		{oneSession, trip + ", in 10:45", "present came_although_excused"},
+		{oneSession, trip + ", in 10:37", "present came_although_excused"},
 		{oneSession, trip + ", in 06:50, out 08:00", "present"},
 		{oneSession, trip + ", in 06:50, missed 1 09:00", "present came_although_excused"},
 		{oneSession, "in 07:30, " + trip, "present"},
-		{oneSession, "note 0, in 13:00", "present came_although_excused"},
-		{oneSession, "leave 0 -, fix 1 in=13:00", "present came_although_excused corrected"},
+		{oneSession, "leave 0 -, fix 1 in=10:00", "present came_although_excused corrected"},
 		{oneSession, "leave 0 -, in 13:00, fix 1 late", "late corrected"},
 		{oneSession, "leave 0 -13:15, in 14:00, out 14:05", "present on_leave"},
 		{oneSession, "leave 0 08:00-, in 07:30", "present on_leave"},
 
-		{oneSession, travel + ", in 13:00, out 14:30", "on_duty came_although_excused"},
+		{oneSession, travel + ", in 10:00, out 14:30", "on_duty came_although_excused"},
 		{oneSession, travel + ", in 06:50, out 08:00", "on_duty"},
 		{oneSession, "leave 0 08:00- official_travel, in 06:50", "on_duty on_leave"},
 		{oneSession, "leave 0 -10:00 official_travel, in 10:00, out 14:15", "present on_leave"},
@@ -118,12 +117,43 @@ func TestLeaveThatFillsASessionExcusesEveryMinute(t *testing.T) {
 
 		{twoSessions, trip + ", in 14:00", "on_duty / present came_although_excused"},
 		{twoSessions, "note 1, in 14:00, out 17:00", "sick / late +60"},
-		{nightShift, trip + ", in 27:00", "present came_although_excused"},
+		{nightShift, trip + ", in 25:00", "present came_although_excused"},
 	} {
 		if got := toldAt(story(t, c.sessions, c.events), MaxMillis); got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", c.events, got, c.want)
 		}
 	}
+}
+
+// wantByEdition checks the marks of a story in an open month, and in a month that 0.8.0 has closed.
+func wantByEdition(t *testing.T, events, open, closed string) {
+	t.Helper()
+	f := story(t, oneSession, events)
+	if got := toldAt(f, MaxMillis); got != open {
+		t.Errorf("%s:\n got %s\nwant %s", events, got, open)
+	}
+	f.Closed = []ClosedMonth{{1, storyDay.Month(), RollHoursEdition}}
+	if got := toldAt(f, MaxMillis); got != closed {
+		t.Errorf("%s, in a closed month:\n got %s\nwant %s", events, got, closed)
+	}
+}
+
+func TestShortVisitKeepsTheCodeOfLeaveForTheWholeSession(t *testing.T) {
+	const came = "present came_although_excused"
+	wantByEdition(t, "note 0, in 13:40", "sick", came)
+	wantByEdition(t, "leave 0 -, in 10:38", "excused", came)
+	wantByEdition(t, "leave 0 07:00-14:15, in 13:40", "excused on_leave", "present on_leave")
+	wantByEdition(t, "note 0, in 10:37, in 13:40", came, came)
+	wantByEdition(t, "note 0, in 13:40, fix 1 present", "present corrected", "present corrected")
+}
+
+func TestLaterNoteReplacesACorrectionToAbsent(t *testing.T) {
+	const absent = "absent corrected"
+	wantByEdition(t, "fix 1 absent, note 0", "sick corrected", absent)
+	wantByEdition(t, "in 06:50, fix 1 absent, note 0", "sick corrected", absent)
+	wantByEdition(t, "note 0, fix 1 absent", absent, absent)
+	wantByEdition(t, "fix 1 absent, leave 0 - on_duty yields", absent, absent)
+	wantByEdition(t, "fix 1 present, note 0", "present corrected", "present corrected")
 }
 
 func TestNotesWithMostMinutesDetermineTheCode(t *testing.T) {

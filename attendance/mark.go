@@ -155,23 +155,25 @@ func (j *judge) mark(i int, steps []step) Mark {
 		isLate = late > h.Tolerance
 	}
 
-	// Official travel is a day of work. The code stays OnDuty even if the teacher returns and checks in at 13:00.
-	travels := leave.excusesAll && leave.Excuse.Reason == OfficialTravel
+	keepsLeave := j.outlastsArrival(&leave, m.ArrivedAt)
 	switch {
 	case j.isSentHome(&leave, fix, m.ArrivedAt):
 		// The person was sent home, for example ill at 10:00. That note sets the code, despite an arrival at 06:55.
 		m.Code, m.Flags = leave.home.code, m.Flags&^OnLeave|WasSentHome
+	case j.isExcusedLater(&leave, fix):
+		// Staff have corrected the code to Absent, and a letter has arrived since.
+		m.Code = leave.Excuse.Code
 	case fix.Code != 0:
 		// Staff have corrected the code.
 		m.Code = fix.Code
 	case isLate:
 		m.Code = Late
-	case (m.ArrivedAt != 0 || tick.At != 0) && !travels:
+	case (m.ArrivedAt != 0 || tick.At != 0) && !keepsLeave:
 		// The person came, and is not late. A check-in takes precedence over leave: a pupil with a sick note for the
-		// day who checks in is present.
+		// day who checks in at 06:55 is present.
 		m.Code = Present
 	case leave.Excuse.Code != 0:
-		// The person stayed away, or is on official travel, and leave excuses the session.
+		// Leave excuses the session, and the person stayed away or only paid a visit.
 		m.Code = leave.Excuse.Code
 	case j.Classless.Overlaps(j.day.Only()):
 		// The pupil is in no class on this day, only in clubs, and need not attend.
@@ -196,7 +198,7 @@ func (j *judge) mark(i int, steps []step) Mark {
 	// A note's rank is the seq of the event that entered or changed it. So wholeRank <= firstSeq means that the note
 	// was stored before the arrival.
 	early := j.minutesEarly(&leave, s)
-	cameAnyway := fix.Code == 0 && m.ArrivedAt != 0 && m.Flags&WasSentHome == 0
+	cameAnyway := fix.Code == 0 && m.ArrivedAt != 0 && m.Flags&WasSentHome == 0 && !j.isShortVisit(&leave, m.ArrivedAt)
 	if cameAnyway && leave.hasWhole && leave.wholeRank <= s.firstSeq && early == 0 {
 		m.Flags |= CameAlthoughExcused
 	}
@@ -220,6 +222,27 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Flags |= NoCheckOut
 	}
 	return m
+}
+
+// outlastsArrival reports whether leave sets the attendance code of a person who has come. Official travel does,
+// because it is a day of work even if the teacher checks in at 08:00.
+func (j *judge) outlastsArrival(leave *Leave, arrived Millis) bool {
+	return (leave.excusesAll && leave.Excuse.Reason == OfficialTravel) || j.isShortVisit(leave, arrived)
+}
+
+// isShortVisit reports whether a person with leave for the whole session has arrived in its second half, from 10:38 on.
+// A sick pupil who brings the doctor's letter at 13:40 stays sick.
+func (j *judge) isShortVisit(leave *Leave, arrived Millis) bool {
+	h := &leave.session
+	return arrived != 0 && leave.isWhole() && 2*j.minute(arrived) >= h.Start+h.End &&
+		j.Edition(j.day) >= EvidenceEdition
+}
+
+// isExcusedLater reports whether leave replaces a correction to Absent, because it was entered afterwards. A note for
+// many people at once, such as a class trip, says nothing about one person's absence.
+func (j *judge) isExcusedLater(leave *Leave, fix *Corrections) bool {
+	note := &leave.Excuse
+	return fix.Code == Absent && note.Rank > fix.codeAfter && !note.Yields && j.Edition(j.day) >= EvidenceEdition
 }
 
 // minutesEarly returns how many minutes before the session's end the person left, not counting minutes of leave. It

@@ -67,7 +67,9 @@ func TestWhoArrivesInTheirHoursIsNeverAbsent(t *testing.T) {
 		arrival := rapid.Int32Range(int32(own[session].Start), int32(max(until, own[session].Start))).Draw(t, "arrival")
 		f.Records = append(f.Records, Sighting{Kind: In, At: f.Zone.At(storyDay, Minute(arrival))})
 
-		if code := Judge(f, storyDay, MaxMillis).Marks[session].Code; code != Present && code != Late {
+		code := Judge(f, storyDay, MaxMillis).Marks[session].Code
+		isVisit := code == Sick && 2*Minute(arrival) >= own[session].Start+own[session].End
+		if !code.IsAttending() && !isVisit {
 			t.Fatalf("an arrival at %s in %v gives %s", Minute(arrival), own, told(f, storyDay))
 		}
 	})

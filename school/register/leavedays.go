@@ -70,8 +70,8 @@ func ReadLeaveDays(s *access.Scope, user uint64, mayEnter func(attendance.Day) b
 	return d, nil
 }
 
-// findAbsent sets Absent from the days before a day. It skips an absence that was set by a correction, which a note
-// would leave as it is, and the days for which the caller has already requested leave.
+// findAbsent sets Absent from the days before a day. It skips an absence that a note would leave as it is, and the
+// days for which the caller has already requested leave.
 func (d *LeaveDays) findAbsent(before attendance.Day, isOwn bool) {
 	excused := d.withNote(attendance.Sick, 0)
 	for day := before - 1; d.past.Has(day) && len(d.Absent) < maxAbsentDays; day-- {

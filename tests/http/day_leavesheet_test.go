@@ -47,16 +47,16 @@ func TestSheetOffersTheLastAbsencesThatTheUserMayChange(t *testing.T) {
 	s.callRolls(1, "2026-11-09", "2026-11-19", aniID)
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-18","code":"absent","reason":"bolos"}`)
 
-	// Friday and Saturday are unknown, and a note would not change Wednesday.
-	wantTiles(t, s.page(adminID, anisMonday+"?leave=sick"), "11-13 11-14 11-16 11-17 11-19 [11-23] 11-24")
-	wantTiles(t, s.page(teacherID, anisMonday+"?leave=excused"), "11-16 11-17 11-19 [11-23] 11-24")
+	// Friday and Saturday are unknown, and a note would replace Wednesday's correction.
+	wantTiles(t, s.page(adminID, anisMonday+"?leave=sick"), "11-14 11-16 11-17 11-18 11-19 [11-23] 11-24")
+	wantTiles(t, s.page(teacherID, anisMonday+"?leave=excused"), "11-16 11-17 11-18 11-19 [11-23] 11-24")
 
 	// A report opens the first of the month, which the teacher cannot change.
 	wantParts(t, s.page(teacherID, "/people/3/days/2026-11-01"), `href="/people/3/days/2026-11-01?leave=sick"`)
-	wantTiles(t, s.page(teacherID, "/people/3/days/2026-11-01?leave=sick"), "11-16 11-17 11-19 11-23 11-24")
+	wantTiles(t, s.page(teacherID, "/people/3/days/2026-11-01?leave=sick"), "11-16 11-17 11-18 11-19 11-23 11-24")
 
 	s.checkInAt("06:59", aniID, "in")
-	wantTiles(t, s.page(teacherID, anisMonday+"?leave=sick"), "11-16 11-17 11-19 11-23 11-24")
+	wantTiles(t, s.page(teacherID, anisMonday+"?leave=sick"), "11-16 11-17 11-18 11-19 11-23 11-24")
 }
 
 func TestSheetStoresOneNoteForEachRunOnce(t *testing.T) {

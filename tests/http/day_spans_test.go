@@ -100,7 +100,7 @@ func TestComingBackFromTravelKeepsEveryTotal(t *testing.T) {
 	s.must(adminID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-23","code":"on_duty"}`)
 	s.checkInAt("06:59", tonoID, "in")
 	s.checkInAt("08:00", tonoID, "out")
-	s.checkInAt("10:45", aniID, "in")
+	s.checkInAt("10:30", aniID, "in")
 	s.checkInAt("13:00", sariID, "in")
 	s.setClock(monday, "23:00")
 

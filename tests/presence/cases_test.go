@@ -74,7 +74,7 @@ var cases = []struct {
 	{"only a check-out, or the wrong button", of(30), works + "06:52 out a; 15:00", "a: ?"},
 	{"a request is no leave", of(30), works + "06:55 request a S; 09:00", "a: A held"},
 	{"a doctor's note for yesterday", of(30), works + "31:00 leave a S; 31:05", "a: S told retracted"},
-	{"a check-in beats a note", of(30), "06:00 leave a S; 06:00 leave b D; " + works + "06:55 in a; 13:00 in b; 15:00",
+	{"a check-in beats a note", of(30), "06:00 leave a S; 06:00 leave b D; " + works + "06:55 in a; 10:00 in b; 15:00",
 		"a: H; b: H"},
 	{"sent home ill", of(30), works + "06:55 in a; 09:00 sent_home a; 10:34 L3; 11:00", "a: S L3=S"},
 	{"leave until 10:00", of(30), "06:00 leave a-c I 07:00 10:00; " + works + "10:10 in a; 10:25 in b; 10:59",

@@ -280,6 +280,7 @@ def mark(f, near, i, steps):
     due = [*owed[s.hours.AbsentFrom - s.hours.Start:][:1], s.end][0]
     excuse = longest(s, notes) if whole or (due == s.end and len(leave) > len(owed)) else None
     late = 0 if excuse else came - s.start - sum(t < came for t in leave)
+    visits = (whole or not owed) and came - s.start >= s.end - came
     home, sent = next(((x, hours.start) for x, hours in hourly if x.Reason == SENT_HOME), (None, 0))
     if home and home.Yields and excuse and rank(excuse) != rank(home):
         home = None
@@ -287,9 +288,11 @@ def mark(f, near, i, steps):
     if (home and (sent >= s.start or 0 < came <= sent)
             and (not fix.code or (fix.code in (PRESENT, LATE) and rank(home) > fix.coded))):
         m["code"], m["flags"] = home.Code, {"sent_home"}
+    elif fix.code == ABSENT and excuse and not excuse.Yields and rank(excuse) > fix.coded:
+        m["code"] = excuse.Code
     elif fix.code:
         m["code"] = fix.code
-    elif came and not (excuse and excuse.Reason == OFFICIAL_TRAVEL):
+    elif came and not visits and not (excuse and excuse.Reason == OFFICIAL_TRAVEL):
         m["code"] = LATE if late > s.hours.Tolerance else PRESENT
     elif excuse:
         m["code"] = excuse.Code
@@ -303,7 +306,7 @@ def mark(f, near, i, steps):
         m["flags"].add("corrected")
     early = s.end - gone - sum(t >= gone for t in leave)
     left_early = gone and early > s.hours.EarlyTolerance and (came or gone >= s.start)
-    if (came and not fix.code and not left_early and "sent_home" not in m["flags"]
+    if (came and not visits and not fix.code and not left_early and "sent_home" not in m["flags"]
             and any(all(rank(note) <= x.seq for x in ins) for note in whole)):
         m["flags"].add("came_although_excused")
     if m["code"] not in (PRESENT, LATE) or excuse:
