@@ -37,7 +37,7 @@ func (e Event) Effect(zone Zone) Effect {
 	today, _ := zone.Day(e.At)
 
 	switch e.Type {
-	case PasswordSet, SessionsEnded, SignedOut, SecretRotated, TokenCreated, TokenUpdated, TokenRevoked,
+	case SessionsEnded, SignedOut, SecretRotated, TokenCreated, TokenUpdated, TokenRevoked,
 		CommandRefused, LocationsErased:
 		return Effect{}
 	case AuditNoted:
@@ -58,6 +58,9 @@ func (e Event) Effect(zone Zone) Effect {
 	case FactCreated, FactUpdated, FactDeleted:
 		f, _ := e.Detail.(Fact)
 		return f.effect(e.Type == FactUpdated)
+	case PasswordSet: // A first password enables the user to check in.
+		d, _ := e.Detail.(SessionsChange)
+		return Effect{Users: []uint64{d.UserID}, Days: around(today.Onwards()), Letters: true}
 	case UserCreated:
 		d, _ := e.Detail.(UserChange)
 		return Effect{Users: []uint64{d.User.ID}, Days: around(today.Onwards()), Letters: true}
@@ -112,6 +115,8 @@ func (f Fact) effect(isUpdate bool) Effect {
 	switch c := f.Content.(type) {
 	case RollCall, Closing: // These are never updated, only superseded for the same group and days.
 		return Effect{Groups: c.NamedGroups(), Days: c.Days(), Letters: true}
+	case Outage:
+		return Effect{Groups: c.Groups, Days: c.Days(), Letters: true}
 	case Lesson:
 		x := Effect{Users: c.Pupils(), Groups: []uint64{c.GroupID}, Days: around(c.Days())}
 		if isUpdate {

@@ -137,6 +137,7 @@ const (
 
 	ObservationFact   FactKind = 14
 	EarlierTotalsFact FactKind = 15
+	OutageFact        FactKind = 16
 )
 
 // descriptors has a row for each kind.
@@ -157,6 +158,7 @@ var descriptors = [...]descriptor{
 
 	ObservationFact:   observationDescriptor,
 	EarlierTotalsFact: earlierTotalsDescriptor,
+	OutageFact:        outageDescriptor,
 }
 
 // descriptor contains the properties that all facts of a kind share. It is zero for an unknown kind.
@@ -301,6 +303,20 @@ type DeleteFact struct {
 	ID, Seq uint64
 	Since   Day // deletes only the version of a schedule that begins then; 0 for the whole fact
 }
+
+// IsNew implements [NewBody].
+func (b PutFact) IsNew() bool {
+	switch c := b.Content.(type) {
+	case Lesson:
+		return c.isNew()
+	case Outage:
+		return true
+	}
+	return false
+}
+
+// IsNew implements [NewBody].
+func (b DeleteFact) IsNew() bool { return b.Kind == OutageFact }
 
 func (b PutFact) check() error {
 	if b.Content == nil {

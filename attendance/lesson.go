@@ -355,9 +355,8 @@ func (l Lesson) withoutRetractions() Lesson {
 	return l
 }
 
-// IsNew implements [NewBody]. A lesson can retract a report from [LessonReportLevel] on.
-func (b PutFact) IsNew() bool {
-	l, _ := b.Content.(Lesson)
+// isNew reports whether the lesson needs [LessonReportLevel] or [LargeLessonLevel].
+func (l Lesson) isNew() bool {
 	return slices.ContainsFunc(l.Reports, LeaveReport.IsRetraction) || l.isLarge()
 }
 

@@ -112,6 +112,8 @@ const (
 	// LessonReportLevel lets a lesson retract its [LeaveReport]. A note makes a report redundant only if it covers half
 	// of the lesson.
 	LessonReportLevel = 20
+	// EquipmentLevel records when a user first gets a card, a PIN or a password.
+	EquipmentLevel = 20
 	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
 	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20

@@ -19,10 +19,10 @@ import "slices"
 // reported as [Absent] or as [Unknown].
 //
 // A statement takes precedence over a trace: if IsStated is set, the person is Absent, except as described at
-// DoubtedAt. Without a statement, the person is Absent only if the gate worked (see [Turnout.GateWorked]), there is no
-// trace, and the session overlaps none of the [LostIntervals], in which check-ins may have been lost. For example, if
-// the card reader is broken and no roll call is taken, the whole class is Unknown. In a closed month, the code in the
-// closing applies instead, unless IsCorrected is set.
+// DoubtedAt. Without a statement, the person is Absent only if the gate worked (see [Turnout.GateWorked] and [Outage]),
+// she was able to check in, there is no trace, and the session overlaps none of the [LostIntervals], in which check-ins
+// may have been lost. For example, if the card reader is broken and no roll call is taken, the whole class is Unknown.
+// In a closed month, the code in the closing applies instead, unless IsCorrected is set.
 type Absence struct {
 	Session DatedSession
 	Groups  []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]

@@ -89,7 +89,7 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 	if err := a.saveUser(u, old); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if err := a.savePassword(u.ID, b.PasswordHash); err != nil {
+	if err := a.savePassword(u, b.PasswordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
 	out, err := a.decide(typ, attendance.UserChange{User: u})
@@ -131,7 +131,26 @@ func (a *applier) saveUser(u, old attendance.User) error {
 			m.Admins++
 		}
 	})
-	return errors.Join(a.recordAccount(u, old), a.saveInactiveDays(u, old), a.PutUser(u, old))
+	return errors.Join(
+		a.recordAccount(u, old), a.saveInactiveDays(u, old), a.saveEquipment(u.ID, old, u.HasBadge()), a.PutUser(u, old),
+	)
+}
+
+// saveEquipment stores when a user was first able to check in, before a change overwrites the evidence of that. old is
+// the user before the change, and equips reports whether the user has a card, a PIN or a password afterwards.
+func (a *applier) saveEquipment(user uint64, old attendance.User, equips bool) error {
+	if a.level < attendance.EquipmentLevel {
+		return nil
+	}
+
+	since := a.EquippedSince(old)
+	if since != attendance.MaxMillis {
+		return a.PutEquippedSince(user, since)
+	}
+	if equips {
+		return a.PutEquippedSince(user, a.Meta().Clock)
+	}
+	return nil
 }
 
 // saveInactiveDays stores the days on which a user was deactivated, because those days get no attendance code.
@@ -151,14 +170,14 @@ func (a *applier) saveInactiveDays(u, old attendance.User) error {
 }
 
 // savePassword stores a password hash, unless it is empty. A password that another user sets is temporary.
-func (a *applier) savePassword(user uint64, hash string) error {
+func (a *applier) savePassword(u attendance.User, hash string) error {
 	if hash == "" {
 		return nil
 	}
-	byOther := a.Principal.Kind == attendance.UserPrincipal && a.Principal.ID != user
+	byOther := a.Principal.Kind == attendance.UserPrincipal && a.Principal.ID != u.ID
 	return errors.Join(
-		a.PutPasswordHash(user, hash),
-		a.SetTemporaryPassword(user, byOther && a.level >= attendance.AccountsLevel),
+		a.saveEquipment(u.ID, u, true), a.PutPasswordHash(u.ID, hash),
+		a.SetTemporaryPassword(u.ID, byOther && a.level >= attendance.AccountsLevel),
 	)
 }
 
@@ -189,7 +208,7 @@ func (a *applier) endSessions(typ attendance.EventType, id uint64, passwordHash 
 	if err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, id, err)
 	}
-	if err := a.savePassword(id, passwordHash); err != nil {
+	if err := a.savePassword(old, passwordHash); err != nil {
 		return attendance.Outcome{}, err
 	}
 	// If another person signs the user out, the user's phone may be lost or replaced. Forget the known phones.

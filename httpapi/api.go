@@ -32,6 +32,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/machines"
@@ -183,6 +184,7 @@ type API struct {
 	auth     *auth.Authenticator
 	activity *activity.Log
 	devices  *activity.Devices
+	gates    *gates.Watcher
 	live     *live.Live
 	importer *roster.Importer
 	machines *machines.Machines
@@ -214,7 +216,7 @@ func New(c Config) (*API, error) {
 	}
 	a.web.Hosting = c.Hosting
 	a.share, a.turns = auth.NewShare(), auth.NewTurns(max(1, runtime.GOMAXPROCS(0)/2), c.Clock)
-	a.devices = activity.OpenDevices(c.Node, c.Log, c.DevicesFile)
+	a.devices = activity.OpenDevices(c.Node, c.Log, c.DevicesFile, attendance.MillisOf(c.Clock.Now()))
 	var err error
 	a.auth, err = auth.New(auth.Config{
 		Cluster: node, Peers: c.Node, Log: c.Log, SignedIn: c.Metrics.SignedIn, Hashers: c.Hashers,
@@ -231,8 +233,10 @@ func New(c Config) (*API, error) {
 	}
 	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	a.importer, a.machines = importer, uploads
+	contacts := gates.NewContacts(c.Node, c.Clock, a.devices)
+	a.gates = &gates.Watcher{Cluster: node, Contacts: contacts, Log: c.Log}
 	a.notices = notices.New(notices.Config{
-		Cluster: node, Peers: c.Node, Devices: a.devices, Keys: c.ItemKeys, Log: c.Log,
+		Cluster: node, Peers: c.Node, Contacts: contacts, Keys: c.ItemKeys, Log: c.Log,
 		ChildPath: auth.ChildPath, KeyPath: auth.KeyPath,
 	})
 	a.home = &home.Checker{Cluster: node, Keys: c.ItemKeys, Probe: selfcheck.Probe(c.SelfCheck), Log: c.Log}
@@ -313,6 +317,9 @@ func (a *API) Close(ctx context.Context) {
 
 // Notices returns the sender of messages to guardians. The owner of the API runs it.
 func (a *API) Notices() *notices.Sender { return a.notices }
+
+// Gates returns the watcher of the gates' outages, which the caller runs.
+func (a *API) Gates() *gates.Watcher { return a.gates }
 
 // Home returns the checker of the public address. The owner of the API runs it.
 func (a *API) Home() *home.Checker { return a.home }

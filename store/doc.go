@@ -35,6 +35,7 @@
 //	lines           line key → 1 if the line was decided, 2 if it was dated in the future and discarded
 //	phones          user → own phone and last other phone, with the day of last use; indexed in phone_users
 //	inactive        user → days on which the user was deactivated, as of the user's last change
+//	equipped        user → when the user first had a card, a PIN or a password
 //	archive         group → a deleted group with a history; its past memberships stay in periods
 //	list_changes    user, day, seq → time of a membership change, and the groups, notes and corrections before it
 //	former_members  group, day, user → (empty): index of list_changes by group

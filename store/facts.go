@@ -30,6 +30,7 @@ const (
 	observationBit = 1 << 55 // with the person's id; an observation is a teacher's mark, such as present
 
 	earlierTotalsBit = 1 << 54 // with the pupil's id; absences from before hadir was used
+	outageBit        = 1 << 53 // an outage is a time in which a gate was out of service
 )
 
 // factBits contains the bit of each kind that has a key range of its own. Each attendance.GroupContent needs a bit, or
@@ -45,6 +46,7 @@ var factBits = map[attendance.FactKind]uint64{
 
 	attendance.ObservationFact:   observationBit,
 	attendance.EarlierTotalsFact: earlierTotalsBit,
+	attendance.OutageFact:        outageBit,
 }
 
 // filedUnder returns the number with which the key of a fact begins: its subject or group, with the bit of its kind.

@@ -65,6 +65,7 @@ var (
 	bucketFactIDs     = []byte("fact_ids")
 	bucketClaims      = []byte("claims")
 	bucketInactive    = []byte("inactive")
+	bucketEquipped    = []byte("equipped")
 	bucketCards       = []byte("cards")
 	bucketMachines    = []byte("machines")
 	bucketBundles     = []byte("bundles")
@@ -102,7 +103,7 @@ var (
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
 		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
-		bucketPhotos, bucketPhotoNotes, bucketPhotoDays,
+		bucketPhotos, bucketPhotoNotes, bucketPhotoDays, bucketEquipped,
 	}
 )
 

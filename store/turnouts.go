@@ -28,14 +28,16 @@ type Turnouts struct {
 	period attendance.DayRange
 	asOf   attendance.Millis
 
-	registers map[attendance.DayRange]*Register // loaders of people's data, by range
-	members   map[during][]uint64               // by group
-	entered   map[during]attendance.JudgeInput  // schedules by user; see ownTurnouts
-	judged    map[uint64]judgedUser             // the users of the last call of Letters
-	counted   map[during]attendance.Turnouts    // results of Of
-	inAny     map[attendance.Day]bool           // results of workedInAnyClass
-	closings  map[during]attendance.Closing     // last signed report, by group and month; zero for an open month
-	waiting   map[uint64][]attendance.Tap       // by user; see IsWaitingFor; nil until they are read
+	registers map[attendance.DayRange]*Register    // loaders of people's data, by range
+	members   map[during][]uint64                  // by group
+	entered   map[during]attendance.JudgeInput     // schedules by user; see ownTurnouts
+	judged    map[uint64]judgedUser                // the users of the last call of Letters
+	counted   map[during]attendance.Turnouts       // results of Of
+	inAny     map[attendance.Day]bool              // results of workedInAnyClass
+	closings  map[during]attendance.Closing        // last signed report, by group and month; zero for an open month
+	outages   map[attendance.Day][]attendance.Fact // see isInOutage
+	equipped  map[uint64]attendance.Millis         // results of equippedSince
+	waiting   map[uint64][]attendance.Tap          // by user; see IsWaitingFor; nil until they are read
 }
 
 // Judged contains a user, the user's attendance code for each day of a range, and the data they were computed from.
@@ -63,7 +65,8 @@ func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnou
 		tx: r, period: p, asOf: asOf, registers: make(map[attendance.DayRange]*Register),
 		members: make(map[during][]uint64), entered: make(map[during]attendance.JudgeInput),
 		counted: make(map[during]attendance.Turnouts), inAny: make(map[attendance.Day]bool),
-		closings: make(map[during]attendance.Closing),
+		closings: make(map[during]attendance.Closing), outages: make(map[attendance.Day][]attendance.Fact),
+		equipped: make(map[uint64]attendance.Millis),
 	}
 }
 
@@ -144,8 +147,8 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 //   - A trace of the user, such as a lone check-out, makes it Unknown.
 //   - A restore that may have lost the arrival makes it Unknown. For example, after a backup from 06:45 is restored at
 //     09:00, a missing check-in proves nothing about that morning.
-//   - It is Unknown if the gate did not work, or if one of the user's check-ins awaits a review. Otherwise, it is
-//     Absent.
+//   - It is Absent only if the gate worked, the user was able to check in, and none of the user's check-ins awaits a
+//     review.
 func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if a.IsCorrected {
 		return false, nil
@@ -180,12 +183,22 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if !worked {
 		return true, nil
 	}
+
+	isUnable, err := t.couldNotCheckIn(user, a)
+	if err != nil || isUnable {
+		return isUnable, err
+	}
 	return t.IsWaitingFor(user, a.Session)
 }
 
-// GateWorked reports whether enough people checked in for the session of an absence; see
-// [attendance.Turnout.GateWorked].
+// GateWorked reports whether the gates worked for the session of an absence: none had an [attendance.Outage], and
+// enough people checked in; see [attendance.Turnout.GateWorked].
 func (t *Turnouts) GateWorked(a attendance.Absence) (bool, error) {
+	isInOutage, err := t.isInOutage(a)
+	if err != nil || isInOutage {
+		return false, err
+	}
+
 	for _, group := range a.Groups {
 		all, err := t.Of(group, a.Session.Day)
 		if err != nil {
@@ -292,13 +305,11 @@ func (t *Turnouts) count(group uint64, day attendance.Day) (all attendance.Turno
 		}
 	}
 
-	key := during{group, t.around(day)}
-	if t.members[key] == nil {
-		if t.members[key], err = t.tx.MembersDuring(group, key.days); err != nil {
-			return nil, err
-		}
+	members, err := t.membersDuring(group, t.around(day))
+	if err != nil {
+		return nil, err
 	}
-	for _, user := range t.members[key] {
+	for _, user := range members {
 		own, err := t.ownTurnouts(user, group, day)
 		if err != nil {
 			return nil, err
@@ -306,6 +317,15 @@ func (t *Turnouts) count(group uint64, day attendance.Day) (all attendance.Turno
 		all.Add(own)
 	}
 	return all, nil
+}
+
+// membersDuring is a cached [ReadTx.MembersDuring].
+func (t *Turnouts) membersDuring(group uint64, days attendance.DayRange) (_ []uint64, err error) {
+	key := during{group, days}
+	if t.members[key] == nil {
+		t.members[key], err = t.tx.MembersDuring(group, days)
+	}
+	return t.members[key], err
 }
 
 // ownTurnouts returns a user's contribution to a group's turnouts on a day. It caches the user's schedule for t's whole

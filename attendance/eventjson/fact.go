@@ -43,6 +43,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.closing(c)
 	case attendance.EarlierTotals:
 		w.earlierTotals(c)
+	case attendance.Outage:
+		w.outage(c)
 	case attendance.Place:
 		w.place(c)
 	case attendance.Guardian:
@@ -252,6 +254,14 @@ func (w *writer) lesson(l attendance.Lesson) {
 	w.ids("late", l.Late)
 	w.ids("missing", l.Missing)
 	w.time("at", l.At)
+}
+
+func (w *writer) outage(o attendance.Outage) {
+	w.uint("token_id", o.GateID)
+	w.string("date", o.Day.String())
+	w.time("from", o.From)
+	w.time("until", o.Until)
+	w.ids("group_ids", o.Groups)
 }
 
 // observation writes a teacher's mark about one person, from a roll call or a lesson.

@@ -6877,7 +6877,7 @@ components:
         kind:
           type: string
           enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place, guardian, notice, guardian_link,
-                 bulletin, lesson, observation, earlier_totals]
+                 bulletin, lesson, observation, earlier_totals, outage]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -6898,6 +6898,21 @@ components:
             - {$ref: '#/components/schemas/BulletinChange'}
             - {$ref: '#/components/schemas/GuardianLinkChange'}
             - {$ref: '#/components/schemas/EarlierTotals'}
+            - {$ref: '#/components/schemas/Outage'}
+    Outage:
+      type: object
+      description: >-
+        Records that a kiosk or an attendance machine was out of service while some groups could still arrive on time.
+        Their missing check-ins then prove no absence. Outages appear only in events.
+      required: [id, seq, token_id, date, from, until, group_ids]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that stored the outage.}
+        token_id: {type: integer, examples: [2], description: Id of the device's token.}
+        date: {$ref: '#/components/schemas/Date', description: 'Day of the session.'}
+        from: {type: string, format: date-time, description: Time from which the device was missed.}
+        until: {type: string, format: date-time, description: Time from which an arrival would have been late.}
+        group_ids: {type: array, items: {type: integer}, description: The groups that use the device.}
     Replaced:
       type: object
       required: [user_ids]

@@ -69,8 +69,17 @@ func (s *Site) noteBacklog(r *auth.Request, tx *access.Scope) {
 	}
 }
 
+// noteUptime records a kiosk's report of the seconds for which it has been able to read cards. That shows whether a
+// silent kiosk was merely offline.
+func (s *Site) noteUptime(r *auth.Request, now attendance.Millis) {
+	if seconds, err := strconv.ParseUint(r.HTTP.URL.Query().Get("uptime"), 10, 31); err == nil {
+		s.Devices.NoteStart(r.Device.ID, now-attendance.Millis(seconds)*1000, now)
+	}
+}
+
 func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
 	s.noteBacklog(r, tx)
+	s.noteUptime(r, tx.Now())
 	days := attendance.DayRange{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 	// Read the schedules, from which Departures is computed. days includes yesterday, whose night shift may be running.
 	f, err := tx.SiteFacts(days)

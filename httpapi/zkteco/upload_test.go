@@ -47,7 +47,7 @@ var discard = slog.New(slog.DiscardHandler)
 
 func newSchool(base *schooltest.School) *school {
 	s := &school{School: base, queue: base.Queue()}
-	devices := activity.OpenDevices(s, discard, "")
+	devices := activity.OpenDevices(s, discard, "", 0)
 	checkIns := &checkin.Service{
 		Queue: s.queue, Log: discard, Places: s.State.Places, Devices: devices, Count: func(string, bool) {},
 	}

@@ -170,6 +170,9 @@ func readClock(r *auth.Request) (now time.Time, offset time.Duration, err error)
 
 // handshake responds to a machine's first request after its start, with the options for its mode.
 func (h Handlers) handshake(r *auth.Request) (string, error) {
+	began := attendance.MillisOf(r.Began)
+	h.Devices.NoteStart(r.Device.ID, began, began)
+
 	now, offset, err := readClock(r)
 	if err != nil {
 		return "", err

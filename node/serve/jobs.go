@@ -27,6 +27,7 @@ func (n *running) runJobs() {
 	wg.Go(func() { n.jobs.Run(ctx, n) })
 	wg.Go(func() { n.webhooks.Run(ctx) })
 	wg.Go(func() { n.api.Notices().Run(ctx) }) // messages to guardians
+	wg.Go(func() { n.api.Gates().Run(ctx) })   // outages of kiosks and machines
 	wg.Go(func() { n.api.Home().Run(ctx) })    // checks of the address for access from home
 	wg.Go(func() { n.reseal(ctx) })            // re-encryption of secrets after a key change
 	wg.Go(func() { n.runBackups(ctx) })

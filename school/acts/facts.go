@@ -68,6 +68,11 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 		l.add(w.lang.Text("lognotice."+x.Type()), w.lang.Text("noticestate."+x.State.String()))
 	case attendance.Observation:
 		values, l.Day = []phrase{w.pupil(x.UserID, x.Day)}, x.Day
+	case attendance.Outage:
+		values, l.Day = []phrase{w.token(x.GateID)}, x.Day
+		for _, group := range x.Groups {
+			l.add(w.group(group).String())
+		}
 	case attendance.Closing:
 		values, l.Group = []phrase{w.group(x.GroupID), plain(w.lang.Month(x.Month.Time()))}, x.GroupID
 		l.add(w.lang.Text("log.revision", x.Revision), quoted(x.Reason))

@@ -70,7 +70,7 @@ func kindOf(e attendance.Event) Kind {
 func kindOfFact(k attendance.FactKind) Kind {
 	switch k {
 	case attendance.NoteFact, attendance.CorrectionFact, attendance.RollCallFact, attendance.LessonFact,
-		attendance.ObservationFact, attendance.ClosingFact, attendance.EarlierTotalsFact:
+		attendance.ObservationFact, attendance.ClosingFact, attendance.EarlierTotalsFact, attendance.OutageFact:
 		return Attendance
 	case attendance.DutyFact, attendance.GuardianFact, attendance.LinkFact:
 		return People

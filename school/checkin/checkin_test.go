@@ -36,7 +36,7 @@ func newSchool(base *schooltest.School) *school {
 	log := slog.New(slog.DiscardHandler)
 	s.service = &checkin.Service{
 		Queue: s.queue, Log: log, Places: s.State.Places, Count: func(string, bool) {},
-		Activity: activity.New(s, log), Devices: activity.OpenDevices(s, log, ""),
+		Activity: activity.New(s, log), Devices: activity.OpenDevices(s, log, "", 0),
 	}
 
 	var err error

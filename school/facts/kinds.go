@@ -27,6 +27,7 @@ var kinds = []Kind{
 	lessons,
 	observations,
 	earlierTotals,
+	{Of: attendance.OutageFact}, // Only the leader stores outages, so they have no API routes.
 }
 
 // Kind describes how callers read and change the facts of one kind. An omitted field grants no access.

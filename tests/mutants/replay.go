@@ -89,6 +89,7 @@ var replayMutants = []mutant{
 	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
+	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }

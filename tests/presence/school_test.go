@@ -87,15 +87,24 @@ func nameOf(id uint64) string { return fmt.Sprintf("P%04d", id) }
 func cardOf(id uint64) string { return fmt.Sprint(1_000_000_000 + id) }
 
 // addPeople adds people without a group. Each has a card if the school has a gate, and a pupil has a guardian.
-func (s *school) addPeople(count int, role attendance.Role) (ids []uint64) {
+func (s *school) addPeople(count int, role attendance.Role) []uint64 {
+	return s.addUsers(count, role, s.gate != nil)
+}
+
+func (s *school) withCard(user attendance.PutUser, id uint64) attendance.PutUser {
+	card, err := attendance.Decimal.Parse(cardOf(id))
+	s.Must(err)
+	user.SetIdentifier(card)
+	return user
+}
+
+func (s *school) addUsers(count int, role attendance.Role, haveCards bool) (ids []uint64) {
 	var all []attendance.Body
 	for id := s.Meta().NextUser; len(ids) < count; id++ {
 		ids = append(ids, id)
 		user := attendance.PutUser{Name: nameOf(id), Role: role, Active: new(true)}
-		if s.gate != nil {
-			card, err := attendance.Decimal.Parse(cardOf(id))
-			s.Must(err)
-			user.SetIdentifier(card)
+		if haveCards {
+			user = s.withCard(user, id)
 		}
 		all = append(all, user)
 
@@ -180,6 +189,7 @@ func (s *school) correct(pupil uint64, field, value string) {
 type gate struct {
 	cookie   *http.Cookie
 	isSilent bool
+	onSince  time.Time
 }
 
 func (s *school) pairGate() *gate {
@@ -192,7 +202,7 @@ func (s *school) pairGate() *gate {
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	cookie, err := http.ParseSetCookie(s.serve(r).Header().Get("Set-Cookie"))
 	s.Must(err)
-	return &gate{cookie: cookie}
+	return &gate{cookie: cookie, onSince: s.Clock.Now()}
 }
 
 func (s *school) serveFromGate(r *http.Request) {
@@ -242,8 +252,10 @@ func (s *school) sendMessages() {
 	for _, pause := range []time.Duration{0, 15 * time.Second, 30 * time.Second} {
 		s.Clock.Advance(pause)
 		if s.gate != nil && !s.gate.isSilent {
-			s.serveFromGate(s.newRequest("GET", "/kiosk/state", nil))
+			uptime := int(s.Clock.Now().Sub(s.gate.onSince).Seconds())
+			s.serveFromGate(s.newRequest("GET", fmt.Sprint("/kiosk/state?uptime=", uptime), nil))
 		}
+		s.Must(s.api.Gates().Step(s.T.Context()))
 		s.runSender()
 	}
 }

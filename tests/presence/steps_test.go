@@ -55,11 +55,13 @@ type play struct {
 //	in WHO, out WHO               a card at the gate; "@06:50" is the time at which the gate has read it
 //	waits WHO @06:55              a phone's check-in that waits for a decision
 //	silent, heard                 the gate stops calling the server, or calls again
+//	restarts                      the gate calls again after a power cut
+//	card Z                        a pupil gets her first card
 //	leave WHO S [FROM UNTIL]      an approved note; "request" is one that waits
 //	sent_home WHO                 the pupil is sent home ill
 //	correct WHO A, discard WHO    a correction of the attendance code, or of the arrival
 //	signed WHO A                  an earlier release has closed the month with that attendance code
-//	starts 09:00, joins Z         the day has other hours, or the class a new pupil
+//	starts 09:00, joins Z         the day has other hours, or the class a new pupil, who may be "cardless"
 //	roll [pm] [all] [sure] a=A    "all" is All present, "sure" confirms a question, and a=A is an [answer]
 //	offline [desk] [all] a=A      a roll call that waits on a phone; "desk" is by the front desk, also for roll
 //	sends                         the phones send their roll calls
@@ -175,12 +177,14 @@ func (p *play) do(verb string, args []string) {
 		p.deleteLesson(p.class, args[0], p.teacherOf(args[0]))
 	case "silent", "heard":
 		p.gate.isSilent = verb == "silent"
+	case "restarts":
+		p.gate.isSilent, p.gate.onSince = false, p.Clock.Now()
 	case "starts":
 		hours := []object{{"start": args[0], "end": "14:15"}}
 		day := object{"kind": "hours", "name": "Flood", "first": p.day.String(), "sessions": hours}
 		p.call(p.admin, "POST /special-days", day, nil)
 	case "joins":
-		newcomer := p.addPeople(1, attendance.Student)
+		newcomer := p.addUsers(1, attendance.Student, p.gate != nil && !slices.Contains(args, "cardless"))
 		p.ids[args[0]] = newcomer[0]
 		body := object{"users": newcomer, "since": p.day.String()}
 		p.call(p.admin, fmt.Sprintf("POST /groups/%d/join", p.id), body, nil)
@@ -212,6 +216,8 @@ func (p *play) doFor(id uint64, verb string, args []string) {
 		p.enterLeave(p.homeroom, id, leave{code: "sick", reason: "sent_home", from: p.now().String()})
 	case "correct":
 		p.correct(id, "code", codeOf(args[0]))
+	case "card":
+		p.Do(p.withCard(attendance.PutUser{UserID: id}, id))
 	case "discard":
 		p.correct(id, "in", "none")
 	case "signed":

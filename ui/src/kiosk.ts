@@ -15,6 +15,7 @@ import { isPlausible, onScan } from "./lib/reader";
 import { SpareStore } from "./lib/spare";
 import { Texts } from "./lib/texts";
 import { play, type Tone } from "./lib/tones";
+import { Uptime } from "./lib/uptime";
 
 const patience = 800; // after this time without a response, a card is shown as stored
 const flipTime = 10_000; // how long a direction that was chosen with the button waits for a card
@@ -52,6 +53,7 @@ const tones = {
 const texts = new Texts(document.body.dataset["texts"] ?? "{}");
 const kiosk = new Paired<KioskState, Memory>("kiosk", { day: "", count: 0, latest: [] });
 const { memory } = kiosk;
+const uptime = new Uptime(() => Date.now());
 
 let pressed: { direction: Direction | undefined; until: number } | undefined; // the last press of the button
 let current: Body | undefined; // of the card whose result is shown or awaited
@@ -209,10 +211,13 @@ async function scanned(text: string): Promise<void> {
   timer = setTimeout(showUnsent, patience - (performance.now() - began));
 }
 
-/** report returns the query that tells the server how many cards it lacks, including those that a restore has lost. */
+/**
+ * report returns the query that tells the server how many cards it lacks, including those that a restore has lost. The
+ * uptime shows whether a silent kiosk was merely offline.
+ */
 function report(waiting: number): string {
   const { epoch = "", pending = 0, refused = 0 } = confirmed.progress ?? {};
-  return `?unsent=${waiting + pending}&refused=${refused}&epoch=${encodeURIComponent(epoch)}`;
+  return `?unsent=${waiting + pending}&refused=${refused}&epoch=${encodeURIComponent(epoch)}&uptime=${uptime.tick()}`;
 }
 
 /**
@@ -247,6 +252,7 @@ element("flip").addEventListener("click", () => {
 });
 setInterval(() => void resume(), refreshInterval);
 setInterval(() => {
+  uptime.tick();
   showWaiting();
   void countUnsent();
 }, 1000);

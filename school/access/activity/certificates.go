@@ -66,6 +66,15 @@ func loadMap[M ~map[uint64]V, V any](path string, into M) error {
 	return err
 }
 
+// saveMap writes the file that loadMap reads.
+func saveMap[M ~map[uint64]V, V any](path string, from M) error {
+	content, err := json.Marshal(from)
+	if err != nil {
+		return err
+	}
+	return fsync.WriteFile(path, content)
+}
+
 // Note records a device's report. It waits for the disk only if the device is new or its state has changed.
 func (c *Certificates) Note(token uint64, report CertificateReport) {
 	c.mu.Lock()
@@ -84,11 +93,7 @@ func (c *Certificates) Note(token uint64, report CertificateReport) {
 func (c *Certificates) save() error {
 	c.saving.Lock()
 	defer c.saving.Unlock()
-	content, err := json.Marshal(c.own())
-	if err != nil {
-		return err
-	}
-	return fsync.WriteFile(c.path, content)
+	return saveMap(c.path, c.own())
 }
 
 func (c *Certificates) own() CertificateReports {

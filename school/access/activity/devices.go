@@ -3,14 +3,15 @@ package activity
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"maps"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/internal/fsync"
 )
 
 // A card reader that has lost its connection stores check-ins, and sends them later. Until it has done so, pupils who
@@ -21,9 +22,9 @@ const (
 	questionDevices = "activity.devices"
 	// devicesTimeout bounds how long a node that hangs can delay a page.
 	devicesTimeout = 500 * time.Millisecond
-	// maxGap is the longest normal pause between a device's requests. After a longer one, the device may have a
+	// MaxGap is the longest normal pause between a device's requests. After a longer one, the device may have a
 	// backlog: check-ins that it has stored but not sent yet.
-	maxGap = 2 * minute
+	MaxGap = 2 * minute
 	// MaxDelay is the longest normal delay of a device's check-in. An older check-in is part of a backlog.
 	MaxDelay attendance.Millis = 30_000
 	// UploadPause is how long an attendance machine or a card reader must show no backlog before its next request
@@ -37,9 +38,11 @@ type Heard map[uint64]attendance.Millis
 // Heartbeats contains the time of each device's last contact, for each kind of contact.
 type Heartbeats struct {
 	Heard   Heard // any request
-	Resumed Heard // the first request after a pause of more than maxGap
+	Resumed Heard // the first request after a pause of more than MaxGap
 	Backlog Heard // a late check-in, or a report of unsent ones
 	Fresh   Heard // a check-in without delay
+
+	Runs map[uint64]Runs // when each device has worked
 }
 
 // Merge adds the heartbeats from another node, whose clock is behind this node's by lag.
@@ -51,16 +54,22 @@ func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 			pair[0][token] = max(pair[0][token], at+lag)
 		}
 	}
+	for token, runs := range other.Runs {
+		for _, r := range runs {
+			s.Runs[token] = s.Runs[token].With(Run{r.From + lag, r.Until + lag, r.Cause})
+		}
+	}
 }
 
-// Devices records when each device last reached this node. A file preserves the times across a restart, to within a
-// minute. Its methods may be called concurrently.
+// Devices records when each device last reached this node, and its runs. Files preserve them across a restart, to
+// within a minute. Its methods may be called concurrently.
 type Devices struct {
 	Backlogs *Backlogs
 
 	peers Peers
 	log   *slog.Logger
 	path  string
+	began attendance.Millis // when this node started
 	saver sync.WaitGroup
 
 	mu       sync.Mutex
@@ -68,20 +77,21 @@ type Devices struct {
 	resumed  Heard
 	backlog  Heard
 	fresh    Heard
-	saved    Heard // the times that last caused a write of the file
-	isDirty  bool  // the file must be written again
+	runs     map[uint64]Runs // A change replaces the slice, so that a copy of the map stays valid.
+	saved    Heard           // the times that last caused a write of the file
+	isDirty  bool            // the file must be written again
 	isSaving bool
 	isClosed bool
 }
 
-// OpenDevices reads the file at path, and answers the other nodes from now on. With an empty path the times are only
-// in memory. An unreadable file is logged and replaced. End it with Close.
-func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
+// OpenDevices reads the file at path and the file of the runs beside it, and answers the other nodes from now on. With
+// an empty path the times are only in memory. An unreadable file is logged and replaced. End it with Close.
+func OpenDevices(peers Peers, log *slog.Logger, path string, now attendance.Millis) *Devices {
 	d := &Devices{
-		Backlogs: newBacklogs(peers, log), peers: peers, log: log, path: path,
-		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{},
+		Backlogs: newBacklogs(peers, log), peers: peers, log: log, path: path, began: now,
+		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{}, runs: map[uint64]Runs{},
 	}
-	if err := loadMap(path, d.heard); err != nil {
+	if err := errors.Join(loadMap(path, d.heard), loadMap(d.runsPath(), d.runs)); err != nil {
 		log.Warn("cannot read the last contact times of devices", "file", path, "error", err)
 	}
 	maps.Copy(d.resumed, d.heard) // Each device may still have had a backlog when this node stopped.
@@ -90,15 +100,30 @@ func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 	return d
 }
 
+// runsPath returns the path of the file that stores the runs, or "".
+func (d *Devices) runsPath() string {
+	if d.path == "" {
+		return ""
+	}
+	return strings.TrimSuffix(d.path, ".json") + "-runs.json"
+}
+
 // Note records a request of a device. It does not wait for the disk.
 func (d *Devices) Note(token uint64, now attendance.Millis) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.followClock(token, now)
-	if now-d.heard[token] > maxGap {
+	if now-d.heard[token] > MaxGap {
 		d.resumed[token] = now
 	}
 	d.heard[token] = now
+
+	cause := UnknownCause
+	if now-d.began <= MaxGap {
+		cause = NodeWasOff
+	}
+	d.noteRun(token, Run{now, now, cause})
+
 	// Write the file only if the device's time has moved by at least a minute, in either direction.
 	if saved := d.saved[token]; d.path == "" || d.isClosed || saved-minute < now && now < saved+minute {
 		return
@@ -110,6 +135,16 @@ func (d *Devices) Note(token uint64, now attendance.Millis) {
 	}
 }
 
+// NoteStart records a device's report that it was switched on, or woke up, at a time, and has worked until now.
+func (d *Devices) NoteStart(token uint64, started, now attendance.Millis) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.noteRun(token, Run{started, now, DeviceWasOff})
+}
+
+// noteRun adds a run. The caller holds d.mu.
+func (d *Devices) noteRun(token uint64, r Run) { d.runs[token] = d.runs[token].With(r) }
+
 // followClock repairs the times of a device that lie in the future, because this node's clock was set back. Their real
 // age is unknown, so the device counts as just reconnected. The caller holds d.mu.
 func (d *Devices) followClock(token uint64, now attendance.Millis) {
@@ -117,6 +152,7 @@ func (d *Devices) followClock(token uint64, now attendance.Millis) {
 		return
 	}
 	d.heard[token], d.resumed[token] = now, now
+	d.runs[token] = d.runs[token].until(now)
 	for _, times := range []Heard{d.backlog, d.fresh} {
 		if times[token] > now {
 			times[token] = now
@@ -145,24 +181,27 @@ func (d *Devices) Own(now attendance.Millis) Heartbeats {
 	for token := range d.heard {
 		d.followClock(token, now)
 	}
-	return Heartbeats{maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh)}
+	return d.heartbeats()
 }
 
-// save writes the file until it is up to date.
+// heartbeats returns a copy of the times. The caller holds d.mu.
+func (d *Devices) heartbeats() Heartbeats {
+	return Heartbeats{
+		maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh), maps.Clone(d.runs),
+	}
+}
+
+// save writes the files until they are up to date.
 func (d *Devices) save() {
 	for times := d.unsaved(); times != nil; times = d.unsaved() {
-		content, err := json.Marshal(times)
-		if err == nil {
-			err = fsync.WriteFile(d.path, content)
-		}
-		if err != nil {
+		if err := errors.Join(saveMap(d.path, times.Heard), saveMap(d.runsPath(), times.Runs)); err != nil {
 			d.log.Warn("cannot write the last contact times of devices", "error", err)
 		}
 	}
 }
 
 // unsaved returns the times that save must write, or nil to end it.
-func (d *Devices) unsaved() Heard {
+func (d *Devices) unsaved() *Heartbeats {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !d.isDirty {
@@ -170,7 +209,7 @@ func (d *Devices) unsaved() Heard {
 		return nil
 	}
 	d.isDirty = false
-	return maps.Clone(d.heard)
+	return new(d.heartbeats())
 }
 
 func (d *Devices) own() Heard {

@@ -16,14 +16,14 @@ func TestDevicesAreHeardByAnyNodeAndAcrossARestart(t *testing.T) {
 	if err := os.WriteFile(path, []byte(`{"1":`), 0o600); err != nil { // as after a power cut
 		t.Fatal(err)
 	}
-	a, b := OpenDevices(node{"a", answerers, false}, log, ""), OpenDevices(node{"b", answerers, false}, log, path)
+	a, b := OpenDevices(node{"a", answerers, false}, log, "", 0), OpenDevices(node{"b", answerers, false}, log, path, 0)
 	a.Note(1, claimed+minute)
 	b.Note(1, claimed)
 	a.Note(2, claimed)
 	b.Note(2, claimed)
 	b.Note(2, claimed+2*minute)
 	b.Close()
-	OpenDevices(node{"b", answerers, false}, log, path)
+	OpenDevices(node{"b", answerers, false}, log, path, 0)
 
 	got, complete := a.Last(t.Context())
 	if want := (Heard{1: claimed + minute, 2: claimed + 2*minute}); !maps.Equal(got, want) || complete {
@@ -32,7 +32,7 @@ func TestDevicesAreHeardByAnyNodeAndAcrossARestart(t *testing.T) {
 }
 
 func TestSignsOfAClockThatWasAheadCountAsAReturn(t *testing.T) {
-	d := OpenDevices(node{"a", make(map[string]cluster.Answerer), false}, slog.New(slog.DiscardHandler), "")
+	d := OpenDevices(node{"a", make(map[string]cluster.Answerer), false}, slog.New(slog.DiscardHandler), "", 0)
 	for token := range uint64(2) {
 		d.Note(token, claimed+420*minute)
 		d.NoteBacklog(token, claimed+420*minute)

@@ -2,6 +2,7 @@ package notices
 
 import (
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/gates"
 )
 
 // Whether a pupil's absence can be trusted depends on the rest of the class. If 20 of 30 pupils have no check-in, the
@@ -23,8 +24,11 @@ type classCounts struct {
 
 	dayBegins  attendance.Millis // midnight at the start of the session's day
 	opens      attendance.Millis // the earliest time at which a pupil's check-in counts for the session
+	lateFrom   attendance.Millis // the time from which every pupil's arrival is late
 	heardSince attendance.Millis // a gate that has sent a request since then counts as in use
 	usedSince  attendance.Millis // a gate at which a classmate has checked in since then counts as used by the class
+
+	previousDayBegins attendance.Millis // midnight at the start of the class's previous school day
 }
 
 // pupilState is the attendance of one pupil in one session, as far as the holds depend on it.
@@ -67,12 +71,16 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 		}
 		h := l.hours[s.session-1]
 		t.opens = min(t.opens, l.at(h.Start+h.Opens))
+		t.lateFrom = max(t.lateFrom, l.at(h.LateFrom()))
 	}
 
+	if t.previousDayBegins, err = schoolDaysBefore(v, s, 1); err != nil {
+		return t, err
+	}
 	if t.heardSince, err = schoolDaysBefore(v, s, heardDays); err != nil {
 		return t, err
 	}
-	t.usedSince, err = schoolDaysBefore(v, s, usedDays)
+	t.usedSince, err = schoolDaysBefore(v, s, gates.UsedDays)
 	return t, err
 }
 
@@ -155,7 +163,7 @@ func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(
 // For example, two school days before a Monday is Thursday at 00:00, if the weekend is free. Counting school days means
 // that a gate which was switched off for a holiday still counts as in use afterwards.
 func schoolDaysBefore(v *view, s classSession, number int) (attendance.Millis, error) {
-	days := attendance.DayRange{Since: s.day - maxHoliday, Until: s.day}
+	days := attendance.DayRange{Since: s.day - gates.MaxHoliday, Until: s.day}
 	f, err := v.SiteFacts(days)
 	if err != nil {
 		return 0, err

@@ -33,7 +33,7 @@
 //	upgrade.go          adopt the decisions of an older release
 //	watch.go            follow the events, and find the pupils whose attendance codes may have changed
 //	plan.go             compare their codes with their notices; put.go proposes the changes
-//	hold.go             compute holds from counts.go, gates.go and usage.go; report.go publishes them to all nodes
+//	hold.go             compute holds from counts.go and gates.go; report.go publishes them to all nodes
 //	bulletins.go        collect due bulletins from confirm.go, senthome.go and passage.go
 //	keys.go             answer requests for one-time keys
 //	night.go, pace.go   schedule the next attempt

@@ -36,7 +36,7 @@ func (s *school) readFile(machine, pupil uint64, clock string) {
 // forgetGates lets node 2 lose the requests that it has heard, as when it is replaced.
 func (s *school) forgetGates() {
 	n := s.nodes[1]
-	n.devices = activity.OpenDevices(n, n.sender.cfg.Log, "")
+	n.devices = activity.OpenDevices(n, n.sender.cfg.Log, "", 0)
 	n.restart()
 }
 

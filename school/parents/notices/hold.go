@@ -157,7 +157,7 @@ func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
 		}
 		in.watcher.counts[s] = t
 	}
-	return t, in.watcher.usage.follow(in.view)
+	return t, in.watcher.usage.Follow(in.ReadTx, in.today)
 }
 
 // clusterDoubts returns the reasons why the cluster may lack check-ins that were made up to a due time.
@@ -189,7 +189,7 @@ func (in holdChecker) clusterDoubts(reasons incomplete.Reasons, due attendance.M
 func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due attendance.Millis) (holds []Hold) {
 	isEarlier := func(at attendance.Millis) bool { return at < t.dayBegins }
 	// hasHabits means that a pupil of the class has used a gate on an earlier day.
-	hasHabits := t.hasCheckIn(in.watcher.usage.first, isEarlier)
+	hasHabits := t.hasCheckIn(in.watcher.usage.First, isEarlier)
 	for _, g := range in.gates {
 		if !g.admits(in.ReadTx, pupil) {
 			continue
@@ -200,7 +200,7 @@ func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due atten
 		if max(g.bundled[pupil.ID], g.bundled[0]) >= t.opens {
 			holds = append(holds, Hold{Reason: Bundle, Name: g.Name})
 		}
-		g = g.with(in.watcher.usage.gates[g.ID])
+		g = g.with(in.watcher.usage.Of(g.ID))
 		if g.isUsedBy(t, hasHabits) {
 			holds = append(holds, g.doubts(t, due, in.now)...)
 		}

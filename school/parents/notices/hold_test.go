@@ -252,6 +252,33 @@ func TestKioskThatIsSwitchedOffAfterTheCutOffHoldsNothing(t *testing.T) {
 	}
 }
 
+func TestGateThatIsSwitchedOffAfterTheToleranceHoldsOnlyIfThatIsUnusual(t *testing.T) {
+	const held = "gate_silent Gate"
+	for _, c := range []struct{ fridayUntil, mondayUntil, want string }{
+		{"", "07:30", "sent"},
+		{"-65:30", "07:30", "sent"}, // Friday at 07:30
+		{"-58:00", "07:30", held},
+		{"", "07:55", held}, // It may be a short loss of the network.
+		{"", "07:09", held},
+	} {
+		s := newSchool(t)
+		s.jump("-66:00")
+		kiosk := s.addGate("Gate", attendance.KioskScope)
+		s.forgetGates()
+		if c.fridayUntil != "" {
+			s.nodes[1].devices.NoteStart(kiosk, s.Now(), s.at(c.fridayUntil))
+		}
+
+		s.jump("06:50")
+		s.gates[kiosk] = 1
+		s.pass(kiosk, allBut(1)...)
+		s.runUntil(c.mondayUntil)
+		clear(s.gates)
+		s.runUntil("08:03")
+		s.wantStates("1 absent " + c.want)
+	}
+}
+
 func TestReaderIsSilentOnlyIfItHasMissedTheWholeSession(t *testing.T) {
 	for _, c := range []struct{ added, heard, want string }{
 		{"-72:00", "-72:00", "gate_silent Reader"}, // on Friday

@@ -14,8 +14,8 @@ import (
 )
 
 // TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their
-// children are. Every fifth day is ordinary. The others have dead gates, wrong buttons, forgotten cards, leave, roll
-// calls, failing gateways and killed leaders. A failure prints the story of its day.
+// children are. Every fifth day is ordinary. The others have offline gates, power cuts, wrong buttons, forgotten cards,
+// pupils without a PIN, leave, roll calls, failing gateways and killed leaders. A failure prints the story of its day.
 func TestMornings(t *testing.T) {
 	t.Parallel()
 	first, count := uint64(0), uint64(60) // The short run always has the same days, so that it finds each mutant.
@@ -85,9 +85,18 @@ func (w *world) checkAbsence(c *child, session int) {
 		w.fail("absent despite an arrival", c, session)
 	case c.passedAt[session] < due && (missed == never || (isWaiting && !isConfirmed)):
 		w.fail("absent although the child has passed a gate", c, session)
+	case c.walkedPast[session] && missed == never && w.shouldKnowOf(c, session):
+		w.fail("absent although the child could not check in", c, session)
 	case c.excused || w.Now() < due:
 		w.fail("absent although not due", c, session)
 	}
+}
+
+// shouldKnowOf reports whether hadir has evidence that a child could not check in: she has no PIN, or her gate has
+// failed after another child had used it that morning.
+func (w *world) shouldKnowOf(c *child, session int) bool {
+	hasUsed := func(other *child) bool { return other.door == c.door && other.passedAt[0] < c.door.dark.From }
+	return c.isNew || (session == 0 && slices.ContainsFunc(w.children, hasUsed))
 }
 
 // dueAt returns the cut-off of a child. Leave until 10:00 moves that of the morning to 11:00.

@@ -262,9 +262,10 @@ func TestPupilWhoJoinsAfterTheCutOffNeedsAPerson(t *testing.T) {
 		},
 	} {
 		s := newSchool(t)
+		pin := []attendance.Identifier{{Kind: attendance.MachinePIN, Value: "21"}}
+		s.Do(attendance.PutUser{Name: "new", Role: attendance.Student, Active: new(true), Identifiers: pin})
 		s.morning()
 		s.jump("08:20")
-		s.Do(attendance.PutUser{Name: "new", Email: "new@sekolah.test", Role: attendance.Student, Active: new(true)})
 		s.Put(attendance.Guardian{UserID: pupil, Phone: phoneOf(pupil)})
 		join(s)
 		s.runUntil("08:22")

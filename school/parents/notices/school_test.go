@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
@@ -54,6 +55,7 @@ type node struct {
 	*school
 	name      string
 	sender    *Sender
+	watcher   *gates.Watcher
 	devices   *activity.Devices
 	answerers map[string]cluster.Answerer
 	isDown    bool
@@ -148,7 +150,7 @@ func newSchool(t *testing.T, sessions ...attendance.Hours) *school {
 
 	for i := range s.nodes {
 		n := &node{school: s, name: fmt.Sprint("n", i+1), answerers: make(map[string]cluster.Answerer)}
-		n.devices = activity.OpenDevices(n, slog.New(slog.DiscardHandler), "")
+		n.devices = activity.OpenDevices(n, slog.New(slog.DiscardHandler), "", 0)
 		s.nodes[i] = n
 		n.restart()
 	}
@@ -158,12 +160,15 @@ func newSchool(t *testing.T, sessions ...attendance.Hours) *school {
 
 func (n *node) restart() {
 	n.isDown = false
+	c := access.Cluster{
+		Node: n, Clock: n, Rand: rand.Reader, Budget: time.Minute,
+		Incomplete: func() incomplete.Reasons { return n.reasons },
+	}
+	contacts := gates.NewContacts(n, n, n.devices)
+	n.watcher = &gates.Watcher{Cluster: c, Contacts: contacts, Log: slog.New(slog.DiscardHandler)}
 	n.sender = New(Config{
-		Cluster: access.Cluster{
-			Node: n, Clock: n, Rand: rand.Reader, Budget: time.Minute,
-			Incomplete: func() incomplete.Reasons { return n.reasons },
-		},
-		Peers: n, Devices: n.devices, Keys: keys, Log: slog.New(slog.NewTextHandler(&n.log, nil)), Send: n.receive,
+		Cluster: c, Peers: n, Contacts: contacts, Keys: keys,
+		Log: slog.New(slog.NewTextHandler(&n.log, nil)), Send: n.receive,
 		ChildPath: func(pupil uint64) string { return fmt.Sprint("/family/", pupil) },
 		KeyPath:   func(code string) string { return "/family/key?k=" + code },
 	})

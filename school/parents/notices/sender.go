@@ -3,7 +3,6 @@ package notices
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"slices"
@@ -17,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/internal/panics"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
@@ -41,6 +40,8 @@ const (
 	// undoTime is how long a retraction waits. A teacher who corrects the wrong pupil at 08:20:00 can undo that until
 	// 08:20:15, and the guardian gets no retraction.
 	undoTime = 15 * time.Second
+	// askTimeout bounds the wait for another node's answer.
+	askTimeout = time.Second
 )
 
 // Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
@@ -52,10 +53,10 @@ type Peers interface {
 // Config configures a Sender. Fields without "optional" are required.
 type Config struct {
 	access.Cluster
-	Peers   Peers
-	Devices *activity.Devices // records when each device has last called this node
-	Keys    items.Keys        // decrypt the settings
-	Log     *slog.Logger
+	Peers    Peers
+	Contacts *gates.Contacts // knows when each device has last called
+	Keys     items.Keys      // decrypt the settings
+	Log      *slog.Logger
 	// ChildPath returns the path of the page on which guardians see a pupil.
 	ChildPath func(pupil uint64) string
 	// KeyPath returns the path of the one-time sign-in link with a code.
@@ -105,9 +106,6 @@ func New(c Config) *Sender {
 		}
 	}
 	s := &Sender{cfg: c}
-	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) {
-		return json.Marshal(s.ownHeartbeats())
-	})
 	c.Peers.Answer(questionReport, s.answerReport)
 	c.Peers.Answer(questionKey, s.answerKeyRequest)
 	return s
@@ -300,7 +298,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 // It examines the queues and the gates before it reads the state. In the other order, a queue could deliver a check-in
 // just after the read, and then look empty: the pupil would be absent in the state, and nothing would hold the message.
 func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
-	heard, away := s.gatherHeartbeats(ctx)
+	heard, away := s.cfg.Contacts.Gather(ctx)
 	reasons := s.cfg.Incomplete()
 	return s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 		in := holdChecker{

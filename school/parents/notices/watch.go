@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/gates"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
 )
@@ -54,7 +55,7 @@ type watcher struct {
 	drained  attendance.Millis            // no node has a check-in from before this time in its queue
 	counts   map[classSession]classCounts // valid as of the last event that was read
 
-	usage     usage                       // who checks in at which gate
+	usage     gates.Usage                 // who checks in at which gate
 	open      []store.Notice              // the notices that are waiting, sending or failed
 	bulletins map[pupilDay][]store.Notice // those that are due; see dueBulletins
 	keyDays   map[uint64]attendance.Day   // by notice id, the day of each recent one-time sign-in link
@@ -127,7 +128,7 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 		}
 	case attendance.Fact:
 		w.dirty[d.Subject()] = true // A guardian and a notice change the plan, too.
-		w.noteFact(v, e, effect)
+		w.noteFact(v, e, effect, users)
 	case attendance.AuditNote:
 		w.noteAudit(v, e.At, d)
 	}
@@ -174,7 +175,8 @@ func (w *watcher) noteClassmates(v *view, at attendance.Millis, tap attendance.T
 }
 
 // noteFact records when a fact has changed the days of pupils, and whether a notice shows that the queues were empty.
-func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect) {
+// users are the users of the effect.
+func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect, users []uint64) {
 	f, _ := e.Detail.(attendance.Fact)
 	zone := v.Params().Zone
 	switch c := f.Content.(type) {
@@ -193,6 +195,10 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 		w.recent.addDays(e.At, f.Subject(), zone, days)
 		if f.Kind() != attendance.NoteFact {
 			w.stated[pupilDay{f.Days().Since, f.Subject()}] = true
+		}
+	case attendance.Outage: // Deleting it makes absences due.
+		for _, id := range users {
+			w.recent.addDays(e.At, id, zone, c.Days())
 		}
 	case attendance.RollCall:
 		if c.IsObserved { // Its observations have their own events.

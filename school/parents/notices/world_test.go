@@ -42,11 +42,13 @@ type happening struct {
 
 // child is the truth about a pupil. Its arrays are by session, counted from 0.
 type child struct {
-	id, class uint64
-	door      *door
-	stays     []attendance.Span // at school
-	excused   bool              // for the whole day, or the guardian has asked for that
-	dueLater  bool              // leave until 10:00
+	id, class  uint64
+	door       *door
+	stays      []attendance.Span // at school
+	excused    bool              // for the whole day, or the guardian has asked for that
+	dueLater   bool              // leave until 10:00
+	isNew      bool              // she has no PIN yet
+	walkedPast [2]bool           // she came on time while her gate had no power, or without a PIN
 
 	// passedAt is when the child first left a line at a gate for the session, and missedAt when a roll call marked the
 	// child absent. Each is never until then.
@@ -59,12 +61,14 @@ func (c *child) isAtSchool(at attendance.Millis) bool {
 	return slices.ContainsFunc(c.stays, func(s attendance.Span) bool { return s.From <= at && at < s.Until })
 }
 
-// door is a gate. It keeps its lines while it is cut off.
+// door is a gate. It keeps its lines while it is cut off, and reads none while it is dark.
 type door struct {
 	id      uint64
 	node    int
 	isUSB   bool
 	cutOff  attendance.Span
+	dark    attendance.Span
+	started attendance.Millis // 0 after a machine has reported its start
 	waiting []line
 }
 
@@ -93,6 +97,7 @@ func newWorld(t *testing.T, seed uint64, answers answers) *world {
 	w.admin = w.addAdministrator()
 	w.addDoors()
 	w.addChildren()
+	w.addNewcomer()
 	w.liveFriday()
 
 	w.post = newPost(w, answers)
@@ -166,6 +171,19 @@ func (w *world) addChildren() {
 	w.Do(numbers...)
 }
 
+// addNewcomer adds a pupil without a PIN to the first class of some schools.
+func (w *world) addNewcomer() {
+	if w.isOrdinary || !w.chance(30) {
+		return
+	}
+	c := &child{id: w.AddUser(fmt.Sprint("p", w.Meta().NextUser), attendance.Student), class: 1, door: w.doors[0]}
+	c.isNew, c.passedAt = true, [2]attendance.Millis{never, never}
+	c.missedAt = c.passedAt
+	w.children = append(w.children, c)
+	w.Do(attendance.PutGroup{GroupID: c.class, AddMembers: []uint64{c.id}})
+	w.Put(attendance.Guardian{UserID: c.id, Phone: phoneOf(c.id)})
+}
+
 func (c *child) badge() attendance.Identifier {
 	return attendance.Identifier{Kind: attendance.MachinePIN, Value: strconv.FormatUint(c.id, 10)}
 }
@@ -176,11 +194,15 @@ func (w *world) liveFriday() {
 	for _, d := range w.doors {
 		var lines []line
 		for _, c := range w.children {
-			if c.door == d {
+			if c.door == d && !c.isNew {
 				lines = append(lines, line{child: c, at: w.Now() - 10*second, button: attendance.In})
 			}
 		}
 		w.upload(d, lines)
+		d.started = w.Now() - hour
+		if !d.isUSB { // It stays on until Monday.
+			w.nodes[d.node].devices.NoteStart(d.id, d.started, w.at("06:00"))
+		}
 	}
 }
 
@@ -271,6 +293,12 @@ func (w *world) giveLeave(c *child, n attendance.Note) {
 
 func (w *world) pass(l line) {
 	w.plan(l.at, func() {
+		if l.child.isNew || l.child.door.dark.Has(l.at) {
+			w.tell("p%d walks past gate %d", l.child.id, l.child.door.id)
+			isOnTime := l.at < w.minuteOf(w.sessions[l.session].LateFrom())
+			l.child.walkedPast[l.session] = l.child.walkedPast[l.session] || (isOnTime && !l.leaves)
+			return
+		}
 		w.tell("p%d presses %s at gate %d", l.child.id, l.button, l.child.door.id)
 		l.child.door.waiting = append(l.child.door.waiting, l)
 		if !l.leaves {
@@ -279,7 +307,7 @@ func (w *world) pass(l line) {
 	})
 }
 
-// planFaults cuts gates off, and kills leaders.
+// planFaults cuts gates off or takes their power, and kills leaders.
 func (w *world) planFaults() {
 	for _, d := range w.doors {
 		switch {
@@ -289,6 +317,11 @@ func (w *world) planFaults() {
 			d.cutOff.From = w.between("06:00", "08:02")
 			d.cutOff.Until = d.cutOff.From + w.outageLength()
 			w.tell("gate %d will be cut off from %s to %s", d.id, w.clockOf(d.cutOff.From), w.clockOf(d.cutOff.Until))
+		case !d.isUSB && w.chance(25):
+			d.dark.From = w.between("06:00", "07:30")
+			d.dark.Until = d.dark.From + 3*minute + w.outageLength()
+			w.tell("gate %d will be dark from %s to %s", d.id, w.clockOf(d.dark.From), w.clockOf(d.dark.Until))
+			w.plan(d.dark.Until, func() { d.started = w.Now() })
 		}
 	}
 	if w.chance(20) {
@@ -310,7 +343,7 @@ func (w *world) killLeader() {
 	w.plan(w.Now()+w.upTo(10*minute), func() {
 		w.tell("%s is back, as a new server %t", dead.name, isNew)
 		if isNew {
-			dead.devices = activity.OpenDevices(dead, slog.New(slog.DiscardHandler), "")
+			dead.devices = activity.OpenDevices(dead, slog.New(slog.DiscardHandler), "", 0)
 		}
 		dead.restart()
 		w.reasons = 0
@@ -355,11 +388,17 @@ func (w *world) takeRoll(class uint64, session int) {
 
 // call lets a gate that can reach its server report, and send a few of its lines.
 func (w *world) call(d *door) {
-	isCutOff := d.cutOff.From <= w.Now() && w.Now() < d.cutOff.Until
-	if d.isUSB || isCutOff || w.nodes[d.node].isDown {
+	if d.isUSB || d.cutOff.Has(w.Now()) || d.dark.Has(w.Now()) || w.nodes[d.node].isDown {
 		return
 	}
-	w.nodes[d.node].devices.Note(d.id, w.Now())
+	devices := w.nodes[d.node].devices
+	devices.Note(d.id, w.Now())
+	if d.started != 0 {
+		devices.NoteStart(d.id, d.started, w.Now())
+	}
+	if d != w.doors[0] { // Only a kiosk repeats that report.
+		d.started = 0
+	}
 	w.empty(d, min(len(d.waiting), 4))
 }
 
@@ -454,9 +493,12 @@ func (w *world) isBusy() bool {
 	return w.Now() < w.busyUntil && w.Now() >= w.minuteOf(w.sessions[0].AbsentFrom)
 }
 
-// stepSenders runs each living sender until it wants to wait.
+// stepSenders runs each living node's watcher of the gates, and its sender until it wants to wait.
 func (w *world) stepSenders() {
 	for _, n := range w.nodes {
+		if !n.isDown {
+			w.Must(n.watcher.Step(w.T.Context()))
+		}
 		for steps := 0; !n.isDown; steps++ {
 			wait, err := n.sender.step(w.T.Context())
 			if (err != nil && !n.isDown) || steps > 1000 {

@@ -1,4 +1,4 @@
-package notices
+package gates
 
 import (
 	"testing"
@@ -9,7 +9,7 @@ import (
 func TestLostTimeOfReceiptIsNoSignOfAGate(t *testing.T) {
 	t.Parallel()
 	const heard attendance.Millis = 1_000_000
-	u := usage{gates: make(map[uint64]traffic), first: make(map[uint64]attendance.Millis)}
+	u := Usage{gates: make(map[uint64]Traffic), First: make(map[uint64]attendance.Millis)}
 	kiosk := attendance.Principal{Kind: attendance.DevicePrincipal, ID: 1}
 	for _, receipt := range []attendance.Millis{heard, attendance.LostReceipt} {
 		card := attendance.Tap{UserID: 2, At: heard, Claim: receipt, WallClock: true}
@@ -17,7 +17,7 @@ func TestLostTimeOfReceiptIsNoSignOfAGate(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := u.gates[kiosk.ID].received; got != heard {
+	if got := u.gates[kiosk.ID].Received; got != heard {
 		t.Errorf("the kiosk was last heard at %d, want %d", got, heard)
 	}
 }

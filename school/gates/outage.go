@@ -1,0 +1,134 @@
+package gates
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file contains the rule that turns a gate's downtime into outages.
+
+// session is a session of a group, by the group's timetable.
+type session struct {
+	group uint64
+	attendance.DatedSession
+
+	onTime attendance.Span // such as 05:30 to 07:11
+	// previous is onTime for the session with the same number on the last day that had one. It is zero if there is no
+	// such day within MaxHoliday.
+	previous attendance.Span
+}
+
+// readSessions returns the sessions of all groups on the given days.
+func readSessions(tx *store.ReadTx, days attendance.DayRange) (all []session, _ error) {
+	groups, err := tx.GroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
+	known := attendance.DayRange{Since: days.Since - MaxHoliday, Until: days.Until}
+	f, err := tx.SiteFacts(known)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, g := range groups {
+		f.Groups = map[uint64]attendance.DaySet{g.ID: {known}} // f is now a person who is only in this group.
+		for day := days.Since; day < days.Until; day++ {
+			for i, hours := range f.Timetable(day) {
+				s := attendance.DatedSession{Day: day, Number: uint8(i + 1), Hours: hours}
+				all = append(all, session{g.ID, s, s.OnTime(f.Zone), previousOnTime(&f, s)})
+			}
+		}
+	}
+	return all, nil
+}
+
+func previousOnTime(f *attendance.JudgeInput, s attendance.DatedSession) attendance.Span {
+	for day := s.Day - 1; day >= s.Day-MaxHoliday; day-- {
+		if hours := f.Timetable(day); len(hours) >= int(s.Number) {
+			return attendance.DatedSession{Day: day, Hours: hours[s.Number-1]}.OnTime(f.Zone)
+		}
+	}
+	return attendance.Span{}
+}
+
+// missedFrom returns the time from which a session's group has missed the gate because of some downtime, or 0. That
+// happens in two ways:
+//
+//   - The gate records arrivals, and then fails before 07:11.
+//   - The gate is down at the time by which half of its arrivals had come on the previous school day. A gate that is
+//     switched on every morning is in service by then.
+func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (attendance.Millis, error) {
+	if !down.Overlaps(s.onTime) {
+		return 0, nil
+	}
+
+	from := max(down.From, s.onTime.From)
+	today := g.arrivalsIn(attendance.Span{From: s.onTime.From, Until: down.From + 1})
+	today = append(today, within(g.held.arrivals, s.onTime)...)
+	before := g.arrivalsIn(s.previous)
+	if len(today) == 0 {
+		if len(before) == 0 {
+			return 0, nil
+		}
+		// The time counts back from the end of the span, because school may start at another time today.
+		from = max(s.onTime.From, s.onTime.Until-(s.previous.Until-before[len(before)/2].At))
+		if !down.Has(from) {
+			return 0, nil
+		}
+	}
+
+	members, err := tx.MembersDuring(s.group, s.Day.Only())
+	if err != nil {
+		return 0, err
+	}
+	isOfMember := func(a Arrival) bool { return slices.Contains(members, a.UserID) }
+	if !slices.ContainsFunc(today, isOfMember) && !slices.ContainsFunc(before, isOfMember) {
+		return 0, nil
+	}
+	return from, nil
+}
+
+// newOutages returns the outages that follow from the gate's downtime, and are missing from stored. Groups that have
+// missed the gate in the same span share an outage.
+func (g Gate) newOutages(
+	tx *store.ReadTx, sessions []session, downtime []attendance.Span, stored []attendance.Outage,
+) (added []attendance.Outage, _ error) {
+	for _, s := range sessions {
+		covers := func(o attendance.Outage) bool { return o.Overlaps(s.onTime) && slices.Contains(o.Groups, s.group) }
+		for _, down := range downtime {
+			if slices.ContainsFunc(stored, covers) || slices.ContainsFunc(added, covers) {
+				break
+			}
+			from, err := g.missedFrom(tx, s, down)
+			if err != nil {
+				return nil, err
+			}
+			if from != 0 {
+				span := attendance.Span{From: from, Until: s.onTime.Until}
+				added = withGroup(added, attendance.Outage{GateID: g.ID, Day: s.Day, Span: span}, s.group)
+			}
+		}
+	}
+	return added, nil
+}
+
+// withGroup adds a group to the outage in all that has the day and the span of o, or else appends o for that group.
+func withGroup(all []attendance.Outage, o attendance.Outage, group uint64) []attendance.Outage {
+	i := slices.IndexFunc(all, func(other attendance.Outage) bool {
+		return other.Day == o.Day && other.Span == o.Span && len(other.Groups) < attendance.MaxOutageGroups
+	})
+	if i < 0 {
+		all = append(all, o)
+		i = len(all) - 1
+	}
+	all[i].Groups = attendance.Union(all[i].Groups, []uint64{group})
+	return all
+}
+
+// refutes reports whether the gate is known to have worked during a stored outage, and has delivered its check-ins.
+func (g Gate) refutes(o attendance.Outage, downtime []attendance.Span) bool {
+	hasDelivered := g.IsCaughtUp() || g.Filed > o.Until
+	return hasDelivered && g.Runs.Knows(o.From) && !slices.ContainsFunc(downtime, o.Overlaps)
+}
