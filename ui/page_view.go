@@ -51,7 +51,8 @@ var viewFuncs = map[string]any{
 	},
 	// staff is like desk, for a page that needs the staff's script.
 	"staff": func(v view, title string) view {
-		v.Title, v.Desk, v.HasStaffScript = title, true, true
+		v.Title, v.Desk = title, true
+		v.HasStaffScript = true
 		return v
 	},
 	"headed": func(heading string, v view) view {

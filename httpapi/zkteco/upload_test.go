@@ -77,6 +77,9 @@ func (s *school) call(method, endpoint, query string, body io.Reader) (string, e
 	r.Match(map[string]string{"name": endpoint}, route.MaxBody)
 
 	err := route.Do(&auth.Request{Request: r})
+	if err != nil && strings.HasPrefix(response.Body.String(), "OK") {
+		s.T.Errorf("response %q with error %v", response.Body, err)
+	}
 	return response.Body.String(), err
 }
 
@@ -84,10 +87,13 @@ func (s *school) call(method, endpoint, query string, body io.Reader) (string, e
 func (s *school) upload(query string, body io.Reader) error {
 	s.T.Helper()
 	response, err := s.call(http.MethodPost, "cdata", query, body)
-	if (err == nil) != strings.HasPrefix(response, "OK") {
-		s.T.Errorf("response %q with error %v", response, err)
+	if err != nil {
+		return err
 	}
-	return err
+	if !strings.HasPrefix(response, "OK") {
+		s.T.Errorf("response %q, want OK", response)
+	}
+	return nil
 }
 
 func (s *school) stored() (m store.Machine) {

@@ -659,7 +659,10 @@ func TestResumedStreamGetsTheProgressOfTheLastRecord(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.node.set(func(n *fakeNode) {
-		n.status = func(s *cluster.Status) { s.Nodes[0].Seq, s.Nodes[1].Seq, s.Nodes[2].Seq = 1<<40, 1<<40, 0 }
+		n.status = func(s *cluster.Status) {
+			s.Nodes[0].Seq, s.Nodes[1].Seq = 1<<40, 1<<40
+			s.Nodes[2].Seq = 0
+		}
 	})
 	epoch := w.subscribe(budiID, "").next("hello")["epoch"]
 	seq := w.checkInSeq(aniID, 1)
