@@ -88,8 +88,12 @@ func hasNotTaken(ctx context.Context, db *sql.DB) (bool, error) {
 		return false, err
 	}
 	defer rows.Close()
+
 	columns, err := rows.Columns()
-	return slices.Contains(columns, "not_taken"), errors.Join(err, rows.Err())
+	if err != nil {
+		return false, err
+	}
+	return slices.Contains(columns, "not_taken"), rows.Err()
 }
 
 func schemaError(have int) error {
