@@ -60,10 +60,11 @@ var All = []Suite{
 	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").
 		checks("ui/src ui/templates httpapi/pages/page_signin.go"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
-		checks("school/parents/notices"),
+		checks("school/parents/notices school/gates"),
 	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheAttendanceCodeOfAClassmate",
 		"TestSecondSavesAndDeletedLessonsLeaveNoTrace", "TestDeliveryTimeChangesNoCodeAndNoMark").
-		checks("attendance/*.go school/register school/facts school/lessons school/parents/notices tests/presence"),
+		checks("attendance/*.go school/register school/facts school/lessons school/parents/notices tests/presence " +
+			"school/gates"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh deploy/deploy.mk Makefile node/setup node/local"),

@@ -134,7 +134,7 @@ func (s *term) deliver(w *world, p parcel) {
 		return
 	}
 	if p.saw == nil {
-		r := s.cardRequest(s.classes[p.class].members[p.seat], string(p.kind), p.readAt)
+		r := s.cardRequest(s.classes[p.class].members[p.seat], p.kind.direction(), p.readAt)
 		r.Header.Set("Idempotency-Key", fmt.Sprintf("%020d%06d", s.day, p.order))
 		s.serveFromGate(r)
 		return

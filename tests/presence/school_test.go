@@ -123,8 +123,9 @@ type class struct {
 	members []uint64
 }
 
-func (s *school) addClass(size int) class {
-	pupils := s.addPeople(size, attendance.Student)
+func (s *school) addClass(size int) class { return s.addClassOf(s.addPeople(size, attendance.Student)) }
+
+func (s *school) addClassOf(pupils []uint64) class {
 	return class{s.AddGroup(fmt.Sprint("X-", pupils[0]), attendance.Class, pupils, s.homeroom), pupils}
 }
 
@@ -189,6 +190,7 @@ func (s *school) correct(pupil uint64, field, value string) {
 type gate struct {
 	cookie   *http.Cookie
 	isSilent bool
+	isDark   bool
 	onSince  time.Time
 }
 
@@ -211,16 +213,18 @@ func (s *school) serveFromGate(r *http.Request) {
 	s.serve(r)
 }
 
-// tap delivers a card that the gate has read at some time. The direction is "in" or "out".
+// tap delivers a card that the gate has read at some time. The direction is "in", "out", or "" for none.
 func (s *school) tap(person uint64, direction string, at minute) {
 	s.T.Helper()
 	s.serveFromGate(s.cardRequest(person, direction, at))
 }
 
 func (s *school) cardRequest(person uint64, direction string, at minute) *http.Request {
-	return s.newRequest("POST", "/kiosk/cards", object{
-		"card": cardOf(person), "card_format": "decimal", "type": direction, "client_time": s.timeOf(at).UTC(),
-	})
+	card := object{"card": cardOf(person), "card_format": "decimal", "client_time": s.timeOf(at).UTC()}
+	if direction != "" {
+		card["type"] = direction
+	}
+	return s.newRequest("POST", "/kiosk/cards", card)
 }
 
 func (s *school) timeOf(m minute) time.Time { return s.zone.At(s.day, m).Time() }

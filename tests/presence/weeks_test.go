@@ -7,7 +7,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
@@ -52,13 +54,20 @@ func TestWeeksAgreeWithTheTruth(t *testing.T) {
 type term struct {
 	*school
 	classes []class
+	club    class
 }
 
 func newTerm(t *testing.T, k kindOfSchool) *term {
 	s := &term{school: newSchool(t, usualDay, k.hasGate)}
-	for _, size := range classSizes {
-		s.classes = append(s.classes, s.addClass(size))
+	for i, size := range classSizes {
+		var pupils []uint64
+		for seat := range size {
+			pupils = append(pupils, s.addUsers(1, attendance.Student, k.hasGate && !isCardless(i, seat))...)
+		}
+		s.classes = append(s.classes, s.addClassOf(pupils))
 	}
+	s.club.members = s.classes[0].members[:clubSize]
+	s.club.id = s.AddGroup("Pramuka", attendance.Department, s.club.members, s.teachers[0])
 	return s
 }
 
@@ -83,10 +92,12 @@ func (s *term) live(w *world, perform func(*world, act)) {
 func (s *term) perform(w *world, a act) {
 	c := s.classes[a.class]
 	switch a.kind {
-	case gateCalls, gateIsSilent:
-		s.gate.isSilent = a.kind == gateIsSilent
-	case checksIn, checksOut:
-		s.tap(c.members[a.seat], string(a.kind), a.readAt)
+	case gateCalls, gateIsOffline, gateIsDark:
+		s.gate.change(a.kind, s.Clock.Now())
+	case clubMeets:
+		s.meet(a.atClub)
+	case checksIn, checksOut, scans:
+		s.tap(c.members[a.seat], a.kind.direction(), a.readAt)
 	case entersLeave:
 		s.enterLeave(s.homeroom, c.members[a.seat], w.children[a.class][a.seat].leave)
 	case takesRoll:
@@ -94,6 +105,26 @@ func (s *term) perform(w *world, a act) {
 	case savesLesson:
 		s.saveLesson(c, slotsOfDay[a.slot].lesson, s.entryOf(a))
 	}
+}
+
+// change applies an act to the gate. A gate that was dark starts anew.
+func (g *gate) change(kind actKind, now time.Time) {
+	if g.isDark {
+		g.onSince = now
+	}
+	g.isSilent, g.isDark = kind != gateCalls, kind == gateIsDark
+}
+
+// meet enters the club's meeting.
+func (s *term) meet(atClub []bool) {
+	lists := map[bool][]uint64{true: {}, false: {}}
+	for seat, id := range s.club.members {
+		lists[atClub[seat]] = append(lists[atClub[seat]], id)
+	}
+	s.call(s.teachers[0], "POST /lessons", object{
+		"group_id": s.club.id, "date": s.day.String(), "from": "15:00", "until": "16:30", "subject": "Pramuka",
+		"present": lists[true], "missing": lists[false],
+	}, nil)
 }
 
 // entryOf returns what the teacher of a roll call or a lesson enters. Each confirms every question.
@@ -119,7 +150,7 @@ func (s *term) fail(w *world, class, seat int, format string, args ...any) {
 	var story strings.Builder
 	for _, a := range w.acts {
 		switch {
-		case a.class != class || a.kind == gateCalls || a.kind == gateIsSilent:
+		case a.class != class || strings.HasPrefix(string(a.kind), "gate"):
 			continue
 		case a.saw != nil:
 			fmt.Fprintf(&story, "\n%s %s %d: %s, careful: %t", a.at, a.kind, a.slot, a.saw[seat], a.isCareful)
@@ -151,8 +182,10 @@ func (s *term) checkMessages(w *world) {
 // evidence is what has reached the server about a child on a day.
 type evidence struct {
 	hasCard   bool
+	isOnTime  bool         // by her card
 	isTicked  bool         // by a careful teacher
 	isMissed  bool         // in a careful roll call
+	isMarked  bool         // A form of her class was saved.
 	missedIn  map[int]bool // the slots of careful teachers
 	isGuessed bool         // a careless teacher has saved a form of her class
 }
@@ -163,8 +196,10 @@ func (w *world) evidenceOf(class, seat int) evidence {
 		if a.class != class {
 			continue
 		}
-		e.hasCard = e.hasCard || (a.kind == checksIn && a.seat == seat)
+		e.hasCard = e.hasCard || ((a.kind == checksIn || a.kind == scans) && a.seat == seat)
+		e.isOnTime = e.isOnTime || (a.kind == checksIn && a.seat == seat && a.readAt == onTime)
 		e.isGuessed = e.isGuessed || (a.saw != nil && !a.isCareful)
+		e.isMarked = e.isMarked || a.saw != nil
 		if !a.isCareful {
 			continue
 		}
@@ -178,6 +213,17 @@ func (w *world) evidenceOf(class, seat int) evidence {
 	return e
 }
 
+// hasTurnout reports whether three quarters of a class have used their cards by 08:00.
+func (w *world) hasTurnout(class int) bool {
+	count := 0
+	for _, a := range w.acts {
+		if a.class == class && a.kind == checksIn && a.readAt < 8*60 {
+			count++
+		}
+	}
+	return 4*count >= 3*classSizes[class]
+}
+
 // possibleLetters returns the attendance codes that a child may have, given what the adults and the gate have passed
 // on.
 func possibleLetters(c child, e evidence) string {
@@ -186,6 +232,8 @@ func possibleLetters(c child, e evidence) string {
 		return c.right
 	case e.hasCard && c.name == "lent_card":
 		return "H"
+	case e.hasCard && !e.isOnTime && c.came == onTime: // The gate has read only her way out.
+		return "HT"
 	case e.hasCard && c.came == onTime, e.hasCard && !e.isGuessed:
 		return c.right
 	case e.hasCard || e.isTicked:
@@ -207,8 +255,17 @@ func (s *term) checkTruth(w *world, class int, sum *tally) {
 		if want := possibleLetters(c, e); len(letter) != 1 || !strings.Contains(want, letter) {
 			s.fail(w, class, seat, "the letter is %q, want one of %s", letter, want)
 		}
-		if messages := s.messages(id); e.hasCard && c.came == onTime && w.power != "buffered" && messages != nil {
+		if messages := s.messages(id); e.isOnTime && c.came == onTime && w.power != "buffered" && messages != nil {
 			s.fail(w, class, seat, "the messages are %q despite a punctual card", messages)
+		}
+
+		isSilence := w.power == "dies" || w.power == "cut" || isCardless(class, seat)
+		if isSilence && letter == "A" && !e.isMarked {
+			s.fail(w, class, seat, "A although neither the gate nor a teacher could know")
+		}
+		isTruant := c.name == "truant" && !e.isGuessed && !isCardless(class, seat)
+		if isTruant && w.power == "on" && w.hasTurnout(class) && letter != "A" {
+			s.fail(w, class, seat, "%s on a day without a fault", letter)
 		}
 
 		falseSkips := 0
@@ -222,7 +279,7 @@ func (s *term) checkTruth(w *world, class int, sum *tally) {
 			switch {
 			case isFalseSkip && !e.isGuessed:
 				s.fail(w, class, seat, "B in lesson %d, which she has not skipped", i)
-			case c.hasSkipped(i) && e.hasCard && e.missedIn[i] && mark != "B":
+			case c.hasSkipped(i) && e.isOnTime && e.missedIn[i] && mark != "B":
 				s.fail(w, class, seat, "%q in lesson %d, which she has skipped", mark, i)
 			case (mark == "H" || mark == "T" || strings.HasPrefix(mark, "B")) && (letter == "A" || letter == "?"):
 				s.fail(w, class, seat, "%s in lesson %d, and the letter %s", mark, i, letter)
@@ -237,6 +294,9 @@ type tally struct {
 	mu                   sync.Mutex
 	all, atSchool        int
 	falseAbsences, skips int
+	truants, missed      int // pupils who stayed away without leave, and those of them without an A
+	truantSkips          int // B for a truant whom a careless teacher has marked present
+	unknown              int
 	falseLates           int // T for a pupil who came on time
 	falseMessages        int // "absent" about a pupil who had come by 08:00
 }
@@ -246,7 +306,18 @@ func (x *tally) add(c child, letter string, falseSkips int, isTold bool) {
 	defer x.mu.Unlock()
 
 	x.all++
-	x.skips += falseSkips
+	if letter == "?" {
+		x.unknown++
+	}
+	if c.right == "A" {
+		x.truants++
+		x.truantSkips += falseSkips
+	} else {
+		x.skips += falseSkips
+	}
+	if c.right == "A" && letter != "A" {
+		x.missed++
+	}
 	if c.right != "H" && c.right != "T" {
 		return
 	}
@@ -263,13 +334,16 @@ func (x *tally) add(c child, letter string, falseSkips int, isTold bool) {
 }
 
 // checkBounds compares with release 0.4.0. On 6,080 such pupil-days it had 128 B without skipping, and 299 A among the
-// 5,480 pupils at school. At most a third and a fifth of those rates may remain.
+// 5,480 pupils at school. At most a third and a fifth of those rates may remain. A truant's B is counted apart: she
+// has missed the lesson without leave, and a teacher's B stays B.
 //
 // The rules of 0.5.0 give 66 false T and 349 false messages on these 12,160 pupil-days. Those rates must not rise.
 func (x *tally) checkBounds(t *testing.T) {
 	maxAbsences, maxSkips := x.atSchool*299/5480/5, x.all*128/6080/3
 	t.Logf("%d pupil-days: %d A for pupils at school (at most %d), %d B without skipping (at most %d)",
 		x.all, x.falseAbsences, maxAbsences, x.skips, maxSkips)
+	t.Logf("%d of %d truants without an A, who have %d B; %d pupil-days with ?",
+		x.missed, x.truants, x.truantSkips, x.unknown)
 	maxLates, maxMessages := x.all*66/12160, x.all*349/12160
 	t.Logf("%d T for punctual pupils (at most %d), %d messages about pupils at school (at most %d)",
 		x.falseLates, maxLates, x.falseMessages, maxMessages)

@@ -52,6 +52,7 @@ var stories = []story{
 	{name: "skips", weight: 4, right: "H", came: onTime},
 	{name: "runs_away", weight: 2, right: "H", came: onTime, away: [2]minute{10*60 + 20, 24 * 60}},
 	{name: "sick", weight: 4, right: "S", leave: leave{code: "sick"}, noteAt: []minute{400, 550, fromPaper}},
+	{name: "sick_visit", weight: 1, right: "S", leave: leave{code: "sick"}, noteAt: []minute{400}},
 	{name: "duty", weight: 2, right: "D", leave: leave{code: "on_duty"}, noteAt: []minute{400}},
 	{
 		name: "dentist", weight: 2, right: "H", came: 10 * 60,
@@ -91,14 +92,25 @@ func (c child) hasSkipped(slot int) bool {
 type actKind string
 
 const (
-	gateCalls    actKind = "gate calls"
-	gateIsSilent actKind = "gate is silent"
-	checksIn     actKind = "in"
-	checksOut    actKind = "out"
-	entersLeave  actKind = "leave"
-	takesRoll    actKind = "roll"
-	savesLesson  actKind = "lesson"
+	gateCalls     actKind = "gate calls"
+	gateIsOffline actKind = "gate is offline"
+	gateIsDark    actKind = "gate is dark"
+	clubMeets     actKind = "club"
+	checksIn      actKind = "in"
+	checksOut     actKind = "out"
+	scans         actKind = "scan"
+	entersLeave   actKind = "leave"
+	takesRoll     actKind = "roll"
+	savesLesson   actKind = "lesson"
 )
+
+// direction returns the direction that a card's act sends, or "".
+func (k actKind) direction() string {
+	if k == scans {
+		return ""
+	}
+	return string(k)
+}
 
 // act is something that reaches the server.
 type act struct {
@@ -112,6 +124,8 @@ type act struct {
 	isByDesk  bool     // The front desk takes the roll call, not the homeroom teacher.
 	isCareful bool     // Otherwise the teacher presses "All present" if she can, and looks at no child.
 	saw       []answer // by seat: what a careful teacher enters
+
+	atClub []bool // by seat
 }
 
 // world is a generated school day. It knows where each child was, and nothing of hadir's rules.
@@ -120,7 +134,7 @@ type world struct {
 	acts     []act     // in the order of their entry
 
 	random *rand.Rand
-	power  string  // of the gate: on, off, dies or buffered
+	power  string  // of the gate: on, off, dies, cut or buffered
 	share  float64 // of the punctual cards that a gate reads before it dies
 }
 
@@ -133,7 +147,7 @@ type kindOfSchool struct {
 func newWorld(k kindOfSchool, random *rand.Rand) *world {
 	w := &world{random: random, power: "off", share: 0.3 + 0.65*random.Float64()}
 	if k.hasGate {
-		w.power = oneOf(random, append(slices.Repeat([]string{"on"}, 7), "off", "dies", "buffered")...)
+		w.power = oneOf(random, append(slices.Repeat([]string{"on"}, 7), "off", "dies", "cut", "buffered")...)
 		w.addPower()
 	}
 
@@ -151,6 +165,7 @@ func newWorld(k kindOfSchool, random *rand.Rand) *world {
 		w.addRoll(class)
 		w.addLessons(class)
 	}
+	w.addMeeting()
 
 	slices.SortStableFunc(w.acts, func(a, b act) int { return cmp.Compare(a.at, b.at) })
 	return w
@@ -158,17 +173,38 @@ func newWorld(k kindOfSchool, random *rand.Rand) *world {
 
 func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.IntN(len(choices))] }
 
-// networkIsBack is when a gate without a network delivers its cards.
-const networkIsBack minute = 9*60 + 20
+const (
+	networkIsBack minute = 9*60 + 20 // A gate without a network then delivers its cards.
+	powerIsBack   minute = 7*60 + 25 // A power cut ends then.
+)
 
 func (w *world) addPower() {
 	const morning = 6*60 + 30
+	calls, fails := act{at: morning, kind: gateCalls}, act{at: onTime + 2, kind: gateIsDark}
 	w.acts = append(w.acts, map[string][]act{
-		"on":       {{at: morning, kind: gateCalls}},
-		"off":      {{at: morning, kind: gateIsSilent}},
-		"dies":     {{at: morning, kind: gateCalls}, {at: onTime + 2, kind: gateIsSilent}},
-		"buffered": {{at: morning, kind: gateIsSilent}, {at: networkIsBack, kind: gateCalls}},
+		"on":       {calls},
+		"off":      {{at: morning, kind: gateIsDark}},
+		"dies":     {calls, fails},
+		"cut":      {calls, fails, {at: powerIsBack, kind: gateCalls}},
+		"buffered": {{at: morning, kind: gateIsOffline}, {at: networkIsBack, kind: gateCalls}},
 	}[w.power]...)
+}
+
+// isCardless reports whether a pupil has never had a card. That is the last pupil of each large class.
+func isCardless(class, seat int) bool { return classSizes[class] > 20 && seat == classSizes[class]-1 }
+
+// clubSize is the number of pupils of the first class who are in the club.
+const clubSize = 10
+
+// addMeeting adds the club's meeting after school on one day in five. Some of those who are at school miss it.
+func (w *world) addMeeting() {
+	a := act{at: 15*60 + 10, kind: clubMeets}
+	for _, c := range w.children[0][:clubSize] {
+		a.atClub = append(a.atClub, c.isInRoom(a.at) && w.random.IntN(5) > 0)
+	}
+	if w.random.IntN(5) == 0 {
+		w.acts = append(w.acts, a)
+	}
 }
 
 func (w *world) addChild(class int, s story) {
@@ -184,18 +220,26 @@ func (w *world) addChild(class int, s story) {
 	if c.name == "lent_card" {
 		w.addCard(act{kind: checksIn, class: class, seat: seat, readAt: onTime})
 	}
+	if c.name == "sick_visit" {
+		w.addCard(act{kind: checksIn, class: class, seat: seat, readAt: 13 * 60})
+	}
 	if c.came == 0 || strings.HasSuffix(c.name, "no_card") {
 		return
 	}
 	w.addCard(act{kind: checksIn, class: class, seat: seat, readAt: c.came})
+	if c.name == "permit" { // She scans her card on the way out, and presses no button.
+		w.addCard(act{kind: scans, class: class, seat: seat, readAt: c.away[0] + 15})
+		w.addCard(act{kind: checksIn, class: class, seat: seat, readAt: c.away[1]})
+	}
 	if c.away[1] < 24*60 && w.random.Float64() < 0.3 {
 		w.addCard(act{kind: checksOut, class: class, seat: seat, readAt: 14*60 + 18})
 	}
 }
 
 func (w *world) addCard(a act) {
-	isLost := w.power == "dies" && (a.readAt > onTime || w.random.Float64() >= w.share)
-	if isLost || w.power == "off" {
+	hasFailed := w.power == "dies" || (w.power == "cut" && a.readAt < powerIsBack)
+	isLost := hasFailed && (a.readAt > onTime || w.random.Float64() >= w.share)
+	if isLost || w.power == "off" || isCardless(a.class, a.seat) {
 		return
 	}
 	a.at = a.readAt
