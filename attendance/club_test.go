@@ -3,9 +3,10 @@ package attendance
 import "testing"
 
 func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
-	const class, scouts, other = 1, 2, 3
+	const class = 1
+	const scouts, other = 2, 3
 	const day Day = 20_780
-	hours := []Hours{{Start: 8 * 60, End: 16 * 60}}
+	hours, later := []Hours{{Start: 8 * 60, End: 16 * 60}}, (day + 1).Onwards()
 	assign := func(group uint64, week ClassWeek, days DayRange) Content {
 		return Assignment{ScheduleID: 1, GroupID: group, DayRange: days, ClassWeek: week}
 	}
@@ -23,7 +24,7 @@ func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
 		"pupil without a class":       {noClass: true},
 		"hours that keep the class's": {entered: []Content{assign(scouts, KeepClass, Always())}, want: true},
 		"work placement":              {entered: []Content{assign(scouts, ReplaceClass, Always())}},
-		"placement from tomorrow":     {entered: []Content{assign(scouts, ReplaceClass, (day + 1).Onwards())}, want: true},
+		"placement from tomorrow":     {entered: []Content{assign(scouts, ReplaceClass, later)}, want: true},
 		"another placement":           {entered: []Content{assign(other, ReplaceClass, Always())}, want: true},
 		"camp instead of school":      {entered: []Content{camp(ReplaceClass)}},
 		"camp beside school":          {entered: []Content{camp(KeepClass)}, want: true},
@@ -43,14 +44,18 @@ func TestDepartmentIsAClubUnlessItSetsThePupilsHours(t *testing.T) {
 			f.Entered = append(f.Entered, Fact{Content: c})
 		}
 
-		if got := f.IsClub(day, scouts); got != test.want || f.IsClub(day, class) {
-			t.Errorf("%s: the department is a club: %t, want %t; the class: %t", name, got, test.want, f.IsClub(day, class))
+		if got := f.IsClub(day, scouts); got != test.want {
+			t.Errorf("%s: the department is a club: %t, want %t", name, got, test.want)
+		}
+		if f.IsClub(day, class) {
+			t.Errorf("%s: the class is a club", name)
 		}
 	}
 }
 
 func TestMeetingOfALargeDormitoryFitsACommandOfTheNewLevel(t *testing.T) {
-	for pupils, level := range map[int]uint32{maxSmallLesson: MinLevel, maxSmallLesson + 1: Level, MaxLessonPupils: Level} {
+	levels := map[int]uint32{maxSmallLesson: MinLevel, maxSmallLesson + 1: Level, MaxLessonPupils: Level}
+	for pupils, level := range levels {
 		l := Lesson{Slot: Slot{GroupID: 1, TeacherID: 1, Day: 20_780, Until: 60}, Title: "Asrama", State: LessonHeld}
 		for i := range pupils {
 			user := uint64(1<<28 + i)

@@ -7,7 +7,7 @@ type Meetings struct {
 	Inputs
 	Club
 	Period         string
-	Previous, Next string // URLs of the adjacent semesters
+	Previous, Next string // URLs of the adjacent semesters; "" if the user may not read them
 	Sheet          string // URL of the table for printing and downloads
 	IsPartial      bool   // the user may not read all meetings
 

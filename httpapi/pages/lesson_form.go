@@ -114,6 +114,9 @@ func readLesson(r *request, d *ui.Lesson) error {
 	}
 
 	return r.readState(func(tx *access.Scope) error {
+		if !tx.HasLessons() { // Only meetings need no bell times, and they have their own form.
+			return access.ErrLessonsOff
+		}
 		draft, err := readDraft(tx, id, asked)
 		if err != nil {
 			return err

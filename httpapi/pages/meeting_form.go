@@ -68,7 +68,9 @@ func readMeetingForm(r *request, d *ui.Meeting) error {
 		if err != nil {
 			return err
 		}
-		if r.HTTP.Method != http.MethodPost && (!club.Meets() || !lessons.IsMeeting(draft.Lesson)) {
+		// Without bell times there is no form for lessons, so this form also changes the activities of other groups.
+		isMeeting := lessons.IsMeeting(draft.Lesson) && (club.Meets() || (draft.ID != 0 && !tx.HasLessons()))
+		if r.HTTP.Method != http.MethodPost && !isMeeting {
 			lessonURL = lessonPath(draft.ID)
 			if draft.ID == 0 {
 				lessonURL = newLessonPath(draft.Lesson)

@@ -26,8 +26,9 @@ func readMeetings(r *request, d *ui.Meetings) error {
 	return r.readState(func(tx *access.Scope) error {
 		days := recap.Semester(cmp.Or(day, tx.Today()))
 		sel := teaching.Selection{List: lessons.List{Days: days, GroupID: group}, ByPupil: true}
+		sees, errSees := tx.SeesLessons()
 		j, err := teaching.Read(tx, sel)
-		if err != nil {
+		if err := cmp.Or(errSees, err); err != nil {
 			return err
 		}
 		if d.Club, err = readClub(tx, attendance.Group{ID: group, Name: j.Groups[group]}); err != nil {
@@ -36,8 +37,13 @@ func readMeetings(r *request, d *ui.Meetings) error {
 
 		r.days, d.IsPartial = days, j.IsPartial
 		d.Period = recap.Selection{Days: days, View: recap.Totals}.Heading(langOf(r.Request))
-		d.Previous = address(meetingsPath(group), "date", (days.Since - 1).String())
-		d.Next = address(meetingsPath(group), "date", days.Until.String())
+		link := func(day attendance.Day) string {
+			if other := recap.Semester(day); !other.Has(tx.Today()) && !seesAny(sees, sel.List, other) {
+				return ""
+			}
+			return address(meetingsPath(group), "date", day.String())
+		}
+		d.Previous, d.Next = link(days.Since-1), link(days.Until)
 		d.Sheet = address(teachingJournalPath, journalParams(sel)...)
 		for i := range j.Entries {
 			if e := j.Entries[len(j.Entries)-1-i]; len(e.Marks) > 0 {
@@ -63,14 +69,24 @@ func uiMeetingTotal(tx *access.Scope, total teaching.PupilTotal) ui.MeetingTotal
 
 // meetingLine returns the summary of a meeting. It links the form if the caller may change the meeting.
 func meetingLine(tx *access.Scope, m lessons.Marked) ui.MeetingLine {
-	line := ui.MeetingLine{
+	return ui.MeetingLine{
 		Day: m.Day.Time(), From: wallTime(m.From), Until: wallTime(m.Until),
-		There: len(m.Present) + len(m.Late), Pupils: len(m.Pupils()),
+		There: len(m.Present) + len(m.Late), Pupils: len(m.Pupils()), Href: changePath(tx, m),
 	}
-	if tx.NeedToEnterLesson(m.Lesson) == nil {
-		line.Href = meetingPath(m.ID)
+}
+
+// changePath returns the URL of the form that changes a lesson or a meeting, or "" if the caller has none. The form of
+// a meeting passes other activities on to that of a lesson.
+func changePath(tx *access.Scope, m lessons.Marked) string {
+	switch {
+	case tx.NeedToEnterLesson(m.Lesson) != nil:
+		return ""
+	case lessons.IsMeeting(m.Lesson):
+		return meetingPath(m.ID)
+	case tx.HasLessons():
+		return lessonPath(m.ID)
 	}
-	return line
+	return ""
 }
 
 // readClub returns a club with its latest meeting of today, and the link to its form if the caller may enter one.

@@ -56,6 +56,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 		if d.Tabs, err = journalTabs(tx, sel, seesAll); err != nil {
 			return err
 		}
+		linkJournal(sel, func(days attendance.DayRange) bool { return seesAny(sees, sel.List, days) }, d)
 		switch {
 		case isOfAll && (seesAll || !tx.HasLessons()):
 			return readJournalIndex(tx, sel.Days, d)
@@ -81,7 +82,6 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Period = recap.PeriodName(sel.Days, lang)
 	d.Downloads = reportDownloads("/lessons", lang, fresh, append(journalParams(sel), "substitutes", "true"))
-	linkJournal(sel, d)
 	return nil
 }
 
@@ -135,9 +135,12 @@ func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs [
 
 // linkJournal sets the links to the previous and next date range, to the whole semester, and to the parent page. The
 // parent of a per-pupil view is the teacher's or group's journal. The parent of a journal without a tab is the index.
-// The caller must set d.Tabs first.
-func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
+// It omits the ranges that mayOpen rejects. The caller must set d.Tabs first.
+func linkJournal(sel teaching.Selection, mayOpen func(attendance.DayRange) bool, d *ui.TeachingJournal) {
 	during := func(days attendance.DayRange) string {
+		if !mayOpen(days) {
+			return ""
+		}
 		other := sel
 		other.Days = days
 		return address(teachingJournalPath, journalParams(other)...)
@@ -157,6 +160,14 @@ func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
 	case !isTab:
 		d.Up = journalOf(lessons.List{Days: sel.Days})
 	}
+}
+
+// seesAny reports whether the caller may read the lessons of a list's teacher or group on the first or the last of some
+// days. sees comes from [access.Scope.SeesLessons].
+func seesAny(sees func(attendance.Lesson) bool, l lessons.List, days attendance.DayRange) bool {
+	return slices.ContainsFunc([]attendance.Day{days.Since, days.Until - 1}, func(day attendance.Day) bool {
+		return sees(attendance.Lesson{Slot: attendance.Slot{GroupID: l.GroupID, TeacherID: l.TeacherID, Day: day}})
+	})
 }
 
 // readJournalIndex lists the teachers and groups, each with its lesson counts and a link to its journal.
@@ -236,9 +247,7 @@ func journalEntry(tx *access.Scope, j teaching.Journal, e teaching.Entry) ui.Jou
 	if j.TeacherID == 0 {
 		row.With = j.Users[e.TeacherID].Name
 	}
-	if tx.NeedToEnterLesson(e.Lesson) == nil {
-		row.Href = lessonPath(e.ID)
-	}
+	row.Href = changePath(tx, e.Marked)
 	for _, mark := range e.Counted {
 		row.Skipped += oneIf(mark.HasSkipped())
 	}

@@ -60,7 +60,8 @@ func CurrentMeeting(s *access.Scope, group uint64) (Marked, error) {
 			from = max(from, slot.Until)
 		}
 	}
-	first := attendance.Slot{GroupID: group, Day: day, From: from, Until: min(from+meetingLength, attendance.DayMinutes)}
+	until := min(from+meetingLength, attendance.DayMinutes)
+	first := attendance.Slot{GroupID: group, Day: day, From: from, Until: until}
 	return Marked{Lesson: attendance.Lesson{Slot: cmp.Or(weekly, cmp.Or(usual...), first)}}, nil
 }
 

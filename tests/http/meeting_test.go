@@ -96,7 +96,8 @@ func TestMeetingDuringSchoolChangesNoSchoolDay(t *testing.T) {
 	t.Parallel()
 	c := newClub(t)
 	c.must(adminID, "PUT /bells", usualBells)
-	c.submit(c.newMeeting(), c.openMeeting(c.newMeeting()).set(aniID, "absent").set(budiID, "present"), http.StatusSeeOther)
+	f := c.openMeeting(c.newMeeting()).set(aniID, "absent").set(budiID, "present")
+	c.submit(c.newMeeting(), f, http.StatusSeeOther)
 	c.wantSchoolDay()
 	c.wantMarks(1, "3 absent, 4 present")
 }
@@ -194,7 +195,8 @@ func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
 	}
 	c.meet()
 	c.wantMarks(1, "3 present, 4 sick")
-	c.wantWords(coachID, c.path("/meetings"), "15:00–16:00 · 1 of 2 here", "Ani At 1 of 1", "Budi At 0 of 1 · 1 with leave")
+	c.wantWords(coachID, c.path("/meetings"), "15:00–16:00 · 1 of 2 here",
+		"Ani At 1 of 1", "Budi At 0 of 1 · 1 with leave")
 
 	r := c.do(coachID, "GET", "/recap", "")
 	if to := r.Header.Get("Location"); !strings.HasPrefix(to, c.path("/meetings")) {
@@ -204,7 +206,8 @@ func TestMeetingStoresTheVisibleTicksAndFillsTheReport(t *testing.T) {
 	c.submit("/meetings/1", c.openMeeting(c.newMeeting()).set(budiID, "present"), http.StatusSeeOther)
 	c.wantMarks(1, "3 present, 4 present")
 	c.wantLetters(budiID, monday, "sick")
-	c.form(coachID, "/meetings/1/delete", fmt.Sprintf("delete=1&group_id=%d&date=%s", c.id, monday), http.StatusSeeOther)
+	deletion := fmt.Sprintf("delete=1&group_id=%d&date=%s", c.id, monday)
+	c.form(coachID, "/meetings/1/delete", deletion, http.StatusSeeOther)
 	c.wantWords(coachID, c.path("/meetings"), texttest.English(t, "meeting.none"))
 }
 

@@ -48,6 +48,7 @@ var unshown = []exception{
 		"the parameter only selects the next page",
 	},
 	{"/people/*/check-in", "date", "a check-in has the present time; the date only reveals an outdated page"},
+	{"/meetings/new", "date from until", "the query only identifies the form on a phone; visible fields replace it"},
 	{"/lessons/new", "first last", "these are numbers of periods, and visible fields replace them"},
 	{
 		"/admin/people/selection /admin/people/move /admin/people/leavers", "pick class",
@@ -101,6 +102,8 @@ var idPaths = map[string]string{"people": aPerson, "family": aPerson, "groups": 
 
 // technicalFields are the hidden fields whose numbers are no date, time, person or class that the form saves.
 var technicalFields = slices.Concat(
+	// It is the answer for an unchecked box, which a meeting does not ask for.
+	strings.Fields("why"),
 	// They prevent a repetition, or detect a change since the page was shown.
 	strings.Fields("key seq version seen was shown evidence confirmed open shape received_since received_until"),
 	// They select the next page.

@@ -19,8 +19,13 @@ var lessonMutants = []mutant{
 	},
 	{
 		name: "teacher-changes-any-lesson", breaks: "a teacher enters lessons in the name of another",
-		edits: []edit{{"school/access/lessons.go", "if l.TeacherID == s.Viewer.ID {", "if true {"}},
+		edits: []edit{{"school/access/lessons.go", "l.TeacherID == s.Viewer.ID && s.HasLessons()", "s.HasLessons()"}},
 		pkgs:  []string{"./tests/http"}, run: "TestPermissionsForLessons",
+	},
+	{
+		name: "club-changes-school-day", breaks: "the stored roll call of a club counts for the school day",
+		edits: []edit{{"store/register.go", "f.WithoutClubs(f.Observations)", "f.Observations[:]"}},
+		pkgs:  []string{"./tests/http"}, run: "TestStoredRollCallOfAClubCountsOnlyInAMonthOfAnEarlierEdition",
 	},
 	{
 		name: "tick-beats-note", breaks: "a sick note changes nothing after All present",
