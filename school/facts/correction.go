@@ -99,6 +99,8 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 		c.After = s.Meta().Seq // This makes the correction partial, and orders it after the existing ones.
 	case !before.IsPartial(): // A whole correction needs no Discards.
 		return c, nil
+	case c.Code == attendance.Absent && before.Code != attendance.Absent:
+		c.After = s.Meta().Seq // Only a later note replaces this absence.
 	}
 
 	// Forget the discarded check-ins of a direction if the correction has moved to another session, or if that time has

@@ -250,3 +250,17 @@ func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
 	correct(`"out":"09:00"`)(s)
 	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", texttest.Phrase(t, "inside.unsure", "May still be"))
 }
+
+func TestOnlyALaterNoteReplacesACorrectedAbsence(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "10:00")
+	const sick = `{"user_id":3,"first":"2026-11-23","code":"sick"}`
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"present","reason":"kartu"}`)
+	s.must(adminID, "POST /notes", sick)
+	s.must(adminID, "PATCH /corrections/1", `{"code":"absent"}`)
+	s.wantLetters(aniID, monday, "absent corrected")
+
+	s.must(teacherID, "POST /notes", sick)
+	s.wantLetters(aniID, monday, "sick corrected")
+}
