@@ -46,9 +46,9 @@ func (e Event) Effect(zone Zone) Effect {
 			everything.Days = around(today.Onwards())
 			return everything
 		}
-		if note.Action != ShiftedAction && note.Subject != NoStaffItem {
-			// Only two other audit events affect attendance, and they affect everything: the end of a time correction,
-			// and switching staff attendance on or off.
+		if note.Action != ShiftedAction && note.Subject != NoStaffItem && note.Subject != BarcodesItem {
+			// Only three other audit events affect attendance, and they affect everything: the end of a time
+			// correction, and switching staff attendance or barcodes on or off.
 			return Effect{}
 		}
 	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected,

@@ -37,7 +37,7 @@ func (Outage) NamedGroups() []uint64 { return nil }
 // Explains reports whether the outage may be the cause of an absence.
 func (o Outage) Explains(a Absence, z Zone) bool {
 	isAffected := func(group uint64) bool { return slices.Contains(o.Groups, group) }
-	return o.Overlaps(a.Session.OnTime(z)) && slices.ContainsFunc(a.Groups, isAffected)
+	return o.Overlaps(a.Session.OnTime(z)) && slices.ContainsFunc(a.AllGroups, isAffected)
 }
 
 // OnTime returns the time in which an arrival for a session is on time, such as 05:30 to 07:11.

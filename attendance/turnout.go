@@ -24,9 +24,10 @@ import "slices"
 // may have been lost. For example, if the card reader is broken and no roll call is taken, the whole class is Unknown.
 // In a closed month, the code in the closing applies instead, unless IsCorrected is set.
 type Absence struct {
-	Session DatedSession
-	Groups  []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]
-	InClass bool     // Groups are classes; otherwise, the turnout of any class also counts
+	Session   DatedSession
+	Groups    []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]
+	AllGroups []uint64 // also the departments that set the person's hours
+	InClass   bool     // Groups are classes; otherwise, the turnout of any class also counts
 
 	IsCorrected bool // a correction sets Absent, or discards the arrival
 	IsStated    bool // there is a statement: a correction, a miss, or a roll call of the person's whole group
@@ -43,6 +44,7 @@ type Absence struct {
 // Absence returns the evidence about the person's absence from a session. The session must exist for that person.
 func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	a := Absence{Groups: f.MainGroups(day), InClass: f.hasClass(day)}
+	a.AllGroups = slices.DeleteFunc(f.GroupsOn(day), func(group uint64) bool { return f.IsClub(day, group) })
 	var near [maxNear]session
 	j := newJudge(f, day, 0, near[:0])
 	i := j.first + int(number) - 1

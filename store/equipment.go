@@ -58,7 +58,7 @@ func (t *Turnouts) couldNotCheckIn(user uint64, a attendance.Absence) (bool, err
 	return false, nil
 }
 
-// equippedSince is a cached [ReadTx.EquippedSince].
+// equippedSince is a cached [ReadTx.EquippedSince] that also counts a pupil's number, if kiosks accept it.
 func (t *Turnouts) equippedSince(user uint64) (attendance.Millis, error) {
 	if since, ok := t.equipped[user]; ok {
 		return since, nil
@@ -68,6 +68,31 @@ func (t *Turnouts) equippedSince(user uint64) (attendance.Millis, error) {
 	if err != nil {
 		return 0, err
 	}
-	t.equipped[user] = t.tx.EquippedSince(u)
-	return t.equipped[user], nil
+	since := t.tx.EquippedSince(u)
+	if since != 0 && (u.NIS != "" || u.NISN != "") {
+		accepted, err := t.tx.barcodesSince()
+		if err != nil {
+			return 0, err
+		}
+		since = min(since, max(accepted, u.CreatedAt))
+	}
+	t.equipped[user] = since
+	return since, nil
+}
+
+// barcodesSince returns since when kiosks accept a pupil's number as a card, or MaxMillis if they do not.
+func (r *ReadTx) barcodesSince() (attendance.Millis, error) {
+	item, err := r.Item(attendance.BarcodesItem)
+	if err != nil || string(item.Value) != "true" {
+		return attendance.MaxMillis, err
+	}
+	if item.Version < r.meta.FirstSeq { // The event is older than all kept days.
+		return 0, nil
+	}
+
+	e, err := r.Event(item.Version)
+	if err != nil {
+		return 0, err
+	}
+	return e.At, nil
 }

@@ -10,7 +10,7 @@
 //	the gate                                                      outage
 //	records arrivals until 06:50, and is then silent              yes, for the groups that use it
 //	returns at 08:30, and shows that it was only offline          deleted, once it has delivered its check-ins
-//	has a wrong clock, so that its lines wait for a person        yes, until they are decided
+//	has a wrong clock, so that its lines wait for a person        yes, until they are accepted
 //	is switched off at 07:30                                      no
 //	is switched on at 06:15, before most of its users come        no
 //	is dark when most of its users came on the previous day       yes, for their groups

@@ -57,6 +57,11 @@ func (g Gate) IsCaughtUp() bool {
 	return g.Heard >= max(g.Backlog, g.Resumed)+pause
 }
 
+// WasDownAt reports whether the gate was out of service at a time, as far as is known at now.
+func (g Gate) WasDownAt(t, now attendance.Millis) bool {
+	return slices.ContainsFunc(g.downtime(now), func(down attendance.Span) bool { return down.Has(t) })
+}
+
 // downtime returns the intervals in which the gate was out of service, as far as is known at now.
 func (g Gate) downtime(now attendance.Millis) (all []attendance.Span) {
 	for i, run := range g.Runs {

@@ -10,7 +10,7 @@ import (
 )
 
 // A machine with a wrong clock works, but its lines wait for an administrator, and count for no session. The machine
-// is therefore treated as out of service while it sends such lines, until they are decided.
+// is therefore treated as out of service while it sends such lines, until they are accepted.
 
 // held contains the waiting lines of a machine that a wrong clock has dated, as arrivals at their times of receipt.
 type held struct {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -54,11 +55,12 @@ func previousOnTime(f *attendance.JudgeInput, s attendance.DatedSession) attenda
 }
 
 // missedFrom returns the time from which a session's group has missed the gate because of some downtime, or 0. That
-// happens in two ways:
+// happens in three ways:
 //
-//   - The gate records arrivals, and then fails before 07:11.
-//   - The gate is down at the time by which half of its arrivals had come on the previous school day. A gate that is
-//     switched on every morning is in service by then.
+//   - The gate records the arrival of a member, and then fails before 07:11.
+//   - The gate records another arrival, and is then down while the members came on the previous school day.
+//   - The gate has no arrival, and is down at the time by which half of its arrivals had come on the previous school
+//     day. A gate that is switched on every morning is in service by then.
 func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (attendance.Millis, error) {
 	if !down.Overlaps(s.onTime) {
 		return 0, nil
@@ -72,8 +74,7 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 		if len(before) == 0 {
 			return 0, nil
 		}
-		// The time counts back from the end of the span, because school may start at another time today.
-		from = max(s.onTime.From, s.onTime.Until-(s.previous.Until-before[len(before)/2].At))
+		from = s.likeBefore(before[len(before)/2])
 		if !down.Has(from) {
 			return 0, nil
 		}
@@ -84,10 +85,20 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 		return 0, err
 	}
 	isOfMember := func(a Arrival) bool { return slices.Contains(members, a.UserID) }
-	if !slices.ContainsFunc(today, isOfMember) && !slices.ContainsFunc(before, isOfMember) {
+	if slices.ContainsFunc(today, isOfMember) {
+		return from, nil
+	}
+	first := slices.IndexFunc(before, isOfMember)
+	if first < 0 || (len(today) > 0 && down.Until <= s.likeBefore(before[first])) {
 		return 0, nil
 	}
 	return from, nil
+}
+
+// likeBefore returns the time in the session that corresponds to an arrival in s.previous. It counts back from the end
+// of the tolerance, because school may start at another time.
+func (s session) likeBefore(a Arrival) attendance.Millis {
+	return max(s.onTime.From, s.onTime.Until-(s.previous.Until-a.At))
 }
 
 // newOutages returns the outages that follow from the gate's downtime, and are missing from stored. Groups that have
@@ -127,8 +138,23 @@ func withGroup(all []attendance.Outage, o attendance.Outage, group uint64) []att
 	return all
 }
 
+// returnedFor is how long after a machine's return the lack of a handshake counts as evidence. Only one node hears the
+// handshake, and that node may be replaced later.
+const returnedFor attendance.Millis = 60 * 60_000
+
 // refutes reports whether the gate is known to have worked during a stored outage, and has delivered its check-ins.
-func (g Gate) refutes(o attendance.Outage, downtime []attendance.Span) bool {
-	hasDelivered := g.IsCaughtUp() || g.Filed > o.Until
-	return hasDelivered && g.Runs.Knows(o.From) && !slices.ContainsFunc(downtime, o.Overlaps)
+// accepted contains the machines' lines that an administrator has accepted.
+func (g Gate) refutes(o attendance.Outage, downtime []attendance.Span, accepted Traffic, now attendance.Millis) bool {
+	if !g.Runs.Knows(o.From) || slices.ContainsFunc(downtime, o.Overlaps) {
+		return false
+	}
+	if g.Scope != attendance.MachineScope {
+		return g.IsCaughtUp()
+	}
+
+	// A line is made shortly before its receipt, with which the outage of held lines begins.
+	isAccepted := len(accepted.arrivalsIn(attendance.Span{From: o.From - activity.MaxGap, Until: o.Until})) > 0
+	next := slices.IndexFunc(g.Runs, func(r activity.Run) bool { return r.From > o.From })
+	hasReturned := next >= 0 && now-g.Runs[next].From < returnedFor && g.IsCaughtUp()
+	return isAccepted || hasReturned || g.Filed > o.Until
 }

@@ -29,6 +29,8 @@ type Usage struct {
 	First   map[uint64]attendance.Millis      // time of each user's first check-in at any gate
 	gates   map[uint64]Traffic                // by the id of the gate's token
 	reading map[attendance.Principal][]uint64 // by administrator, the machines whose USB file is being imported
+
+	accepted Traffic // the arrivals among all lines that an administrator has accepted
 }
 
 // Traffic summarises the events of one gate.
@@ -111,7 +113,8 @@ func (u *Usage) rewind(tx *store.ReadTx, today attendance.Day) (seq uint64, err 
 
 	*u = Usage{
 		gates: make(map[uint64]Traffic), First: make(map[uint64]attendance.Millis),
-		reading: make(map[attendance.Principal][]uint64),
+		reading:  make(map[attendance.Principal][]uint64),
+		accepted: Traffic{arrivals: make(map[attendance.Day][]Arrival)},
 	}
 	return seq, nil
 }
@@ -142,6 +145,9 @@ func (u *Usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 		case e.Principal.Kind == attendance.DevicePrincipal:
 			u.noteCheckIn(e.Principal.ID, d, d.Claim)
 		case d.Badge.Kind == attendance.MachinePIN: // An administrator has accepted a machine's check-in.
+			if d.Kind == attendance.In {
+				u.accepted.addArrival(d.Day, Arrival{UserID: d.UserID, At: d.At})
+			}
 			for _, machine := range u.reading[e.Principal] {
 				u.noteCheckIn(machine, d, 0)
 			}

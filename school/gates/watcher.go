@@ -118,7 +118,7 @@ func (w *Watcher) changes(
 			if o.GateID != g.ID {
 				continue
 			}
-			if isComplete && g.refutes(o, downtime) {
+			if isComplete && g.refutes(o, downtime, w.usage.accepted, now) {
 				changes = append(changes, attendance.DeleteFact{Kind: f.Kind(), ID: f.ID, Seq: f.Seq})
 				continue
 			}

@@ -179,10 +179,13 @@ func (s *school) call(d *device) {
 func (s *school) codes() (text string) {
 	_, err := s.Read(s.T.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		all, err := tx.Turnouts(s.Today().Only(), s.Now()).Letters([]uint64{s.pupils[0][7], s.pupils[1][7]})
+		if err != nil {
+			return err
+		}
 		for _, j := range all {
 			text += map[attendance.Code]string{attendance.Absent: "A", attendance.Unknown: "?"}[j.Letters[0][0]]
 		}
-		return err
+		return nil
 	})
 	s.Must(err)
 	return text
@@ -220,6 +223,11 @@ func TestSilenceProvesNoAbsence(t *testing.T) {
 		{"it is dark for a second day", monday + "15:00 off side; 30:45 most main; 54:45 most main; 56:01", "AA"},
 		{"the gate is switched on every morning", monday + "15:00 off main; 30:30 on main; 30:45 most main; 32:01",
 			"AA"},
+
+		{"it sleeps before the pupils come",
+			monday + "29:35 one main; 29:40 off main; 30:10 on main; 30:45 most main; 32:01", "?A"},
+		{"it sleeps while they usually come",
+			monday + "29:35 one main; 29:40 off main; 30:50 on main; 30:55 most main; 32:01", "??"},
 
 		{"a replaced node deletes nothing", morning + "06:50 off main; 07:30 replace main; 07:40 on main; 08:30", "??"},
 		{"a lost node deletes nothing", morning + "06:50 offline main; 07:00 lose main; 07:30 online main; 08:30",
@@ -266,23 +274,47 @@ func TestOutageIsStoredOnce(t *testing.T) {
 	}
 }
 
-func TestMisdatedLinesProveNoAbsenceUntilTheyAreDecided(t *testing.T) {
+func TestMisdatedLinesProveNoAbsenceUntilTheyAreAccepted(t *testing.T) {
+	t.Parallel()
+	for accept, want := range map[bool]string{true: "AA", false: "?A"} {
+		s := newSchool(t, attendance.MachineScope)
+		s.live("06:45 most main; 06:50")
+		side := s.gates["side"].id
+		wall := s.Now() + attendance.Millis(s.zone.Offset(s.Now()).Duration().Milliseconds()) - attendance.DayMillis
+		lines := []attendance.MachineLine{{PIN: pinOf(s.pupils[0][6]).Value, Wall: wall, Kind: attendance.In}}
+		s.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: side},
+			attendance.Upload{Lines: lines, IsMisdated: true})
+		s.live("08:01")
+		if got := s.codes(); got != "?A" {
+			t.Errorf("while the line waits, the absent pupils have %s, want ?A", got)
+		}
+
+		decision := attendance.DecideLines{MachineID: side, Lines: lines, Accept: accept}
+		if accept {
+			decision.Shift = attendance.DayMillis
+		}
+		s.Do(decision)
+		s.live("08:03")
+		if got := s.codes(); got != want {
+			t.Errorf("accepted %t: the absent pupils have %s, want %s", accept, got, want)
+		}
+	}
+}
+
+func TestForgottenHandshakeDeletesNoOutage(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, attendance.MachineScope)
-	s.live("06:45 most main; 06:50")
-	side := s.gates["side"].id
-	wall := s.Now() + attendance.Millis(s.zone.Offset(s.Now()).Duration().Milliseconds()) - attendance.DayMillis
-	lines := []attendance.MachineLine{{PIN: pinOf(s.pupils[0][6]).Value, Wall: wall, Kind: attendance.In}}
-	s.DoAs(attendance.Principal{Kind: attendance.DevicePrincipal, ID: side},
-		attendance.Upload{Lines: lines, IsMisdated: true})
-	s.live("08:01")
-	if got := s.codes(); got != "?A" {
-		t.Errorf("while the line waits, the absent pupils have %s, want ?A", got)
-	}
+	s.live("06:45 most main; 06:50 off main; 08:05 on main; 10:00")
 
-	s.Do(attendance.DecideLines{MachineID: side, Lines: lines})
-	s.live("08:03")
-	if got := s.codes(); got != "AA" {
-		t.Errorf("after the decision, the absent pupils have %s, want AA", got)
+	// Another node has heard the machine before and after the power cut, but not its handshake.
+	main, cut := s.gates["main"].id, s.zone.At(schooltest.Monday, 6*60+50)
+	s.start()
+	s.devices.NoteStart(main, cut-attendance.DayMillis, cut)
+	for at := s.zone.At(schooltest.Monday, 8*60+6); at < s.Now(); at += 60_000 {
+		s.devices.Note(main, at)
+	}
+	s.live("10:10")
+	if got := s.codes(); got != "??" {
+		t.Errorf("the absent pupils have %s, want ??", got)
 	}
 }

@@ -72,7 +72,7 @@ func issueCard(ctx context.Context, c *access.Caller, random io.Reader, user uin
 }
 
 // barcodes stores the setting that AdmitsBarcodes reports.
-var barcodes = items.Plain[bool]("barcodes")
+var barcodes = items.Plain[bool](attendance.BarcodesItem)
 
 // AdmitsBarcodes reports whether kiosks accept a barcode with a pupil's school number (NIS) or national number (NISN)
 // as a card.

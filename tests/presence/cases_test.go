@@ -87,6 +87,8 @@ var cases = []struct {
 	{"the gate is switched off at 07:30", of(20), works + "07:30; 07:31 silent; 08:01; 15:00", "a: A told"},
 	{"a new pupil has no card", of(20), "06:00 joins Z cardless; " + works + "15:00", "a: A told; Z: ?"},
 	{"her card changes no earlier day", of(20), "06:00 joins Z cardless; " + works + "09:00 card Z; 15:00", "Z: ?"},
+	{"her number is a barcode", of(20), "06:00 joins Z cardless; 06:10 barcode Z; " + works + "15:00", "Z: A told"},
+	{"barcodes change no earlier day", of(20), "06:00 joins Z cardless; " + works + "09:00 barcode Z; 15:00", "Z: ?"},
 	{"she has got her card in time", of(20), "06:00 joins Z cardless; 06:10 card Z; " + works + "15:00", "Z: A told"},
 	{"sent home ill", of(30), works + "06:55 in a; 09:00 sent_home a; 10:34 L3; 11:00", "a: S L3=S"},
 	{"leave until 10:00", of(30), "06:00 leave a-c I 07:00 10:00; " + works + "10:10 in a; 10:25 in b; 10:59",

@@ -56,7 +56,7 @@ type play struct {
 //	waits WHO @06:55              a phone's check-in that waits for a decision
 //	silent, heard                 the gate stops calling the server, or calls again
 //	restarts                      the gate calls again after a power cut
-//	card Z                        a pupil gets her first card
+//	card Z, barcode Z             a pupil gets her first card, or kiosks begin to accept her number
 //	leave WHO S [FROM UNTIL]      an approved note; "request" is one that waits
 //	sent_home WHO                 the pupil is sent home ill
 //	correct WHO A, discard WHO    a correction of the attendance code, or of the arrival
@@ -218,6 +218,10 @@ func (p *play) doFor(id uint64, verb string, args []string) {
 		p.correct(id, "code", codeOf(args[0]))
 	case "card":
 		p.Do(p.withCard(attendance.PutUser{UserID: id}, id))
+	case "barcode":
+		user := attendance.PutUser{UserID: id}
+		user.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: fmt.Sprint(2400 + id)})
+		p.Do(user, attendance.PutItem{Name: attendance.BarcodesItem, Value: []byte("true")})
 	case "discard":
 		p.correct(id, "in", "none")
 	case "signed":

@@ -48,11 +48,6 @@ func (all Runs) With(more ...Run) (union Runs) {
 	return union[max(0, len(union)-maxRuns):]
 }
 
-// Has reports whether the device is known to have worked at a time.
-func (all Runs) Has(t attendance.Millis) bool {
-	return slices.ContainsFunc(all, func(r Run) bool { return r.From <= t && t <= r.Until })
-}
-
 // Knows reports whether the runs reach back to a time, so that a silence at that time would be known.
 func (all Runs) Knows(t attendance.Millis) bool { return len(all) > 0 && all[0].From <= t }
 

@@ -162,14 +162,14 @@ func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 
 // isSwitchedOff reports whether a silent gate has been switched off for the day, instead of being offline with the
 // check-ins of latecomers. It must have delivered everything up to 07:11, when arrivals became late. It must also have
-// been silent at the due time on the previous school day, or be new.
+// been off at the due time on the previous school day, or be new.
 func (g gate) isSwitchedOff(t classCounts, due, now attendance.Millis) bool {
 	if g.isForgotten || !g.IsCaughtUp() || g.Heard < t.lateFrom || now-g.Heard < switchedOffAfter {
 		return false
 	}
 	before := due - t.dayBegins + t.previousDayBegins
 	if g.Runs.Knows(before) {
-		return !g.Runs.Has(before)
+		return g.WasDownAt(before, now)
 	}
 	return g.First >= t.dayBegins
 }

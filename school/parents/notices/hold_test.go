@@ -271,6 +271,7 @@ func TestGateThatIsSwitchedOffAfterTheToleranceHoldsOnlyIfThatIsUnusual(t *testi
 
 		s.jump("06:50")
 		s.gates[kiosk] = 1
+		s.nodes[1].devices.NoteStart(kiosk, s.Now(), s.Now())
 		s.pass(kiosk, allBut(1)...)
 		s.runUntil(c.mondayUntil)
 		clear(s.gates)
