@@ -7,7 +7,7 @@ import "slices"
 //
 // A guess is a scan whose direction hadir has inferred; see [Sighting]. Every other check-in states its direction, as
 // when staff press a button, and takes precedence. The state machine uses the rules of this file, so changing them
-// requires a new command level.
+// requires a new command level. The scenario "exits" in tests/compat pins them.
 //
 // A session is a block of school hours, such as a morning. The examples have one from 07:00 to 14:15.
 
@@ -35,6 +35,24 @@ func (f *JudgeInput) ExitDays() (days DaySet) {
 		}
 	}
 	return days
+}
+
+// GuessDays returns the days on which it matters whether a check-in is a guess: those of [JudgeInput.ExitDays], and the
+// first day of each closure.
+func (f *JudgeInput) GuessDays() DaySet {
+	days := f.ExitDays()
+	for _, fact := range f.Entered {
+		if first, ok := closureStart(fact); ok {
+			days = days.With(first.Only())
+		}
+	}
+	return days
+}
+
+// closureStart returns the first day of a special day that cancels school, and reports whether fact is one.
+func closureStart(fact Fact) (first Day, ok bool) {
+	s, ok := fact.Content.(SpecialDay)
+	return s.First, ok && len(s.Sessions) == 0 && s.First <= s.Last
 }
 
 func (n Note) isExit() bool { return n.excuses() && n.Reason.IsDeparture() }
@@ -82,12 +100,12 @@ func (f *JudgeInput) exitOn(day Day, n Note) (e exit, ok bool) {
 	return e, ok
 }
 
-// reopened returns f without the special days that cancel school on a day. If a flood closes the school at 09:00, the
-// morning's roll calls and exits still show where people are.
+// reopened returns f without the special days that cancel school from a day on, or f itself if there are none. If a
+// flood closes the school at 09:00, the morning's roll calls and exits still show where people are.
 func (f *JudgeInput) reopened(day Day) *JudgeInput {
 	cancels := func(fact Fact) bool {
-		s, ok := fact.Content.(SpecialDay)
-		return ok && len(s.Sessions) == 0 && s.Dates == Dates{day, day}
+		first, ok := closureStart(fact)
+		return ok && first == day
 	}
 	if !slices.ContainsFunc(f.Entered, cancels) || len(f.Sessions(day)) > 0 {
 		return f

@@ -9,19 +9,20 @@ import (
 // exitStory is like story, with two more kinds of events:
 //
 //	scan 09:05    a card scan, whose direction is inferred from the events before it
-//	close 09:00   staff cancel school for the day
+//	close 09:00   staff cancel school for the day, or for three days with "close 09:00 long"
 func exitStory(t *testing.T, sessions []Hours, events string) JudgeInput {
 	t.Helper()
 	var plain []string
 	var guesses []uint64
 	var closedAt Millis
+	closure := Dates{storyDay, storyDay}
 	build := func() JudgeInput {
 		f := story(t, sessions, strings.Join(plain, ", "))
 		for i, x := range f.Records {
 			f.Records[i].IsGuess = slices.Contains(guesses, x.Seq)
 		}
 		if closedAt != 0 {
-			off := SpecialDay{Dates: Dates{storyDay, storyDay}, Groups: []uint64{1}}
+			off := SpecialDay{Dates: closure, Groups: []uint64{1}}
 			f.Entered = append(f.Entered, Fact{Content: off})
 		}
 		return f
@@ -30,7 +31,10 @@ func exitStory(t *testing.T, sessions []Hours, events string) JudgeInput {
 	for event := range strings.SplitSeq(events, ", ") {
 		switch verb, clock, _ := strings.Cut(event, " "); verb {
 		case "close":
-			closedAt = storyTime(t, clock)
+			clock, isLong := strings.CutSuffix(clock, " long")
+			if closedAt = storyTime(t, clock); isLong {
+				closure.Last += 2
+			}
 		case "scan":
 			f, at := build(), storyTime(t, clock)
 			kind := f.reopened(storyDay).Direction(at) // A story has no weekly schedule.
@@ -148,6 +152,12 @@ func TestPresenceFollowsLeave(t *testing.T) {
 		{oneSession, "in 06:55, scan 09:05, leave 0 09:00-10:00 permit", "09:40", "unsure, permit, due"},
 		{oneSession, "in 06:55, leave 0 12:00-14:00 permit, scan 13:50", "13:55", "unsure, permit, due"},
 		{oneSession, wentHome + ", scan 09:15, scan 11:00", "11:30", "unsure, sent_home"},
+		{oneSession, openPass + ", scan 09:30", "11:30", "out, permit"},
+		{oneSession, openPass + ", scan 09:31", "11:30", "unsure, permit"},
+		{oneSession, openPass + ", out 11:00", "11:30", "out, permit"},
+		{oneSession, "in 06:55, leave 0 09:00-13:00 permit, scan 10:30", "11:30", "unsure, permit, due"},
+		{oneSession, "in 06:55, close 09:00, scan 09:10, scan 09:40", "09:45", "unsure"},
+		{oneSession, "in 06:55, close 09:00, scan 09:10, out 09:40", "09:45", "out"},
 
 		{oneSession, wentHome, "20:00", "out, sent_home"},
 		{oneSession, wentHome, "24:00", "not come"},
@@ -169,6 +179,8 @@ func TestPresenceFollowsLeave(t *testing.T) {
 		{oneSession, "tick 1 07:20, close 10:00", "10:05", "at school"},
 		{oneSession, wentHome + ", close 10:00", "10:05", "out, sent_home"},
 		{oneSession, "in 06:55, close 10:00, scan 10:02", "10:05", "out"},
+		{oneSession, "tick 1 07:20, close 10:00 long", "10:05", "at school"},
+		{oneSession, wentHome + ", close 10:00 long", "10:05", "out, sent_home"},
 	} {
 		f, now := exitStory(t, c.sessions, c.events), storyTime(t, c.now)
 		today, _ := f.Zone.Day(now)
@@ -176,6 +188,25 @@ func TestPresenceFollowsLeave(t *testing.T) {
 			if got := describe(f.Presence(day, now)); got != c.want {
 				t.Errorf("%s, at %s: %s, want %s", c.events, c.now, got, c.want)
 			}
+		}
+	}
+}
+
+func TestRepeatedTickEndsNoExit(t *testing.T) {
+	for _, c := range []struct {
+		leave, saved string
+		want         bool
+	}{
+		{"10:00- sent_home", "10:20", false},
+		{"10:00-11:00 permit", "10:20", false},
+		{"08:50-09:00 permit", "09:10", false},
+		{"10:16- sent_home", "10:20", true},
+		{"07:30-08:00 permit, tick 1 08:05", "10:20", true},
+	} {
+		f := story(t, oneSession, "tick 1 07:19, leave 0 "+c.leave)
+		look, _ := f.LookAtLesson(storyLesson("08:45-10:15").Slot, storyTime(t, c.saved))
+		if got := f.NeedsRepeatedTick(look); got != c.want {
+			t.Errorf("leave %s, saved at %s: %t, want %t", c.leave, c.saved, got, c.want)
 		}
 	}
 }

@@ -43,7 +43,7 @@ type Sighting struct {
 
 	Remoteness Remoteness // the reason to suspect that it was made away from school; 0 for none
 	IsBare     bool       // it has no evidence of presence at school; see [Evidence.IsBare]
-	IsGuess    bool       // hadir has inferred Kind; set only on the days of [JudgeInput.ExitDays]
+	IsGuess    bool       // hadir has inferred Kind; set only on the days of [JudgeInput.GuessDays]
 }
 
 // Judge computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and
@@ -62,6 +62,9 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	// Each of those is tried out, to flag the sessions whose code it would change.
 	seen, doubted := j.admitClaims(records[:0])
 	v := Verdict{Marks: j.marks(seen)}
+	for i, m := range v.Marks {
+		v.Marks[i] = j.awaitReturn(i, m)
+	}
 	for _, c := range doubted {
 		for i, m := range j.marks(with(seen, c, c.At)) {
 			if m.Code != v.Marks[i].Code {

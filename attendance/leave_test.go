@@ -79,7 +79,10 @@ func TestLeaveForHoursStopsTheClocks(t *testing.T) {
 		{oneSession, "in 06:55, leave 0 12:00-, out 12:00, missed 1 12:30", "23:00", "present on_leave"},
 		{oneSession, "in 06:55, leave 0 12:00-, missed 1 12:30", "23:00", "present on_leave"},
 		{oneSession, "in 06:55, leave 0 12:00-, out 11:30", "23:00", "present -30 on_leave"},
+		{oneSession, "in 06:55, leave 0 09:00-10:00 permit, out 09:00", "09:59", "present on_leave"},
+		{oneSession, "in 06:55, leave 0 09:00-10:00 permit, out 09:00", "10:00", "present -255 on_leave"},
 		{oneSession, "in 06:55, leave 0 09:00-10:00 permit, out 09:00", "23:00", "present -255 on_leave"},
+		{oneSession, "in 06:55, leave 0 12:00- permit, out 11:30", "13:00", "present -30 on_leave"},
 		{oneSession, "in 06:55, leave 0 09:00-10:00 permit, missed 1 09:59", "12:00", "present on_leave"},
 		{oneSession, "in 06:55, leave 0 09:00-10:00 permit, missed 1 10:00", "12:00", "present not_in_class on_leave"},
 

@@ -110,8 +110,12 @@ func (f *JudgeInput) ExpectFromRecords(l Look) Expectation {
 // present if the first mark is deleted.
 //
 // A check-in or a correction needs no repetition. A prefilled row also must not bring back a pupil who has checked out
-// or got leave since the form was opened.
+// or got leave since the form was opened. Nor may it end an exit, such as being sent home shortly before the end of a
+// lesson that is entered afterwards.
 func (f *JudgeInput) NeedsRepeatedTick(l Look) bool {
+	if then := f.until(l.At); then.Presence(l.Session.Day, l.At).Exit.Reason != 0 {
+		return false
+	}
 	byRecords := f.ExpectFromRecords(l)
 	return byRecords == ExpectUnknown || (byRecords == ExpectAway && f.Expect(l) == ExpectInside)
 }

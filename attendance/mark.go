@@ -259,5 +259,20 @@ func (j *judge) minutesEarly(leave *Leave, s stay) Minute {
 	return early
 }
 
+// awaitReturn returns m, the mark of j.today[i], without an early departure while an exit pass is running. With a pass
+// from 09:00 to 10:00, a check-out at 09:05 is early only from 10:00 on.
+//
+// This is no part of judge.mark, because whether a claim is harmless must not depend on when it is read.
+func (j *judge) awaitReturn(i int, m Mark) Mark {
+	isRunning := func(x excusal) bool {
+		now := j.minute(j.asOf)
+		return x.Reason == Permit && x.hours.from <= now && now < x.hours.until && x.hours.until < j.today[i].End
+	}
+	if m.LeftEarly != 0 && slices.ContainsFunc(j.excusals(j.day, uint8(i+1)), isRunning) {
+		m.LeftEarly, m.Flags = 0, m.Flags&^LeftEarly
+	}
+	return m
+}
+
 // leave returns the leave in the session j.today[i]. Unlike in most methods, i is not an index into j.near.
 func (j *judge) leave(i int) Leave { return j.Leave(DatedSession{j.day, uint8(i + 1), j.today[i]}) }

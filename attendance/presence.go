@@ -46,7 +46,8 @@ func (p Presence) IsAwaited() bool { return p.Exit.Due != 0 }
 // and an arrival at 19:00 that affects no attendance code.
 func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
-	j := newJudge(f.reopened(day), day, now, near[:0])
+	open := f.reopened(day)
+	j := newJudge(open, day, now, near[:0])
 	at := j.minute(now)
 	// Ignore the corrected times that are still to come.
 	for i := range j.near {
@@ -102,6 +103,10 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	}
 	if e, ok := j.lastExit(now); ok {
 		p = j.presenceByExit(p, e, steps, ticked, last)
+	}
+	// After a closure, every scan is taken for a departure, so a second one may be a return.
+	if isClosed := open != f; isClosed && p.IsOut() && leavesAgain(steps) {
+		p.MayHaveLeft = true
 	}
 	p.Tick = tick.Observation
 	return p
@@ -206,17 +211,30 @@ func (j *judge) presenceByExit(p Presence, e exit, steps []step, ticked, last st
 	return p
 }
 
+// leavingTime is how long a person may take from the start of an exit to the gate.
+const leavingTime Millis = 30 * 60_000
+
 // mayBeReturn reports whether the last of the steps, a departure during an exit, may really be the person's return.
-// That applies to a guess that follows another departure, that lies in the second half of a pass, or that the gate has
-// announced as an arrival.
+// That applies to a guess that:
+//
+//   - follows another departure
+//   - is so late that the person may have left without a scan: after leavingTime, or in the second half of a pass
+//   - the gate has announced as an arrival
 func (j *judge) mayBeReturn(e exit, steps []step) bool {
+	x := steps[len(steps)-1].Sighting
+	isLate := x.At > e.From+leavingTime || (e.Due != 0 && !e.isWayOut(x.At))
+	wasArrival := !slices.Contains(j.Records, x)
+	return leavesAgain(steps) || (x.IsGuess && (isLate || wasArrival))
+}
+
+// leavesAgain reports whether the last of the steps is a guessed departure that follows another departure of the day.
+func leavesAgain(steps []step) bool {
 	n := len(steps)
-	x := steps[n-1].Sighting
-	if !x.IsGuess {
+	if n < 2 {
 		return false
 	}
-	wasArrival := !slices.Contains(j.Records, x)
-	return wasArrival || (n > 1 && steps[n-2].Kind == Out) || (e.Due != 0 && !e.isWayOut(x.At))
+	before, last := steps[n-2], steps[n-1]
+	return last.Kind == Out && last.IsGuess && before.Kind == Out && before.minute >= 0
 }
 
 // CheckIns returns the check-ins and claims that count for a session, in order. number counts from 1. The result leaves

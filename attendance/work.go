@@ -104,7 +104,7 @@ func Worked(f JudgeInput, day Day, asOf Millis) []Work {
 		return []Work{{In: all[0].In, Out: all[0].Out, Uncounted: all[0].Uncounted}}
 	}
 	for i := range all {
-		all[i].Mark = r.mark(r.first+i, r.steps)
+		all[i].Mark = r.awaitReturn(i, r.mark(r.first+i, r.steps))
 	}
 
 	if b := f.Break(day); b != (Break{}) {

@@ -76,10 +76,10 @@ func (r *ReadTx) factsAround(user uint64, day attendance.Day) (attendance.JudgeI
 	return f, err
 }
 
-// readExits completes a user's check-ins on the days of an exit. It sets IsGuess, and adds the duplicates that record a
-// return.
+// readExits completes a user's check-ins on the days of an exit or a closure. It sets IsGuess, and adds the duplicates
+// that record a return.
 func (r *ReadTx) readExits(user uint64, f *attendance.JudgeInput) error {
-	days := f.ExitDays()
+	days := f.GuessDays()
 	for i := range f.Records {
 		if len(days) == 0 || !days.Overlaps(r.DayAt(f.Records[i].At).Only()) {
 			continue

@@ -104,9 +104,6 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	}
 
 	where := b.where(m)
-	if where.Exit.Reason != 0 { // The person had permission to leave.
-		m.Flags &^= attendance.LeftEarly
-	}
 	if len(p.Leave) > 0 { // The row shows the notes, so these flags would repeat them.
 		m.Flags &^= attendance.OnLeave | attendance.WasSentHome
 		p.Flags = uiToday(b.tx, m).Flags

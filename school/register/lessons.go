@@ -174,6 +174,11 @@ func (all attendees) withLessons(a Attendee) (Member, error) {
 func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
 	for _, x := range marks {
 		m.Lessons.Add(*x.Lesson, x.Mark, f.Zone)
+		// A present mark in an elective changes no code, but the pupil must be looked for in an evacuation.
+		isFound := x.Mark.Code.IsAttending() && f.IsClub(m.Session.Day, x.Lesson.GroupID)
+		if isFound && !m.presence.AtSchool && m.presence.Since < f.Zone.At(x.Lesson.Day, x.Lesson.From) {
+			m.presence.MayHaveLeft = true
+		}
 	}
 	if m.lostSince == 0 {
 		return

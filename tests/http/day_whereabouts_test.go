@@ -75,6 +75,7 @@ func TestOverduePupilStaysAtTheDeskAfterAScanOnTheWayOut(t *testing.T) {
 	s.givePass("09:02", budiID, "10:00")
 	s.wantScan("09:04", aniID, "out out")
 	s.wantWords(adminID, "/desk/report", "2 left", "2 left early or with a pass", "!· left early")
+	wantAbsent(t, string(s.must(adminID, "GET /days?user_id=3&date="+monday, "").body), `"left_early"`)
 
 	s.setClock(monday, "10:20")
 	s.wantWords(adminID, "/desk", "Needs action 2")
@@ -147,6 +148,9 @@ func TestScanAfterTheClosureIsADeparture(t *testing.T) {
 	s.wantScan("09:40", citraID, "in in")
 	s.wantWords(adminID, "/desk/inside", "1 person is at school", "Citra", "!Ani")
 	s.wantWords(teacherID, "/groups/1", "X-1 · 0 at school", "Out now Ani")
+
+	s.wantScan("10:05", aniID, "out out") // She comes back.
+	s.wantWords(adminID, "/desk/inside", "May still be at school (1)", "Ani")
 }
 
 func TestClassPageClaimsNobodyAtSchoolAfterItsEnd(t *testing.T) {

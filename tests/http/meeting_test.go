@@ -109,6 +109,7 @@ func TestLessonOfAnElectiveChangesNoSchoolDayButCanBeSkipped(t *testing.T) {
 	c.must(coachID, "POST /lessons", lessonBody(fmt.Sprintf(`"group_id":%d,"present":[4],"missing":[3]`, c.id)))
 	c.wantSchoolDay()
 	c.wantMarks(1, "3 skipped, 4 present")
+	c.wantWords(adminID, "/desk/inside", "May still be at school (1)", "Budi")
 }
 
 func TestClubIsAskedForMeetingsAndNeverForARollCall(t *testing.T) {

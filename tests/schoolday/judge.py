@@ -15,7 +15,7 @@ APPROVED = 2
 IN, OUT = 1, 2  # also the parts of a correction
 CODE_PART, DISCARDS_PART = 4, 8
 KEEP_CLASS, REPLACE_CLASS = 1, 2
-OFFICIAL_TRAVEL, SENT_HOME = 2, 3
+OFFICIAL_TRAVEL, SENT_HOME, PERMIT = 2, 3, 4
 
 
 def groups_on(f, day):
@@ -312,6 +312,7 @@ def mark(f, near, i, steps):
     if m["code"] not in (PRESENT, LATE) or excuse:
         return m
     if left_early:
+        m["awaited"] = any(x.Reason == PERMIT and f.as_of in hours and hours.stop < s.end for x, hours in hourly)
         m["early"] = early
         m["flags"].add("left_early")
     if not fix.code and not went and f.as_of > s.closes and all(t + 1 + s.hours.EarlyTolerance < s.end for t in leave):
@@ -353,6 +354,10 @@ def judge(f):
         for m, changed in zip(result, marks(f, near, taps + [claim]), strict=True):
             if changed["code"] != m["code"]:
                 m["flags"].add("claim_pending")
+    for m in result:
+        if m.pop("awaited", False):
+            m["early"] = 0
+            m["flags"].remove("left_early")
     for m in [m for m in result if "due" in m][1:]:
         del m["due"]
     return [m | dict(flags=sorted(m["flags"])) for m in result]

@@ -225,8 +225,10 @@ func (g *generator) note() note {
 		n.From = from
 	case 2:
 		n.Until = until
-	case 3, 4:
+	case 3:
 		n.From, n.Until = from, until
+	case 4:
+		n.From, n.Until, n.Reason = from, until, attendance.Permit
 	}
 	if n.Code == attendance.OnDuty && n.Reason == 0 {
 		n.Reason = pick(g, 0, attendance.OfficialTravel)
