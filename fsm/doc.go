@@ -80,6 +80,9 @@
 // apply. attendance/testdata/settled.golden pins this behaviour. A rule that changes that file needs a new command
 // level, because replaying the log would otherwise produce different decisions.
 //
+// After an exit pass, being sent home or a closure, the direction also depends on the holder's notes, check-ins, marks
+// and corrections, as store.Register.Read returns them. The scenario "exits" in tests/compat pins that in the same way.
+//
 //   - An update of a fact specifies the version that it replaces, and is refused if a newer version exists.
 //   - Users cannot decide their own cases, regardless of their role.
 //   - Every assignment refers to an existing schedule.

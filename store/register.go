@@ -135,6 +135,9 @@ func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 
 // Read returns a user and the data needed to compute the user's attendance codes, or ErrNotFound.
+//
+// The state machine infers the direction of some card scans from this data; see [ReadTx.DirectionFor]. A change that
+// alters such a direction needs a new command level. The scenario "exits" in tests/compat pins them.
 func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, error) {
 	u, err := g.tx.User(user)
 	if err != nil {
