@@ -62,7 +62,7 @@ func (w *world) addSecondRolls() {
 			continue
 		}
 		a.isCareful, a.saw = w.isCareful(), w.rollAt(class, a.at)
-		a.isByDesk = class > 0
+		a.isByDesk = w.random.IntN(3) > 0
 		w.acts = append(w.acts, a)
 	}
 	slices.SortStableFunc(w.acts, func(a, b act) int { return cmp.Compare(a.at, b.at) })
@@ -148,9 +148,8 @@ func (s *term) fillIn(p *parcel, w *world, random *rand.Rand) {
 	c, e := s.classes[p.class], s.entryOf(p.act)
 	e.ticksAll = e.ticksAll || random.IntN(2) == 0
 	path := fmt.Sprintf("/groups/%d/roll-call?date=%s&session=1", c.id, s.day)
-	if l := slotsOfDay[p.slot]; p.kind == savesLesson {
-		path = fmt.Sprintf("/lessons/new?group_id=%d&date=%s&first=%s&last=%s&subject=%s",
-			c.id, s.day, l.first, l.last, l.subject)
+	if p.kind == savesLesson {
+		path = s.newLessonPath(c, slotsOfDay[p.slot].lesson)
 	}
 
 	f := s.begin(path, nil, e)

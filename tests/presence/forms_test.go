@@ -54,7 +54,13 @@ func (s *school) takeRoll(c class, session int, e entry) (hasAsked bool) {
 // keepRoll fills in a roll call, and keeps it on the phone.
 func (s *school) keepRoll(c class, e entry) keptForm {
 	s.T.Helper()
-	f := s.begin(fmt.Sprintf("/groups/%d/roll-call?date=%s", c.id, s.day), nil, e)
+	return s.keepForm(fmt.Sprintf("/groups/%d/roll-call?date=%s", c.id, s.day), e)
+}
+
+// keepForm fills in a form, which then waits on a phone.
+func (s *school) keepForm(path string, e entry) keptForm {
+	s.T.Helper()
+	f := s.begin(path, nil, e)
 	for pupil, a := range e.answers {
 		s.Must(setAnswer(f, pupil, a))
 	}
@@ -113,6 +119,12 @@ func (s *school) saveLesson(c class, l lesson, e entry) (hasAsked bool) {
 		"subject": l.subject, "first_period": l.first, "last_period": l.last,
 		"lesson_from": l.from, "lesson_until": strings.Replace(l.until, "24:00", "00:00", 1),
 	}, e)
+}
+
+// newLessonPath returns the path of the form for a new lesson, with its subject and periods filled in.
+func (s *school) newLessonPath(c class, l lesson) string {
+	return fmt.Sprintf("/lessons/new?group_id=%d&date=%s&first=%s&last=%s&subject=%s",
+		c.id, s.day, l.first, l.last, l.subject)
 }
 
 func (s *school) deleteLesson(c class, subject string, by uint64) {

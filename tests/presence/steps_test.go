@@ -64,12 +64,13 @@ type play struct {
 //	starts 09:00, joins Z         the day has other hours, or the class a new pupil, who may be "cardless"
 //	roll [pm] [all] [sure] a=A    "all" is All present, "sure" confirms a question, and a=A is an [answer]
 //	offline [desk] [all] a=A      a roll call that waits on a phone; "desk" is by the front desk, also for roll
-//	sends                         the phones send their roll calls
+//	sends                         the phones send their forms
 //	part WHO [all] a=A            a roll call whose form has only some rows
 //	marks [all] a=A               a roll call through the API; "all" is all_present
 //	edit L1 [a=A]                 the API changes the topic of a lesson, and replaces the lists of the answers
 //	L1 [all] [sure] a=A           saves or changes a lesson of the timetable; "delete L1" deletes it
 //	L1 blank                      the form opens with the periods that it proposes, and the teacher changes them
+//	L1 offline [all] a=A          a new lesson that waits on a phone
 //	teaches WHO                   a teacher saves a lesson; "teaches_from_home" does it from outside
 //	pupils_use_the_gate           the class that the staff teaches checks in
 //
@@ -150,6 +151,10 @@ func (p *play) do(verb string, args []string) {
 	if l, ok := timetable[verb]; ok {
 		l.subject = verb
 		e := p.entry(p.teacherOf(verb), args)
+		if slices.Contains(args, "offline") {
+			p.waiting = append(p.waiting, p.keepForm(p.newLessonPath(p.class, l), e))
+			return
+		}
 		p.noteQuestion(e, p.saveLesson(p.class, l, e))
 		return
 	}
