@@ -32,7 +32,8 @@ func exitStory(t *testing.T, sessions []Hours, events string) JudgeInput {
 		switch verb, clock, _ := strings.Cut(event, " "); verb {
 		case "close":
 			clock, isLong := strings.CutSuffix(clock, " long")
-			if closedAt = storyTime(t, clock); isLong {
+			closedAt = storyTime(t, clock)
+			if isLong {
 				closure.Last += 2
 			}
 		case "scan":

@@ -19,7 +19,8 @@ func (w *writer) exits() {
 		id := w.mustDo(admin, "", pupil).ID
 		pupils, cards[id] = append(pupils, id), card
 	}
-	scanned, ticked, corrected, away := pupils[0], pupils[1], pupils[2], pupils[3]
+	scanned, ticked := pupils[0], pupils[1]
+	corrected, away := pupils[2], pupils[3]
 	class, today := w.dailyClass("Pagar", pupils...)
 	gate := device(w.mustDo(admin, "", attendance.PutToken{Name: "Pagar", Hash: bytes.Repeat([]byte{70}, 32)}).ID)
 	today += 2

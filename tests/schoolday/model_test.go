@@ -228,7 +228,8 @@ func (g *generator) note() note {
 	case 3:
 		n.From, n.Until = from, until
 	case 4:
-		n.From, n.Until, n.Reason = from, until, attendance.Permit
+		n.From, n.Until = from, until
+		n.Reason = attendance.Permit
 	}
 	if n.Code == attendance.OnDuty && n.Reason == 0 {
 		n.Reason = pick(g, 0, attendance.OfficialTravel)
