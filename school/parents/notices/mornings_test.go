@@ -7,15 +7,19 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their
 // children are. Every fifth day is ordinary. The others have offline gates, power cuts, wrong buttons, forgotten cards,
-// pupils without a PIN, leave, roll calls, failing gateways and killed leaders. A failure prints the story of its day.
+// pupils without a PIN, leave, exit passes, dormitories, roll calls, failing gateways and killed leaders. A failure
+// prints the story of its day.
 func TestMornings(t *testing.T) {
 	t.Parallel()
 	first, count := uint64(0), uint64(60) // The short run always has the same days, so that it finds each mutant.
@@ -27,16 +31,62 @@ func TestMornings(t *testing.T) {
 		first, count = seed, 1000
 	}
 
-	answers := readAnswers(t)
+	answers, sum := readAnswers(t), new(tally)
+	t.Cleanup(func() { t.Logf("%+v", sum.totals) })
 	for seed := first; seed < first+count; seed++ {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t, seed, answers)
 			w.live()
+			sum.add(w)
 			if t.Failed() {
 				t.Log("\n" + strings.Join(w.story, "\n"))
 			}
 		})
+	}
+}
+
+// tally counts the results of the first session of many days.
+type tally struct {
+	mu     sync.Mutex
+	totals struct {
+		Pupils, Unknown                        int
+		AtSchool, FalseAbsences, FalseMessages int // A message is false if the child had come by the cut-off.
+		Missing, MissedAbsences                int
+	}
+}
+
+func (x *tally) add(w *world) {
+	var codes [][]attendance.Letters
+	_, err := w.Read(w.T.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		for _, c := range w.children {
+			judged, err := tx.Turnouts(w.monday.Only(), w.Now()).Letters([]uint64{c.id})
+			if err != nil {
+				return err
+			}
+			codes = append(codes, judged[0].Letters)
+		}
+		return nil
+	})
+	w.Must(err)
+
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	count := func(n *int, applies bool) {
+		if applies {
+			*n++
+		}
+	}
+	for i, c := range w.children {
+		code, sum := codes[i][0][0], &x.totals
+		isTold := w.post.copies[delivery{child: c.id}] > 0
+		sum.Pupils++
+		count(&sum.Unknown, code == attendance.Unknown)
+		count(&sum.AtSchool, len(c.stays) > 0)
+		count(&sum.FalseAbsences, len(c.stays) > 0 && code == attendance.Absent)
+		count(&sum.FalseMessages, isTold && c.isAtSchool(w.dueAt(c, 0)))
+		count(&sum.Missing, w.isMissing(c, 0))
+		count(&sum.MissedAbsences, w.isMissing(c, 0) && code != attendance.Absent)
 	}
 }
 

@@ -101,7 +101,8 @@ func (p *post) receive(m gateway.Message) error {
 	}
 
 	if !d.retracts {
-		p.checkAbsence(p.children[d.child-1], d.session)
+		i := slices.IndexFunc(p.children, func(c *child) bool { return c.id == d.child })
+		p.checkAbsence(p.children[i], d.session)
 	}
 	if r.delivers {
 		p.copies[d]++

@@ -107,6 +107,7 @@ func newWorld(t *testing.T, seed uint64, answers answers) *world {
 	if !w.isOrdinary {
 		w.planFaults()
 		w.planTeachers()
+		w.planDormitory()
 	}
 	return w
 }
@@ -255,7 +256,44 @@ func (w *world) planDay(c *child) {
 	c.stays = append(c.stays, attendance.Span{From: arrival, Until: never})
 	if len(w.sessions) > 1 {
 		w.planNoon(c)
+	} else if !w.isOrdinary && arrival < w.at("09:00") && w.chance(5) {
+		w.planExitPass(c)
 	}
+}
+
+// planExitPass lets a child leave with a pass from 10:00 to 11:00.
+func (w *world) planExitPass(c *child) {
+	pass := attendance.Note{
+		UserID: c.id, Dates: attendance.Dates{First: w.monday, Last: w.monday}, Code: attendance.Excused,
+		Reason: attendance.Permit, State: attendance.Approved,
+		From: attendance.Bound{Set: true, At: 10 * 60}, Until: attendance.Bound{Set: true, At: 11 * 60},
+	}
+	w.plan(w.at("10:00"), func() {
+		w.tell("p%d has an exit pass", c.id)
+		w.Put(pass)
+	})
+	w.pass(line{child: c, at: w.at("10:10"), button: attendance.Out, leaves: true})
+	w.pass(line{child: c, at: w.at("10:55"), button: attendance.In})
+}
+
+// planDormitory lets a dormitory, in some schools, mark its five boarders present before school.
+func (w *world) planDormitory() {
+	if !w.chance(25) {
+		return
+	}
+	boarders := allBut()[:5]
+	dormitory := w.AddGroup("Asrama", attendance.Department, boarders)
+	w.plan(w.at("06:05"), func() {
+		roll := attendance.PutRoll{Seq: w.Meta().Seq, Reason: "roll call"}
+		roll.Call = attendance.RollCall{GroupID: dormitory, Day: w.monday, Session: 1, ByName: true, IsObserved: true}
+		for _, id := range boarders {
+			roll.Observations.Added = append(roll.Observations.Added, attendance.Observation{
+				UserID: id, Day: w.monday, Session: 1, Saw: attendance.Present, At: w.Now(), GroupID: dormitory,
+			})
+		}
+		w.tell("the dormitory has all its boarders")
+		w.Do(roll)
+	})
 }
 
 // planNoon decides whether a child stays for the second session, goes home for lunch, or goes home for good.
