@@ -44,7 +44,15 @@ var exceptions = []exception{
 	{"0.8.0", programs, `\.sessions\[\]\.(code|kind) was absent, is unknown$`, unknownWasWrittenAsAbsent},
 	{"0.8.0", programs, `^letters of \d+: \S+\.flags had 1 items, has 0$`, unknownWasWrittenAsAbsent},
 	{"0.8.0", programs, `^\w+ table attendance_days: \.not_taken is gone$`, unknownWasWrittenAsAbsent},
+	{
+		"0.8.0", programs, `^(journal: a lesson without pupils|list lessons): \S*\.marks\[\]\.unsure is gone$`,
+		skipWasUnsure,
+	},
+	// The current binary has closed this month itself. A month that the release has closed keeps its B?.
+	{"0.8.0", programs, `^unsure marks in the closed journal: \.value was B, is $`, skipWasUnsure},
 }
+
+const skipWasUnsure = "a skipped lesson was unsure if only one teacher had marked the pupil present"
 
 const unknownWasWrittenAsAbsent = `the API and SQL reported "?" as absent, with the mark not_taken`
 

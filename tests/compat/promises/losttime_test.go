@@ -147,7 +147,7 @@ func (s *stalledSchool) readDays() object {
 
 // upgradeNode starts the current binary on the school's data, and compares the events, the roll calls and the days.
 func (g *guard) upgradeNode(when string, s *stalledSchool) {
-	was, events := s.readDays(), s.events()
+	was, events := inCurrentNotation(g.t, s.readDays()), s.events()
 	s.stop()
 	s.start(g.current, s.shift)
 	awaitUpkeep(s.site)

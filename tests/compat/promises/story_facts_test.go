@@ -75,8 +75,11 @@ func (s *school) facts() {
 		object{"name": "Mistake", "latitude": 1, "longitude": 1, "radius_m": 100})
 	corners := []object{corner(-6.21, 106.85), corner(-6.21, 106.851), corner(-6.211, 106.851)}
 	s.do("polygon", "POST /places", object{"name": "Field", "corners": corners})
-	call := s.do("roll call", "POST /roll-calls",
-		object{"group_id": s.class, "date": s.date(0), "missing": []int{pupil(2)}})
+	missing := []int{s.ani} // Nobody has checked in yet.
+	for n := range students {
+		missing = append(missing, pupil(n))
+	}
+	call := s.do("roll call", "POST /roll-calls", object{"group_id": s.class, "date": s.date(0), "missing": missing})
 
 	s.keep("/schedules", "/places", fmt.Sprint("/roll-calls/", call.id()))
 	for _, path := range []string{"/assignments", "/special-days", "/notes", "/corrections", "/duties", "/roll-calls"} {
