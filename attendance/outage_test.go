@@ -19,7 +19,8 @@ func TestOutageExplainsAbsencesFromTheGroupsThatSetTheHours(t *testing.T) {
 	} {
 		f := story(t, oneSession, "out 23:00")
 		f.Groups[scouts], f.Departments = DaySet{Always()}, []uint64{scouts}
-		f.enter(SpecialDay{Dates: Dates{storyDay, storyDay}, Groups: []uint64{scouts}, Sessions: late, ClassWeek: c.week})
+		dates := Dates{storyDay, storyDay}
+		f.enter(SpecialDay{Dates: dates, Groups: []uint64{scouts}, Sessions: late, ClassWeek: c.week})
 
 		from := f.Zone.At(storyDay, c.from)
 		o := Outage{Day: storyDay, Span: Span{from, from + 20*60_000}, Groups: []uint64{c.group}}

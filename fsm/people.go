@@ -132,7 +132,8 @@ func (a *applier) saveUser(u, old attendance.User) error {
 		}
 	})
 	return errors.Join(
-		a.recordAccount(u, old), a.saveInactiveDays(u, old), a.saveEquipment(u.ID, old, u.HasBadge()), a.PutUser(u, old),
+		a.recordAccount(u, old), a.saveInactiveDays(u, old), a.saveEquipment(u.ID, old, u.HasBadge()),
+		a.PutUser(u, old),
 	)
 }
 

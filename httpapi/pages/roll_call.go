@@ -108,8 +108,8 @@ func fillRollCall(
 		if _, isSent := sent.Opened[seat.ID]; !isSent && change.Answer == register.Unknown {
 			change = seat.Suggestion()
 		}
-		// A teacher who unchecks a box takes back her own mark. After the session, that applies to any mark in this roll
-		// call, because she can no longer look into the room.
+		// A teacher who unchecks a box takes back her own mark. After the session, that applies to any mark in this
+		// roll call, because she can no longer look into the room.
 		takesBack, err := seat.RestsOnCaller(tx)
 		if err != nil {
 			return err

@@ -77,8 +77,8 @@ type Row struct {
 	Mark   attendance.LessonMark // the mark that the pupil gets if the teacher answers Missing
 	Answer Answer
 
-	// Requested is the code of a pending request that would excuse the pupil from the lesson, or 0. If the stored lesson
-	// has made that request, Answer is Sick or Excused.
+	// Requested is the code of a pending request that would excuse the pupil from the lesson, or 0. If the stored
+	// lesson has made that request, Answer is Sick or Excused.
 	Requested attendance.Code
 	// IsInSession reports whether the lesson lies in the pupil's school hours. Otherwise only leave is known.
 	IsInSession bool

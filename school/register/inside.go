@@ -47,7 +47,8 @@ func OnNoRoll(
 func (m Member) Where(queued attendance.Sighting) attendance.Presence {
 	p := m.withQueued(queued)
 	// A check-out over the internet does not show that the person has left the building.
-	if remote := m.RemoteCheckIn(queued); remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet {
+	remote := m.RemoteCheckIn(queued)
+	if remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet {
 		p.AtSchool, p.MayHaveLeft = false, true
 	}
 	return p

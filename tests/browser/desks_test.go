@@ -107,7 +107,8 @@ func (d desks) largeTextCutsNoHeading(t *testing.T) {
 	const cut = `(() => {
 		document.documentElement.style.fontSize = "200%";
 		const all = [...document.querySelectorAll("#headline > *, #not-come > summary .grow")];
-		const whole = all.filter((e) => e.scrollWidth <= e.clientWidth && e.getBoundingClientRect().right <= innerWidth);
+		const whole = all.filter((e) =>
+			e.scrollWidth <= e.clientWidth && e.getBoundingClientRect().right <= innerWidth);
 		document.documentElement.style.fontSize = "";
 		return whole.length !== 3;
 	})()`

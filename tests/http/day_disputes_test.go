@@ -80,7 +80,10 @@ func TestContradictingAnswersAreBothKeptInEitherOrderOfArrival(t *testing.T) {
 		{"sick", byAll, "sick", "You recorded sick at 07:22. Admin recorded present at 07:40."},
 		{"sick", "present", "late", "at 07:22. Admin recorded present at 07:40."},
 		{byAll, "absent", "present not_in_class", "You recorded present at 07:22. Admin recorded absent at 07:40."},
-		{"present", untouched, "present not_in_class", "You recorded present at 07:22. Admin recorded absent at 07:40."},
+		{
+			"present", untouched, "present not_in_class",
+			"You recorded present at 07:22. Admin recorded absent at 07:40.",
+		},
 		{"late", "absent", "late not_in_class", "You recorded late at 07:22. Admin recorded absent at 07:40."},
 		{"present", "sick", "sick", "You recorded present at 07:22. Admin recorded sick at 07:40."},
 	} {
@@ -213,7 +216,8 @@ func TestSavedRollCallOpensAsTheTeacherLeftIt(t *testing.T) {
 
 					before := s.rollIn(teacherID, page)
 					before.set(aniID, choice).sure().save()
-					got, want := s.openRoll(teacherID, path).answer(aniID), strings.Replace(choice, "never", "absent", 1)
+					got := s.openRoll(teacherID, path).answer(aniID)
+					want := strings.Replace(choice, "never", "absent", 1)
 					if got != want {
 						t.Errorf("%s after %s opens as %s", choice, before.answer(aniID), got)
 					}

@@ -139,10 +139,10 @@ func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
 
 // doubts returns the reasons to doubt that the gate has delivered every check-in up to a due time.
 //
-// For the cut-off at 08:00, a kiosk must be heard at 08:00 or later, without a backlog. It may also have been switched off;
-// see isSwitchedOff. If it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards.
-// A machine also counts as complete if a file from it was imported at 08:00 or later, and its newest check-in is from
-// the session's opening or later.
+// For the cut-off at 08:00, a kiosk must be heard at 08:00 or later without a backlog, or have been switched off. If it
+// was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards. A machine also counts as
+// complete if a file from it was imported at 08:00 or later, and its newest check-in is from the session's opening or
+// later.
 func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 	switch {
 	case g.Scope == attendance.CheckInScope:
