@@ -194,7 +194,7 @@ func TestRefusedLessonKeepsItsInput(t *testing.T) {
 	}
 
 	empty := form.answer(aniID, "not_part").answer(budiID, "not_part").back(http.StatusBadRequest)
-	wantParts(t, empty.page, "a lesson needs 1 to 200 pupils")
+	wantParts(t, empty.page, "a lesson needs 1 to 1,000 pupils")
 	s.wantLessons(adminID, "", "")
 }
 

@@ -92,7 +92,7 @@ const hostedAreas = `
 /api/v1/reports /api/v1/reviews /api/v1/roll-calls /api/v1/schedules /api/v1/session /api/v1/sessions
 /api/v1/settings /api/v1/special-days /api/v1/stats /api/v1/stream /api/v1/stream-ticket /api/v1/timesheets
 /api/v1/tokens /api/v1/users /api/v1/weeks /assets /at-risk /check-in /class-lists /dashboard /desk /doubts /family
-/gate /groups /guide /healthz /history /kiosk /lessons /manifest.webmanifest /me /month-end /note-batches
+/gate /groups /guide /healthz /history /kiosk /lessons /manifest.webmanifest /me /meetings /month-end /note-batches
 /notes /offline /people /pulse /pupils /readyz /recap /records /reviews /sign-in /sign-out /sw.js /teaching
 /timesheets /today /wall /weeks`
 
