@@ -32,6 +32,7 @@ type Absence struct {
 	IsCorrected bool // a correction sets Absent, or discards the arrival
 	IsStated    bool // there is a statement: a correction, a miss, or a roll call of the person's whole group
 	IsConfirmed bool // corrected, or missed at AbsentFrom or later; delayed check-ins cannot disprove it
+	IsUnlisted  bool // not confirmed, and last stated by a roll call of 0.8.0 or earlier that omits the person
 	HasTrace    bool // the person used the gate (see hasTrace), or is a teacher and saved a form (see hasSaved)
 
 	// DoubtedAt is the time at which a backup was restored, if that lost a part of the session's data, and all
@@ -65,14 +66,16 @@ func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 		if !a.IsStated || o.DoubtedAt == 0 {
 			a.DoubtedAt = o.DoubtedAt
 		}
-		a.IsStated = true
+		a.IsStated, a.IsUnlisted = true, !isMiss
 		if isMiss {
 			// With AbsentFrom at 08:00, a miss at 08:05 confirms the absence. A miss at 07:20 does not, because the
 			// person may have checked in at 07:30 on a device that is still offline.
 			a.IsConfirmed = a.IsConfirmed || j.minute(o.At) >= leave.AbsentFrom()
 		}
 	}
-	a.IsStated = a.IsStated || a.IsConfirmed
+	if a.IsConfirmed {
+		a.IsStated, a.IsUnlisted = true, false
+	}
 
 	var buffer [usualSteps]step
 	steps := j.sequence(j.withClaims(), buffer[:0])

@@ -43,6 +43,7 @@ type pupilState struct {
 
 	isConfirmed bool // a teacher has stated the absence by a correction, or after the cut-off for arriving
 	mayBeOnTime bool // the teacher may have confirmed the absence while an arrival was still on time
+	isUnlisted  bool // see Absence.IsUnlisted
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
 	isDisputed  bool // two teachers contradict each other; see [attendance.Dispute]
 	isUndecided bool // a check-in that would change the attendance code waits for a person
@@ -96,7 +97,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	_, s.isDisputed = l.facts.Dispute(a.Session, m)
 
 	if m.Code.IsMissing() {
-		s.isConfirmed = a.IsConfirmed
+		s.isConfirmed, s.isUnlisted = a.IsConfirmed, a.IsUnlisted
 		s.mayBeOnTime = a.Session.HasEarlyCutOff() && !a.IsCorrected
 		if s.gateWorked, err = v.turnouts.GateWorked(a); err != nil {
 			return s, err

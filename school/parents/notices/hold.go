@@ -118,7 +118,7 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	if at := in.watcher.restored; at >= t.opens {
 		holds = append(holds, Hold{Reason: Restored, Since: at})
 	}
-	if n.Overdue {
+	if n.Overdue || pupil.isUnlisted { // The release that stored such a roll call would have withheld the message.
 		holds = append(holds, Hold{Reason: Overdue})
 	}
 	return holds, nil
@@ -238,6 +238,9 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 		return false, err
 	}
 	a := p.facts.Absence(day, session)
+	if a.IsUnlisted {
+		return true, nil
+	}
 
 	isDoubt := func(h Hold) bool { return h.Reason != Off && h.Reason != Requested && h.Reason != Overdue }
 	holdsOf := report.holdsLookup()

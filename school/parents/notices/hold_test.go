@@ -393,6 +393,14 @@ func TestRollCallBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.wantStates("1 absent gate_silent Gate")
 }
 
+func TestStoredRollCallThatOmitsAPupilLeavesHerMessageToAPerson(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2)
+	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})
+	s.runUntil("08:02")
+	s.wantStates("1 absent sent", "2 absent overdue")
+}
+
 func TestDisputeHoldsTheMessageUntilATeacherDecides(t *testing.T) {
 	s := newSchool(t)
 	s.configure(func(m *Settings) { m.Lateness = true })

@@ -75,9 +75,12 @@ func (s *school) facts() {
 		object{"name": "Mistake", "latitude": 1, "longitude": 1, "radius_m": 100})
 	corners := []object{corner(-6.21, 106.85), corner(-6.21, 106.851), corner(-6.211, 106.851)}
 	s.do("polygon", "POST /places", object{"name": "Field", "corners": corners})
-	missing := []int{s.ani} // Nobody has checked in yet.
-	for n := range students {
-		missing = append(missing, pupil(n))
+	missing := []int{pupil(2)}
+	if since(s.release, "0.8.0") { // The current binary runs this story too, and changes only the pupils that it names.
+		missing = []int{s.ani}
+		for n := range students {
+			missing = append(missing, pupil(n))
+		}
 	}
 	call := s.do("roll call", "POST /roll-calls", object{"group_id": s.class, "date": s.date(0), "missing": missing})
 
