@@ -97,7 +97,9 @@ func (g Gate) downBetween(silence attendance.Span, cause activity.Cause) attenda
 		return longestPause(arrivals, silence)
 	}
 	if cause == activity.DeviceWasOff {
-		return afterLast(arrivals, silence)
+		// The kiosk's clock dates a scan, so the first scan after its start may seem to precede that start.
+		beforeStart := attendance.Span{From: silence.From, Until: silence.Until - activity.MaxDelay}
+		return afterLast(within(arrivals, beforeStart), silence)
 	}
 
 	// The gate has reported no start. A machine always would. Otherwise stored check-ins show that the gate has worked.

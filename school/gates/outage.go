@@ -10,6 +10,10 @@ import (
 
 // This file contains the rule that turns a gate's downtime into outages.
 
+// arrivalSpread is how much earlier than her classmates a pupil may come. A gate that sleeps from 05:40 to 06:10, after
+// the caretaker's scan, has missed no class that comes from 06:45 on.
+const arrivalSpread attendance.Millis = 30 * 60_000
+
 // session is a session of a group, by the group's timetable.
 type session struct {
 	group uint64
@@ -58,7 +62,8 @@ func previousOnTime(f *attendance.JudgeInput, s attendance.DatedSession) attenda
 // happens in three ways:
 //
 //   - The gate records the arrival of a member, and then fails before 07:11.
-//   - The gate records another arrival, and is then down while the members came on the previous school day.
+//   - The gate records another arrival, and is then down less than arrivalSpread before the first member comes to it,
+//     today or on the previous school day.
 //   - The gate has no arrival, and is down at the time by which half of its arrivals had come on the previous school
 //     day. A gate that is switched on every morning is in service by then.
 func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (attendance.Millis, error) {
@@ -88,8 +93,17 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 	if slices.ContainsFunc(today, isOfMember) {
 		return from, nil
 	}
-	first := slices.IndexFunc(before, isOfMember)
-	if first < 0 || (len(today) > 0 && down.Until <= s.likeBefore(before[first])) {
+	if len(today) == 0 {
+		if !slices.ContainsFunc(before, isOfMember) {
+			return 0, nil
+		}
+		return from, nil
+	}
+
+	soon := down.Until + arrivalSpread
+	after := g.arrivalsIn(attendance.Span{From: down.Until, Until: min(soon, s.onTime.Until)})
+	cameSoon := func(a Arrival) bool { return s.likeBefore(a) < soon && isOfMember(a) }
+	if !slices.ContainsFunc(after, isOfMember) && !slices.ContainsFunc(before, cameSoon) {
 		return 0, nil
 	}
 	return from, nil

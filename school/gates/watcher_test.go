@@ -226,6 +226,10 @@ func TestSilenceProvesNoAbsence(t *testing.T) {
 
 		{"it sleeps before the pupils come",
 			monday + "29:35 one main; 29:40 off main; 30:10 on main; 30:45 most main; 32:01", "?A"},
+		{"it returns shortly before the second class", "06:30 one main; 06:33 off main; 06:50 on main; " +
+			"06:55 most main; 08:01", "??"},
+		{"it sleeps shortly before they usually come",
+			monday + "30:20 one main; 30:22 off main; 30:40 on main; 31:30 most main; 32:01", "??"},
 		{"it sleeps while they usually come",
 			monday + "29:35 one main; 29:40 off main; 30:50 on main; 30:55 most main; 32:01", "??"},
 
@@ -314,6 +318,20 @@ func TestForgottenHandshakeDeletesNoOutage(t *testing.T) {
 		s.devices.Note(main, at)
 	}
 	s.live("10:10")
+	if got := s.codes(); got != "??" {
+		t.Errorf("the absent pupils have %s, want ??", got)
+	}
+}
+
+func TestScanThatSeemsToPrecedeAKiosksStartRefutesNothing(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, attendance.KioskScope)
+	s.live("06:45 most main; 06:50 off main; 07:05")
+	kiosk := s.gates["main"]
+	s.read(kiosk, s.pupils[0][6])
+	s.Clock.Advance(2 * time.Second)
+	s.do("on", kiosk)
+	s.live("08:01")
 	if got := s.codes(); got != "??" {
 		t.Errorf("the absent pupils have %s, want ??", got)
 	}
