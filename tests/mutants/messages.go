@@ -22,7 +22,7 @@ var messageMutants = []mutant{
 	messageMutant("gate-trusted", "a dead gate holds no message", "TestMornings",
 		edit{notices + "hold.go", "if g.isUsedBy(t, hasHabits) {", "if g.isUsedBy(t, hasHabits) && false {"}),
 	messageMutant("everything-held", "no message leaves by itself", "TestMornings",
-		edit{notices + "hold.go", "if n.Overdue {", "if true {"}),
+		edit{notices + "hold.go", "if n.Overdue || pupil.isUnlisted {", "if true {"}),
 	messageMutant("roll-ends-no-doubt", "a message stays held after the roll has missed the child", "TestMornings",
 		edit{notices + "hold.go", "if !pupil.isConfirmed || pupil.mayBeOnTime {", "if true {"}),
 	messageMutant("expired-in-silence", "a held message leaves the pages when it expires", "TestMornings",
