@@ -208,6 +208,7 @@ func (d lessonDay) latePermit(t *testing.T) {
 	}, nil)
 	d.wantLessons(t, "IPA Gelombang excused", "Prakarya Anyaman late", "Bahasa Puisi substitute")
 
+	d.p.open("/") // The page that has sent the lesson loads its receipt, which would cancel a click.
 	d.p.clickWhenLoaded("#teaching a.row")
 	d.p.awaitText(fmt.Sprintf("#seat-%d :checked + span", d.truant.ID), "Excused")
 }
