@@ -110,7 +110,7 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 	l, saw := &x.lesson, x.lesson.Listed(user)
 	look, isDuring := f.LookAtLesson(l.Slot, savedAt)
 	// Add nothing for a pupil who was removed from the lesson or erased, or who has no school at that time. A club's
-	// lesson says nothing about the school day either.
+	// lesson does not affect the school day either.
 	if saw == 0 || u.Erased || !isDuring || f.IsClub(look.Session.Day, l.GroupID) {
 		return nil
 	}

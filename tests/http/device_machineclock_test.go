@@ -43,7 +43,7 @@ func TestLinesOfASlowClockWaitForATimeCorrection(t *testing.T) {
 	} {
 		t.Run(fmt.Sprint(firmware), func(t *testing.T) {
 			w := newSlowWall(t, firmware)
-			w.wantNoProposal() // A repeated upload is no backlog, so the next line waits, too.
+			w.wantNoProposal() // A repeated upload is not a backlog, so the next line waits, too.
 			w.touch(monday, "06:55", "14")
 			w.wantChange(w.upload, counts{waiting: 2})
 
