@@ -50,6 +50,7 @@ func newPage(ctx context.Context, end context.CancelFunc, spec Spec) (*Page, err
 		call(p, log.Enable, cdp.Empty{}),
 		call(p, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true}),
 		p.SetDisplay(spec),
+		p.BeforeScripts(holdFrames),
 	)
 }
 
@@ -163,25 +164,6 @@ func (p *Page) ShiftClock(ahead time.Duration) error {
 
 // ClearCache empties the HTTP cache of the browser. The caches of service workers stay.
 func (p *Page) ClearCache() error { return call(p, network.ClearBrowserCache, cdp.Empty{}) }
-
-// SetOffline cuts or restores the network connection, also for the service worker.
-func (p *Page) SetOffline(offline bool) error {
-	type params struct {
-		network.EmulateNetworkConditionsByRuleParams
-		Offline bool `json:"offline"` // Chromium 148 requires it; later versions have it in each rule
-	}
-	emulate := cdp.Command[params, network.EmulateNetworkConditionsByRuleResult]{Method: network.CommandEmulateNetworkConditionsByRule}
-	rules := network.EmulateNetworkConditionsByRuleParams{
-		MatchedNetworkConditions:    []*network.Conditions{{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1}},
-		EmulateOfflineServiceWorker: &offline,
-	}
-	return errors.Join(
-		call(p, emulate, params{rules, offline}),
-		call(p, network.OverrideNetworkState, network.OverrideNetworkStateParams{
-			Offline: offline, DownloadThroughput: -1, UploadThroughput: -1,
-		}),
-	)
-}
 
 // BeforeScripts runs JavaScript code in each later document, before the document's own JavaScript.
 func (p *Page) BeforeScripts(script string) error {
