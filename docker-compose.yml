@@ -39,6 +39,7 @@ x-node: &node
     mysql: {condition: service_started}
   environment: &node-environment
     HADIR_DATA_DIR: /data
+    HADIR_BACKUP_DIR: /backups
     HADIR_MACHINE_ADDR: ":8090"
     HADIR_JOIN: node-1:7946,node-2:7946,node-3:7946
     HADIR_BOOTSTRAP_EXPECT: "3"
@@ -84,7 +85,8 @@ services:
     environment:
       <<: *node-environment
       HADIR_NODE_ID: node-1
-    volumes: ["node-1:/data"]
+    # The backups are in a folder of this machine, so that they outlive the volumes. deploy/backups.sh creates it.
+    volumes: ["node-1:/data", &backups "${HADIR_BACKUPS:-./backups}/nodes:/backups:z"]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.11"}
 
@@ -94,7 +96,7 @@ services:
     environment:
       <<: *node-environment
       HADIR_NODE_ID: node-2
-    volumes: ["node-2:/data"]
+    volumes: ["node-2:/data", *backups]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.12"}
 
@@ -104,7 +106,7 @@ services:
     environment:
       <<: *node-environment
       HADIR_NODE_ID: node-3
-    volumes: ["node-3:/data"]
+    volumes: ["node-3:/data", *backups]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.13"}
 

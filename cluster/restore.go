@@ -124,29 +124,7 @@ func (r *restorer) check(ctx context.Context) error {
 	if err := r.waitApplied(ctx, r.decided.Load()); err != nil {
 		return err
 	}
-	err := r.state.View(func(tx *store.ReadTx) error {
-		m := tx.Meta()
-		// A new cluster has epoch 1. A higher epoch means that it was restored or recovered before.
-		if m.Epoch > 1 || m.Records > 0 {
-			return fmt.Errorf("%w: it has %d check-ins and epoch %d: restore into a new cluster, with empty data directories",
-				ErrNotEmpty, m.Records, m.Epoch)
-		}
-		var found error
-		tx.Events(0, int(min(m.Seq, 1<<30)), func(seq uint64, event []byte) bool {
-			e, err := attendance.DecodeEvent(event)
-			switch {
-			case err != nil:
-				found = err
-			// Only the cluster's own events, audit notes and sign-outs may exist. The operator has to sign in to
-			// restore.
-			case e.Principal.Kind != attendance.SystemPrincipal && e.Type != attendance.AuditNoted && e.Type != attendance.SignedOut:
-				found = fmt.Errorf("%w: it was changed already (event %d, %s): restore into a new cluster, with empty data "+
-					"directories", ErrNotEmpty, seq, e.Type)
-			}
-			return found == nil
-		})
-		return found
-	})
+	err := r.state.View(CheckEmpty)
 	now := r.clock.Now()
 	for _, s := range r.servers() {
 		if err == nil && !s.self && !r.peers.get(s.target.ID).reachable(now) {
@@ -154,6 +132,32 @@ func (r *restorer) check(ctx context.Context) error {
 		}
 	}
 	return err
+}
+
+// CheckEmpty returns [ErrNotEmpty] unless the state is that of a new cluster, in which no user has changed anything.
+func CheckEmpty(tx *store.ReadTx) error {
+	const remedy = "restore into a new cluster, with empty data directories"
+	m := tx.Meta()
+	// A new cluster has epoch 1. A higher epoch means that it was restored or recovered before.
+	if m.Epoch > 1 || m.Records > 0 {
+		return fmt.Errorf("%w: it has %d check-ins and epoch %d: %s", ErrNotEmpty, m.Records, m.Epoch, remedy)
+	}
+
+	var found error
+	tx.Events(0, int(min(m.Seq, 1<<30)), func(seq uint64, event []byte) bool {
+		e, err := attendance.DecodeEvent(event)
+		if err != nil {
+			found = err
+			return false
+		}
+		// Only the cluster's own events, audit notes and sign-outs may exist. The operator has to sign in to restore.
+		isNote := e.Type == attendance.AuditNoted || e.Type == attendance.SignedOut
+		if e.Principal.Kind != attendance.SystemPrincipal && !isNote {
+			found = fmt.Errorf("%w: it was changed already (event %d, %s): %s", ErrNotEmpty, seq, e.Type, remedy)
+		}
+		return found == nil
+	})
+	return found
 }
 
 // prepared describes a snapshot file that contains a backup, rewritten for this cluster.

@@ -53,6 +53,7 @@ remedy() { # faults, COMPOSE…
 }
 
 up() {
+    sh deploy/backups.sh
     # These containers run as other users, and a clone made under umask 077 is readable only by its owner.
     # Other files in these folders, such as a token, keep their permissions.
     find deploy/nginx deploy/prometheus deploy/grafana/* -user "$(id -u)" ! -perm -444 \
@@ -81,8 +82,10 @@ down() {
     "$@" --profile '*' down --remove-orphans
 }
 
-# The base images come first, so that the next make docker builds on them.
+# The base images come first, so that the next make docker builds on them. An upgrade begins here, and replaces the
+# nodes before it runs up, so their folder for backups must exist by then.
 pull() {
+    sh deploy/backups.sh
     sed -n 's/^FROM \(--[^ ]* \)*\([^ ]*\).*/\2/p' Dockerfile | xargs -n 1 docker pull
     services=$("$@" config --services)
     # shellcheck disable=SC2046 # Each service is an argument.

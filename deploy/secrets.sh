@@ -79,3 +79,4 @@ if [ ! -e "$dir/tls/server.crt" ] || [ $# -gt 0 ]; then
 fi
 
 [ -e .env ] || { umask 022 && sed "s|^HADIR_SECRETS=.*|HADIR_SECRETS=${HADIR_SECRETS:-./secrets}|" .env.example >.env && echo "made .env"; }
+sh deploy/backups.sh

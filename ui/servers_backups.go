@@ -10,8 +10,6 @@ type Backups struct {
 	Inputs
 	// Refused is why the folder or the file that the user has named in a form cannot be used.
 	Refused string
-	// Nightly reports whether nightly backups are on.
-	Nightly bool
 	// Overdue names the servers whose backup is overdue.
 	Overdue  []string
 	OneDisk  bool // the only recent backup is on the disk of the data

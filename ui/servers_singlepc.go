@@ -21,8 +21,7 @@ type SinglePC struct {
 	IsBackupApart bool
 	// NoGate reports whether the school takes attendance only by roll call. An old LastCheckIn is then no sign of
 	// trouble.
-	NoGate    bool
-	IsNightly bool
+	NoGate bool
 	// Free is the free space on the disk. It is 0 if that is unknown.
 	Free    Bytes
 	Machine time.Time // what the clock of the PC shows

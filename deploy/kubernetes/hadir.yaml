@@ -15,6 +15,8 @@
 # The ingress terminates TLS and sets X-Forwarded-For. It may retry only
 # the requests that docs/operate/load-balancer.md lists.
 #
+# Each node writes its nightly backups to its own volume. Download one now and then.
+#
 # Attendance machines upload to the Service hadir-machines. Write their network in
 # both places that have 192.168.20.0/24, or delete that Service if there are none.
 apiVersion: v1

@@ -315,10 +315,7 @@ func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) 
 
 	oldest := slices.MinFunc(answering, func(a, b ui.BackupServer) int { return a.Good.Compare(b.Good) })
 	last := lang.Text("stand.last_backup", lang.When(oldest.Good, now))
-	switch {
-	case !d.Nightly:
-		return ui.Trouble(last, lang.Text("stand.not_nightly")), nil
-	case d.OneDisk:
+	if d.OneDisk {
 		return ui.Trouble(last, lang.Text("stand.one_disk")), nil
 	}
 	return ui.Fine(last), nil

@@ -29,7 +29,7 @@ var remedies = map[string]string{
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"job_failed": queuePath, "export_refused": queuePath, "export_stopped": exportPath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
-	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_backup": backupsPath, "no_sheet": sheetPath,
+	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_sheet": sheetPath,
 	"certificate_ends": addressPath, "certificate_ended": addressPath, "no_certificate": addressPath,
 	"port_lost": addressPath, "port_denied": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
@@ -41,9 +41,7 @@ var remedies = map[string]string{
 }
 
 // fixingSteps maps the findings that every new school has to the setup steps that fix them.
-var fixingSteps = map[string]string{
-	"no_backup": health.BackupStep, "same_disk": health.BackupStep, "no_sheet": health.SheetStep,
-}
+var fixingSteps = map[string]string{"same_disk": health.BackupStep, "no_sheet": health.SheetStep}
 
 const (
 	hostedHelp = "/guide/hosted"

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/access"
@@ -24,7 +23,6 @@ func (s *Site) backupsRoutes() []auth.Route {
 		get(backupsPath, access.Admins, p.show),
 		part(backupsPath+"/servers", access.Admins, p.part("backupservers")),
 		post(backupsPath+"/now", access.Admins, p.form(s.backUp)),
-		post(backupsPath+"/nightly", access.Admins, p.form(s.setNightly)).AboutMachine(),
 		post(backupsPath+"/folder", access.Admins, p.form(s.chooseFolder)).AboutMachine(),
 		post(backupsPath+"/file", access.Admins, p.form(s.downloadBackup)),
 		get(sheetPath, access.Admins, sheet.show),
@@ -40,7 +38,7 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 		if err != nil {
 			return err
 		}
-		d.Nightly, d.Overdue = sum.Nightly, sum.Overdue
+		d.Overdue = sum.Overdue
 		d.Sheet, d.OldSheet = sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart // The loss of one disk would destroy the data and all recent backups.
 		for _, report := range reports {
@@ -101,18 +99,6 @@ func (s *Site) backUp(r *request, _ *form, _ *ui.Backups) (next, error) {
 	return done(backupsPath, "backup_started"), s.Backups.BackUp(r.Context(), r.Caller)
 }
 
-func (s *Site) setNightly(r *request, in *form, _ *ui.Backups) (next, error) {
-	choice := in.text("nightly")
-	if choice != "on" && choice != "off" {
-		return nil, invalid.New("nightly", invalid.Malformed)
-	}
-	then := done(backupsPath, "nightly_off")
-	if choice == "on" {
-		then = done(backupsPath, "nightly_on")
-	}
-	return then, s.Backups.SetNightly(r.Context(), r.Caller, in.keyFor(choice), choice == "on")
-}
-
 // explainFault shows a backup.Fault, a problem with a node's backup folder, on the page. It returns any other error
 // unchanged.
 func (s *Site) explainFault(err error, d *ui.Backups) (next, error) {
@@ -153,14 +139,14 @@ func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error)
 	return attachment{name, "application/octet-stream", size, content}.send, nil
 }
 
-// backupProgress reports a step of the setup checklist. It is done if nightly backups are on, and a recent backup would
-// survive the loss of any one disk.
+// backupProgress reports a step of the setup checklist. It is done if a recent backup would survive the loss of any one
+// disk.
 func (s *Site) backupProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
 	if err != nil {
 		return checklist.Progress{}, err
 	}
-	return checklist.Progress{Done: sum.Nightly && sum.Apart}, nil
+	return checklist.Progress{Done: sum.Apart}, nil
 }
 
 // sheetProgress reports a step of the setup checklist. It is done if a recovery sheet with the current key was shown,

@@ -76,8 +76,7 @@ func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	return nil
 }
 
-// readPCState reads the last check-in, and whether nightly backups are on. It returns the school's time zone, or UTC
-// if that cannot be read.
+// readPCState reads the last check-in. It returns the school's time zone, or UTC if that cannot be read.
 func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 	zone := utc
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
@@ -91,9 +90,7 @@ func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 		if len(last) > 0 {
 			d.LastCheckIn = zone.local(last[0].At)
 		}
-
-		d.IsNightly, err = s.Backups.Nightly(tx)
-		return err
+		return nil
 	})
 	return zone, err
 }
@@ -144,7 +141,7 @@ func checkOfClock(t siteclock.Status) ui.Check {
 	return ui.Check{State: "unchecked", Tone: "plain"}
 }
 
-// fillBackup describes the backups. They are good if the last one is recent and on another disk, and more will follow.
+// fillBackup describes the backups. They are good if the last one is recent and on another disk.
 func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
 	// If the first finding is about backups, add the cause.
 	if len(d.Findings) > 0 && (d.Findings[0].Key == "pc_backup" || d.Findings[0].Key == "pc_backup_failed") {
@@ -156,7 +153,7 @@ func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
 
 	d.LastBackup, d.IsBackupApart = b.Good, !b.SameDisk
 	d.Backup = checkOfBackup(b, d.Now, d.IsTimeKnown)
-	if d.Backup.State == "made" && (b.SameDisk || !d.IsNightly) {
+	if d.Backup.State == "made" && b.SameDisk {
 		d.Backup.Tone = "warn"
 	}
 }

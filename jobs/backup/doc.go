@@ -7,7 +7,8 @@
 //
 //   - A backup is written with the suffix .part. It is renamed only after it has been synced, read back, and
 //     validated as for a restore. It counts as good only after it has also been synced under its final name.
-//   - A node reads and deletes only regular files whose names contain its node name and its cluster id.
+//   - A node reads and deletes only regular files whose names contain its node name and its cluster id. It moves
+//     any backup from its own data directory to Config.Dir.
 //   - Old backups are deleted only after the new backup has its final name, and the new backup is always kept. As an
 //     exception, if the disk is too full for the new backup, the oldest backups are deleted first, provided that this
 //     frees enough space. The [Latest] most recent good backups are never deleted for that purpose.

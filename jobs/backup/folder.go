@@ -60,8 +60,8 @@ type folder struct {
 	zone  *time.Location // time zone of the file names
 }
 
-// inDefault returns the default folder of the same owner.
-func (f folder) inDefault(dataDir string) folder {
+// besideData returns the same owner's folder in the data directory.
+func (f folder) besideData(dataDir string) folder {
 	f.dir = filepath.Join(dataDir, DefaultFolder)
 	return f
 }
@@ -84,7 +84,9 @@ func (f folder) write(at time.Time, fill func(io.Writer) error, check func(io.Re
 		return err
 	}
 	path := filepath.Join(f.dir, f.nameAt(at))
-	part, err := os.OpenFile(path+partSuffix, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600)
+	// The group may read the file, so that the owner of a folder that is mounted into a container can copy it. The
+	// folders that hadir creates admit no group.
+	part, err := os.OpenFile(path+partSuffix, os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o640)
 	if err != nil {
 		return err
 	}

@@ -61,6 +61,9 @@ type Config struct {
 	Rand    io.Reader
 	Log     *slog.Logger
 	DataDir string
+	// Dir is the default folder, which applies until an administrator chooses another. If Dir is "", the default is
+	// DefaultFolder in DataDir. Several nodes may share Dir.
+	Dir string
 	// Version is the version of this binary.
 	Version string
 	// Key encrypts the backups.
@@ -69,8 +72,9 @@ type Config struct {
 	MinFree uint64
 	// Free returns the free space of a directory's disk in bytes, like datadir.Free.
 	Free func(dir string) (uint64, error)
-	// Nightly reports whether nightly backups are switched on in the replicated state.
-	Nightly func(*store.ReadTx) (bool, error)
+	// IsLive reports whether the state is that of a school in use. Any other state gets backups only on request, and
+	// never in Dir.
+	IsLive func(*store.ReadTx) (bool, error)
 	// Offset moves the nightly backup away from Hour, so that the schools on one machine take turns.
 	Offset time.Duration
 
@@ -79,7 +83,7 @@ type Config struct {
 
 // Result describes a node's last good backup and its last attempt.
 type Result struct {
-	Since time.Time `json:"since,omitzero"` // when nightly backups were switched on; zero while they are off
+	Since time.Time `json:"since,omitzero"` // when nightly backups began; zero unless Config.IsLive
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
 	History  string    `json:"history,omitempty"`  // that backup's cluster id and epoch; a restore changes it
@@ -105,7 +109,7 @@ func (r Result) IsPending(now time.Time) bool {
 	return !r.Since.IsZero() && r.Fault == "" && (r.Untried || now.Sub(r.Begun).Abs() < retryAfter)
 }
 
-// Age returns how long a node has been without a backup while nightly ones were on.
+// Age returns how long a node has been without a backup since nightly backups began.
 func (r Result) Age(now time.Time) time.Duration {
 	if r.Since.IsZero() {
 		return 0
@@ -158,13 +162,23 @@ func New(c Config) (*Keeper, error) {
 	if c.DataDir, err = filepath.Abs(c.DataDir); err != nil {
 		return nil, err
 	}
+	if c.Dir != "" {
+		if c.Dir, err = filepath.Abs(c.Dir); err != nil {
+			return nil, err
+		}
+	}
 	k := &Keeper{cfg: c, wake: make(chan struct{}, 1)}
 	k.record, err = readRecord(c.DataDir)
 	if err != nil {
 		// Check-ins matter more than this setting, so the node starts.
 		c.Log.Error("cannot read the backup folder's setting: choose the folder again on the page", "error", err)
 	}
-	k.record.Version = c.Version // stored with the next result
+	// Store the version at once, so that the next start does not look like an upgrade. An unreadable record stays.
+	isNewVersion := k.record.Version != c.Version
+	k.record.Version = c.Version
+	if isNewVersion && err == nil {
+		k.store(k.record)
+	}
 	k.publish()
 	c.Cluster.Answer(question, k.answer)
 	return k, nil
@@ -178,6 +192,9 @@ func (k *Keeper) Run(ctx context.Context) {
 		due, err := k.isDue(ctx)
 		if err != nil && ctx.Err() == nil {
 			k.cfg.Log.Warn("cannot read whether a backup is due", "error", err)
+		}
+		if pause == startDelay { // The Backups page lists the backup from before an upgrade only once it is moved.
+			k.gather(ctx)
 		}
 		now := k.cfg.Clock.Now()
 		due = due && (tried.IsZero() || now.Sub(tried).Abs() >= retryAfter)
@@ -215,14 +232,14 @@ func (k *Keeper) want() <-chan struct{} {
 	return k.wanted
 }
 
-// isDue reports whether nightly backups are on, and this night's backup is missing. A backup that was made without a
+// isDue reports whether the state is live, and this night's backup is missing. A backup that was made without a
 // leader is repeated once there is a leader. isDue also updates Result.Since, and resets times that lie in the future.
 func (k *Keeper) isDue(ctx context.Context) (bool, error) {
-	var on bool
+	var isLive bool
 	var zone attendance.Zone
 	_, err := k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		zone = tx.Params().Zone
-		on, err = k.cfg.Nightly(tx)
+		isLive, err = k.cfg.IsLive(tx)
 		return err
 	})
 	if err != nil {
@@ -230,12 +247,12 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 	}
 
 	now, last := k.cfg.Clock.Now(), k.current().Result
-	// Since must be set exactly while nightly backups are on. Correct it if they were just switched on or off, or if
-	// the clock was ahead when it was set.
-	if on == last.Since.IsZero() || last.Since.After(now) {
+	// Since must be set exactly while the state is live. Correct it if that has just changed, or if the clock was
+	// ahead when it was set.
+	if isLive == last.Since.IsZero() || last.Since.After(now) {
 		k.updateResult(func(r *Result) {
 			r.Since = time.Time{}
-			if on {
+			if isLive {
 				r.Since = now
 			}
 		})
@@ -252,7 +269,7 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 	// A backup from before a restore has another History, and does not count.
 	status := k.cfg.Cluster.Status()
 	done := last.History == status.History() && night(last.Good) == night(now) && last.Fault == ""
-	return on && (!done || last.Alone && status.Leader != ""), nil
+	return isLive && (!done || last.Alone && status.Leader != ""), nil
 }
 
 // attempt makes a backup and records the result.
@@ -290,6 +307,7 @@ func (k *Keeper) attempt(ctx context.Context) {
 	}
 
 	k.cfg.Log.Info("backup created", "file", filepath.Join(f.dir, file.Name), "seq", h.Seq)
+	k.gather(ctx)
 	if err := k.thin(f, began); err != nil {
 		k.cfg.Log.Warn("cannot delete old backups", "error", err)
 	}
@@ -303,15 +321,21 @@ func (k *Keeper) attempt(ctx context.Context) {
 	})
 }
 
-// folder returns the present folder of this node.
+// folder returns the present folder of this node. If only the folder is unusable, its dir is set despite the error.
 func (k *Keeper) folder(ctx context.Context) (f folder, err error) {
-	_, err = k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		f = folderOf(tx, k.cfg.Cluster.Name(), k.cfg.Clock.Now())
-		return nil
+	var isLive bool
+	_, err = k.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		f = folderOf(tx, k.cfg.Cluster.Name(), k.cfg.Clock.Now()).besideData(k.cfg.DataDir)
+		isLive, err = k.cfg.IsLive(tx)
+		return err
 	})
-	if err == nil {
-		f.dir, err = k.current().Place.find(k.cfg.DataDir)
+	if err != nil {
+		return f, err
 	}
+	if isLive && k.cfg.Dir != "" {
+		f.dir = k.cfg.Dir
+	}
+	f.dir, err = k.current().Place.find(f.dir)
 	return f, err
 }
 
@@ -326,15 +350,14 @@ func (k *Keeper) write(ctx context.Context, f folder, at time.Time) (store.Heade
 	return snapshot.Header, k.cfg.write(ctx, f, at, snapshot, snapshot.Release)
 }
 
-// thin deletes the old backups that f need not keep; see surplus. If f is a chosen folder, thin also deletes the
-// backups in the default folder that are older than Months months. It deletes nothing while the cluster's time may be
-// wrong.
+// thin deletes the old backups that f need not keep; see surplus. It also deletes the backups that have remained in
+// the data directory for Months months. It deletes nothing while the cluster's time may be wrong.
 func (k *Keeper) thin(f folder, now time.Time) error {
 	if !k.cfg.Cluster.Status().Time.IsSettled() {
 		return nil
 	}
 	err := f.remove(func(files []File) []File { return surplus(files, now) })
-	former := f.inDefault(k.cfg.DataDir)
+	former := f.besideData(k.cfg.DataDir)
 	if err != nil || former.dir == f.dir {
 		return err
 	}
@@ -400,6 +423,11 @@ func (k *Keeper) updateResult(change func(*Result)) {
 	change(&r.Result)
 	k.set(r)
 	k.publish()
+	k.store(r)
+}
+
+// store writes the record to its file. It only logs a failure, because the next result is stored again.
+func (k *Keeper) store(r record) {
 	if err := datadir.WriteMarker(k.cfg.DataDir, recordName, r); err != nil {
 		k.cfg.Log.Warn("cannot store the result of a backup", "error", err)
 	}

@@ -62,7 +62,7 @@ func (n *node) start() {
 	c := Config{
 		Cluster: n, Clock: clock.System{}, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), DataDir: n.dir,
 		Key: testKey, MinFree: 256 << 20, Free: func(string) (uint64, error) { return n.free.Load(), nil },
-		Nightly: func(*store.ReadTx) (bool, error) { return !n.off.Load(), nil },
+		IsLive: func(*store.ReadTx) (bool, error) { return !n.off.Load(), nil },
 	}
 	if n.change != nil {
 		n.change(&c)
@@ -215,7 +215,7 @@ func TestBackupFromTheFutureHidesNoFailure(t *testing.T) {
 	})
 }
 
-func TestNothingIsWrittenUntilBackupsAreOn(t *testing.T) {
+func TestNothingIsWrittenUntilTheStateIsLive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := startNode(t, "n1")
 		n.off.Store(true)
@@ -456,6 +456,28 @@ func TestBackupBeforeAnUpgradeIsTheNewestUnderAnyClock(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestUpgradeBacksUpANodeThatNeverMadeABackup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.stop()
+		must(t, n.state.Close())
+		next := n.cfg
+		next.Version = "next"
+		for i, isLive := range []bool{false, true} {
+			n.off.Store(!isLive)
+			must(t, BeforeUpgrade(t.Context(), next, "n1"))
+			files, err := filepath.Glob(filepath.Join(n.dir, DefaultFolder, "*.backup"))
+			if err != nil || len(files) != i {
+				t.Errorf("live %v: backups %q, %v", isLive, files, err)
+			}
+		}
+
+		var err error
+		n.state, err = store.OpenState(filepath.Join(n.dir, "state.db"), store.Options{})
+		must(t, err)
+	})
 }
 
 func TestOffsetMovesTheNightlyBackup(t *testing.T) {

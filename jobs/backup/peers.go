@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -258,11 +257,11 @@ func (k *Keeper) report(ctx context.Context) Report {
 	r := Report{Result: k.record.result(), Dir: k.record.Place.Dir, Running: k.running || k.wanted != nil}
 	k.mu.Unlock()
 	r.Node, r.Key = k.cfg.Cluster.Name(), store.FingerprintOf(k.cfg.Key)
-	if r.Dir == "" {
-		r.Dir, r.Default = filepath.Join(k.cfg.DataDir, DefaultFolder), true
-	}
 
 	f, err := k.folder(ctx)
+	if r.Dir == "" {
+		r.Dir, r.Default = f.dir, true
+	}
 	if err == nil {
 		r.Files, err = f.list()
 	}

@@ -30,10 +30,9 @@ type place struct {
 }
 
 // find returns the directory of a place, or ErrMissing if its marker is missing. It creates only the default folder.
-func (p place) find(dataDir string) (string, error) {
+func (p place) find(defaultDir string) (string, error) {
 	if p.Dir == "" {
-		dir := filepath.Join(dataDir, DefaultFolder)
-		return dir, os.MkdirAll(dir, 0o700)
+		return defaultDir, os.MkdirAll(defaultDir, 0o700)
 	}
 	_, err := os.Lstat(filepath.Join(p.Dir, p.Mark))
 	if errors.Is(err, fs.ErrNotExist) {

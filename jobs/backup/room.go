@@ -76,9 +76,9 @@ func (c Config) onOneVolume(a, b string) bool {
 }
 
 // dispensable returns the backups that may be deleted to make room, oldest first. These are the good backups in f and
-// in the default folder, except the Latest newest ones in each.
+// in the data directory, except the Latest newest ones in each.
 func (c Config) dispensable(f folder, now time.Time) (all []Found) {
-	for _, f := range slices.Compact([]folder{f, f.inDefault(c.DataDir)}) {
+	for _, f := range slices.Compact([]folder{f, f.besideData(c.DataDir)}) {
 		files, err := f.list()
 		if err != nil && !errors.Is(err, fs.ErrNotExist) { // the default folder may never have been used
 			c.Log.Warn("cannot list old backups", "error", err)

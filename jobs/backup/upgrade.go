@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -14,39 +15,39 @@ import (
 )
 
 // BeforeUpgrade backs up the state of a stopped node before a new version of hadir changes it, so that the previous
-// version can restore the backup. It does nothing if nightly backups are off or the version is unchanged. It uses the
-// default folder, because a chosen disk may hang, and the node accepts no check-ins until this backup is done. It needs
-// neither c.Cluster nor c.Nightly.
+// version can restore the backup. It does nothing if the version is unchanged, or if the state is not live. It uses
+// the folder in the data directory, because another disk may hang, and the node accepts no check-ins until this backup
+// is done. It does not need c.Cluster.
 func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	r, _ := readRecord(c.DataDir) // New reports a record that cannot be read
-	// Since is zero while nightly backups are off.
-	if r.Version == c.Version || r.Result.Since.IsZero() {
+	if r.Version == c.Version {
 		return nil
-	}
-	dir, err := place{}.find(c.DataDir)
-	if err != nil {
-		return err
 	}
 
 	state := filepath.Join(c.DataDir, datadir.State)
-	err = store.InspectSnapshot(state, func(tx *store.ReadTx, snapshot *store.Snapshot) error {
-		// The stored times are the state's latest time, the last backup, and when nightly backups were switched on.
+	err := store.InspectSnapshot(state, func(tx *store.ReadTx, snapshot *store.Snapshot) error {
+		if isLive, err := c.IsLive(tx); err != nil || !isLive {
+			return err
+		}
+		// The stored times are the state's latest time, the last backup, and when nightly backups began.
 		now := plausible(c.Clock.Now(), tx.Meta().Clock.Time(), r.Result.Good, r.Result.Since)
-		f := folderOf(tx, node, now)
-		f.dir = dir
+		f := folderOf(tx, node, now).besideData(c.DataDir)
+		if err := os.MkdirAll(f.dir, 0o700); err != nil {
+			return err
+		}
 		if err := c.write(ctx, f, now, snapshot, func() {}); err != nil {
 			return err
 		}
-		c.Log.Info("backup created before the upgrade", "file", filepath.Join(dir, f.nameAt(now)))
-		return nil
-	})
-	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a state that is rebuilt has no file yet
-		return err
-	}
+		c.Log.Info("backup created before the upgrade", "file", filepath.Join(f.dir, f.nameAt(now)))
 
-	// Record the version at once. Otherwise a node that fails at every start would fill the disk with backups.
-	r.Version = c.Version
-	return datadir.WriteMarker(c.DataDir, recordName, r)
+		// Record the version at once. Otherwise a node that fails at every start would fill the disk with backups.
+		r.Version = c.Version
+		return datadir.WriteMarker(c.DataDir, recordName, r)
+	})
+	if errors.Is(err, fs.ErrNotExist) { // A new node, or one whose state is rebuilt, has no file yet.
+		return nil
+	}
+	return err
 }
 
 // plausible returns the time for a backup's name at startup, when the machine's clock may be wrong. That is the clock's

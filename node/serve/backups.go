@@ -8,6 +8,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/httpapi/metrics"
 	"github.com/hadir-school/hadir/internal/clock"
@@ -26,8 +27,21 @@ const backupStopTime = 300 * time.Millisecond
 func (n *running) backupConfig(c clock.Clock, key []byte) backup.Config {
 	return backup.Config{
 		Clock: c, Rand: rand.Reader, Log: n.log, DataDir: n.DataDir, Version: n.proc.Version, Key: key,
-		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free,
+		MinFree: uint64(n.MinFreeMiB) << 20, Free: datadir.Free, Dir: n.BackupDir, IsLive: isLive,
 	}
+}
+
+// isLive implements backup.Config.IsLive. A new cluster that awaits a restore is not live, and neither is a restored
+// copy that awaits confirmation. Their backups would have new dates, and be mistaken for the school's newest.
+func isLive(tx *store.ReadTx) (bool, error) {
+	if err := cluster.CheckEmpty(tx); !errors.Is(err, cluster.ErrNotEmpty) {
+		return false, err
+	}
+	isCopy, err := backups.IsCopy(tx)
+	if err != nil {
+		return false, err
+	}
+	return !isCopy && founded(tx), nil
 }
 
 // backUpBeforeUpgrade backs up the state if this start upgrades the node. It only logs a failure, because accepting
@@ -44,11 +58,7 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 
 // newBackups creates n.keeper, which makes this node's backups, and returns the backup service for the HTTP API.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
-	// Nightly backups are on by default for a node that was configured through the setup, and always on for a school
-	// that hadir host runs.
-	b := &backups.Backups{
-		Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != "", IsSample: n.Demo || n.sample != nil,
-	}
+	b := &backups.Backups{Log: n.log, IsSample: n.Demo || n.sample != nil}
 	// Offer each cluster key for the printed recovery sheet, unless the node uses the public development key.
 	if !n.keys.Insecure() {
 		for i, groups := range n.keys.Paper() {
@@ -59,14 +69,6 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 
 	config := n.backupConfig(n.clock, keys[0])
 	config.Cluster, config.Offset = n.node, n.backupOffset()
-	config.Nightly = func(tx *store.ReadTx) (bool, error) {
-		// A restored backup that awaits confirmation gets no nightly backups. They would contain old data under new
-		// dates, and the next restore would mistake them for the newest.
-		isCopy, errCopy := backups.IsCopy(tx)
-		on, err := b.Nightly(tx)
-		// A cluster that is still being created has nothing to back up.
-		return on && !isCopy && founded(tx), errors.Join(errCopy, err)
-	}
 	var err error
 	n.keeper, err = backup.New(config)
 	if err != nil {
@@ -99,8 +101,8 @@ func (n *running) backupCollector() collector {
 			to <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, value)
 		}
 		r := n.keeper.Result()
-		send("nightly", "1 if this node makes nightly backups.", gaugeOf(!r.Since.IsZero()))
-		send("age_seconds", "Time without a backup on this node while nightly backups were on.",
+		send("nightly", "0 while the school is empty or a restored copy, else 1.", gaugeOf(!r.Since.IsZero()))
+		send("age_seconds", "Time without a backup on this node while nightly backups were due.",
 			r.Age(n.clock.Now()).Seconds())
 		send("failed", "1 if the last backup of this node failed.", gaugeOf(r.Fault != ""))
 	}

@@ -36,6 +36,7 @@ const RedisHelp = "Redis for second copies of queued check-ins, for jobs, and fo
 type Options struct {
 	NodeID            string        `help:"Name of this node, unique in the cluster." default:"${hostname}"`
 	DataDir           string        `help:"Directory for the data of this node." default:"./data"`
+	BackupDir         string        `help:"Default folder for backups. Default: backups in --data-dir." placeholder:"DIR"`
 	HTTPAddr          string        `help:"Address of the pages and the API. Hosted: or unix:PATH." default:":8080"`
 	HTTPAdvertise     string        `help:"URL at which people reach this node. Default: --http-addr with the host name." placeholder:"URL"`
 	MachineAddr       string        `help:"Address for attendance machines (ZKTeco ADMS), such as :8090. It is plain HTTP without a secret: let only the machines reach it. Default: none." placeholder:"HOST:PORT"`
@@ -125,6 +126,9 @@ func (o Options) resolve(hostname string) (*settings, error) {
 	p := &settings{Options: o}
 	if err := errors.Join(p.checkAddrs(), p.readKey(), p.readRedis()); err != nil {
 		return nil, err
+	}
+	if o.BackupDir != "" && o.Hosted != "" {
+		return nil, &UsageError{"--backup-dir does not work with --hosted: hadir host copies the backups from --data-dir"}
 	}
 	var err error
 	if p.host, err = o.ownHost(hostname); err != nil {

@@ -138,6 +138,33 @@ func TestUpMakesOnlyTheMountedFilesOfAPrivateCloneReadable(t *testing.T) {
 	}))
 }
 
+func TestNodesCanWriteToABackupFolderThatOthersCannotEnter(t *testing.T) {
+	for _, node := range nodes {
+		s := compose(t).Services[node]
+		mount := "${HADIR_BACKUPS:-./backups}/nodes:" + s.Environment["HADIR_BACKUP_DIR"] + ":z"
+		if !slices.Contains(s.Volumes, mount) {
+			t.Errorf("%s mounts %q, want %q", node, s.Volumes, mount)
+		}
+	}
+
+	for _, tc := range []struct{ target, setting, dir string }{
+		{"up", "", "backups"},
+		{"pull", "HADIR_BACKUPS=\"./other disk\"\n", "other disk"},
+	} {
+		c := newFakeInstallation(t, `"config --services") echo mysql ;;`)
+		c.write(".env", releasedEnv+tc.setting)
+		_, err := c.make(tc.target)
+		must(t, err)
+		for dir, want := range map[string]fs.FileMode{tc.dir: 0o700, tc.dir + "/nodes": fs.ModeSetgid | 0o777} {
+			info, err := os.Stat(filepath.Join(c.dir, dir))
+			must(t, err)
+			if got := info.Mode() &^ fs.ModeDir; got != want {
+				t.Errorf("make %s: %s has the mode %v, want %v", tc.target, dir, got, want)
+			}
+		}
+	}
+}
+
 func TestPullGetsEveryImageThatIsNotBuiltHere(t *testing.T) {
 	c := newFakeInstallation(t, `"config --services") printf '%s\n' mysql node-1 node-2 nginx grafana ;;`)
 	_, err := c.make("pull")

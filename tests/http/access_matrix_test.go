@@ -578,7 +578,6 @@ var probes = map[string]probe{
 	"POST /admin/restored/done":     button("", ""),
 	"POST /admin/restored":          button("", ""),
 	"POST /admin/backups/now":       button("", ""),
-	"POST /admin/backups/nightly":   button("", "nightly=on"),
 	"POST /admin/backups/folder":    button("", "node=n1&dir=/mnt/usb"),
 	"POST /admin/backups/file":      button("", "node=n1&file="+backupName),
 	"POST /admin/address/authority": button("", "version=7&current_password="+testPassword),

@@ -244,7 +244,6 @@ func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
 	t.Parallel()
 	k := &fakeKeeper{}
 	w := newWorld(t, withoutDemo, func(c *httpapi.Config) { c.Backups = newBackups(k) })
-	w.config.Backups.ByDefault = true
 	result := backup.Result{Good: clocktest.Start, SameDisk: true, Fault: backup.ErrMissing}
 	k.set(nil, backup.Report{Node: "n1", Result: result})
 

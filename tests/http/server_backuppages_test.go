@@ -129,11 +129,10 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 	}
 	k.set(nil, good, backup.Report{Node: "n3", Unlisted: backup.ErrNoAnswer})
 	const oneDisk = "only on the same disk as the data"
-	w.englishPage(backupsPage, "Nightly backups are off", oneDisk, "made and checked", "is not responding", "12 MB",
+	w.englishPage(backupsPage, oneDisk, "made and checked", "is not responding", "12 MB",
 		"23 November 2026, 06:58", "Use the disk /media/USB · 16 GB free", "needs the sheet with key 0200000000000000",
 		"erased stay in older backups for up to 12 months", "sheet is not printed yet")
 
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=on"), backupsPage, "nightly_on")
 	w.englishPage("/admin/checklist", `id="step-backup" data-state="open"`)
 	second := good
 	second.Node = "n2"
@@ -181,7 +180,6 @@ func TestBackupsPageEvaluatesWhatItLists(t *testing.T) {
 func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 	t.Parallel()
 	w, k := withKeeper(t)
-	w.config.Backups.ByDefault = true
 	const warning = "No backup for two days or more on server n2."
 	result := backup.Result{Since: clocktest.Start.AddDate(0, -1, 0), Good: clocktest.Start.AddDate(0, 0, -1)}
 	k.set(nil, backup.Report{Node: "n2", Result: result})
@@ -191,15 +189,11 @@ func TestAdministratorsAreWarnedAfterTwoDaysWithoutBackup(t *testing.T) {
 	k.set(nil, backup.Report{Node: "n2", Result: result})
 	w.englishPage("/admin", warning)
 	w.englishPage(backupsPage, warning)
-
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
-	wantAbsent(t, w.englishPage("/admin"), warning)
 }
 
 func TestServerThatWasOffGetsTimeForItsBackup(t *testing.T) {
 	t.Parallel()
 	w, k := withKeeper(t)
-	w.config.Backups.ByDefault = true
 	const warning = "No backup for two days"
 	result := backup.Result{Since: clocktest.Start.AddDate(0, -1, 0), Good: clocktest.Start.AddDate(0, 0, -3)}
 	result.Untried = true
@@ -296,7 +290,6 @@ func (w *world) markSheetPrinted() {
 func TestHomeIsWellOnlyIfTheSchoolCouldBeRestored(t *testing.T) {
 	t.Parallel()
 	w, k := withKeeper(t)
-	w.config.Backups.ByDefault = true
 	wantWarning := func(key string, r backup.Result) {
 		t.Helper()
 		k.set(nil, backup.Report{Node: "n1", Result: r})
@@ -305,24 +298,18 @@ func TestHomeIsWellOnlyIfTheSchoolCouldBeRestored(t *testing.T) {
 
 	wantWarning("no_sheet", backup.Result{Good: clocktest.Start})
 	w.markSheetPrinted()
-	wantAbsent(t, w.englishPage("/admin"), "no_sheet", "same_disk", "backup_failed", "no_backup")
+	wantAbsent(t, w.englishPage("/admin"), "no_sheet", "same_disk", "backup_failed")
 	wantWarning("same_disk", backup.Result{Good: clocktest.Start, SameDisk: true})
 	wantWarning("backup_failed", backup.Result{Good: clocktest.Start, Fault: backup.ErrMissing})
-	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
-	wantWarning("no_backup", backup.Result{})
 }
 
-func TestClusterWithoutBackupsIsWarnedOnceItIsInUse(t *testing.T) {
+func TestRemindersBeginWithTheFirstBackupOfARealSchool(t *testing.T) {
 	t.Parallel()
-	w, _ := withKeeper(t)
-	wantAbsent(t, w.englishPage("/admin"), "no_backup", "no_sheet")
+	w, k := withKeeper(t)
+	wantAbsent(t, w.englishPage("/admin"), "same_disk", "no_sheet")
 
-	for _, user := range []int{adminID, teacherID, aniID} {
-		for _, body := range []string{`{"type":"in"}`, `{"type":"out"}`} {
-			w.want(w.do(user, "POST", "/api/v1/checkins", body), http.StatusCreated, "")
-		}
-	}
-	w.englishPage("/admin", "no_backup", "no_sheet")
+	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
+	w.englishPage("/admin", "same_disk", "no_sheet")
 	w.config.Backups.IsSample = true
-	wantAbsent(t, w.englishPage("/admin"), "no_backup", "no_sheet")
+	wantAbsent(t, w.englishPage("/admin"), "same_disk", "no_sheet")
 }

@@ -49,7 +49,6 @@ func (w *world) hosted(h hosting.Hosting) *world {
 	c.Hosting, c.Metrics = h, nil
 	c.Demo, c.Accounts = nil, nil
 	c.Watcher, c.Backups = newWatch(w.node), newBackups(keeper)
-	c.Backups.IsAlwaysOn = true
 	c.Address = domain.Service{Keys: itemKeys, Report: func() domain.Served { return domain.Served{Proxy: h.URL} }}
 	api, err := httpapi.New(c)
 	if err != nil {
@@ -307,12 +306,8 @@ func TestProblemOfTheMachineGoesToTheOperator(t *testing.T) {
 func TestHostedSchoolKeepsWhatItNeedsToLeave(t *testing.T) {
 	t.Parallel()
 	own, _ := withKeeper(t)
-	own.wantPage(own.englishForm("/admin/backups/nightly", "nightly=off&key=018f0000-0000-7000-8000-000000000001"),
-		http.StatusSeeOther)
-	own.englishPage("/admin/backups", "Nightly backups are off")
-
 	w := own.hosted(smp1)
-	w.englishPage("/admin/backups", "cannot be switched off", "after the last copied backup", smp1.Operator,
+	w.englishPage("/admin/backups", "makes backups automatically", "after the last copied backup", smp1.Operator,
 		`action="/admin/backups/now"`, backupName, `href="/admin/backups/sheet"`, "There is a problem with the backups")
 	file := w.englishForm("/admin/backups/file", "node=n1&file="+backupName)
 	if file.StatusCode != http.StatusOK || !strings.Contains(file.Header.Get("Content-Disposition"), backupName) {

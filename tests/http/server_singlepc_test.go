@@ -27,7 +27,6 @@ func newSinglePC(t *testing.T) singlePC {
 	t.Helper()
 	k := &fakeKeeper{}
 	pc := singlePC{newWorld(t, func(c *httpapi.Config) { c.Demo, c.Backups = nil, newBackups(k) }), k}
-	pc.config.Backups.ByDefault = true
 	pc.set(nil, nil)
 	pc.markSheetPrinted()
 	return pc
@@ -331,14 +330,6 @@ func TestSinglePCShowsFurtherFindingsBelowTheWorst(t *testing.T) {
 	if n := strings.Count(page, "button main"); n != 1 {
 		t.Errorf("the page has %d filled buttons", n)
 	}
-}
-
-func TestSinglePCNamesBackupsThatAreOff(t *testing.T) {
-	t.Parallel()
-	pc := newSinglePC(t)
-	pc.wantDone(pc.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "nightly_off")
-	wantCalm(t, pc.open(adminID, "/cluster"), "backup",
-		"warn: Backed up Latest: today at 02:58, to another disk. Nightly backups are off.")
 }
 
 func TestSinglePCWithAnUnreadableStateIsNotWell(t *testing.T) {

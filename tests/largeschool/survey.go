@@ -19,7 +19,7 @@ import (
 // unpressed matches the forms that the survey leaves out.
 var unpressed = regexp.MustCompile(`^(` + strings.Join([]string{
 	// These forms would contact another host, or write outside the node's directory.
-	`/admin/(address|servers|home|gateway|backups/(folder|nightly)).*`,
+	`/admin/(address|servers|home|gateway|backups/folder).*`,
 	// These forms would end the survey's session, or stop the node or its clock.
 	`.*/sign-out(/everywhere)?`, `/sign-in`, `/account/(password|sessions)`, `/admin/clock.*`, `/cluster/.*`,
 }, "|") + `)$`)

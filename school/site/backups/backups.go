@@ -40,13 +40,8 @@ type Key struct {
 	Groups func() []string
 }
 
-var (
-	// nightly stores whether nightly backups are on. The item, a named value in the replicated state, is absent until
-	// an administrator chooses.
-	nightly = items.Plain[bool]("backups.nightly")
-	// sheet has the ids of the keys on the last recovery sheet.
-	sheet = items.Plain[[]store.Fingerprint]("backups.sheet")
-)
+// sheet has the ids of the keys on the last recovery sheet.
+var sheet = items.Plain[[]store.Fingerprint]("backups.sheet")
 
 // How long a request waits for the nodes. A backup that takes longer continues.
 const (
@@ -63,25 +58,14 @@ type Backups struct {
 	// Keys are this node's keys, the one in use first. Nodes accept each other's keys, so these open the new backups of
 	// every node. A cluster without a key has none.
 	Keys []Key
-	// ByDefault means that nightly backups are on until an administrator switches them off.
-	ByDefault bool
-	// IsAlwaysOn means that nightly backups cannot be switched off. A hosted school has no other copy of its data.
-	IsAlwaysOn bool
-	// IsSample means that the school is that of a demo, and needs no backups.
+	// IsSample means that the school is that of a demo. It gets no reminder to protect its backups.
 	IsSample bool
-}
-
-// Nightly reports whether this node makes nightly backups.
-func (b *Backups) Nightly(tx *store.ReadTx) (bool, error) {
-	on, version, err := nightly.Get(tx)
-	return b.IsAlwaysOn || on || version == 0 && b.ByDefault, err
 }
 
 // Summary is the state of the backups of the nodes that answer.
 type Summary struct {
-	Nightly bool
 	Overdue []string // nodes without a backup for backup.MaxAge, unless the next one is pending
-	Failed  []string // the other nodes whose last backup failed while nightly backups are on
+	Failed  []string // the other nodes whose last backup failed
 	Recent  int      // nodes whose backup is younger than backup.MaxAge, or whose next one is pending
 	// Apart reports whether a recent backup would survive the loss of any one disk.
 	Apart bool
@@ -93,9 +77,6 @@ type Summary struct {
 // Summary returns the state of the backups at a time. It does not wait for other nodes.
 // Reports that the caller has just received replace the published results, which arrive a moment later.
 func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Report) (s Summary, err error) {
-	if s.Nightly, err = b.Nightly(tx); err != nil {
-		return s, err
-	}
 	results := b.Keeper.Results()
 	for _, r := range fresh {
 		// Keep the published result of a node that has not answered.
@@ -105,10 +86,10 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 	}
 	for _, node := range slices.Sorted(maps.Keys(results)) {
 		r := results[node]
-		pending := s.Nightly && r.IsPending(now)
-		if s.Nightly && r.Age(now) >= backup.MaxAge && !pending {
+		pending := r.IsPending(now)
+		if r.Age(now) >= backup.MaxAge && !pending {
 			s.Overdue = append(s.Overdue, node)
-		} else if s.Nightly && r.Fault != "" {
+		} else if r.Fault != "" {
 			s.Failed = append(s.Failed, node)
 		}
 		// Good is the time of the node's last successful backup. An older backup also counts while the next one is
@@ -136,19 +117,6 @@ func (b *Backups) Reports(ctx context.Context) []backup.Report {
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
 	return b.Keeper.Reports(ctx)
-}
-
-// SetNightly switches the nightly backups of all nodes on or off. Switching them on also starts one.
-func (b *Backups) SetNightly(ctx context.Context, c *access.Caller, key string, on bool) error {
-	put, err := nightly.Put(on)
-	if err != nil {
-		return err
-	}
-	if _, err := c.Change(ctx, key, put); err != nil || !on {
-		return err
-	}
-	b.backUp(ctx)
-	return nil
 }
 
 // BackUp starts a backup on each node, and waits briefly for them.

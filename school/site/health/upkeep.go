@@ -66,22 +66,17 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 		v.add("backup_failed", Warning, strings.Join(sum.Failed, ", "))
 	}
 
-	wantsBackups := !slices.Contains(aside, BackupStep)
-	hasBackups := sum.Nightly || sum.Recent > 0
-	today := tx.DayAt(attendance.MillisOf(now))
-	// A real school needs backups once it is in use. A demo (IsSample) has nothing to lose.
-	needsBackups := b.ByDefault || hasBackups || !b.IsSample && checklist.HasBegun(tx, today)
-	if wantsBackups && needsBackups && !hasBackups {
-		v.add("no_backup", Warning)
-	}
-	if wantsBackups && sum.Recent > 0 && !sum.Apart { // One failed disk would destroy the data and its backups.
+	// The reminders begin with the first backup. A demo (IsSample) has nothing to lose.
+	reminds := sum.Recent > 0 && !b.IsSample
+	// Unless the backups are apart, one failed disk would destroy the data and its backups.
+	if reminds && !sum.Apart && !slices.Contains(aside, BackupStep) {
 		v.add("same_disk", Warning)
 	}
 
 	// Report a recovery sheet that lacks the key in use, or that was never shown although the cluster has a key.
 	if sum.OldSheet {
 		v.add("sheet", Warning)
-	} else if needsBackups && len(b.Keys) > 0 && !sum.Sheet && !slices.Contains(aside, SheetStep) {
+	} else if reminds && len(b.Keys) > 0 && !sum.Sheet && !slices.Contains(aside, SheetStep) {
 		v.add("no_sheet", Warning)
 	}
 	return nil
