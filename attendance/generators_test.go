@@ -404,7 +404,7 @@ func validContents(t *rapid.T) []Content {
 		},
 		validObservations(t).Added[0],
 		EarlierTotals{validID(t), Dates{february, february + 9}, Missed{3, 2, 1}},
-		Outage{validID(t), day, Span{1_000, 2_000}, []uint64{1, 4}},
+		Outage{validID(t), day, Span{1_000, 2_000}, []uint64{1, 4}, true},
 	}
 }
 

@@ -15,6 +15,7 @@ type Outage struct {
 	Day    Day      // the day on which the session starts
 	Span            // from when the gate was missed until an arrival would be late, such as 06:50 to 07:11
 	Groups []uint64 // the groups that use the gate, ascending
+	IsIdle bool     // the gate kept calling, but recorded nobody; such an outage is never deleted
 }
 
 // MaxOutageGroups limits the groups of an outage, so that it fits in a command.
@@ -56,6 +57,6 @@ func (o Outage) check() error {
 }
 
 func (o Outage) canon(c codec) Content {
-	c.fields(&o.GateID, (*int32)(&o.Day), &o.From, &o.Until, &o.Groups)
+	c.fields(&o.GateID, (*int32)(&o.Day), &o.From, &o.Until, &o.Groups, &o.IsIdle)
 	return o
 }

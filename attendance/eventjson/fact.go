@@ -262,6 +262,7 @@ func (w *writer) outage(o attendance.Outage) {
 	w.time("from", o.From)
 	w.time("until", o.Until)
 	w.ids("group_ids", o.Groups)
+	w.bool("idle", o.IsIdle)
 }
 
 // observation writes a teacher's mark about one person, from a roll call or a lesson.

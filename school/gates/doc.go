@@ -14,6 +14,7 @@
 //	is switched off at 07:30                                      no
 //	is switched on at 06:15, before most of its users come        no
 //	is dark when most of its users came on the previous day       yes, for their groups
+//	keeps calling, but those who usually come then are missing    yes, for the groups that use it
 //	is a spare that had no arrivals on the previous school day    no
 //
 // # Invariants
@@ -26,6 +27,7 @@
 // # Trade-offs
 //
 //   - A silence of up to two minutes goes unnoticed.
+//   - An idle gate goes unnoticed on its first day, and if fewer than four people are missing because of it.
 //   - A reader that uses the API calls only when it has a check-in, so it has no outages.
 //   - A machine has lost power if it repeats its handshake after a silence. Otherwise it was only offline.
 package gates

@@ -1,6 +1,7 @@
 package gates
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -119,12 +120,16 @@ func afterLast(arrivals []Arrival, s attendance.Span) attendance.Span {
 
 // longestPause returns the longest part of s without one of the arrivals, which are ascending and lie within s.
 func longestPause(arrivals []Arrival, s attendance.Span) attendance.Span {
-	longest := afterLast(arrivals, s)
+	return slices.MaxFunc(pauses(arrivals, s), func(a, b attendance.Span) int {
+		return cmp.Compare(a.Until-a.From, b.Until-b.From)
+	})
+}
+
+// pauses returns the parts into which the arrivals divide s. They must be ascending, and lie within s.
+func pauses(arrivals []Arrival, s attendance.Span) (all []attendance.Span) {
 	for _, a := range arrivals {
-		if a.At-s.From > longest.Until-longest.From {
-			longest = attendance.Span{From: s.From, Until: a.At}
-		}
+		all = append(all, attendance.Span{From: s.From, Until: a.At})
 		s.From = a.At
 	}
-	return longest
+	return append(all, s)
 }

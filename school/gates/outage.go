@@ -72,42 +72,47 @@ func (g Gate) missedFrom(tx *store.ReadTx, s session, down attendance.Span) (att
 	}
 
 	from := max(down.From, s.onTime.From)
-	today := g.arrivalsIn(attendance.Span{From: s.onTime.From, Until: down.From + 1})
-	today = append(today, within(g.held.arrivals, s.onTime)...)
-	before := g.arrivalsIn(s.previous)
-	if len(today) == 0 {
-		if len(before) == 0 {
+	// The witnesses are the arrivals that show who would have used the gate.
+	untilDown := attendance.Span{From: s.onTime.From, Until: down.From + 1}
+	witnesses := slices.Concat(g.arrivalsIn(untilDown), within(g.held.arrivals, s.onTime))
+	if len(witnesses) > 0 {
+		witnesses = append(witnesses, g.arrivalsSoonAfter(s, down)...)
+	} else {
+		witnesses = g.arrivalsIn(s.previous)
+		if len(witnesses) == 0 {
 			return 0, nil
 		}
-		from = s.likeBefore(before[len(before)/2])
+		from = s.likeBefore(witnesses[len(witnesses)/2])
 		if !down.Has(from) {
 			return 0, nil
 		}
 	}
 
 	members, err := tx.MembersDuring(s.group, s.Day.Only())
-	if err != nil {
+	if err != nil || !hasArrivalOf(witnesses, members) {
 		return 0, err
-	}
-	isOfMember := func(a Arrival) bool { return slices.Contains(members, a.UserID) }
-	if slices.ContainsFunc(today, isOfMember) {
-		return from, nil
-	}
-	if len(today) == 0 {
-		if !slices.ContainsFunc(before, isOfMember) {
-			return 0, nil
-		}
-		return from, nil
-	}
-
-	soon := down.Until + arrivalSpread
-	after := g.arrivalsIn(attendance.Span{From: down.Until, Until: min(soon, s.onTime.Until)})
-	cameSoon := func(a Arrival) bool { return s.likeBefore(a) < soon && isOfMember(a) }
-	if !slices.ContainsFunc(after, isOfMember) && !slices.ContainsFunc(before, cameSoon) {
-		return 0, nil
 	}
 	return from, nil
 }
+
+// arrivalsSoonAfter returns today's arrivals in the arrivalSpread after some downtime, and those of the previous school
+// day up to the end of that spread.
+func (g Gate) arrivalsSoonAfter(s session, down attendance.Span) []Arrival {
+	soon := down.Until + arrivalSpread
+	today := g.arrivalsIn(attendance.Span{From: down.Until, Until: min(soon, s.onTime.Until)})
+	before := slices.DeleteFunc(g.arrivalsIn(s.previous), func(a Arrival) bool { return s.likeBefore(a) >= soon })
+	return append(today, before...)
+}
+
+// hasOutageIn reports whether one of the outages concerns the session.
+func (s session) hasOutageIn(outages []attendance.Outage) bool {
+	return slices.ContainsFunc(outages, func(o attendance.Outage) bool {
+		return o.Overlaps(s.onTime) && slices.Contains(o.Groups, s.group)
+	})
+}
+
+// cutOff returns the time from which a missing member is absent, such as 08:00.
+func (s session) cutOff(z attendance.Zone) attendance.Millis { return z.At(s.Day, s.AbsentFrom) }
 
 // likeBefore returns the time in the session that corresponds to an arrival in s.previous. It counts back from the end
 // of the tolerance, because school may start at another time.
@@ -121,9 +126,8 @@ func (g Gate) newOutages(
 	tx *store.ReadTx, sessions []session, downtime []attendance.Span, stored []attendance.Outage,
 ) (added []attendance.Outage, _ error) {
 	for _, s := range sessions {
-		covers := func(o attendance.Outage) bool { return o.Overlaps(s.onTime) && slices.Contains(o.Groups, s.group) }
 		for _, down := range downtime {
-			if slices.ContainsFunc(stored, covers) || slices.ContainsFunc(added, covers) {
+			if s.hasOutageIn(stored) || s.hasOutageIn(added) {
 				break
 			}
 			from, err := g.missedFrom(tx, s, down)
@@ -159,7 +163,7 @@ const returnedFor attendance.Millis = 60 * 60_000
 // refutes reports whether the gate is known to have worked during a stored outage, and has delivered its check-ins.
 // accepted contains the machines' lines that an administrator has accepted.
 func (g Gate) refutes(o attendance.Outage, downtime []attendance.Span, accepted Traffic, now attendance.Millis) bool {
-	if !g.Runs.Knows(o.From) || slices.ContainsFunc(downtime, o.Overlaps) {
+	if o.IsIdle || !g.Runs.Knows(o.From) || slices.ContainsFunc(downtime, o.Overlaps) {
 		return false
 	}
 	if g.Scope != attendance.MachineScope {

@@ -56,6 +56,22 @@ func (a Arrival) isDelayed() bool { return a.Received == 0 || a.Received-a.At > 
 // Of returns the traffic of a gate. It is valid until the next call of Follow.
 func (u *Usage) Of(gate uint64) Traffic { return u.gates[gate] }
 
+// arrivedIn returns the people who have arrived within s, at any gate.
+func (u *Usage) arrivedIn(s attendance.Span) map[uint64]bool {
+	people := make(map[uint64]bool)
+	for _, t := range append(slices.Collect(maps.Values(u.gates)), u.accepted) {
+		for _, a := range t.arrivalsIn(s) {
+			people[a.UserID] = true
+		}
+	}
+	return people
+}
+
+// hasArrivalOf reports whether one of the users has an arrival in the list.
+func hasArrivalOf(list []Arrival, users []uint64) bool {
+	return slices.ContainsFunc(list, func(a Arrival) bool { return slices.Contains(users, a.UserID) })
+}
+
 // arrivalsIn returns the arrivals within s, ascending.
 func (t Traffic) arrivalsIn(s attendance.Span) (all []Arrival) {
 	for _, day := range slices.Sorted(maps.Keys(t.arrivals)) {

@@ -105,10 +105,11 @@ func (w *Watcher) changes(
 	if err != nil {
 		return nil, err
 	}
+	zone := tx.Params().Zone
 	if !isComplete {
-		zone := tx.Params().Zone
-		sessions = slices.DeleteFunc(sessions, func(s session) bool { return zone.At(s.Day, s.AbsentFrom) <= now })
+		sessions = slices.DeleteFunc(sessions, func(s session) bool { return s.cutOff(zone) <= now })
 	}
+	shifts := dueShifts(sessions, zone, now)
 
 	for _, g := range all {
 		downtime := g.downtime(now)
@@ -128,6 +129,13 @@ func (w *Watcher) changes(
 		added, err := g.newOutages(tx, sessions, downtime, kept)
 		if err != nil {
 			return nil, err
+		}
+		for _, sh := range shifts {
+			idle, err := g.idleOutages(tx, sh, &w.usage, slices.Concat(kept, added))
+			if err != nil {
+				return nil, err
+			}
+			added = append(added, idle...)
 		}
 		for _, o := range added {
 			// Additions come first, so that an absence is never A between two outages that both explain it.

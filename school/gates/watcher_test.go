@@ -18,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// school has two classes of eight pupils, with hours from 07:00 to 14:00. The last pupil of each class never checks in.
+// school has two classes of eight pupils, with hours from 07:00 to 14:00. The last pupil of each class is absent.
 // The first class uses the gates "main" and "side", and the second class only "main".
 type school struct {
 	*schooltest.School
@@ -125,8 +125,21 @@ func (s *school) do(verb string, d *device) {
 		d.isSilent = true
 	case "most": // All but the last two of each class arrive.
 		s.read(d, slices.Concat(s.pupils[0][:6], s.pupils[1][:6])...)
+	case "early": // Half of each class arrives.
+		s.read(d, slices.Concat(s.pupils[0][:4], s.pupils[1][:4])...)
+	case "rest":
+		s.read(d, slices.Concat(s.pupils[0][4:], s.pupils[1][4:])...)
+	case "four", "five": // Of the rest, the first two of each class arrive, and perhaps one more.
+		some := slices.Concat(s.pupils[0][4:6], s.pupils[1][4:6])
+		if verb == "five" {
+			some = append(some, s.pupils[0][6])
+		}
+		s.read(d, some...)
 	case "one":
 		s.read(d, s.pupils[0][6])
+	case "excuse":
+		days := attendance.Dates{First: s.Today(), Last: s.Today()}
+		s.Put(attendance.Note{UserID: s.pupils[0][6], Dates: days, Code: attendance.Sick, State: attendance.Approved})
 	case "lose":
 		s.isAway = true
 	case "replace":
@@ -176,9 +189,11 @@ func (s *school) call(d *device) {
 }
 
 // codes returns today's attendance code of the last pupil of each class.
-func (s *school) codes() (text string) {
+func (s *school) codes() string { return s.codesOn(s.Today()) }
+
+func (s *school) codesOn(day attendance.Day) (text string) {
 	_, err := s.Read(s.T.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		all, err := tx.Turnouts(s.Today().Only(), s.Now()).Letters([]uint64{s.pupils[0][7], s.pupils[1][7]})
+		all, err := tx.Turnouts(day.Only(), s.Now()).Letters([]uint64{s.pupils[0][7], s.pupils[1][7]})
 		if err != nil {
 			return err
 		}
@@ -251,6 +266,37 @@ func TestSilenceProvesNoAbsence(t *testing.T) {
 				s := newSchool(t, scope)
 				s.live(c.script)
 				if got := s.codes(); got != c.want {
+					t.Errorf("the absent pupils have %s, want %s", got, c.want)
+				}
+			})
+		}
+	}
+}
+
+func TestIdleGateProvesNoAbsence(t *testing.T) {
+	t.Parallel()
+	// On Tuesday, six of each class always come, which would prove the absence of the others.
+	const monday = "06:40 early main; 07:00 rest main; "
+	for _, c := range []struct{ name, script, want string }{
+		{"its reader is unplugged", monday + "30:40 early main; 30:45 four main; 32:00", "??"},
+		{"a week later", monday + "30:40 early main; 30:45 four main; 32:00; 200:00 unwatched; 200:05", "??"},
+		{"it is plugged in again", monday + "30:40 early main; 30:45 four main; 31:05 early main; 32:00", "??"},
+		{"three people are missing", monday + "30:40 early main; 30:45 five main; 32:00", "AA"},
+		{"one of four is sick", monday + "30:40 early main; 30:45 four main; 31:30 excuse main; 32:00", "AA"},
+		{"one of four comes late", monday + "30:40 early main; 30:45 four main; 31:50 one main; 32:00", "AA"},
+		{"one of four takes another gate", monday + "30:40 early main; 30:45 four main; 31:00 one side; 32:00", "AA"},
+		{"it works while they usually come",
+			monday + "30:40 early main; 30:59 four main; 31:01 four main; 32:00", "AA"},
+		{"it was only offline",
+			monday + "30:40 early main; 30:45 four main; 30:50 offline main; 31:00 one main; 32:05 online main; 32:10",
+			"AA"},
+	} {
+		for _, scope := range []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope} {
+			t.Run(fmt.Sprint(scope, ": ", c.name), func(t *testing.T) {
+				t.Parallel()
+				s := newSchool(t, scope)
+				s.live(c.script)
+				if got := s.codesOn(schooltest.Monday + 1); got != c.want {
 					t.Errorf("the absent pupils have %s, want %s", got, c.want)
 				}
 			})

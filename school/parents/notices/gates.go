@@ -20,9 +20,6 @@ import (
 // from 05:30 on (its opening), and has its cut-off at 08:00.
 
 const (
-	// silentAfter is the time without a request after which a gate counts as silent. Kiosks call every 20 seconds, and
-	// machines every 10.
-	silentAfter = 2 * minute
 	// heardDays is the number of school days after its last request for which a gate counts as in use.
 	heardDays = 2
 	// switchedOffAfter is the silence after which a gate may count as switched off. It outlasts a router's restart.
@@ -111,7 +108,7 @@ func (g gate) with(t gates.Traffic) gate {
 	if g.Heard == 0 && g.Scope == attendance.KioskScope && g.PairBy == 0 {
 		last = max(last, g.UpdatedAt)
 	}
-	if last > g.Heard+silentAfter {
+	if last > g.Heard+activity.MaxGap {
 		g.Heard, g.Resumed = last, last
 		g.isForgotten = true
 	}
@@ -152,7 +149,7 @@ func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 		return nil
 	case g.isSwitchedOff(t, due, now):
 		return nil
-	case g.isForgotten, now-g.Heard > silentAfter:
+	case g.isForgotten, now-g.Heard > activity.MaxGap:
 		return []Hold{{Reason: GateSilent, Name: g.Name, Since: max(g.Heard, g.Filed)}}
 	case !g.IsCaughtUp():
 		return []Hold{{Reason: GateDraining, Name: g.Name}}
