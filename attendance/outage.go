@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Outage records that a gate, which is a kiosk or an attendance machine, was out of service while the members of some
+// Outage records that a gate, such as a kiosk or an attendance machine, was out of service while the members of some
 // groups could still arrive on time. They may have walked past it, so their missing check-ins prove no absence.
 //
 // The leader stores an outage as a [Fact]. It deletes the outage if the gate turns out to have been merely offline.
@@ -15,7 +15,7 @@ type Outage struct {
 	Day    Day      // the day on which the session starts
 	Span            // from when the gate was missed until an arrival would be late, such as 06:50 to 07:11
 	Groups []uint64 // the groups that use the gate, ascending
-	IsIdle bool     // the gate kept calling, but recorded nobody; such an outage is never deleted
+	IsIdle bool     // the evidence is a pause in the gate's arrivals, instead of its silence
 }
 
 // MaxOutageGroups limits the groups of an outage, so that it fits in a command.

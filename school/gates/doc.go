@@ -28,6 +28,6 @@
 //
 //   - A silence of up to two minutes goes unnoticed.
 //   - An idle gate goes unnoticed on its first day, and if fewer than four people are missing because of it.
-//   - A reader that uses the API calls only when it has a check-in, so it has no outages.
+//   - A reader that uses the API calls only when it has a check-in, so only its idleness is noticed.
 //   - A machine has lost power if it repeats its handshake after a silence. Otherwise it was only offline.
 package gates

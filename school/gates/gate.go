@@ -65,6 +65,9 @@ func (g Gate) WasDownAt(t, now attendance.Millis) bool {
 
 // downtime returns the intervals in which the gate was out of service, as far as is known at now.
 func (g Gate) downtime(now attendance.Millis) (all []attendance.Span) {
+	if g.Scope == attendance.CheckInScope { // It calls only when it has a check-in.
+		return nil
+	}
 	for i, run := range g.Runs {
 		var down attendance.Span
 		if i+1 < len(g.Runs) {

@@ -8,9 +8,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A kiosk whose reader is unplugged keeps calling, and so does a machine with a broken sensor. Such a gate is idle.
-// This file recognises it by a pause in its arrivals, if the people who came in that time on the previous school day
-// are missing.
+// A kiosk whose reader is unplugged keeps calling, and so does a machine with a broken sensor. A reader that uses the
+// API calls only when it has a check-in, so its silence shows nothing. This file recognises such an idle gate by a
+// pause in its arrivals, if the people who came in that time on the previous school day are missing.
 
 const (
 	// minMissed is the number of missing people who show that a gate was idle. Three may simply be absent.
@@ -21,6 +21,10 @@ const (
 
 // shift contains the sessions of the groups that have the same hours, today and on the previous school day.
 type shift []session
+
+func (sh shift) hasOutageIn(outages []attendance.Outage) bool {
+	return slices.ContainsFunc(sh, func(s session) bool { return s.hasOutageIn(outages) })
+}
 
 // dueShifts returns the shifts whose latecomers have had time to come.
 func dueShifts(sessions []session, zone attendance.Zone, now attendance.Millis) (all []shift) {
@@ -45,13 +49,11 @@ func (g Gate) idleOutages(
 ) (added []attendance.Outage, _ error) {
 	// A gate that was out of service, or has not delivered everything, has another reason for its pauses.
 	first := sh[0]
-	hasOutage := slices.ContainsFunc(sh, func(s session) bool { return s.hasOutageIn(stored) })
-	if hasOutage || g.Heard < first.onTime.Until || !g.IsCaughtUp() {
+	isPending := g.Scope != attendance.CheckInScope && (g.Heard < first.onTime.Until || !g.IsCaughtUp())
+	if isPending || sh.hasOutageIn(stored) {
 		return nil, nil
 	}
-
-	came := usage.arrivedIn(attendance.Span{From: first.onTime.From, Until: first.cutOff(tx.Params().Zone)})
-	before := g.arrivalsIn(first.previous)
+	before, came := g.arrivalsIn(first.previous), usage.arrivedFor(first, tx.Params().Zone)
 	if g.idleFrom(first, before, came) == 0 {
 		return nil, nil
 	}
@@ -77,6 +79,23 @@ func (g Gate) idleOutages(
 		}
 	}
 	return added, nil
+}
+
+// refutesIdle reports whether the people whom an idle outage has missed did check in, at a gate that was offline. It
+// ignores notes, so that a later note changes no classmate's attendance code.
+func (g Gate) refutesIdle(o attendance.Outage, shifts []shift, usage *Usage, zone attendance.Zone) bool {
+	isJudged := false
+	for _, sh := range shifts {
+		if !sh.hasOutageIn([]attendance.Outage{o}) {
+			continue
+		}
+		before := g.arrivalsIn(sh[0].previous)
+		if len(before) == 0 || g.idleFrom(sh[0], before, usage.arrivedFor(sh[0], zone)) != 0 {
+			return false
+		}
+		isJudged = true
+	}
+	return isJudged
 }
 
 // withoutExcused returns the arrivals of the people who have come for a session, or are expected. It leaves out people

@@ -163,7 +163,7 @@ const returnedFor attendance.Millis = 60 * 60_000
 // refutes reports whether the gate is known to have worked during a stored outage, and has delivered its check-ins.
 // accepted contains the machines' lines that an administrator has accepted.
 func (g Gate) refutes(o attendance.Outage, downtime []attendance.Span, accepted Traffic, now attendance.Millis) bool {
-	if o.IsIdle || !g.Runs.Knows(o.From) || slices.ContainsFunc(downtime, o.Overlaps) {
+	if !g.Runs.Knows(o.From) || slices.ContainsFunc(downtime, o.Overlaps) {
 		return false
 	}
 	if g.Scope != attendance.MachineScope {

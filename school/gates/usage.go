@@ -56,11 +56,11 @@ func (a Arrival) isDelayed() bool { return a.Received == 0 || a.Received-a.At > 
 // Of returns the traffic of a gate. It is valid until the next call of Follow.
 func (u *Usage) Of(gate uint64) Traffic { return u.gates[gate] }
 
-// arrivedIn returns the people who have arrived within s, at any gate.
-func (u *Usage) arrivedIn(s attendance.Span) map[uint64]bool {
+// arrivedFor returns the people who have arrived at any gate before a session's "absent from" time.
+func (u *Usage) arrivedFor(s session, zone attendance.Zone) map[uint64]bool {
 	people := make(map[uint64]bool)
 	for _, t := range append(slices.Collect(maps.Values(u.gates)), u.accepted) {
-		for _, a := range t.arrivalsIn(s) {
+		for _, a := range t.arrivalsIn(attendance.Span{From: s.onTime.From, Until: s.cutOff(zone)}) {
 			people[a.UserID] = true
 		}
 	}

@@ -119,7 +119,11 @@ func (w *Watcher) changes(
 			if o.GateID != g.ID {
 				continue
 			}
-			if isComplete && g.refutes(o, downtime, w.usage.accepted, now) {
+			isRefuted := g.refutes(o, downtime, w.usage.accepted, now)
+			if o.IsIdle {
+				isRefuted = g.refutesIdle(o, shifts, &w.usage, zone)
+			}
+			if isComplete && isRefuted {
 				changes = append(changes, attendance.DeleteFact{Kind: f.Kind(), ID: f.ID, Seq: f.Seq})
 				continue
 			}
@@ -145,13 +149,13 @@ func (w *Watcher) changes(
 	return changes, nil
 }
 
-// readGates returns the kiosks and machines that a node has heard, with their check-ins.
+// readGates returns the gates that a node has heard, with their check-ins.
 func (w *Watcher) readGates(tx *store.ReadTx, contacts activity.Heartbeats, today attendance.Day) ([]Gate, error) {
 	all, err := Read(tx, contacts)
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(g Gate) bool { return g.Scope == attendance.CheckInScope || len(g.Runs) == 0 })
+	all = slices.DeleteFunc(all, func(g Gate) bool { return len(g.Runs) == 0 })
 	if len(all) == 0 {
 		return nil, nil
 	}

@@ -290,8 +290,10 @@ func TestIdleGateProvesNoAbsence(t *testing.T) {
 		{"it was only offline",
 			monday + "30:40 early main; 30:45 four main; 30:50 offline main; 31:00 one main; 32:05 online main; 32:10",
 			"AA"},
+		{"it is still offline", monday + "30:40 early main; 30:45 four main; 30:50 offline main; 32:00", "??"},
+		{"a note comes later", monday + "30:40 early main; 30:45 four main; 32:05 excuse main; 32:10", "??"},
 	} {
-		for _, scope := range []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope} {
+		for _, scope := range scopes {
 			t.Run(fmt.Sprint(scope, ": ", c.name), func(t *testing.T) {
 				t.Parallel()
 				s := newSchool(t, scope)
