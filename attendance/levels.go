@@ -114,6 +114,8 @@ const (
 	LessonReportLevel = 20
 	// EquipmentLevel records when a user first gets a card, a PIN or a password.
 	EquipmentLevel = 20
+	// SlipLevel records when the printed slip of a guardian's link stops admitting new devices (Link.Expires).
+	SlipLevel = 20
 	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
 	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20

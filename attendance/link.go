@@ -19,6 +19,17 @@ import (
 // paper. Because paper can be lost, a new device must also enter digits of the guardian's phone number. This file
 // defines the link, and limits the guesses at those digits. A link is stored as a [Fact].
 
+// The teacher who prints a link knows the digits, too. So the paper, called the slip, admits new devices only for some
+// days. A slip that is issued on 1 March admits them until 30 March. Devices that have opened it keep working.
+const (
+	SlipDays     = 30 // from the day on which the link is issued or replaced
+	UnlockedDays = 7  // from the day on which a teacher unlocks it
+)
+
+// OlderSlipsItem is the name of the [Item] that marks a school with links from below SlipLevel. Its version is the
+// last event before the upgrade.
+const OlderSlipsItem = "older-slips"
+
 // Limits on attempts to open a guardian link. They also limit the number of events that the holder of a link can cause.
 const (
 	MaxWrongTries = 5  // consecutive failures; the link is then locked until a teacher unlocks it
@@ -75,6 +86,10 @@ type Link struct {
 	Day    Day    // day of the last attempt
 	Tries  uint8  // attempts on Day, excluding failures from the internet
 	Misses string // concatenated tags of the failures from the internet since the last success
+
+	// Expires is the first day on which the slip admits no new device, unless an upgrade or a restore gives it more
+	// time. It is 0 for a link from below SlipLevel.
+	Expires Day
 }
 
 // IsIssued reports whether the link exists. A pupil without a link has the zero value.
@@ -185,6 +200,7 @@ func (l Link) IsLockedAnywhere(today Day) bool {
 func (l Link) With(command Link, today Day) (Link, Reason) {
 	exists := l.UserID != 0
 	next := Link{UserID: command.UserID, Change: command.Change, Secret: cmp.Or(command.Secret, l.Secret)}
+	next.Expires = l.Expires
 	switch {
 	case command.Change == LinkIssued && exists:
 		// Another command has created the link first.
@@ -217,6 +233,16 @@ func (l Link) With(command Link, today Day) (Link, Reason) {
 	return next, NoReason
 }
 
+// Renewed returns the link with the time that its last change, made today, gives to the slip.
+func (l Link) Renewed(today Day) Link {
+	if l.Change == LinkUnlocked {
+		l.Expires = max(l.Expires, today+UnlockedDays)
+	} else if !l.Change.isTry() {
+		l.Expires = today + SlipDays
+	}
+	return l
+}
+
 // Kind implements Content.
 func (Link) Kind() FactKind { return LinkFact }
 
@@ -244,7 +270,7 @@ func (l Link) check() error {
 	case l.UserID == 0:
 		return invalid.New("user_id", invalid.Missing)
 	case l != Link{UserID: l.UserID, Change: l.Change, Secret: l.Secret, Visitor: l.Visitor}:
-		return errors.New("only the state machine counts tries")
+		return errors.New("only the state machine counts tries and days")
 	case l.Visitor != "" && (!l.Change.isTry() || !isTag):
 		return errors.New("visitor is malformed, or the change is not a try")
 	case l.Change == LinkUnlocked && l.Secret != "", l.Change != LinkUnlocked && !isSecret:
@@ -265,6 +291,13 @@ func (l Link) hasLayout3() bool { return l.Visitor != "" || l.Misses != "" }
 
 func (l Link) canonLayout3(c codec) Content {
 	c.fields(&l.Visitor, &l.Misses)
+	return l
+}
+
+func (l Link) hasLayout4() bool { return l.Expires != 0 }
+
+func (l Link) canonLayout4(c codec) Content {
+	c.fields((*int32)(&l.Expires))
 	return l
 }
 

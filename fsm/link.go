@@ -27,12 +27,28 @@ func (a *applier) putLink(command attendance.Link) (attendance.Outcome, error) {
 	if reason != attendance.NoReason {
 		return a.refuse(reason, id)
 	}
+	if a.level >= attendance.SlipLevel {
+		link = link.Renewed(a.today())
+	}
 
 	typ := attendance.FactUpdated
 	if id == 0 {
 		typ = attendance.FactCreated
 	}
 	return a.saveFact(typ, attendance.Fact{ID: id, Content: link})
+}
+
+// noteOlderSlips stores [attendance.OlderSlipsItem] if level raises a state with links to SlipLevel or beyond. Their
+// slips have no date, and get their time from the upgrade.
+func (a *applier) noteOlderSlips(level uint32) error {
+	m := a.Meta()
+	if m.Level >= attendance.SlipLevel || level < attendance.SlipLevel {
+		return nil
+	}
+	if !a.HasLinks() {
+		return nil
+	}
+	return a.PutItem(attendance.Item{Name: attendance.OlderSlipsItem, Value: []byte("true"), Version: m.Seq})
 }
 
 // admitGuardian returns the reason to refuse a guardian's command, or NoReason. Command.Check has already limited it to

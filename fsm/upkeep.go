@@ -92,6 +92,9 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if err := a.noteNewRules(b.Level); err != nil {
 		return attendance.NoReason, err
 	}
+	if err := a.noteOlderSlips(b.Level); err != nil {
+		return attendance.NoReason, err
+	}
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })
 	return attendance.NoReason, nil
 }

@@ -17,6 +17,8 @@ type FamilyEntry struct {
 	// Locked reports whether the link is locked after too many wrong tries. NoPhone reports whether the school has no
 	// phone number to compare the digits with.
 	Locked, NoPhone bool
+	// IsExpired reports whether the time in which the printed link admits new devices is over.
+	IsExpired bool
 	// OffersKey reports whether the guardian can ask the school to send a one-time link to their phone number.
 	OffersKey bool
 }

@@ -1,5 +1,7 @@
 package ui
 
+import "time"
+
 // GuardianLinks is the page from which the links of guardians are printed. A guardian's link is the secret URL at which
 // parents see their child's attendance.
 type GuardianLinks struct {
@@ -11,12 +13,25 @@ type GuardianLinks struct {
 	NoPhone []string // names of the pupils without a guardian's number
 	// Locked lists the links that are locked after too many wrong tries. Their Address and Code are empty.
 	Locked []LinkSlip
+	// Expired lists the slips on this page that admit no new device, also without Address and Code. AllExpired is the
+	// button that unlocks those of the whole selection.
+	Expired    []LinkSlip
+	AllExpired Lacking
 
 	// Origin is the scheme and host with which the links begin.
 	Origin string
 	// IsLocal reports whether the links may work only at school, because it has no verified address on the internet.
 	IsLocal bool
 }
+
+// UnlockForm is the button that unlocks one link.
+type UnlockForm struct {
+	LinkSlip
+	Key string // the idempotency key of the page
+}
+
+// Unlock returns the button for a slip.
+func (p GuardianLinks) Unlock(slip LinkSlip) UnlockForm { return UnlockForm{slip, p.Form.Key} }
 
 // LinkSlip is the piece of paper with one pupil's link, as a URL and as a QR code. Several are printed on one sheet.
 type LinkSlip struct {
@@ -26,4 +41,5 @@ type LinkSlip struct {
 	Class   string
 	Address string
 	Code    QR
+	LastDay time.Time // on which the slip admits new devices
 }

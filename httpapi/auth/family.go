@@ -20,7 +20,7 @@ import (
 // for each child, in one of two ways:
 //
 //   - A link. The school hands out a link with a secret code for each pupil. The guardian opens it, and types the last
-//     digits of their phone number. Too many wrong tries lock the link.
+//     digits of their phone number. Too many wrong tries lock the link, and after some days it admits no new browser.
 //   - A key. The guardian requests a message to their phone number. It contains a single-use code, which opens the
 //     pages of all children with that number.
 
@@ -230,7 +230,7 @@ func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOp
 // OpenLink checks the digits of a phone number for the link that FindLink has returned, and counts the try. If the
 // digits are right, it stores the child's cookie in the browser. index is the Raft index at which the try was counted.
 func (a *Authenticator) OpenLink(r *Request, e link.Entrance, code, digits string) (index uint64, err error) {
-	if e.Closed == nil { // The link accepts tries: it is not locked, and the guardian has a phone number.
+	if e.Closed == nil { // The link accepts tries.
 		if wait := a.tries.take(r.Began, linkUse{e.Pupil, r.VisitOf(code).Outside}, triesPerLink); wait > 0 {
 			return 0, tooManyAttempts(wait)
 		}

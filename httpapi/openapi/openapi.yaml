@@ -4140,6 +4140,7 @@ paths:
       summary: Unlock the link of a pupil's guardians
       description: >-
         Resets the count of failed attempts to enter a guardian's phone digits, so new devices get five attempts again.
+        The link then admits new devices for at least seven days.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_fact]
       parameters:
@@ -6920,7 +6921,7 @@ components:
         user_ids: {type: array, items: {type: integer}, description: The members who have a new link or card.}
     GuardianLink:
       type: object
-      required: [user_id, url, has_phone, wrong_tries, locked, index, as_of, stale]
+      required: [user_id, url, has_phone, wrong_tries, locked, last_day, index, as_of, stale]
       properties:
         user_id: {type: integer, examples: [7], description: Id of the pupil.}
         url:
@@ -6937,7 +6938,12 @@ components:
           description: >-
             Consecutive failed attempts to enter a guardian's phone digits. The fifth failure at school locks the link.
             Failures from the internet lock it only for the internet.
-        locked: {type: boolean, description: 'True if new devices cannot open the link.'}
+        locked: {type: boolean, description: 'True if new devices cannot open the link, also after last_day.'}
+        last_day:
+          type: string
+          format: date
+          description: Last day on which new devices can open the link. Devices that have opened it keep working.
+          examples: ['2026-12-22']
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}

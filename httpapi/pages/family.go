@@ -54,12 +54,13 @@ func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 }
 
 // describeEntrance fills the form for the digits, with the reason why the link cannot be opened, if there is one. A
-// link is locked after too many wrong tries. The page may then offer a key, with which guardians get in without the
-// slip.
+// slip expires, and a link is locked after too many wrong tries. The page may then offer a key, with which guardians
+// get in without the slip.
 func (s *Site) describeEntrance(r *request, code string, e link.Entrance, d *ui.FamilyEntry) (err error) {
 	d.Code, d.TriesLeft = code, e.TriesLeft
 	d.Locked, d.NoPhone = errors.Is(e.Closed, link.ErrLocked), errors.Is(e.Closed, link.ErrNoPhone)
-	if d.Locked {
+	d.IsExpired = errors.Is(e.Closed, link.ErrExpired)
+	if d.Locked || d.IsExpired {
 		d.OffersKey, err = s.offersKeys(r.Request)
 	}
 	return err
@@ -84,7 +85,7 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 	if e, err = link.Find(r.Context(), &s.Cluster, r.VisitOf(code), cluster.Read{MinIndex: index}); err != nil {
 		return errorPage(err), nil
 	}
-	if errors.Is(errOpen, link.ErrLocked) || errors.Is(errOpen, link.ErrNoPhone) { // this node may not know it yet
+	if link.IsClosed(errOpen) { // This node may not know it yet.
 		e.Closed = errOpen
 	}
 	if err := s.describeEntrance(r, code, e, d); err != nil {

@@ -37,6 +37,7 @@ type linkJSON struct {
 	HasPhone   bool   `json:"has_phone"`
 	WrongTries int    `json:"wrong_tries"`
 	Locked     bool   `json:"locked"`
+	LastDay    string `json:"last_day"`
 	web.Freshness
 }
 
@@ -96,7 +97,7 @@ func (a *API) postLink(r *auth.Request) error {
 	return a.sendLink(r, slip, web.FreshnessOf(fresh))
 }
 
-// deleteLinkLock unlocks a link. A guardian opens it with the last digits of her phone number, and wrong tries lock it.
+// deleteLinkLock unlocks a link whose slip has expired, or that wrong digits of a phone number have locked.
 func deleteLinkLock(r *auth.Request) error { return actByID(r, link.Unlock) }
 
 func (a *API) sendLink(r *auth.Request, slip addressedSlip, fresh web.Freshness) error {
@@ -105,7 +106,8 @@ func (a *API) sendLink(r *auth.Request, slip addressedSlip, fresh web.Freshness)
 	}
 	return r.SendJSON(http.StatusOK, linkJSON{
 		UserID: slip.Pupil.ID, URL: a.LinkAddress(r, slip.way, slip.Link), HasPhone: slip.HasPhone,
-		WrongTries: slip.Link.WrongTries(), Locked: slip.Locked, Freshness: fresh,
+		WrongTries: slip.Link.WrongTries(), Locked: slip.Locked || slip.IsExpired, LastDay: slip.LastDay.String(),
+		Freshness: fresh,
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/reports/monthend"
 	"github.com/hadir-school/hadir/school/reports/recap"
@@ -24,6 +25,7 @@ type Kind string
 const (
 	IssueCards          Kind = "cards"     // create a printed card for each user
 	IssueLinks          Kind = "links"     // create the secret URL at which each pupil's guardians view attendance
+	UnlockLinks         Kind = "unlock"    // make the expired slips with those URLs admit new devices again
 	Promote             Kind = "promotion" // move classes up at the end of the school year
 	UndoPromotions      Kind = "undo"      // move them back
 	DeactivateGraduates Kind = "graduates" // deactivate the pupils who have finished school
@@ -34,7 +36,7 @@ const (
 type Task struct {
 	Kind       Kind
 	Key        string            // idempotency key; used by Promote and UndoPromotions
-	Users      []uint64          // used by IssueCards and IssueLinks
+	Users      []uint64          // used by IssueCards, IssueLinks and UnlockLinks
 	Promotions people.Promotions // used by Promote
 	Classes    []uint64          // used by UndoPromotions
 	Closing    Closing           // used by CloseMonth
@@ -67,6 +69,8 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 		o.Err = people.IssueCards(ctx, c, random, t.Users)
 	case IssueLinks:
 		o.Err = people.IssueLinks(ctx, c, random, t.Users)
+	case UnlockLinks:
+		o.Err = link.UnlockExpired(ctx, c, t.Users)
 	case Promote:
 		// Valid with an error: the page that reports it also shows that some pupils stay.
 		stayed, err := people.PromoteClasses(ctx, c, t.Key, t.Promotions)

@@ -90,6 +90,7 @@ var replayMutants = []mutant{
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
+	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }

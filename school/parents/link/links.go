@@ -14,7 +14,7 @@ import (
 
 // A link is the secret URL at which guardians see a pupil's attendance. To open it on a new device, a guardian enters
 // the last digits of a guardian's phone number. This file lets staff view a link, replace a leaked link, and unlock a
-// link after too many wrong digits.
+// link after too many wrong digits or after its slip has expired.
 
 var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians.")
 
@@ -25,6 +25,9 @@ type Slip struct {
 	Link     attendance.Link // zero until one is issued
 	Locked   bool            // wrong attempts have locked the link, at school or from the internet
 	HasPhone bool            // a guardian has a number, without which no device can open the link
+
+	LastDay   attendance.Day // on which the slip admits new devices
+	IsExpired bool           // the link is issued, and LastDay has passed
 }
 
 // ReadSlip returns the slip of an active pupil, or a problem unless the caller may change the guardians.
@@ -60,7 +63,17 @@ func slipOf(s *access.Scope, pupil attendance.User) (Slip, error) {
 		return Slip{}, err
 	}
 	phones, err := phonesOf(s.ReadTx, pupil.ID)
-	return Slip{Pupil: pupil, Link: link, Locked: link.IsLockedAnywhere(s.Today()), HasPhone: len(phones) > 0}, err
+	if err != nil {
+		return Slip{}, err
+	}
+	expiry, err := s.SlipExpiry(link, s.Today())
+	if err != nil {
+		return Slip{}, err
+	}
+	return Slip{
+		Pupil: pupil, Link: link, Locked: link.IsLockedAnywhere(s.Today()), HasPhone: len(phones) > 0,
+		LastDay: expiry - 1, IsExpired: link.IsIssued() && s.Today() >= expiry,
+	}, nil
 }
 
 // phonesOf returns the numbers of a pupil's guardians.
@@ -87,9 +100,43 @@ func Replace(ctx context.Context, c *access.Caller, random io.Reader, key string
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkReplaced, Secret: secret})
 }
 
-// Unlock resets the count of wrong attempts on a pupil's link.
+// Unlock resets the count of wrong attempts on a pupil's link. The slip then admits new devices for at least
+// [attendance.UnlockedDays].
 func Unlock(ctx context.Context, c *access.Caller, key string, pupil uint64) error {
 	return change(ctx, c, key, attendance.Link{UserID: pupil, Change: attendance.LinkUnlocked})
+}
+
+// UnlockExpired unlocks the links of those pupils whose slips have expired. After an error, a repeated call unlocks
+// the rest.
+func UnlockExpired(ctx context.Context, c *access.Caller, pupils []uint64) error {
+	var expired []uint64
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		expired, err = Expired(s, pupils)
+		return err
+	}); err != nil {
+		return err
+	}
+
+	_, err := access.Batch(ctx, c, access.PeopleAtOnce, expired, func(pupil uint64) error {
+		unlocked := attendance.Link{UserID: pupil, Change: attendance.LinkUnlocked}
+		_, err := c.Step(ctx, attendance.PutFact{Content: unlocked})
+		return err
+	})
+	return err
+}
+
+// Expired returns those of some active pupils whose slips have expired. Its problems are those of [ReadSlip].
+func Expired(s *access.Scope, pupils []uint64) (expired []uint64, _ error) {
+	for _, pupil := range pupils {
+		slip, err := ReadSlip(s, pupil)
+		if err != nil {
+			return nil, err
+		}
+		if slip.IsExpired {
+			expired = append(expired, pupil)
+		}
+	}
+	return expired, nil
 }
 
 // change stores a change of a pupil's link, if the caller may read the pupil's slip.

@@ -16,7 +16,7 @@ import (
 
 // A link is the secret URL at which guardians see a pupil's attendance. It is printed on paper, which other people may
 // see. So a new device must also enter the last four digits of a guardian's phone number. This file checks those
-// digits, and locks the link after too many wrong attempts.
+// digits, locks the link after too many wrong attempts, and refuses a slip that has expired.
 
 // askedDigits is how many of the last digits of a guardian's number open a link.
 const askedDigits = 4
@@ -25,8 +25,14 @@ const askedDigits = 4
 var (
 	ErrWrongDigits = problem.New(problem.CodeWrongPassword, "These are not the last digits of a guardian's number.")
 	ErrLocked      = problem.New(problem.CodeRateLimited, "The link is locked. A teacher can unlock it.")
+	ErrExpired     = problem.New(problem.CodeNotNow, "The slip admits no new device. A teacher can unlock it.")
 	ErrNoPhone     = problem.New(problem.CodeNotNow, "The school has no number of a guardian.")
 )
+
+// IsClosed reports whether err is a reason why a link accepts no attempts; see Entrance.Closed.
+func IsClosed(err error) bool {
+	return errors.Is(err, ErrExpired) || errors.Is(err, ErrLocked) || errors.Is(err, ErrNoPhone)
+}
 
 // Visit is a device's request for a link.
 type Visit struct {
@@ -40,7 +46,7 @@ type Visit struct {
 type Entrance struct {
 	Pupil     uint64
 	TriesLeft int
-	Closed    error // ErrLocked or ErrNoPhone; nil if a device may try
+	Closed    error // ErrExpired, ErrLocked or ErrNoPhone; nil if a device may try
 
 	link    attendance.Link
 	visitor string // a hash of Visit.Outside, under which wrong attempts are counted; "" at school
@@ -80,7 +86,13 @@ func readEntrance(tx *store.ReadTx, v Visit, today attendance.Day) (e Entrance, 
 	if err != nil {
 		return Entrance{}, err
 	}
+	expiry, err := tx.SlipExpiry(link, today)
+	if err != nil {
+		return Entrance{}, err
+	}
 	switch {
+	case today >= expiry:
+		e.Closed = ErrExpired
 	case e.TriesLeft == 0:
 		e.Closed = ErrLocked
 	case len(e.phones) == 0:
