@@ -231,7 +231,9 @@ func New(c Config) (*API, error) {
 		Queue: c.Queue, Log: c.Log, Places: c.Node.Places, Activity: a.activity, Count: c.Metrics.CheckedIn,
 		Devices: a.devices,
 	}
-	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
+	uploads := machines.New(machines.Config{
+		Cluster: node, CheckIns: checkIns, Devices: a.devices, Jobs: c.Jobs, Peers: c.Node, Log: c.Log,
+	})
 	a.importer, a.machines = importer, uploads
 	contacts := gates.NewContacts(c.Node, c.Clock, a.devices)
 	a.gates = &gates.Watcher{Cluster: node, Contacts: contacts, Log: c.Log}
@@ -277,7 +279,7 @@ func New(c Config) (*API, error) {
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
-			Jobs: c.Jobs, Copies: databases, Outside: c.Outside, SourceDate: c.SourceDate,
+			Jobs: c.Jobs, Copies: databases, Outside: c.Outside, SourceDate: c.SourceDate, Machines: uploads,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),

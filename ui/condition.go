@@ -71,6 +71,8 @@ func (l Lang) When(t, now time.Time) string {
 func DevicesCondition(lang Lang, devices []Token, machines Machines, isPartial bool, now time.Time) Condition {
 	for _, m := range machines.Known {
 		switch {
+		case m.HasMoved:
+			return Trouble(lang.Text("stand.machine_moved", m.Name))
 		case m.Silent && m.At.IsZero(): // The machine is not in contact, and its last contact is unknown.
 			return Trouble(lang.Text("stand.silent", m.Name))
 		case m.Silent:

@@ -33,13 +33,17 @@ type Machine struct {
 	// offline. AccessControl reports whether it is in the mode in which it controls a door.
 	Revoked, Silent, AccessControl bool
 	Waiting                        uint64 // uploaded lines that wait for a decision
-	// Bound is the network from which the machine must connect. It is "" if any network will do.
+	// Bound is the network from which the machine must connect. It is "" until one is confirmed.
 	Bound string
 	// Reading is the state of a request that the machine resend its whole log, such as "wanted", "asked" or "refused".
 	Reading string
 	Clock   Offset
 	// Stranger is a recent request in the machine's name that was refused, because it came from outside Bound.
 	Stranger Contact
+	// HasMoved reports whether the machine has stopped calling from Bound, so that Stranger awaits confirmation.
+	// Provider is then the network of an internet provider that contains both addresses, or "".
+	HasMoved bool
+	Provider string
 	// Denied and Table report uploads that hadir does not count as check-ins. Denied is the machine's event code if its
 	// door refused the last person. Table is the name of a data table that the machine has sent and hadir cannot read.
 	// Each is "" if that has not happened.
@@ -51,6 +55,16 @@ func (m Machine) HasAlert() bool {
 	isRefused := m.Stranger.Address != "" || m.Reading == "refused"
 	return !m.Revoked && (m.Clock != 0 || isRefused || m.Denied != "" || m.Table != "")
 }
+
+// ConfirmForm contains the buttons that confirm a machine's new address.
+type ConfirmForm struct {
+	Machine
+	Key    string // the idempotency key of the page
+	Return string // the page to show afterwards; "" for the machine's page
+}
+
+// Confirm returns the buttons for the machine's new address.
+func (m Machine) Confirm(key, returnTo string) ConfirmForm { return ConfirmForm{m, key, returnTo} }
 
 // Offset is how far the clock of a machine is ahead.
 type Offset time.Duration

@@ -3833,9 +3833,9 @@ paths:
     put:
       operationId: putMachinesIdAddress
       tags: [People]
-      summary: Bind a machine to its address
+      summary: Confirm a machine's address
       description: >-
-        Requests with the machine's serial number from any other address are refused, as if the machine were unknown.
+        Requests with the machine's serial number from any other address are refused, so the machine keeps its lines.
       x-access: {admin: allowed}
       x-problems: [too_many]
       parameters:
@@ -3848,10 +3848,11 @@ paths:
             schema:
               type: object
               additionalProperties: false
+              required: [address]
               properties:
                 address:
                   type: string
-                  description: IP address or network; empty to allow any address.
+                  description: IP address, or a network of /8 or smaller.
                   examples: [192.168.9.20]
             example: {address: 192.168.9.20}
       responses:
@@ -8057,8 +8058,12 @@ components:
         access_control: {type: boolean, description: True if the machine is in access-control mode; otherwise omitted.}
         address:
           type: string
-          description: IP address or network to which the machine is bound.
+          description: The confirmed IP address or network; omitted until there is one.
           examples: [192.168.9.20]
+        new_address:
+          type: string
+          description: Unconfirmed address from which the machine now calls. It keeps its lines meanwhile.
+          examples: [192.168.9.31]
     Contact:
       type: object
       required: [serial, address, at]

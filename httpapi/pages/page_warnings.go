@@ -35,7 +35,8 @@ var remedies = map[string]string{
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
 	"outside_port": fromHomePath, "old_authority": authorityPath, "restored": restoredPath,
 	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,
-	"pc_stuck": pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,
+	"machine_moved": tokensPath + "#machines",
+	"pc_stuck":      pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,
 	"pc_disk_low": diskHelp, "pc_backup": backupsPath, "pc_clock": clockPath,
 	"operator": hostedHelp, "operator_grave": hostedHelp, "operator_stopping": hostedHelp,
 }

@@ -3,8 +3,10 @@ package rest
 import (
 	"cmp"
 	"net/http"
+	"net/netip"
 	"strconv"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
@@ -34,6 +36,7 @@ type machineJSON struct {
 	Memory        machines.Reading `json:"memory"`
 	AccessControl bool             `json:"access_control,omitempty"`
 	Address       string           `json:"address,omitempty"`
+	NewAddress    netip.Addr       `json:"new_address,omitzero"`
 }
 
 // contactJSON describes a machine's last request.
@@ -73,6 +76,9 @@ func (a *API) getMachines(r *auth.Request) error {
 			Token: jsonToken(m.Token, ""), Stamp: m.Stamp, Waiting: m.Waiting,
 			Memory: m.Reading(), AccessControl: m.Request.AccessControl, Address: machines.AddressText(m.Address),
 		}
+		if refusal := m.LastRefusal(m.Contact, attendance.MillisOf(r.Began)); refusal.HasMoved {
+			item.NewAddress = refusal.From
+		}
 		if m.Contact.At != 0 {
 			item.Contact = new(jsonContact(m.Contact))
 		}
@@ -101,7 +107,7 @@ func (a *API) postBundle(r *auth.Request) error {
 	return a.sendStarted(r, job)
 }
 
-// putMachineAddress sets the network address from which a machine may upload.
+// putMachineAddress confirms the address or network from which a machine may upload.
 func putMachineAddress(r *auth.Request) error {
 	id, errID := r.PathID()
 	network, err := machines.ReadAddress(r.ReadJSON())

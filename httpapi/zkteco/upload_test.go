@@ -51,7 +51,7 @@ func newSchool(base *schooltest.School) *school {
 	checkIns := &checkin.Service{
 		Queue: s.queue, Log: discard, Places: s.State.Places, Devices: devices, Count: func(string, bool) {},
 	}
-	config := machines.Config{Cluster: s.Cluster, CheckIns: checkIns, Peers: s, Log: discard}
+	config := machines.Config{Cluster: s.Cluster, CheckIns: checkIns, Devices: devices, Peers: s, Log: discard}
 	s.handlers = zkteco.Handlers{Machines: machines.New(config), Devices: devices}
 
 	for _, pin := range []string{"1", "2"} {

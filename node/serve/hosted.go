@@ -29,6 +29,9 @@ import (
 // any free ports on the loopback address, and the node's name does not reveal the machine's.
 func (o *Options) applyHosting() error {
 	if o.Hosted == "" {
+		if len(o.MachinesFrom) > 0 {
+			return &UsageError{"--machines-from needs --hosted: remove it, because each machine has a confirmed address"}
+		}
 		if setup.IsSocket(o.HTTPAddr) || setup.IsSocket(o.MachineAddr) || o.Operator != "" || o.PrivateGateway {
 			return &UsageError{"unix: addresses, --operator and --private-gateway need --hosted"}
 		}

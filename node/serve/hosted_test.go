@@ -20,6 +20,7 @@ func TestContradictoryHostingIsWrongUsage(t *testing.T) {
 		{HTTPAddr: "unix:/run/http"},
 		{Operator: operator},
 		{Hosted: url},
+		{MachinesFrom: []string{"192.0.2.0/24"}},
 		{Hosted: url, Operator: operator, BootstrapExpect: 3},
 		{Hosted: url, Operator: operator, ClusterKeyFile: "cluster.key"},
 		{Hosted: "http://smp1.absen.example.org", Operator: operator},

@@ -15,9 +15,9 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
-// Attendance machines speak plain HTTP and send no secret, so they get a port of their own, which --machines-from can
-// limit to the school's networks. If the school's address changes, its machines are refused. This file also remembers
-// those refusals, so that the operator is warned.
+// Attendance machines speak plain HTTP and send no secret, so they get a port of their own. A host limits that port to
+// the networks in --machines-from. This file also remembers the requests from other networks, so that the operator is
+// warned.
 
 // startMachines serves attendance machines, such as fingerprint readers, at --machine-addr.
 func (n *running) startMachines() error {

@@ -40,7 +40,7 @@ type Options struct {
 	HTTPAddr          string        `help:"Address of the pages and the API. Hosted: or unix:PATH." default:":8080"`
 	HTTPAdvertise     string        `help:"URL at which people reach this node. Default: --http-addr with the host name." placeholder:"URL"`
 	MachineAddr       string        `help:"Address for attendance machines (ZKTeco ADMS), such as :8090. It is plain HTTP without a secret: let only the machines reach it. Default: none." placeholder:"HOST:PORT"`
-	MachinesFrom      []string      `help:"Networks of machines. Default: all; hosted: none." placeholder:"CIDR"`
+	MachinesFrom      []string      `help:"With --hosted: networks of the school's attendance machines. Default: none." placeholder:"CIDR"`
 	Hosted            string        `help:"URL of a school that hadir host runs behind a proxy." placeholder:"URL"`
 	Operator          string        `help:"Whom a hosted school calls: a name and a number." placeholder:"TEXT"`
 	PrivateGateway    bool          `help:"Let a hosted school use a gateway at a private address."`

@@ -14,14 +14,13 @@ import (
 )
 
 // A wall-mounted attendance machine identifies itself only by its serial number. This file checks that number, and
-// keeps an attacker from guessing it. An administrator may also bind a machine to a network, such as 192.168.1.0/24.
+// keeps an attacker from guessing it. The request must also come from the confirmed address; see address.go.
 
 var errUnknown = problem.Forbidden(problem.RuleDeviceScope,
-	"This machine is unknown. An administrator adds it under Machines.")
+	"This machine or its address is unknown. An administrator adds or confirms it under Devices.")
 
-// Admit authenticates a machine by its serial number, and records the time and address of its request. The serial
-// number is the only credential, so guessing is rate limited. A machine outside the network to which it is bound gets
-// the same error as an unknown one.
+// Admit authenticates a machine by its serial number and its address, and records its request. Guessing serial numbers
+// is rate limited. A machine at an unconfirmed address gets the same error as an unknown one.
 func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*access.Caller, error) {
 	var machine Machine
 	c, err := m.Machine(ctx, serial)
@@ -34,29 +33,35 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 
 	now := m.Clock.Now()
 	contact := Contact{Serial: serial, Address: from, At: attendance.MillisOf(now)}
-	inBoundNetwork := machine.Address.Contains(from)
-	// The serial number must be known, and the machine must be in its bound network or be bound to none.
-	isValid := err == nil && (inBoundNetwork || !machine.Address.IsValid())
-
-	// The rate limit also applies to a correct serial number, or else the response would reveal a correct guess. A
-	// machine in its bound network, or at its last address, is exempt, so that other clients cannot lock it out.
-	if !isValid || !inBoundNetwork && m.known.get(serial).Address != from {
-		if wait := m.guesses.take(now, from, serial, isValid); wait > 0 {
-			p := problem.New(problem.CodeRateLimited, "This address has sent too many unknown serial numbers.")
-			p.Retry = wait
-			return nil, p
-		}
-	}
-	switch {
-	case isValid:
+	isKnown := err == nil
+	if isKnown && machine.Address.Contains(from) { // Other clients at this address cannot lock the machine out.
 		m.known.add(contact)
 		return c, nil
-	case err == nil: // The serial number is known, but comes from outside the bound network.
-		m.known.add(Contact{Serial: serial, Stranger: Finding{At: contact.At, Text: from.String()}})
-	default:
-		m.unknown.add(contact)
 	}
-	return nil, errUnknown
+
+	// The rate limit also applies to a correct serial number, or else the response would reveal a correct guess.
+	isFirstCall := isKnown && machine.awaitsFirstCall(contact.At) && from.IsValid()
+	if wait := m.guesses.take(now, from, serial, isFirstCall); wait > 0 {
+		p := problem.New(problem.CodeRateLimited, "This address has sent too many unknown serial numbers.")
+		p.Retry = wait
+		return nil, p
+	}
+	if !isKnown {
+		m.unknown.add(contact)
+		return nil, errUnknown
+	}
+
+	if isFirstCall {
+		if machine.Address, err = m.bindFirst(ctx, machine.ID, from); err != nil {
+			return nil, err
+		}
+	}
+	if !machine.Address.Contains(from) {
+		m.noteRefusal(ctx, machine, from, contact.At)
+		return nil, errUnknown
+	}
+	m.known.add(contact)
+	return c, nil
 }
 
 // Limits of guesses at one node.

@@ -39,7 +39,7 @@ type Contact struct {
 	At      attendance.Millis // 0 if there are only findings
 
 	Clock    Finding // the error of its clock, from its newest check-in; Offset is 0 if the clock is right
-	Stranger Finding // a request from outside its network; Text is the sender's address
+	Stranger Finding // a request from an unconfirmed address; Text is the sender's address
 	Denied   Finding // it refused a person at its door; Text is the event's code, or "" after a later check-in
 	Table    Finding // an unreadable upload; Text is the name of the uploaded table
 

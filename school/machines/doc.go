@@ -1,10 +1,12 @@
 // Package machines processes uploads from wall-mounted attendance machines. Package zkteco implements their protocol.
 //
-// A machine is stored as a device token whose credential is its serial number. It uploads lines, and resends them until
-// an upload succeeds. A line is one check-in, with a local time and a PIN: the number under which the machine knows the
-// person. The server stores the machine's upload cursor, called the stamp. After a restart, old firmware resends
-// everything after the stamp. The server requests a machine's memory, which is its entire log, when the machine is new,
-// after a restore, and on demand (memory.go).
+// A machine is stored as a device token whose credential is its serial number, sent from a confirmed address. It
+// uploads lines, and resends them until an upload succeeds. A line is one check-in, with a local time and a PIN: the
+// number under which the machine knows the person.
+//
+// The server stores the machine's upload cursor, called the stamp. After a restart, old firmware resends everything
+// after the stamp. The server requests a machine's memory, which is its entire log, when the machine is new, after a
+// restore, and on demand (memory.go).
 //
 // # Handling a line
 //
@@ -28,7 +30,8 @@
 //     time correction preserves the key, and a PIN with different leading zeros resolves to the same key.
 //   - The progress of a memory request is replicated, so any node can serve any of its steps.
 //   - A decision about a bundle includes a cutoff time, and covers only the lines that had arrived by then.
-//   - An unknown machine changes no replicated state. It is tracked in a bounded in-memory list.
+//   - A request from an unknown machine or an unconfirmed address changes no replicated state, and is never
+//     acknowledged. It is tracked in a bounded in-memory list.
 //
 // # Trade-offs
 //

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/machines/usb"
 	"github.com/hadir-school/hadir/school/schooltest"
@@ -28,7 +29,9 @@ type school struct {
 
 func newSchool(base *schooltest.School) *school {
 	s := &school{School: base}
-	s.machines = machines.New(machines.Config{Cluster: s.Cluster, Peers: s, Log: slog.New(slog.DiscardHandler)})
+	log := slog.New(slog.DiscardHandler)
+	devices := activity.OpenDevices(s, log, "", 0)
+	s.machines = machines.New(machines.Config{Cluster: s.Cluster, Devices: devices, Peers: s, Log: log})
 	pupil := attendance.PutUser{Name: "Ani", Role: attendance.Student, Active: new(true)}
 	pupil.SetIdentifier(attendance.Identifier{Kind: attendance.MachinePIN, Value: "1"})
 	hash := attendance.MachineHash(serial)

@@ -16,7 +16,7 @@ type Machine struct {
 	attendance.Token // its name, serial number and permissions
 	store.Machine    // the state of its uploads
 
-	Address netip.Prefix      // the only network from which it is admitted; zero for any
+	Address netip.Prefix      // the confirmed network; zero until it has one
 	Request attendance.Memory // the current request that it resend its log; see memory.go
 	Contact Contact           // its last request; set by List, and zero if no node remembers a request
 }

@@ -4,6 +4,7 @@ import (
 	"log/slog"
 
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/site/admin"
 )
@@ -12,6 +13,7 @@ import (
 type Config struct {
 	access.Cluster
 	CheckIns *checkin.Service
+	Devices  *activity.Devices
 	Jobs     admin.Jobs
 	Peers    Peers
 	Log      *slog.Logger

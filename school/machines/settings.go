@@ -3,68 +3,19 @@ package machines
 import (
 	"context"
 	"fmt"
-	"net/netip"
-	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file stores what an administrator sets for an attendance machine: the network from which it may connect, and the
-// request to resend its log. Each setting is an item: a named value in the replicated state, whose version changes with
-// each write.
-
-// addressOf returns the item with the network to which a machine is bound.
-func addressOf(machine uint64) items.Of[netip.Prefix] {
-	return items.Plain[netip.Prefix](fmt.Sprintf("machine/%d/address", machine))
-}
+// This file stores what an administrator sets for an attendance machine, such as the request to resend its log. Each
+// setting is an item: a named value in the replicated state, whose version changes with each write.
 
 // rereadOf returns the item whose version changes with each ReadAgain.
 func rereadOf(machine uint64) items.Of[bool] {
 	return items.Plain[bool](fmt.Sprintf("machine/%d/read-again", machine))
-}
-
-// ReadAddress reads the field address: an IP address, a network, or nothing.
-func ReadAddress(in *input.Body) (network netip.Prefix, err error) {
-	text, _ := in.Text("address", attendance.MaxName)
-	if strings.Contains(text, "/") {
-		network, err = netip.ParsePrefix(text)
-	} else if text != "" {
-		var one netip.Addr
-		if one, err = netip.ParseAddr(text); err == nil {
-			network = netip.PrefixFrom(one.Unmap(), one.Unmap().BitLen())
-		}
-	}
-	if err != nil {
-		in.Wrong("address", invalid.NotAddress)
-	}
-	return network.Masked(), in.Done()
-}
-
-// AddressText returns a network as ReadAddress reads it.
-func AddressText(network netip.Prefix) string {
-	switch {
-	case !network.IsValid():
-		return ""
-	case network.IsSingleIP():
-		return network.Addr().String()
-	}
-	return network.String()
-}
-
-// Bind makes all nodes refuse a machine outside a network. The zero value admits it from anywhere.
-func Bind(ctx context.Context, c *access.Caller, key string, machine uint64, network netip.Prefix) (err error) {
-	put := addressOf(machine).Delete()
-	if network.IsValid() {
-		if put, err = addressOf(machine).Put(network); err != nil {
-			return err
-		}
-	}
-	return change(ctx, c, key, machine, put)
 }
 
 // ReadAgain makes the nodes ask a machine to resend its whole log of check-ins.

@@ -604,9 +604,9 @@ var probes = map[string]probe{
 	"GET /admin/machine-files/{job}":   noMachine("/admin/machine-files/"+jobID, "", ""),
 	"POST /admin/machine-files/{job}":  noMachine("/admin/machine-files/"+jobID, "apply=on", formMedia),
 
-	"POST /admin/machines/{id}/address":     noMachine("/admin/machines/1/address", "address=", formMedia),
+	"POST /admin/machines/{id}/address":     noMachine("/admin/machines/1/address", "address=10.0.0.1", formMedia),
 	"POST /admin/machines/{id}/read-again":  noMachine("/admin/machines/1/read-again", "address=", formMedia),
-	"PUT /api/v1/machines/{id}/address":     noMachine("/api/v1/machines/1/address", "{}", ""),
+	"PUT /api/v1/machines/{id}/address":     noMachine("/api/v1/machines/1/address", `{"address":"10.0.0.1"}`, ""),
 	"POST /api/v1/machines/{id}/read-again": noMachine("/api/v1/machines/1/read-again", "", ""),
 
 	"GET /doubts":                      {shows: `>{name}</strong>`},

@@ -233,7 +233,7 @@ func TestCheckInsNeedNoStrongRead(t *testing.T) {
 
 func TestBundleEndsWithThePermissionsThatAcceptedIt(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.setClock(monday, "07:00")
 	w.touch("2026-11-02", "06:55", "13")
 	w.wantChange(w.upload, counts{waiting: 1})

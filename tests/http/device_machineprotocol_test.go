@@ -179,7 +179,7 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 
 func TestLinesOfAFastClockAreCorrectedAndCountOnce(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.touch("2026-11-02", "06:55", "13")
 	w.setClock(tuesday, "06:55")
 	w.touch(tuesday, "07:55", "13")
@@ -283,11 +283,13 @@ func TestGuessesAreLimitedAndAMachineIsBoundToItsAddress(t *testing.T) {
 	wantParts(t, string(refused.body), `id="wrong-address"`, "192.168.1.0/24")
 	w.form(adminID, bundlePath+"/address", "address="+home, http.StatusSeeOther)
 	want(guesser, serial, "403")
-	w.wantWords("Offline", "only from "+home, "A request from "+guesser+" was refused")
 	want(home, serial, "200")
+	w.wantWords("only from "+home, "from "+guesser+" was refused")
 	w.must(adminID, "PUT /machines/2/address", `{"address":"192.168.9.77/26"}`)
 	wantParts(t, string(w.must(adminID, "GET /machines", "").body), `"address":"192.168.9.64/26"`)
 	want(home, serial, "403")
-	w.must(adminID, "PUT /machines/2/address", `{"address":""}`)
-	want(home, serial, "200")
+	for _, body := range []string{`{}`, `{"address":""}`, `{"address":"0.0.0.0/0"}`} {
+		w.want(w.do(adminID, "PUT", "/api/v1/machines/2/address", body), http.StatusBadRequest, "invalid_body")
+	}
+	want(home, serial, "403")
 }

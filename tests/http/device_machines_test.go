@@ -55,6 +55,15 @@ func (w wall) add() wall {
 	return w
 }
 
+// connect sends the machine's first request, which confirms its address.
+func (w wall) connect() wall {
+	w.t.Helper()
+	if _, _, err := w.Request(w.t.Context(), "GET", "ping?", ""); err != nil {
+		w.t.Fatal(err)
+	}
+	return w
+}
+
 func (w wall) setPIN(user int, pin string) {
 	w.t.Helper()
 	w.must(adminID, fmt.Sprintf("PUT /users/%d/identifiers/machine_pin", user), fmt.Sprintf(`{"value":%q}`, pin))
@@ -158,7 +167,7 @@ func TestFiftyEightLinesSent15TimesAre58Decisions(t *testing.T) {
 func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 	longtest.NotInSample(t)
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.setClock(monday, "07:00")
 	for i := range 30_000 {
 		w.Wall = time.Date(2026, 10, 1+i/1000, 6, 50, 0, 0, time.UTC)
@@ -212,7 +221,7 @@ func TestUploadContinuesAfterATimeout(t *testing.T) {
 
 func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.setClock(monday, "07:00")
 	for _, l := range [][3]string{
 		{"2026-11-02", "06:55", "13"},
@@ -383,7 +392,7 @@ func TestScheduleOfTheHolderDecidesTheDirection(t *testing.T) {
 
 func TestFrontDeskLinksAnUnknownPIN(t *testing.T) {
 	t.Parallel()
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.assignDuty("front_desk")
 	w.setClock(monday, "06:55")
 	w.touch(monday, "06:55", "15")

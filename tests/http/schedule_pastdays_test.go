@@ -78,7 +78,7 @@ func TestLaterFirstDayThatCountsNeedsTheNameOfAClosedMonth(t *testing.T) {
 func TestCheckInsOfAMachineNeedTheNameOfAClosedMonth(t *testing.T) {
 	t.Parallel()
 	const asked = "closed month November 2026 (X-1)"
-	w := newWall(t).add()
+	w := newWall(t).add().connect()
 	w.closeNovember()
 
 	w.touch(monday, "06:50", "13")

@@ -131,7 +131,9 @@ func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
 	// The gate is open to all groups, and had check-ins before this day.
 	isForOthers := hasHabits && len(g.Groups) == 0 && len(g.Users) > 0 && g.First < t.dayBegins
 	isRecent := func(at attendance.Millis) bool { return at >= t.usedSince }
-	return t.hasCheckIn(g.Users, isRecent) || (g.Heard >= t.heardSince && !isForOthers)
+	// A machine at an unconfirmed address is not heard, but has a backlog.
+	isInUse := max(g.Heard, g.Backlog) >= t.heardSince
+	return t.hasCheckIn(g.Users, isRecent) || (isInUse && !isForOthers)
 }
 
 // doubts returns the reasons to doubt that the gate has delivered every check-in up to a due time.

@@ -252,6 +252,26 @@ func TestKioskThatIsSwitchedOffAfterTheCutOffHoldsNothing(t *testing.T) {
 	}
 }
 
+// Such a machine is refused, so it is not heard. It only has a backlog.
+func TestMachineAtAnUnconfirmedAddressHoldsMessages(t *testing.T) {
+	for _, wasHeard := range []bool{true, false} {
+		s := newSchool(t)
+		s.jump("07:00")
+		machine := s.addGate("Lobby", attendance.MachineScope)
+		s.forgetGates()
+		if wasHeard {
+			s.gates[machine] = 1
+		}
+		s.arrive(allBut(1)...)
+		s.runUntil("07:30")
+		clear(s.gates)
+		s.runUntil("07:32")
+		s.nodes[1].devices.NoteBacklog(machine, s.Now())
+		s.runUntil("08:05")
+		s.wantStates("1 absent gate_silent Lobby")
+	}
+}
+
 func TestGateThatIsSwitchedOffAfterTheToleranceHoldsOnlyIfThatIsUnusual(t *testing.T) {
 	const held = "gate_silent Gate"
 	for _, c := range []struct{ fridayUntil, mondayUntil, want string }{

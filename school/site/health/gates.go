@@ -2,11 +2,13 @@ package health
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
@@ -14,7 +16,7 @@ import (
 // This file warns when a device at the school's gate stops working. A gate device is a kiosk (a browser at which people
 // scan their cards) or an attendance machine (such as a fingerprint reader). It is silent if it has contacted a node in
 // the last week, but not in the last five minutes. That is reported only while people arrive: if school starts at
-// 07:00, from 06:30 to 08:00.
+// 07:00, from 06:30 to 08:00. A machine whose new address awaits confirmation is reported at any time.
 const (
 	beforeStart attendance.Minute = 30
 	afterStart  attendance.Minute = 60
@@ -28,6 +30,21 @@ type Devices interface {
 	Last(ctx context.Context) (last activity.Heard, complete bool)
 }
 
+// Machines reports the last requests of attendance machines, by serial number; *machines.Machines implements it.
+type Machines interface {
+	Contacts(ctx context.Context) map[string]machines.Contact
+}
+
+// gateContacts contains what the nodes have heard from gate devices.
+type gateContacts struct {
+	heard    activity.Heard
+	machines map[string]machines.Contact
+}
+
+func (c *Checker) readGateContacts(ctx context.Context) gateContacts {
+	return gateContacts{heard: c.readHeard(ctx), machines: c.Machines.Contacts(ctx)}
+}
+
 // readHeard returns when each device last contacted a node. It returns nil while any node does not respond, because a
 // device that seems silent may be talking to that node.
 func (c *Checker) readHeard(ctx context.Context) activity.Heard {
@@ -38,8 +55,29 @@ func (c *Checker) readHeard(ctx context.Context) activity.Heard {
 	return heard
 }
 
-// addGates adds a warning that names the silent gate devices.
-func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
+// addGates adds the warnings about gate devices. A machine that has moved is not also reported as silent.
+func (v *Verdict) addGates(tx *store.ReadTx, contacts gateContacts, now attendance.Millis) error {
+	all, err := machines.All(tx)
+	if err != nil {
+		return err
+	}
+
+	heard := maps.Clone(contacts.heard)
+	var moved []string
+	for _, m := range all {
+		if m.LastRefusal(contacts.machines[m.Serial], now).HasMoved {
+			moved = append(moved, m.Name)
+			delete(heard, m.ID)
+		}
+	}
+	if len(moved) > 0 {
+		v.add("machine_moved", Warning, strings.Join(moved, ", "))
+	}
+	return v.addSilentGates(tx, heard, now)
+}
+
+// addSilentGates adds a warning that names the silent gate devices.
+func (v *Verdict) addSilentGates(tx *store.ReadTx, heard activity.Heard, now attendance.Millis) error {
 	// Collect the names of the silent devices that the school still uses.
 	var silent []string
 	for id, at := range heard {

@@ -18,7 +18,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
@@ -88,12 +87,13 @@ type Checker struct {
 	Backups    *backups.Backups
 	Address    domain.Service // reports the certificates and ports of the school's URL
 	Devices    Devices
+	Machines   Machines
 	Jobs       Jobs
 	Copies     Copies
 	Outside    home.ListenerFunc // reports the state of the port for requests from the internet
 	SourceDate time.Time         // date of the binary's source code; zero if it is unknown
 
-	heard cache[activity.Heard]
+	gates cache[gateContacts]
 	work  cache[work]
 }
 
@@ -102,7 +102,7 @@ type Checker struct {
 func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	now := c.Clock.Now()
 	v := c.OfServers()
-	heard := c.heard.get(now, func() activity.Heard { return c.readHeard(ctx) })
+	gates := c.gates.get(now, func() gateContacts { return c.readGateContacts(ctx) })
 	errWork := v.addWork(c.work.get(now, func() work { return c.readWork(ctx) }))
 	shifted := c.Doubts().Shifted // the days that pending time corrections affect
 	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
@@ -112,7 +112,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 		at := attendance.MillisOf(now)
 		return errors.Join(
 			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
-			v.addGateway(tx, at), v.addGates(tx, heard, at), v.addHome(tx), v.addRestore(tx),
+			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx),
 		)
 	})
 	err = errors.Join(err, errWork)
@@ -137,6 +137,7 @@ var (
 	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{
 		"copy", "gate_silent", "gateway", "held", "job_failed", "no_sheet", "queued", "restored", "set_aside", "sheet",
+		"machine_moved",
 	}
 )
 
