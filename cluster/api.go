@@ -182,6 +182,11 @@ type NodeStatus struct {
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
 	Stall       Stall  // why it makes no progress; empty if it is working or unreachable
 	Damaged     bool   // its state.db is corrupt and awaits repair
+	// PurgeWaits reports whether deleted personal data stays in its files, because the purge lacks disk space or fails.
+	PurgeWaits bool
+	// CatchingUp reports whether its state is not proven to contain all writes up to ten seconds ago, as on a new
+	// server that is receiving its first copy.
+	CatchingUp bool
 	// Blocked reports whether the member is running but the reporting node cannot connect to it. In the reporting
 	// node's own entry, it reports whether blocked connections keep a majority from reaching that node.
 	Blocked bool

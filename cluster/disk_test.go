@@ -8,7 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 // diskSpace returns the free space of n disks in MiB, which the test sets, and a change that uses
@@ -167,4 +170,89 @@ func TestFollowerWithoutRoomRefusesASnapshotAndReportsIt(t *testing.T) {
 	free[follower].Store(65)
 	g.awaitStall(leader, follower, "")
 	g.awaitEqual(leader, 3)
+}
+
+func TestPurgeWaitsForRoomAndStopsNoCheckIn(t *testing.T) {
+	t.Parallel()
+	free, disks := diskSpace(3)
+	g := newGroup(t, 3, steadyLeader, disks)
+	g.startAll()
+	leader := g.leader()
+	tight := (leader + 1) % 3
+	purgeWaits := func() bool { return g.nodes[leader].Status().Nodes[tight].PurgeWaits }
+
+	free[tight].Store(defaultMinFree>>20 + 20)
+	g.do(leader, attendance.DeactivateUser{UserID: 2})
+	g.do(leader, attendance.EraseUser{UserID: 2})
+	g.await("the leader reports the postponed purge", purgeWaits)
+	if dirs := g.snapshotDirs(tight); len(dirs) > 0 {
+		t.Errorf("snapshots without room: %v", dirs)
+	}
+	g.checkIn(tight, 1, "k")
+
+	free[tight].Store(1 << 10)
+	g.awaitPurge(tight)
+	g.await("the report ends", func() bool { return !purgeWaits() })
+}
+
+func TestSnapshotEndsWhenTheRoomRunsOut(t *testing.T) {
+	t.Parallel()
+	free, disk := diskSpace(1)
+	g := newGroup(t, 1, disk)
+	g.startAll()
+	sink, err := g.nodes[0].createSnapshot(raft.SnapshotMeta{Index: 1, Term: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := sink.Write(make([]byte, snapshotStep)); err != nil {
+		t.Errorf("with room: %v", err)
+	}
+	free[0].Store(defaultMinFree >> 20)
+	if _, err := sink.Write(make([]byte, snapshotStep)); !errors.Is(err, datadir.ErrNoSpace) {
+		t.Errorf("without room: %v, want ErrNoSpace", err)
+	}
+	if err := sink.Cancel(); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestPhotosCountAtFullSizeInASnapshot(t *testing.T) {
+	t.Parallel()
+	if got := snapshotSize(1000, []attendance.Photo{{Size: 300}, {Size: 500}}); got != 900 {
+		t.Errorf("got %d bytes, want 800 for the photos and 100 for the rest", got)
+	}
+}
+
+func TestNewServerWithoutRoomIsNoCopyAndReportsAStall(t *testing.T) {
+	t.Parallel()
+	free, disks := diskSpace(2)
+	g := newGroup(t, 2, disks, func(i int, c *Config) {
+		c.BootstrapExpect, c.NonVoter = 1-i, i == 1
+		c.MinFree, c.patience = 1, time.Second
+	})
+	g.configs[0].Join = nil
+	g.start(0)
+	g.await("set up", func() bool { return metaOf(t, g.nodes[0]).Users == 9 })
+	g.do(0, attendance.DeactivateUser{UserID: 2})
+	g.do(0, attendance.EraseUser{UserID: 2})
+	g.awaitPurge(0) // The log is cut, so a new server needs a snapshot.
+	newServer := func() (s NodeStatus) {
+		if nodes := g.nodes[0].Status().Nodes; len(nodes) == 2 {
+			s = nodes[1]
+		}
+		return s
+	}
+
+	free[1].Store(64) // what must stay free, and nothing for the state
+	g.start(1)
+	g.await("the new server reports its stall", func() bool { return newServer().Stall == StallBehind })
+	if s := newServer(); !s.CatchingUp || s.Seq != 0 {
+		t.Errorf("the empty server: %+v", s)
+	}
+
+	free[1].Store(1 << 10)
+	g.await("the copy is complete", func() bool {
+		s := newServer()
+		return s.Stall == "" && !s.CatchingUp && s.Lag == 0
+	})
 }

@@ -150,8 +150,8 @@
 //
 // A node takes a snapshot when its log is large or has many entries (snapshots.go), and after an erasure or the
 // deletion of a school year (retention.go). An unreadable snapshot is rewritten from state.db, either at startup or
-// while the node runs (snapshotdamage.go). A follower refuses a snapshot if it lacks the disk space to unpack it
-// (snapshotroom.go). The files of a failed snapshot are removed (snapshotcleanup.go).
+// while the node runs (snapshotdamage.go). Every snapshot waits until the disk has room for it (snapshotroom.go), and
+// the files of a failed snapshot are removed at once (snapshotcleanup.go).
 //
 // # Monitoring
 //

@@ -163,6 +163,7 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
 		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm), encodeLatency(own.logWrite),
+		flagSection(own.purgeWaits), flagSection(own.catchingUp),
 	)
 }
 
@@ -184,6 +185,8 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	p.reach = decodeReach(sections[sectionReach])
 	p.damaged = len(sections[sectionDamage]) > 0
 	p.paired = len(sections[sectionPaired]) > 0
+	p.purgeWaits = len(sections[sectionPurge]) > 0
+	p.catchingUp = len(sections[sectionCatchingUp]) > 0
 	if err := p.decodeSite(sections[sectionTime], sections[sectionTimeDetails]); err != nil {
 		return probe{}, nil, err
 	}
@@ -212,6 +215,7 @@ func (n *Node) ownProbe() probe {
 		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
 		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired, logWrite: n.logs.Latency(),
+		purgeWaits: n.purgeWaits(), catchingUp: n.isCatchingUp(),
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -255,6 +259,9 @@ type probe struct {
 	clockTerm uint64           // the last term in which it compared the clocks as leader
 	site      siteProbe        // its view of the cluster time
 	logWrite  latency.Estimate // duration of its log writes
+
+	purgeWaits bool // see NodeStatus.PurgeWaits
+	catchingUp bool // see NodeStatus.CatchingUp
 }
 
 func (p probe) encode() []byte {

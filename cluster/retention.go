@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -74,6 +75,24 @@ func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	return nil, nil
 }
 
+// attemptPurge calls purge, records the result for the status, and reports whether the call succeeded.
+func (n *Node) attemptPurge(ctx context.Context, limit *logs.Limit) bool {
+	err := n.purge(ctx)
+	if err == nil || ctx.Err() != nil {
+		n.failedPurges.Store(0)
+		return true
+	}
+	n.failedPurges.Add(1)
+	if limit.Allow("purge") {
+		n.log.Warn("cannot purge deleted data yet", "error", err)
+	}
+	return false
+}
+
+// purgeWaits reports whether deleted data stays in this node's files because a purge lacks disk space or keeps failing.
+// A single failure does not count: a change of the membership can cause it.
+func (n *Node) purgeWaits() bool { return n.failedPurges.Load() > 1 }
+
 // purge removes the data of finished deletions from this node's databases, snapshots and log. It does nothing if the
 // last deletion is already purged. It is safe to interrupt, because the next call starts over.
 func (n *Node) purge(ctx context.Context) error {
@@ -94,8 +113,8 @@ func (n *Node) purge(ctx context.Context) error {
 	if n.Freshness().Stale || n.raft.AppliedIndex() < index {
 		return nil // raft may still read the log to replay it
 	}
-	if n.disk.low.Load() {
-		return errors.New("too little disk space for a snapshot")
+	if err := n.checkSnapshotRoom(); err != nil {
+		return err
 	}
 	// Purge the databases first, because the new snapshot is a copy of the state. It then lets the log be cut.
 	if err := n.purgeDatabases(ctx); err != nil {

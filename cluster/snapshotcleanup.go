@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/hadir-school/hadir/cluster/datadir"
 )
 
 // Raft's file store writes a snapshot into a temporary directory, and renames the directory when it is complete. It
@@ -54,6 +56,9 @@ func removeTemporary(dir string, except ...string) error {
 	}
 	for _, name := range names {
 		if !slices.Contains(except, name) {
+			// Raft may have left the file open, and an open file keeps its space after its removal. If the truncation
+			// fails, the space returns when the garbage collector closes the file.
+			_ = os.Truncate(filepath.Join(dir, name, datadir.SnapshotState), 0)
 			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
 		}
 	}
@@ -67,19 +72,19 @@ type trackedSink struct {
 }
 
 // Close implements raft.SnapshotSink.
-func (t *trackedSink) Close() error {
-	defer t.release()
-	return t.SnapshotSink.Close()
-}
+func (t *trackedSink) Close() error { return t.end(t.SnapshotSink.Close()) }
 
 // Cancel implements raft.SnapshotSink.
-func (t *trackedSink) Cancel() error {
-	defer t.release()
-	return t.SnapshotSink.Cancel()
-}
+func (t *trackedSink) Cancel() error { return t.end(t.SnapshotSink.Cancel()) }
 
-func (t *trackedSink) release() {
+// end releases the directory. After a failure it removes the directory at once, because the disk may be full.
+func (t *trackedSink) end(failure error) error {
 	t.store.mu.Lock()
-	defer t.store.mu.Unlock()
 	t.store.writing = slices.DeleteFunc(t.store.writing, func(other *trackedSink) bool { return other == t })
+	t.store.mu.Unlock()
+
+	if failure == nil {
+		return nil
+	}
+	return errors.Join(failure, t.store.removeAbandoned())
 }

@@ -47,6 +47,9 @@ func TestOnlySnapshotsInProgressKeepTheirTemporaryDirectory(t *testing.T) {
 	if unrenamed.Close() == nil {
 		t.Fatal("the snapshot has replaced a directory with its name")
 	}
+	if got := temporarySnapshots(t, s.dir); slices.Contains(got, unrenamed.ID()+".tmp") {
+		t.Errorf("the failed snapshot is still among %v", got)
+	}
 	// On a full disk, Cancel keeps the directory.
 	if err := errors.Join(cancelled.Cancel(), mkdir(cancelled.ID()+".tmp")); err != nil {
 		t.Fatal(err)

@@ -48,10 +48,7 @@ func (n *Node) replaceDamagedSnapshot() error {
 		return nil
 	}
 	n.log.Error("snapshot is damaged, taking a new one: check the disk", "dir", n.snapshots.dir)
-	err := n.checkDisk()
-	if err == nil {
-		err = n.renewSnapshots()
-	}
+	err := n.renewSnapshots()
 	if err != nil {
 		n.snapshots.unreadable.Store(true)
 	}

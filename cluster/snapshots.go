@@ -139,13 +139,12 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			n.log.Warn("cannot replace a damaged snapshot yet", "error", err)
 			wait = snapshotAgain
 		}
-		if err := n.purge(ctx); err != nil && ctx.Err() == nil {
-			n.log.Warn("cannot purge deleted data yet", "error", err)
+		if !n.attemptPurge(ctx, limit) {
 			wait = snapshotAgain
 		}
 		// Take a snapshot to limit the disk usage, or to shorten the next start.
-		if n.cfg.Snapshots.due(grown.bytes, n.stateSize()) || started && n.shortensStart(grown, limit) {
-			if n.snapshot() {
+		if n.cfg.Snapshots.due(grown.bytes, n.stateSize()) || started && n.shortensStart(grown) {
+			if n.hasSnapshotRoom(limit) && n.snapshot() {
 				grown.bytes = 0
 			} else {
 				wait = snapshotAgain
@@ -157,24 +156,19 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 	}
 }
 
-// shortensStart reports whether to take a snapshot to speed up the next start. It returns false if that would leave too
-// little disk space.
-func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
-	lull := grown.idle >= lullAfter
-	if !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {
-		return false
-	}
-	err := n.checkSnapshotRoom()
-	if err != nil && limit.Allow("room") {
-		n.log.Warn("no room for a snapshot, so each start takes longer: free disk space", "error", err)
-	}
-	return err == nil
+// shortensStart reports whether to take a snapshot to speed up the next start.
+func (n *Node) shortensStart(grown growth) bool {
+	return n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), grown.idle >= lullAfter)
 }
 
-// checkSnapshotRoom returns an error if a snapshot could make this node refuse check-ins. A snapshot has about a third
-// of the state's size.
-func (n *Node) checkSnapshotRoom() error {
-	return datadir.Reserve(n.cfg.Free, n.cfg.MinFree+uint64(n.stateSize())/2)
+// hasSnapshotRoom reports whether a snapshot fits on the disk, and logs the reason if it does not.
+func (n *Node) hasSnapshotRoom(limit *logs.Limit) bool {
+	err := n.checkSnapshotRoom()
+	if err != nil && limit.Allow("room") {
+		n.log.Warn("no room for a snapshot, so the log grows and each start takes longer: free disk space",
+			"error", err)
+	}
+	return err == nil
 }
 
 // entriesSinceSnapshot returns how many applied entries follow the newest snapshot.

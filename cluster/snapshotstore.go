@@ -120,6 +120,9 @@ func (s *snapshotStore) replace(write func() error) error {
 
 // renewSnapshots replaces the snapshots of a running node by a snapshot of its present state.
 func (n *Node) renewSnapshots() error {
+	if err := n.checkSnapshotRoom(); err != nil {
+		return err // Raft would log the refusal as a failure.
+	}
 	return n.snapshots.replace(func() error {
 		if n.snapshot() {
 			return nil
@@ -150,9 +153,7 @@ func (n *Node) writeSnapshot(ctx context.Context, last snapshotName) error {
 		return errors.New("the state has changed meanwhile")
 	}
 
-	_, unused := raft.NewInmemTransport("") // only protocol versions before 3 encode peers with it
-	sink, err := n.snapshots.Create(
-		raft.SnapshotVersionMax, meta.Index, meta.Term, meta.Configuration, meta.ConfigurationIndex, unused)
+	sink, err := n.createSnapshot(meta)
 	if err != nil {
 		return err
 	}

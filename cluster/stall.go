@@ -55,6 +55,7 @@ type progressSample struct {
 
 	stateWrites, logWrites uint64 // odd during a write
 	commits                uint64 // changes with each commit to state.db, and with each restore
+	received               uint64 // grows while a snapshot gets further than all earlier attempts
 	replicated             uint64 // entries that followers have accepted
 	installing             bool   // a follower receives or installs a snapshot
 }
@@ -108,7 +109,7 @@ func (w *watchdog) evaluate(s progressSample) (v stallFinding) {
 
 	// Bringing a follower up to date counts as progress, because the quorum may need it. A hanging disk never does.
 	catchUp := s.leads && !hangs && (s.installing || s.replicated != last.replicated)
-	moved := s.commits != last.commits || s.term != last.term || catchUp
+	moved := s.commits != last.commits || s.received != last.received || s.term != last.term || catchUp
 	stands := (s.hasWork || stateHangs > 0) && !moved
 	switch long := w.noProgress.update(stands) >= w.patience; {
 	case hangs:
@@ -181,7 +182,7 @@ func (n *Node) watchProgress(ctx context.Context) {
 func (n *Node) sample() progressSample {
 	s := progressSample{
 		stateWrites: n.machine.Writes(), logWrites: n.logs.Writes(), commits: uint64(n.committedAt.Load()),
-		replaceable: n.replaceable(), yieldsAsUnreachable: n.yieldsAsUnreachable(),
+		replaceable: n.replaceable(), yieldsAsUnreachable: n.yieldsAsUnreachable(), received: n.received.Load(),
 	}
 	s.replicated, s.installing = n.transport.Replication()
 	// A voter could do better unless its disk hangs, or it is both damaged and stalled.
@@ -204,6 +205,10 @@ func (n *Node) sample() progressSample {
 			n.readyTerm.Load() != term
 	} else if p := n.peers.get(leader); p.reachable(n.clock.Now()) {
 		s.hasWork = p.applied > n.appliedIndex.Load()
+	} else if s.leaderKnown {
+		// A node probes only the members that it knows. If it does not know its leader, it lacks entries. That is the
+		// case for a new server until it has received its first snapshot.
+		s.hasWork = !slices.ContainsFunc(n.servers(), func(member server) bool { return member.target.ID == leader })
 	}
 	s.hasWork = s.hasWork || n.machine.Suspended() // The state machine waits for a repair.
 	return s

@@ -137,7 +137,7 @@ func TestLongLogWaitsForRoomOnTheDisk(t *testing.T) {
 	g.start(0)
 	g.wantGatePassed(0, results)
 	n := g.nodes[0]
-	if n.shortensStart(growth{}, logs.NewLimit(time.Now)) || n.snapshotIndex() != 0 {
+	if n.hasSnapshotRoom(logs.NewLimit(time.Now)) || n.snapshot() || n.snapshotIndex() != 0 {
 		t.Error("a snapshot takes the room that check-ins need")
 	}
 	free[0].Store(1 << 10)

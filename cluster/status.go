@@ -57,7 +57,7 @@ func (n *Node) Status() Status {
 			if !node.Reachable {
 				// Its last probe is outdated, so the problems in that probe may be over.
 				node.State, node.Stall = Down, ""
-				node.Damaged = false
+				node.Damaged, node.PurgeWaits = false, false
 			} else {
 				node.ClockAhead = p.clockAhead(n.cfg.Clock.Now())
 				node.fillLatency(p.logWrite, p.roundTrip)
@@ -105,6 +105,7 @@ func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free
 	s.Stall, s.Damaged = p.stall, p.damaged
+	s.PurgeWaits, s.CatchingUp = p.purgeWaits, p.catchingUp
 	s.Paired = p.paired
 	if p.startedAt > 0 {
 		s.StartedAt = p.startedAt.Time()

@@ -168,6 +168,8 @@ const (
 	sectionReach              // whether its connections are blocked; see reachReport
 	sectionClockTerm          // the last term in which it compared the clocks as leader
 	sectionLogWrite           // how long its log writes take
+	sectionPurge              // not empty if its purge of deleted data is postponed or fails
+	sectionCatchingUp         // not empty if its state is far behind the cluster
 	probeSections             // the number of sections
 )
 

@@ -24,6 +24,8 @@ type Server struct {
 	Voter bool
 	// Replica reports whether the server only keeps a copy of the data, and never gets a vote in Raft.
 	Replica bool
+	// CatchingUp reports whether the server may lack more than the last few seconds of data.
+	CatchingUp bool
 	// Out reports whether the server is down or stuck.
 	Out     bool
 	Down    bool
@@ -55,6 +57,8 @@ func (s Server) Role() string {
 		return "leader"
 	case s.Voter:
 		return "voter"
+	case s.CatchingUp:
+		return "copying"
 	case s.Replica:
 		return "replica"
 	}

@@ -24,7 +24,7 @@ import (
 var remedies = map[string]string{
 	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
 	"shift": clockPath, "time_split": clockPath, "clocks_differ": clockPath,
-	"disk_full": diskHelp, "disk_low": diskHelp,
+	"disk_full": diskHelp, "disk_low": diskHelp, "purge_waits": diskHelp, "pc_purge_waits": diskHelp,
 	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp, "lags": slowHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"job_failed": queuePath, "export_refused": queuePath, "export_stopped": exportPath,

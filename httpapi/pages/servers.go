@@ -48,7 +48,7 @@ func (s *Site) servers(r *request) ui.Servers {
 		row := ui.Server{
 			ID: n.ID, Name: n.Name, URL: nodeURL(r, n), Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
 			Out: servers.IsOut(n), Down: !n.Reachable, Blocked: n.Blocked, Full: n.DiskLow,
-			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1,
+			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1, CatchingUp: n.CatchingUp,
 			SlowWrite: servers.SlowWrite(n), SlowRoundTrip: servers.SlowRoundTrip(n),
 		}
 		if servers.ClockDiffers(n, skew.Duration()) {

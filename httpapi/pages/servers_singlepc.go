@@ -28,7 +28,7 @@ var pcFindings = map[string]string{
 	"stalled": "pc_stuck", "no_quorum": "pc_stuck", "no_leader": "pc_stuck", "server_out": "pc_stuck",
 	"damaged": "pc_damaged", "unreadable": "pc_unreadable", "disk_full": "pc_disk_full", "disk_low": "pc_disk_low",
 	"backup": "pc_backup", "backup_failed": "pc_backup_failed", "server_clock": "pc_clock",
-	"disk_slow": "pc_disk_slow",
+	"disk_slow": "pc_disk_slow", "purge_waits": "pc_purge_waits",
 }
 
 // forSinglePC returns each finding once, in its variant for a single PC.

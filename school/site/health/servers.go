@@ -84,6 +84,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
 		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
 	})
+	about("purge_waits", Warning, func(n cluster.NodeStatus) bool { return n.PurgeWaits })
 	if names, longest := slowNodes(s, servers.SlowWrite); names != "" {
 		v.add("disk_slow", Warning, names, longest.Milliseconds())
 	}

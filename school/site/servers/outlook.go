@@ -13,7 +13,8 @@ type Outlook string
 const (
 	Stopped Outlook = "stopped" // too few voters work: check-ins are queued
 	Alone   Outlook = "alone"   // one voter, and no other server answers
-	Copied  Outlook = "copied"  // one voter, and a non-voter that cannot take over
+	Copying Outlook = "copying" // one voter, and a non-voter that has not caught up
+	Copied  Outlook = "copied"  // one voter, and a non-voter that has caught up, but cannot take over
 	Growing Outlook = "growing" // one voter, and at least two servers that wait to become voters
 	Two     Outlook = "two"     // two voters, of which neither may fail
 	Fragile Outlook = "fragile" // voters are down, and the next failure stops decisions
@@ -22,8 +23,8 @@ const (
 
 // OutlookOf computes the outlook from the cluster's status.
 func OutlookOf(s cluster.Status) Outlook {
-	// copies counts the working non-voters, and waiting counts those among them that may become voters.
-	var voters, working, copies, waiting int
+	// spares counts the working non-voters. Among them, copies have caught up, and waiting may become voters.
+	var voters, working, spares, copies, waiting int
 	for _, n := range s.Nodes {
 		switch {
 		case n.Voter:
@@ -32,7 +33,10 @@ func OutlookOf(s cluster.Status) Outlook {
 				working++
 			}
 		case !IsOut(n):
-			copies++
+			spares++
+			if !n.CatchingUp {
+				copies++
+			}
 			if !n.Replica {
 				waiting++
 			}
@@ -46,6 +50,8 @@ func OutlookOf(s cluster.Status) Outlook {
 		return Growing
 	case voters == 1 && copies > 0:
 		return Copied
+	case voters == 1 && spares > 0:
+		return Copying
 	case voters == 1:
 		return Alone
 	case voters == 2:
