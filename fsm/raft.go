@@ -295,12 +295,12 @@ func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapsho
 	// Only raft.db records this node's votes. A node that has lost them could vote twice in one term.
 	if (m.Applied > 0 || found) && !logExisted {
 		return false, fmt.Errorf("%w: this node has lost its votes and may not vote again: %s",
-			ErrLogMissing, advice.NewNode)
+			ErrLogMissing, advice.LostLog)
 	}
 	// An entry is synced to the log before it is applied.
 	if max(last, covered) < m.Applied {
 		return false, fmt.Errorf("%w: it ends at entry %d and state.db at %d, so it is an old copy without the latest "+
-			"votes: %s", ErrLogMissing, last, m.Applied, advice.NewNode)
+			"votes: %s", ErrLogMissing, last, m.Applied, advice.LostLog)
 	}
 	// A snapshot is newer than the state if the process ended while it was installed, or if an old
 	// state.db was put back. A restore is right in both cases: the state depends only on the log,

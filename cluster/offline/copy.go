@@ -47,8 +47,8 @@ func copyFiles(ctx context.Context, from, to string) error {
 			names = append(names, rel)
 			return nil
 		})
-		// A node may have no snapshot yet, and may store its log in raft.db instead of segments.
-		optional := name == datadir.Segments || name == datadir.Snapshots
+		// A node may have no snapshot yet, and a recovery can do without the log.
+		optional := name != datadir.Node && name != datadir.State
 		if err != nil && (!optional || !errors.Is(err, fs.ErrNotExist)) {
 			return err
 		}

@@ -13,7 +13,7 @@
 // Recover first applies the whole log to the state, because an entry may have been acknowledged even if this node never
 // learned that it was committed. It then assigns a new epoch, appends an event that records the recovery, and writes a
 // snapshot whose configuration contains only this server. Finally it empties the log, because a replay would produce a
-// state without the new epoch and the event.
+// state without the new epoch and the event. If the log is missing or damaged, Recover continues from the state.
 //
 // # Invariants of a recovery
 //

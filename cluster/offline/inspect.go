@@ -61,7 +61,7 @@ type SnapshotInfo struct {
 }
 
 // Inspect reads the data directory of a stopped node without modifying it. events is the number of recent events to
-// include. Missing files are listed in [Inspection.Missing], and an incomplete log is reported in [LogInfo.Unreadable].
+// include. Missing files are listed in [Inspection.Missing], and a damaged log is reported in [LogInfo.Unreadable].
 // Inspect returns an error if a file is otherwise corrupt or is in use ([store.ErrLocked]), or if both node.db and
 // state.db are missing.
 func Inspect(dir string, events int) (Inspection, error) {
@@ -198,7 +198,10 @@ func (in *Inspection) readSnapshots(dir string) error {
 func (in *Inspection) readLog(path string) (err error) {
 	defer func() {
 		if p := recover(); p != nil { // bbolt panics on damaged pages
-			err = fmt.Errorf("%w: %s: %v", store.ErrCorrupt, path, p)
+			err = fmt.Errorf("%w: %s: %v", raftlog.ErrCorrupt, path, p)
+		}
+		if raftlog.IsLost(err) {
+			in.Log.Unreadable, err = err.Error(), nil
 		}
 	}()
 	segments, err := os.ReadDir(filepath.Join(in.Dir, datadir.Segments))
@@ -216,9 +219,6 @@ func (in *Inspection) readLog(path string) (err error) {
 	switch {
 	case errors.Is(err, raftlog.ErrLocked):
 		return fmt.Errorf("%w: %s: stop that node first", store.ErrLocked, path)
-	case errors.Is(err, raftlog.ErrLogIncomplete):
-		in.Log.Unreadable = err.Error()
-		return nil
 	case err != nil:
 		return err
 	}

@@ -27,7 +27,8 @@ import (
 )
 
 // This file implements "hadir recover". If two of three servers are destroyed, the third can never reach a quorum
-// again. A recovery makes it a cluster of one node, to which new servers can be added.
+// again. A recovery makes it a cluster of one node, to which new servers can be added. A recovery also starts a school's
+// only server after its Raft log was lost.
 //
 // A recovery raises two counters to the same new value. The membership epoch makes the node refuse the former members.
 // The history epoch marks that events after the survivor's last event may have been lost.
@@ -43,6 +44,10 @@ type Recovery struct {
 	Waiting  int      // number of check-ins queued again because their decisions were lost with the other nodes
 	Lost     []string // names of the other servers of the old configuration
 	Before   string   // directory with the old files
+
+	// LogLost reports whether the Raft log was missing or damaged. Decisions after Until may then be missing.
+	LogLost bool
+	Until   attendance.Millis // the replicated clock of the surviving state
 }
 
 // Config configures [Recover].
@@ -52,6 +57,9 @@ type Config struct {
 	Clock   clock.Clock
 	Rand    io.Reader
 	Log     *slog.Logger
+	// Confirm is called when the recovery has passed all checks, and before it changes the node's files. If it returns
+	// an error, Recover returns that error and changes nothing. Optional.
+	Confirm func(Recovery) error
 }
 
 // ErrNotMember means that the data directory does not belong to a member of a cluster.
@@ -88,6 +96,9 @@ func Recover(ctx context.Context, cfg Config) (Recovery, error) {
 		return Recovery{}, err
 	}
 	done, err := recoverCopy(ctx, cfg)
+	if err == nil && cfg.Confirm != nil {
+		err = cfg.Confirm(done)
+	}
 	if err := errors.Join(err, release()); err != nil {
 		return Recovery{}, errors.Join(err, os.RemoveAll(filepath.Join(cfg.DataDir, workDir)))
 	}
@@ -145,19 +156,18 @@ func (s *survivor) open() (err error) {
 	if s.state, err = store.OpenState(path(datadir.State), store.Options{}); err != nil {
 		return err
 	}
-	halt := func(error) {} // each call returns the reason as its error
-	if s.logs, err = raftlog.OpenLogStore(path(datadir.Log), raftlog.LogStoreOptions{Clock: s.cfg.Clock, Halt: halt}); err != nil {
-		return err
-	}
 	// Keep only one snapshot, because the older snapshots contain the old configuration.
 	s.snapshots, err = raft.NewFileSnapshotStoreWithLogger(s.dir, 1, logs.NewHCLog(s.cfg.Log, "snapshots"))
 	if err != nil {
 		return err
 	}
-	s.machine = &fsm.Raft{Machine: fsm.New(s.state, fsm.Options{Halt: halt})}
+	s.machine = &fsm.Raft{Machine: fsm.New(s.state, fsm.Options{Halt: ignoreHalt})}
 	s.cluster, err = s.own.Cluster()
 	return err
 }
+
+// ignoreHalt lets the process continue after a failure, which the failed call also returns as its error.
+func ignoreHalt(error) {}
 
 func (s *survivor) close() error {
 	var errs []error
@@ -189,13 +199,9 @@ func (s *survivor) recover() error {
 	}); err != nil {
 		return err
 	}
-	last, err := s.replay()
+	last, term, err := s.catchUp()
 	if err != nil {
 		return err
-	}
-	term, err := s.logs.GetUint64(raftlog.KeyTerm)
-	if err != nil {
-		return fmt.Errorf("read raft.db: %w", err)
 	}
 	var m store.Meta
 	var members []byte
@@ -243,7 +249,7 @@ func (s *survivor) recover() error {
 	}
 	s.done = Recovery{
 		Server: string(s.self.ID), Cluster: s.cluster.String(), OldEpoch: m.Epoch, Epoch: epoch, Seq: m.Seq + 1,
-		Replayed: s.done.Replayed, Waiting: waiting, Lost: s.done.Lost,
+		Replayed: s.done.Replayed, Waiting: waiting, Lost: s.done.Lost, LogLost: s.done.LogLost, Until: m.Clock,
 	}
 
 	// Record the recovery in the audit trail, and replace the log with a snapshot of the result.
@@ -251,64 +257,6 @@ func (s *survivor) recover() error {
 		return err
 	}
 	return s.replaceLog(configuration, index, term, epoch)
-}
-
-// replay applies the rest of the log to the state and returns the index of the last entry.
-func (s *survivor) replay() (last uint64, err error) {
-	// Restore the newest snapshot first if the state is older than that snapshot.
-	restore, err := fsm.CheckStart(s.state, true, s.logs, s.snapshots)
-	if err != nil {
-		return 0, err
-	}
-	list, err := s.snapshots.List()
-	if err != nil {
-		return 0, err
-	}
-	covered := uint64(0)
-	if len(list) > 0 {
-		covered = list[0].Index
-	}
-	if restore {
-		_, in, err := s.snapshots.Open(list[0].ID)
-		if err != nil {
-			return 0, err
-		}
-		if err := s.machine.Restore(in); err != nil {
-			return 0, err
-		}
-	}
-
-	// Apply the entries that neither the state nor the snapshot covers.
-	applied := uint64(0)
-	if err := s.state.View(func(tx *store.ReadTx) error { applied = tx.Meta().Applied; return nil }); err != nil {
-		return 0, err
-	}
-	if last, err = s.logs.LastIndex(); err != nil {
-		return 0, fmt.Errorf("read raft.db: %w", err)
-	}
-	for index := max(applied, covered) + 1; index <= last; index++ {
-		var entry raft.Log
-		if err := s.logs.GetLog(index, &entry); err != nil {
-			return 0, fmt.Errorf("read entry %d of raft.db: %w", index, err)
-		}
-		if entry.Type != raft.LogCommand && entry.Type != raft.LogConfiguration {
-			continue
-		}
-		if err := s.apply(&entry); err != nil {
-			return 0, err
-		}
-		s.done.Replayed++
-	}
-	return max(last, covered), nil
-}
-
-func (s *survivor) apply(entry *raft.Log) error {
-	for _, response := range s.machine.ApplyBatch([]*raft.Log{entry}) {
-		if err, failed := response.(error); failed {
-			return err
-		}
-	}
-	return nil
 }
 
 // findSelf finds this server in the encoded Raft configuration, by its incarnation, the random id of its data

@@ -52,7 +52,7 @@ func (d *disk) err() error {
 // halt stores the first cause, reports it once, and returns the error for callers.
 func (d *disk) halt(cause error) error {
 	if d.cause.CompareAndSwap(nil, &cause) {
-		d.opts.Halt(cause)
+		d.opts.Halt(advise(cause))
 	}
 	return d.err()
 }

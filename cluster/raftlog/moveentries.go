@@ -72,7 +72,7 @@ func readSegmentList(bolt raft.StableStore) (list segmentList, err error) {
 		return list, fmt.Errorf("raftlog: read raft.db: %w", err)
 	}
 	if err := json.Unmarshal(raw, &list); err != nil {
-		return list, fmt.Errorf("%w: list of segments: %w", ErrCorrupt, err)
+		return list, advise(fmt.Errorf("%w: list of segments: %w", ErrCorrupt, err))
 	}
 	return list, nil
 }

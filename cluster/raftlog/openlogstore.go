@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math"
+	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -90,17 +91,21 @@ func openBolt(path string, readOnly bool) (store *raftboltdb.BoltStore, err erro
 		if p := recover(); p != nil {
 			store, err = nil, fmt.Errorf("%w: %s: %v", ErrCorrupt, path, p)
 		}
+		err = advise(err)
 	}()
-	store, err = raftboltdb.New(raftboltdb.Options{
-		Path: path,
-		BoltOptions: &bbolt.Options{
-			ReadOnly:       readOnly,
-			Timeout:        time.Second,
-			NoFreelistSync: true,
-			FreelistType:   bbolt.FreelistMapType,
-		},
-		MsgpackUseNewTimeFormat: true,
-	})
+	err = checkLength(path, readOnly)
+	if err == nil {
+		store, err = raftboltdb.New(raftboltdb.Options{
+			Path: path,
+			BoltOptions: &bbolt.Options{
+				ReadOnly:       readOnly,
+				Timeout:        time.Second,
+				NoFreelistSync: true,
+				FreelistType:   bbolt.FreelistMapType,
+			},
+			MsgpackUseNewTimeFormat: true,
+		})
+	}
 	switch {
 	case errors.Is(err, bbolterrors.ErrTimeout):
 		return nil, fmt.Errorf("%w: %s", ErrLocked, path)
@@ -118,4 +123,29 @@ func openBolt(path string, readOnly bool) (store *raftboltdb.BoltStore, err erro
 		return nil, errors.Join(err, store.Close())
 	}
 	return store, nil
+}
+
+// checkLength returns bbolt's ErrInvalid for a truncated file, whose missing pages would crash the process. It leaves a
+// missing file to the caller, and also an empty file that the caller can initialize.
+func checkLength(path string, readOnly bool) error {
+	info, err := os.Stat(path)
+	if err != nil || info.Size() == 0 && !readOnly {
+		return nil //nolint:nilerr // opening the file creates it, or reports the error
+	}
+	truncated := fmt.Errorf("%w: the file ends after %d bytes", bbolterrors.ErrInvalid, info.Size())
+	if info.Size() < 2*4096 { // bbolt begins with two meta pages of at least 4 KiB.
+		return truncated
+	}
+
+	db, err := bbolt.Open(path, 0, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	return db.View(func(tx *bbolt.Tx) error {
+		if tx.Size() > info.Size() {
+			return truncated
+		}
+		return nil
+	})
 }

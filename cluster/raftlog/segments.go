@@ -109,10 +109,23 @@ func isDamage(err error) bool {
 		func(cause error) bool { return errors.Is(err, cause) })
 }
 
+// IsLost reports whether an error of this package means that the log, or a part of it, is missing or damaged.
+func IsLost(err error) bool {
+	return err != nil && (errors.Is(err, ErrLogIncomplete) || IsNotFound(err) || isDamage(err))
+}
+
+// advise adds the operator's remedy to ErrCorrupt, and returns any other error unchanged.
+func advise(err error) error {
+	if errors.Is(err, ErrCorrupt) {
+		return fmt.Errorf("%w: %s", err, advice.LostLog)
+	}
+	return err
+}
+
 // incomplete returns ErrLogIncomplete with a cause, and with advice for the operator.
 func incomplete(dir, format string, args ...any) error {
 	return fmt.Errorf("%w: %s: put back %s and raft.db if they were moved, else %s",
-		ErrLogIncomplete, fmt.Sprintf(format, args...), filepath.Base(dir), advice.NewNode)
+		ErrLogIncomplete, fmt.Sprintf(format, args...), filepath.Base(dir), advice.LostLog)
 }
 
 // FirstIndex implements raft.LogStore.

@@ -30,7 +30,7 @@ type cli struct {
 	Export  exportCmd  `cmd:"" help:"Verify and resume exports to SQL databases."`
 	Outbox  outboxCmd  `cmd:"" help:"Rescue undecided check-ins from the disk of a node that will not run again."`
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
-	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others are permanently lost."`
+	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others, or its raft log, are permanently lost."`
 
 	Host hostCmd `cmd:"" help:"Run many schools on this machine, each at its own address."`
 

@@ -26,7 +26,7 @@ import (
 
 // recoverCmd makes the last remaining node a cluster of its own. For example, if two of three servers are destroyed,
 // the third can never reach a quorum again. The recovery raises the cluster's epoch, a counter by which the node
-// refuses its former peers from then on.
+// refuses its former peers from then on. The command also starts a school's only server whose Raft log is lost.
 type recoverCmd struct {
 	Dir    string `arg:"" help:"Data directory of the stopped node."`
 	Phrase string `name:"yes-i-understand" help:"Confirmation for scripts, instead of typing it: recover and the name of the node, such as recover n1." placeholder:"PHRASE"`
@@ -39,19 +39,17 @@ func (c *recoverCmd) Run(proc *process) error {
 	if err != nil && !in.Interrupted {
 		return err
 	}
-	if !in.Interrupted { // An interrupted recovery was already confirmed.
-		if in.Server == "" {
-			return fmt.Errorf("%s has no data of a cluster member: there is nothing to recover", c.Dir)
-		}
-		if err := c.confirm(ctx, proc, in); err != nil {
-			return err
-		}
+	if !in.Interrupted && in.Server == "" {
+		return fmt.Errorf("%s has no data of a cluster member: there is nothing to recover", c.Dir)
 	}
 	log, err := logs.New(proc.stderr, logs.Text, "warn")
 	if err != nil {
 		return err
 	}
-	done, err := offline.Recover(ctx, offline.Config{DataDir: c.Dir, By: username(), Clock: clock.System{}, Rand: rand.Reader, Log: log})
+	done, err := offline.Recover(ctx, offline.Config{
+		DataDir: c.Dir, By: username(), Clock: clock.System{}, Rand: rand.Reader, Log: log,
+		Confirm: func(planned offline.Recovery) error { return c.confirm(ctx, proc, in, planned) },
+	})
 	if err != nil {
 		return err
 	}
@@ -61,27 +59,39 @@ func (c *recoverCmd) Run(proc *process) error {
 		fmt.Fprintf(proc.stdout, "%d queued check-ins of this node will be decided again: only the lost nodes had their decisions\n", done.Waiting)
 	}
 	fmt.Fprintf(proc.stdout, "previous files: %s\n", done.Before)
-	_, err = fmt.Fprintf(proc.stdout, "Start this node as before: it is the whole cluster now. "+
-		"Empty the data directories of the other nodes (%s) before you start them: they join as new nodes.\n",
-		orNone(strings.Join(done.Lost, ", ")))
+	next := "Start this node as before: it is the whole cluster now."
+	if len(done.Lost) > 0 {
+		next += fmt.Sprintf(" Empty the data directories of the other nodes (%s) before you start them: "+
+			"they join as new nodes.", strings.Join(done.Lost, ", "))
+	}
+	_, err = fmt.Fprintln(proc.stdout, next)
 	return err
 }
 
 // confirm prints what the recovery does and asks for confirmation.
-func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Inspection) error {
-	phrase := "recover " + in.Name
+func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Inspection, planned offline.Recovery) error {
 	fmt.Fprintf(proc.stderr, "%s of cluster %s, epoch %d: events up to %d, the last one decided %s; %d more entries in its log.\n",
 		in.Name, in.Node.Cluster, in.State.Epoch, in.State.Seq, formatTime(in.State.Clock), in.Log.Unapplied)
-	fmt.Fprintf(proc.stderr, "This node becomes a cluster of its own. Check-ins that only other nodes have are lost, even confirmed ones. "+
-		"The other nodes will be refused:\n")
-	for _, line := range otherServers(ctx, in) {
-		fmt.Fprintln(proc.stderr, "  "+line)
+	if planned.LogLost {
+		fmt.Fprintf(proc.stderr, "Its raft log is missing or damaged, so it continues from state.db. "+
+			"What was decided after %s may be missing, even if it was confirmed: usually the check-ins of the last "+
+			"second before the node stopped. If raft.db or raft.wal was only moved, put it back instead.\n",
+			formatTime(planned.Until))
 	}
-	answer := c.Phrase
+	if len(planned.Lost) > 0 {
+		fmt.Fprintln(proc.stderr, "This node becomes a cluster of its own. "+
+			"Check-ins that only other nodes have are lost, even confirmed ones. "+
+			"If most nodes can be started again, do that instead. The other nodes will be refused:")
+		for _, line := range otherServers(ctx, in) {
+			fmt.Fprintln(proc.stderr, "  "+line)
+		}
+	}
+
+	phrase, answer := "recover "+in.Name, c.Phrase
 	if answer == "" {
-		fmt.Fprintf(proc.stderr, "If most nodes can be started again, do that instead. To continue, type: %s\n> ", phrase)
+		fmt.Fprintf(proc.stderr, "To continue, type: %s\n> ", phrase)
 		var err error
-		if answer, err = bufio.NewReader(proc.stdin).ReadString('\n'); err != nil && err != io.EOF {
+		if answer, err = readAnswer(ctx, proc.stdin); err != nil {
 			return err
 		}
 		fmt.Fprintln(proc.stderr)
@@ -90,6 +100,28 @@ func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Insp
 		return &serve.UsageError{Text: fmt.Sprintf("not confirmed, nothing was changed: the phrase is %q", phrase)}
 	}
 	return nil
+}
+
+// readAnswer reads one line. It returns an empty answer as soon as ctx ends, so that Ctrl-C at the prompt lets the
+// recovery remove its working copy.
+func readAnswer(ctx context.Context, in io.Reader) (string, error) {
+	var line string
+	read := make(chan error, 1)
+	go func() {
+		var err error
+		line, err = bufio.NewReader(in).ReadString('\n')
+		read <- err
+	}()
+
+	select {
+	case <-ctx.Done():
+		return "", nil
+	case err := <-read:
+		if err != nil && err != io.EOF {
+			return "", err
+		}
+		return line, nil
+	}
 }
 
 // dialTimeout bounds a connection attempt to another node.
@@ -110,9 +142,6 @@ func otherServers(ctx context.Context, in offline.Inspection) []string {
 		for _, addr := range slices.Compact([]string{cmp.Or(seen[id], admitted), admitted}) {
 			others = append(others, transport.Target{ID: id, Addr: addr})
 		}
-	}
-	if len(others) == 0 {
-		return []string{"none"}
 	}
 
 	lines := make([]string, len(others))
