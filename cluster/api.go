@@ -134,6 +134,16 @@ type Status struct {
 	Excluded bool
 }
 
+// Diverged returns the names of the members whose history contradicts that of the reporting node.
+func (s Status) Diverged() (names []string) {
+	for _, r := range s.Refusals {
+		if r.Cause == OtherHistory {
+			names = append(names, r.Node)
+		}
+	}
+	return names
+}
+
 // History returns the id of the reporting node's event history. The id changes with each restore and recovery.
 func (s Status) History() string { return s.Cluster.History(s.Epoch) }
 

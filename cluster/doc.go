@@ -59,6 +59,9 @@
 // start raises its generation, so an outdated copy is detected only if the original has started again since the copy
 // was made.
 //
+// If a majority returns to such copies, it can decide other commands than a node that kept its disk. The nodes detect
+// that contradiction, refuse each other and keep their states (history.go).
+//
 // # Address changes
 //
 // The Raft configuration keeps the address at which a server was admitted, and node.db stores the address at which it

@@ -125,6 +125,12 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		n.refuseOutdated(s.target)
 		return false
 	}
+	now := n.clock.Now()
+	if err == nil && n.hasOtherHistory(s.target.ID, p.history) {
+		n.peers.contacts.note(s.target.ID, outbound) // No firewall is involved.
+		n.refusals.add(s.target, transport.ProtocolRPC, refusedAt{OtherHistory, now})
+		return false
+	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, states, start)
 	}
@@ -132,7 +138,6 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		n.log.Debug("cannot decode probe", "peer", s.target.ID, "error", err)
 		return false
 	}
-	now := n.clock.Now()
 	// Record the response, with the address that has worked and the round trip.
 	trip := now.Sub(start)
 	n.book.put(s.target)
@@ -163,7 +168,7 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
 		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm), encodeLatency(own.logWrite),
-		flagSection(own.purgeWaits), flagSection(own.catchingUp),
+		flagSection(own.purgeWaits), flagSection(own.catchingUp), n.reportHistory().encode(),
 	)
 }
 
@@ -194,6 +199,9 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 		return probe{}, nil, err
 	}
 	if p.logWrite, err = decodeLatency(sections[sectionLogWrite]); err != nil {
+		return probe{}, nil, err
+	}
+	if p.history, err = decodeHistoryReport(sections[sectionHistory]); err != nil {
 		return probe{}, nil, err
 	}
 	return p, sections[sectionStates], nil
@@ -260,6 +268,7 @@ type probe struct {
 	site      siteProbe        // its view of the cluster time
 	logWrite  latency.Estimate // duration of its log writes
 
+	history    historyReport
 	purgeWaits bool // see NodeStatus.PurgeWaits
 	catchingUp bool // see NodeStatus.CatchingUp
 }

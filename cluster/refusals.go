@@ -26,6 +26,7 @@ const (
 	OtherKey     Cause = "key"     // the nodes share no cluster key
 	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
 	OtherEpoch   Cause = "epoch"   // an operator has recovered the cluster from the member, without this node
+	OtherHistory Cause = "history" // the nodes have decided different commands; see history.go
 
 	BlockedTo   Cause = "blocked_to"   // the member's requests arrive, but this node cannot connect to it
 	BlockedFrom Cause = "blocked_from" // the member answers, but cannot connect to this node
@@ -43,6 +44,9 @@ func (c Cause) Explain() string {
 		return "a node of another cluster answers at its address: stop that node, or start it with an empty directory"
 	case OtherEpoch:
 		return "it was recovered without this node: move this data directory away and start this node as a new one"
+	case OtherHistory:
+		return "the histories of the two nodes contradict each other, as after disks were reverted: " +
+			"keep all data directories, and choose one history as the manual describes under Recovery"
 	case BlockedTo:
 		return "it runs, but this node cannot connect to it: " +
 			"allow its peer port in the firewalls of both, and check its --peer-advertise"
@@ -203,7 +207,8 @@ func (r recentRefusals) excludes(servers []server, leader string, quorum int) bo
 		switch cause := r.of(s.target.ID); {
 		case cause == OtherEpoch: // a recovered node decides alone
 			return true
-		case s.voter && (cause == OtherVersion || cause == OtherKey): // with OtherCluster the member itself is gone
+		// With OtherCluster the member itself is gone.
+		case s.voter && (cause == OtherVersion || cause == OtherKey || cause == OtherHistory):
 			voters++
 		}
 	}

@@ -109,7 +109,8 @@ func (n *Node) compareIdle(ctx context.Context, index uint64) (done bool) {
 	for _, s := range asked {
 		c := n.comparePeer(ctx, s, index)
 		switch {
-		case c.Err != "":
+		// Other events are no damage, and must not be replaced by a repair; see history.go.
+		case c.Err != "", c.Chain != own.Chain:
 			continue
 		case c.State == own.State:
 			return true // Two nodes would not be damaged in the same way.

@@ -170,6 +170,7 @@ const (
 	sectionLogWrite           // how long its log writes take
 	sectionPurge              // not empty if its purge of deleted data is postponed or fails
 	sectionCatchingUp         // not empty if its state is far behind the cluster
+	sectionHistory            // the end of its history, and the servers that contradict it; see historyReport
 	probeSections             // the number of sections
 )
 

@@ -41,6 +41,17 @@ type Commit struct {
 	FirstSeq uint64   // sequence number of the first of Events, which have no gaps
 	Events   [][]byte // stored form, in order; read only
 	Restored bool     // a snapshot replaced the whole state
+
+	Epoch uint64          // history epoch of the state
+	Chain attendance.Hash // chain hash after the state's last event
+}
+
+// commitOf describes a transaction that has appended events, and has left the state at meta.
+func commitOf(meta store.Meta, events [][]byte) Commit {
+	return Commit{
+		Index: meta.Applied, Term: meta.Term, FirstSeq: meta.Seq + 1 - uint64(len(events)), Events: events,
+		Epoch: meta.Epoch, Chain: meta.Chain,
+	}
 }
 
 // LastSeq returns the seq of the last event, or FirstSeq − 1 if there is none.
@@ -248,8 +259,7 @@ func (m *Machine) commit() error {
 		return m.fail(err)
 	}
 	meta, events := tx.Meta(), tx.Appended()
-	firstSeq := meta.Seq + 1 - uint64(len(events))
-	m.publish(Commit{Index: meta.Applied, Term: meta.Term, FirstSeq: firstSeq, Events: events})
+	m.publish(commitOf(meta, events))
 	return nil
 }
 
@@ -272,8 +282,8 @@ func (m *Machine) replace(path string) error {
 	m.suspended.Store(false)
 	var commit Commit
 	if err := m.state.View(func(tx *store.ReadTx) error {
-		meta := tx.Meta()
-		commit = Commit{Index: meta.Applied, Term: meta.Term, FirstSeq: meta.Seq + 1, Restored: true}
+		commit = commitOf(tx.Meta(), nil)
+		commit.Restored = true
 		return nil
 	}); err != nil {
 		return err

@@ -31,6 +31,8 @@ type Server struct {
 	Down    bool
 	Blocked bool // it runs, but connections to it fail
 	Full    bool // its disk is full
+	// Diverged reports whether the server runs, but its history contradicts that of the answering node.
+	Diverged bool
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead time.Duration
 	// HeldByClock reports whether the server must wait to become a voter until its clock is corrected.
@@ -43,6 +45,8 @@ type Server struct {
 // Role returns the server's role, which selects the text serverrole.ROLE.
 func (s Server) Role() string {
 	switch {
+	case s.Diverged:
+		return "diverged"
 	case s.Blocked:
 		return "blocked"
 	case s.Down:
@@ -94,13 +98,16 @@ func (s Servers) Tone() string {
 // Out returns the names of the voters that are down or stuck.
 func (s Servers) Out() []string { return s.names(func(r Server) bool { return r.Out && r.Voter }) }
 
-// ToStart returns the names of the voters that are down or stuck, except those whose connections are only blocked.
+// ToStart returns the names of the voters that are down or stuck, except those that run and are only refused.
 func (s Servers) ToStart() []string {
-	return s.names(func(r Server) bool { return r.Out && r.Voter && !r.Blocked })
+	return s.names(func(r Server) bool { return r.Out && r.Voter && !r.Blocked && !r.Diverged })
 }
 
 // Blocked returns the names of the servers that run, but accept no connections.
 func (s Servers) Blocked() []string { return s.names(func(r Server) bool { return r.Blocked }) }
+
+// Diverged returns the names of the servers that run with another history.
+func (s Servers) Diverged() []string { return s.names(func(r Server) bool { return r.Diverged }) }
 
 // Down returns the names of the servers that do not answer.
 func (s Servers) Down() []string { return s.names(func(r Server) bool { return r.Down }) }

@@ -18,6 +18,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/internal/logs"
 )
@@ -59,6 +61,12 @@ type Config struct {
 	// peer. ErrStaleGeneration and ErrVersion refuse the peer with their codes, and any other error with
 	// CodeNotAdmitted. Admit is called concurrently, and the handshake waits for it, so it must return quickly.
 	Admit func(Peer) error
+	// CheckEntries is called for each inbound request to append entries, except heartbeats, before Raft gets it. An
+	// error refuses the request. CheckEntries must return quickly. Optional.
+	CheckEntries func(*raft.AppendEntriesRequest) error
+	// BeforeEntries and BeforeSnapshot are called before a leader sends a server entries or a snapshot, and may block.
+	// After an error, Raft tries again later. Optional.
+	BeforeEntries, BeforeSnapshot func(Target) error
 	// Lost is called when an inbound Raft connection closes. A running leader keeps its connections open, so this may
 	// indicate that the leader has exited. Lost is called concurrently and must not block. Optional.
 	Lost func(Peer)
@@ -86,6 +94,15 @@ type Config struct {
 func (c *Config) check() error {
 	if c.Identity == nil || c.Admit == nil || c.Clock == nil || c.Rand == nil || c.Logger == nil {
 		return errors.New("transport: Identity, Admit, Clock, Rand and Logger are required")
+	}
+	if c.CheckEntries == nil {
+		c.CheckEntries = func(*raft.AppendEntriesRequest) error { return nil }
+	}
+	if c.BeforeEntries == nil {
+		c.BeforeEntries = func(Target) error { return nil }
+	}
+	if c.BeforeSnapshot == nil {
+		c.BeforeSnapshot = func(Target) error { return nil }
 	}
 	if c.Lost == nil {
 		c.Lost = func(Peer) {}

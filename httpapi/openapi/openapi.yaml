@@ -5474,8 +5474,9 @@ components:
         cause:
           type: string
           description: >-
-            What differs: version, key, cluster or epoch. For a firewall or a wrong advertised address: blocked_to (this
-            node cannot connect to the other) or blocked_from (the other cannot connect to this node).
+            What differs: version, key, cluster, epoch or history. For a firewall or a wrong advertised address:
+            blocked_to (this node cannot connect to the other) or blocked_from (the other cannot connect to this
+            node).
           examples: [version]
         detail:
           type: string

@@ -77,8 +77,8 @@ func besideStage(all []ui.Warning) (shown []ui.Warning) {
 // explanations maps a reason why check-ins may be missing to the findings that explain it. A finding that stops
 // check-ins explains every reason.
 var explanations = map[string][]string{
-	"node_away": {"server_out", "blocked"}, "behind": {"lags"}, "queued": {"queued"}, "set_aside": {"set_aside"},
-	"wrong_time": {"shift"},
+	"node_away": {"server_out", "blocked", "diverged"}, "behind": {"lags"}, "queued": {"queued"},
+	"set_aside": {"set_aside"}, "wrong_time": {"shift"},
 }
 
 // indexOfOutage returns the index of the warning that explains the pulse's banner, or -1 if there is no banner or no

@@ -51,6 +51,9 @@ func (s *Site) servers(r *request) ui.Servers {
 			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1, CatchingUp: n.CatchingUp,
 			SlowWrite: servers.SlowWrite(n), SlowRoundTrip: servers.SlowRoundTrip(n),
 		}
+		if slices.Contains(status.Diverged(), n.Name) {
+			row.Diverged, row.Down = true, false
+		}
 		if servers.ClockDiffers(n, skew.Duration()) {
 			row.ClockAhead = n.ClockAhead.Round(time.Second)
 			// A paired node becomes a voter only together with another node, and only if its clock is nearly right.

@@ -57,8 +57,11 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		v.add("time_changes", Stopping)
 	}
 	v.addBlocked(s)
-	// Add the most specific reason why this node cannot get decisions. addBlocked has reported the blocked nodes.
-	isOut := func(n cluster.NodeStatus) bool { return servers.IsOut(n) && !n.Blocked }
+	diverged := v.addDiverged(s)
+	// Add the most specific reason why this node cannot get decisions. Blocked and diverged nodes are reported above.
+	isOut := func(n cluster.NodeStatus) bool {
+		return servers.IsOut(n) && !n.Blocked && !slices.Contains(diverged, n.Name)
+	}
 	isMissed := func(n cluster.NodeStatus) bool { return n.Voter && isOut(n) }
 	isStopped := len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped
 	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
@@ -132,6 +135,18 @@ func (v *Verdict) addBlocked(s cluster.Status) {
 	for _, to := range names[cluster.BlockedTo] {
 		v.add("blocked", level, to, s.Node)
 	}
+}
+
+// addDiverged adds the nodes whose history contradicts this node's, and returns their names.
+func (v *Verdict) addDiverged(s cluster.Status) []string {
+	names, level := s.Diverged(), Grave
+	if s.Excluded {
+		level = Stopping
+	}
+	if len(names) > 0 {
+		v.add("diverged", level, s.Node, strings.Join(names, ", "))
+	}
+	return names
 }
 
 // maxClockOff is how far a server's own clock may differ from the cluster's time without a warning.

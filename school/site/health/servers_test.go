@@ -99,3 +99,13 @@ func TestPostponedPurgeAndStuckNewServerAreReported(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestServerWithAnotherHistoryIsGraveAndNotCalledDown(t *testing.T) {
+	t.Parallel()
+	s := healthyStatus()
+	s.Nodes[2].Reachable = false
+	s.Refusals = []cluster.Refusal{{Node: "n3", Cause: cluster.OtherHistory}}
+	if diff := cmp.Diff(Verdict{{"diverged", Grave, []any{"n1", "n3"}}}, ofStatus(s)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
