@@ -122,6 +122,8 @@ const (
 	// ExitLevel makes a card scan a departure after an exit pass, being sent home, or the closure of the school; see
 	// [JudgeInput.IsLeaving].
 	ExitLevel = 20
+	// KeepYearsLevel keeps all school years until an administrator has set Params.KeepYears.
+	KeepYearsLevel = 20
 	// LargeLessonLevel lets a [Lesson] list as many pupils as a roll call, instead of 200.
 	LargeLessonLevel = 20
 )

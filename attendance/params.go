@@ -18,7 +18,7 @@ type Params struct {
 	ExportMargin uint64 // number of exported events that are kept, counted from the slowest export target
 	Zone         Zone
 	School       string // name on pages and prints; "" for none
-	KeepYears    uint32 // finished school years to keep; 0 for the default, see [Params.Years]
+	KeepYears    uint32 // finished school years to keep; 0 until an administrator chooses, see [Params.Years]
 	NoRequests   bool   // pupils cannot request leave themselves
 
 	// CoordinateDays is for how many days the coordinates of a check-in are kept. It is 0 until an administrator
@@ -64,7 +64,8 @@ func (p Params) LocationDays() uint32 { return cmp.Or(p.CoordinateDays, Coordina
 // FirstLocatedDay returns the first day whose check-ins keep their coordinates.
 func (p Params) FirstLocatedDay(today Day) Day { return today - Day(p.LocationDays()) + 1 }
 
-// Years returns how many finished school years are kept besides the current one.
+// Years returns how many finished school years are kept besides the current one. While KeepYears is 0, it returns
+// the usual number. From [KeepYearsLevel] on, that number deletes nothing, and only decides when the school is asked.
 func (p Params) Years() uint32 { return cmp.Or(p.KeepYears, defaultKeepYears) }
 
 // FirstKeptDay returns the first day of the oldest school year that is kept.

@@ -235,10 +235,17 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 			}
 		}
 	}
-	// The retention policy deletes a school year a week after its deletion is due, so the state may contain one more
-	// year than FirstKeptDay says. Without this bound, a schedule that begins in 1970 would make the sweep take hours.
-	today, _ := cal.zone.Day(tx.Meta().Clock)
-	cal.first = max(cal.first, tx.Params().FirstKeptDay(today)-attendance.MaxDates)
+	// Days count from a year before the oldest kept data at the earliest. Without this bound, a schedule that begins in
+	// 1970 would make the sweep take hours.
+	kept := tx.Params().FirstKeptDay(tx.DayAt(tx.Meta().Clock))
+	if tx.KeepsAllYears() {
+		oldest, err := tx.OldestDay()
+		if err != nil {
+			return calendar{}, err
+		}
+		kept = min(kept, oldest)
+	}
+	cal.first = max(cal.first, kept-attendance.MaxDates)
 	return cal, nil
 }
 

@@ -191,6 +191,7 @@
 //   - When SetLevel raises existing data from below RetentionLevel to ChoiceLevel or higher, automatic deletion is
 //     suspended. Coordinates and school years then expire only after a SetParams command has set CoordinateDays.
 //     Erasure on request still works.
+//   - From [attendance.KeepYearsLevel] on, no school year is deleted until a SetParams command has set KeepYears.
 //   - A school year is deleted only if it was found to be due on two days that are at least a week apart.
 //   - An open review is rejected, with an event, before it is deleted. Claims and check-ins with an unknown badge are
 //     deleted without an event, like records.

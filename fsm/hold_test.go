@@ -91,6 +91,57 @@ func TestOnlyDataFromBeforeRetentionIsHeld(t *testing.T) {
 	}
 }
 
+// newFiveYearSchool returns a client at a level whose pupil has checked in five years ago, and that check-in's seq.
+func newFiveYearSchool(t *testing.T, level uint32) (*client, uint64) {
+	t.Helper()
+	c := newPupils(t, level)
+	seq := c.do(arrivalOf(1))[0].Seq
+	c.now += 5 * year
+	return c, seq
+}
+
+func TestSchoolYearsAreKeptUntilAnAdministratorChooses(t *testing.T) {
+	for name, prepare := range map[string]func() (*client, uint64){
+		"new school": func() (*client, uint64) { return newFiveYearSchool(t, attendance.Level) },
+		"announced before the upgrade": func() (*client, uint64) {
+			c, seq := newFiveYearSchool(t, attendance.KeepYearsLevel-1)
+			c.pruneAfter(0)
+			c.raise(attendance.Level)
+			return c, seq
+		},
+	} {
+		c, seq := prepare()
+		view(t, c.Machine, func(r *store.ReadTx) {
+			if before := r.Retention().Before; before != 0 {
+				t.Errorf("%s: the deletion before %s is announced", name, before)
+			}
+		})
+		c.keep(0, 60)
+		for range 3 {
+			c.pruneAfter(noticeDays * attendance.DayMillis)
+		}
+		if c.meta().FirstSeq != 1 || c.tap(seq).Location.Known {
+			t.Errorf("%s: first event %d, check-in %+v", name, c.meta().FirstSeq, c.tap(seq))
+		}
+
+		c.keep(3, 60)
+		c.pruneAfter(attendance.DayMillis)
+		c.pruneAfter(noticeDays * attendance.DayMillis)
+		if first := c.meta().FirstSeq; first <= seq {
+			t.Errorf("%s: event %d outlasts the chosen years", name, first)
+		}
+	}
+}
+
+func TestStoredLogDeletesSchoolYearsWithoutAChoice(t *testing.T) {
+	c, seq := newFiveYearSchool(t, attendance.KeepYearsLevel-1)
+	c.pruneAfter(0)
+	c.pruneAfter(noticeDays * attendance.DayMillis)
+	if first := c.meta().FirstSeq; first <= seq {
+		t.Errorf("first event = %d, want one after %d", first, seq)
+	}
+}
+
 func TestCoordinatesFollowTheSetting(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	c.keep(0, 60)

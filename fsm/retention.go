@@ -145,6 +145,17 @@ func (a *applier) reviseDeletion() error {
 	return nil
 }
 
+// stopUnchosenDeletion cancels the announced or running deletion of school years that an earlier release has begun
+// without an administrator's choice.
+func (a *applier) stopUnchosenDeletion() error {
+	r := a.Retention()
+	if r.Due == 0 || !a.KeepsAllYears() {
+		return nil
+	}
+	r.Before = 0
+	return errors.Join(a.PutRetention(r), a.reviseDeletion())
+}
+
 // noteRetention adds the announcement or the start of a deletion to the audit trail.
 func (a *applier) noteRetention(action string, r store.Retention) error {
 	note := attendance.AuditNote{Action: action, Subject: "events before " + r.Before.String(), Note: "due on " + r.Due.String()}
@@ -155,7 +166,7 @@ func (a *applier) noteRetention(action string, r store.Retention) error {
 // rejectOldReviews rejects the oldest open reviews whose check-in or record is due for deletion, because an open review
 // blocks that deletion. A review is a check-in that waits for a person's decision.
 func (a *applier) rejectOldReviews() error {
-	if a.IsHeld() { // Deletion is suspended until an administrator chooses how long to keep data.
+	if a.KeepsAllYears() {
 		return nil
 	}
 	m, reviewer := a.Meta(), a.withoutKey()

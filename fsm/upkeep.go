@@ -96,7 +96,7 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 		return attendance.NoReason, err
 	}
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })
-	return attendance.NoReason, nil
+	return attendance.NoReason, a.stopUnchosenDeletion()
 }
 
 // noteNewRules stores a notice for the administrators ([attendance.NewRulesItem]) if level raises the state to

@@ -73,7 +73,7 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 		return e.At >= floor
 	}
 	seq = r.meta.FirstSeq - 1
-	if seq < r.meta.Seq && !r.IsHeld() && !later(0) {
+	if seq < r.meta.Seq && !r.KeepsAllYears() && !later(0) {
 		seq += uint64(sort.Search(int(r.meta.Seq-seq), later))
 	}
 	return seq, err

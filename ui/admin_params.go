@@ -25,6 +25,8 @@ type Params struct {
 	Oldest   time.Time // day of the oldest event
 	// Loss describes the data that Changes would delete.
 	Loss Loss
+	// NeedsChoice reports whether the school has data that is kept only until an administrator chooses for how long.
+	NeedsChoice bool
 	// Held reports whether all data is kept because no administrator has chosen yet how long to keep it.
 	Held    bool
 	Removed []string // SQL exports and webhooks that were removed, but still block deleting old school years

@@ -7538,7 +7538,7 @@ components:
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
         keep_years:
           type: integer
-          description: Number of finished school years that are kept; 3 if omitted.
+          description: Number of finished school years that are kept; all if omitted.
           examples: [5]
         coordinate_days:
           type: integer

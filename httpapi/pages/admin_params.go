@@ -94,12 +94,9 @@ func uiSetting(s settings.Setting, present settings.Values, typed map[string]set
 	if !isTyped {
 		value = present.Of(s)
 	}
-	// After an upgrade from a release that kept everything, deletion is suspended ("held"), and the retention fields
-	// may stay empty.
-	isHeld := present.IsHeld && s.Section == settings.Retention
 	row := ui.Setting{
 		Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Min: s.Min, Max: s.Max,
-		Quantity: ui.Quantity(value), IsOn: value.IsYes(), IsRequired: !isHeld,
+		Quantity: ui.Quantity(value), IsOn: value.IsYes(), IsRequired: !present.IsUnchosen(s),
 	}
 	if s.IsSwitch() {
 		row.Was = present.Of(s).Unit

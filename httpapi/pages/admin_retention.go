@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"errors"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -13,7 +14,7 @@ import (
 // settings page what is kept, and what a change of those periods would delete.
 
 // describeRetention adds to the settings page the first day whose records are kept, the date of an announced deletion,
-// and the day of the oldest stored event.
+// the day of the oldest stored event, and whether the school must choose how long to keep its data.
 func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) error {
 	first := tx.Params().FirstKeptDay(today)
 	d.FirstKept = first.Time()
@@ -21,16 +22,12 @@ func describeRetention(tx *store.ReadTx, today attendance.Day, d *ui.Params) err
 		d.DeleteOn = announced.Due.Time()
 	}
 
-	m := tx.Meta()
-	if m.FirstSeq > m.Seq { // No event is stored.
-		return nil
-	}
-	oldest, err := tx.Event(m.FirstSeq)
-	if err != nil {
+	day, errDay := tx.OldestDay()
+	needsChoice, err := tx.NeedsRetentionChoice(today)
+	if err := errors.Join(errDay, err); err != nil {
 		return err
 	}
-	day, _ := tx.Params().Zone.Day(oldest.At)
-	d.Oldest = day.Time()
+	d.Oldest, d.NeedsChoice = day.Time(), needsChoice
 	return nil
 }
 
@@ -40,6 +37,7 @@ func lossOf(before, after settings.Values, now attendance.Millis) ui.Loss {
 	today, _ := after.Zone.Day(now)
 	// IsHeld means that deletion is suspended until the school makes its first choice.
 	chosen := before.IsHeld && !after.IsHeld
+	hasChosenYears := before.KeepYears == 0 && after.KeepYears != 0
 	bound := func(shorter bool, first attendance.Day) time.Time {
 		if chosen || shorter {
 			return first.Time()
@@ -48,6 +46,6 @@ func lossOf(before, after settings.Values, now attendance.Millis) ui.Loss {
 	}
 	return ui.Loss{
 		Coordinates: bound(after.LocationDays() < before.LocationDays(), after.FirstLocatedDay(today)),
-		Records:     bound(after.Years() < before.Years(), after.FirstKeptDay(today)),
+		Records:     bound(hasChosenYears || after.Years() < before.Years(), after.FirstKeptDay(today)),
 	}
 }

@@ -52,7 +52,7 @@ func setNoRequests(v *Values, to Value) bool {
 }
 
 // getYears returns the number of finished school years whose data is kept.
-func getYears(v *Values) Value { return v.limit(v.Years()) }
+func getYears(v *Values) Value { return v.limit(v.KeepYears) }
 
 func setYears(v *Values, to Value) bool { return setLimit(&v.KeepYears, to, attendance.MaxKeepYears) }
 
@@ -63,11 +63,14 @@ func setCoordinateDays(v *Values, to Value) bool {
 	return setLimit(&v.CoordinateDays, to, attendance.MaxCoordinateDays)
 }
 
-// limit returns the value of a retention limit. While the deletion of old data is suspended (see [Values.IsHeld]), the
-// field is empty, so that only a number that the administrator has typed counts as a choice.
+// unlimited is the value of a retention limit that waits for the school's choice. Its field is empty, so that only a
+// number that the administrator has typed counts as a choice.
+var unlimited = Value{Unit: "unlimited"}
+
+// limit returns the value of the retention limit n, which is 0 if the school has not chosen it.
 func (v *Values) limit(n uint32) Value {
-	if v.IsHeld {
-		return Value{Unit: "unlimited"}
+	if v.IsHeld || n == 0 {
+		return unlimited
 	}
 	return Value{Text: fmt.Sprint(n)}
 }

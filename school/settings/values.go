@@ -51,6 +51,9 @@ func Read(tx *store.ReadTx, now attendance.Millis) Values {
 // Of returns the value of a setting.
 func (v Values) Of(s Setting) Value { return s.get(&v) }
 
+// IsUnchosen reports whether a setting is a retention limit that waits for the school's choice. It may stay empty.
+func (v Values) IsUnchosen(s Setting) bool { return v.Of(s) == unlimited }
+
 // With returns the settings with the typed values applied, or a problem that lists all invalid values. typed is indexed
 // by the setting's name. A value that equals the current one is skipped. So a default stays unset in the parameters.
 func (v Values) With(typed map[string]Value) (Values, error) {
@@ -64,6 +67,8 @@ func (v Values) With(typed map[string]Value) (Values, error) {
 		value, isTyped := typed[s.Name]
 		if s.Section == Retention && v.IsHeld {
 			isTyped = !next.IsHeld
+		} else if v.IsUnchosen(s) {
+			isTyped = value.Text != ""
 		}
 		if isTyped && value != v.Of(s) && (s.IsReadOnly() || !s.set(&next, value)) {
 			wrong = append(wrong, s.invalidField())

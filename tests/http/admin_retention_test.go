@@ -66,7 +66,10 @@ func TestPageErasesOnlyAfterConfirmation(t *testing.T) {
 func TestSettingsShowTheNoticeUntilMoreYearsAreKept(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
+	w.wantDone(w.postForm(adminID, "/admin/params", w.settingsForm()+"&keep_years=3&step=apply"),
+		"/admin/params", "params_set")
 	w.clock.Advance(5 * 366 * 24 * time.Hour)
+	clear(w.token) // the sessions have expired
 	w.node.setUp(t, attendance.Prune{})
 	const notice = "akan dihapus mulai"
 	page := w.wantPage(w.get(adminID, "/admin/params"), http.StatusOK, notice)
@@ -100,7 +103,6 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 		}
 	}
 	w.clock.Advance(5 * 366 * 24 * time.Hour)
-	wantNotice(false)
 	w.setLevel(release010)
 	w.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
 	wantNotice(true)
@@ -129,6 +131,31 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 	wantNotice(true)
 	w.wantDone(w.postForm(adminID, settings, form+"&step=apply"), settings, "params_set")
 	wantNotice(false)
+}
+
+func TestHomeAsksHowManySchoolYearsToKeepWhenTheFifthBegins(t *testing.T) {
+	t.Parallel()
+	const settings, question = "/admin/params", `data-warning="held"`
+	w := newWorld(t)
+	openHomeOn := func(month time.Month, day int, parts ...string) string {
+		t.Helper()
+		w.clock.Advance(time.Date(2030, month, day, 3, 0, 0, 0, time.UTC).Sub(w.clock.Now()))
+		clear(w.token) // the sessions have expired
+		return w.englishPage("/admin", parts...)
+	}
+	wantAbsent(t, openHomeOn(time.June, 30), question)
+	w.englishPage(settings, `max="50" step="1" value=""`, "all years are kept")
+
+	openHomeOn(time.July, 1, question)
+	w.englishPage(settings, "Choose below how many school years to keep")
+	form := w.settingsForm() + "&school_name=SMA&keep_years="
+	w.wantDone(w.englishForm(settings, form+"&step=apply"), settings, "params_set")
+	w.englishPage("/admin", question)
+
+	form = w.settingsForm() + "&school_name=SMA&keep_years=3"
+	w.wantPage(w.englishForm(settings, form), http.StatusOK, "no limit", "permanently deleted in a week")
+	w.wantDone(w.englishForm(settings, form+"&step=apply"), settings, "params_set")
+	wantAbsent(t, w.englishPage("/admin"), question)
 }
 
 func TestDaysForCoordinatesAreASetting(t *testing.T) {

@@ -516,7 +516,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "hold-ignores-years", breaks: "an upgrade deletes school years before an administrator has chosen",
-		edits: []edit{{drop, " && !r.IsHeld() && ", " && "}},
+		edits: []edit{{drop, " && !r.KeepsAllYears() && ", " && "}},
 		pkgs:  fsmTests, run: "TestOldDataIsHeldUntilAnAdministratorChooses",
 	},
 	{

@@ -91,6 +91,7 @@ var replayMutants = []mutant{
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
+	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }

@@ -106,11 +106,9 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	errWork := v.addWork(c.work.get(now, func() work { return c.readWork(ctx) }))
 	shifted := c.Doubts().Shifted // the days that pending time corrections affect
 	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		if tx.IsHeld() { // The deletion of old data waits for an administrator's choice.
-			v.add("held", Warning)
-		}
 		at := attendance.MillisOf(now)
 		return errors.Join(
+			v.addRetention(tx, at),
 			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
 			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx),
 		)

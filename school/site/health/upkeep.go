@@ -47,6 +47,18 @@ func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error 
 	return nil
 }
 
+// addRetention asks how long to keep old data, once its deletion waits for that choice.
+func (v *Verdict) addRetention(tx *store.ReadTx, now attendance.Millis) error {
+	isNeeded, err := tx.NeedsRetentionChoice(tx.DayAt(now))
+	if err != nil {
+		return err
+	}
+	if isNeeded {
+		v.add("held", Warning)
+	}
+	return nil
+}
+
 // addBackups adds the findings about failed or missing backups, and about the recovery sheet.
 func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
 	isCopy, errCopy := backups.IsCopy(tx)
