@@ -87,6 +87,11 @@ func (c Client) Restore(ctx context.Context, backup io.Reader, size int64) (Rest
 	return out, err
 }
 
+// ConfirmRestore makes a restored copy the real school. It does nothing to any other cluster.
+func (c Client) ConfirmRestore(ctx context.Context) error {
+	return c.Call(ctx, http.MethodPost, "/api/v1/restore/confirm", NewKey(), nil, nil)
+}
+
 // transfer sends a request without a time limit and returns the response if its status is 2xx.
 // The caller must close its body.
 func (c Client) transfer(ctx context.Context, method, path string, body io.Reader, size int64) (*http.Response, error) {

@@ -123,7 +123,7 @@ func (c *run) replaceNodes(ctx context.Context) error {
 	return group.Wait()
 }
 
-// restore restores a backup and returns the sequence number of its newest event. It signs in
+// restore restores a backup, confirms that, and returns the sequence number of its newest event. It signs in
 // twice, as the restore ends every session.
 func (c *run) restore(ctx context.Context, backup []byte) (newest uint64, err error) {
 	if err := c.signIn(ctx); err != nil {
@@ -137,7 +137,10 @@ func (c *run) restore(ctx context.Context, backup []byte) (newest uint64, err er
 	if err != nil {
 		return 0, err
 	}
-	return restored.Backup.Seq, c.signIn(ctx)
+	if err := c.signIn(ctx); err != nil {
+		return 0, err
+	}
+	return restored.Backup.Seq, api.Await(ctx, func() error { return c.Admin.ConfirmRestore(ctx) })
 }
 
 func (c *run) signIn(ctx context.Context) error {

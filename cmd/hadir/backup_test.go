@@ -139,7 +139,8 @@ func TestRestoreVerifiesTheBackupBeforeTheUpload(t *testing.T) {
 	}
 	code, out, errs := restore(good)
 	if code != 0 || !bytes.Equal(got, good) || !strings.Contains(out, "epoch c7f2-2") || !strings.Contains(out, "n3: not joined yet") ||
-		!strings.Contains(out, "sign in again") || !strings.Contains(errs, "restoring") {
+		!strings.Contains(out, "sign in again") || !strings.HasSuffix(out, "hadir confirm-restore\n") ||
+		!strings.Contains(errs, "restoring") {
 		t.Errorf("%d, %d bytes of %d, %q, %q", code, len(got), len(good), out, errs)
 	}
 	url = fakeCluster(t, nil, func(w http.ResponseWriter, _ *http.Request) {

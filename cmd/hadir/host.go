@@ -22,6 +22,8 @@ type hostCmd struct {
 	Restore hostRestoreCmd `cmd:"" help:"Restore the schools that have no data on this machine, or one school."`
 	Guard   hostGuardCmd   `cmd:"" help:"Stop the schools if another host has replaced this one. Runs at boot."`
 	Clock   hostClockCmd   `cmd:"" help:"Show each school's time, and accept or reject time corrections."`
+
+	ConfirmRestore hostConfirmCmd `cmd:"" help:"Make restored schools the real ones, which send messages."`
 }
 
 // onHost calls f with the Host that manages this machine's schools, and with a context that a signal cancels.
@@ -131,6 +133,15 @@ func (c *hostRestoreCmd) Run(proc *process) error {
 		}
 		return h.Restore(ctx, source)
 	})
+}
+
+type hostConfirmCmd struct {
+	Names []string `arg:"" optional:"" help:"Schools to confirm. Default: all."`
+}
+
+// Run implements the command.
+func (c *hostConfirmCmd) Run(proc *process) error {
+	return onHost(proc, func(ctx context.Context, h *host.Host) error { return h.ConfirmRestore(ctx, c.Names) })
 }
 
 type hostGuardCmd struct{}

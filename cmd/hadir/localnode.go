@@ -23,7 +23,9 @@ import (
 
 // localCommands are the commands that use the node on this machine unless a flag names another node. The commands bench
 // and chaos are left out, because they put load on a cluster.
-var localCommands = []string{"backup", "cluster", "export", "health", "machine", "outbox", "restore", "user"}
+var localCommands = []string{
+	"backup", "cluster", "confirm-restore", "export", "health", "machine", "outbox", "restore", "user",
+}
 
 // useLocalNode replaces the defaults of a command with the address and the CA certificate of the node that was set up
 // on this machine, if there is one.

@@ -26,11 +26,13 @@ type cli struct {
 	User    userCmd    `cmd:"" help:"Manage the people of a running cluster."`
 	Machine machineCmd `cmd:"" help:"Upload files from attendance machines to a running cluster."`
 	Backup  backupCmd  `cmd:"" help:"Back up a running cluster."`
-	Restore restoreCmd `cmd:"" help:"Restore a backup into an empty cluster."`
+	Restore restoreCmd `cmd:"" help:"Restore a backup into an empty cluster, as a copy that sends nothing."`
 	Export  exportCmd  `cmd:"" help:"Verify and resume exports to SQL databases."`
 	Outbox  outboxCmd  `cmd:"" help:"Rescue undecided check-ins from the disk of a node that will not run again."`
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
 	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others, or its raft log, are permanently lost."`
+
+	ConfirmRestore confirmRestoreCmd `cmd:"" help:"Make a restored copy the real school, for good."`
 
 	Host hostCmd `cmd:"" help:"Run many schools on this machine, each at its own address."`
 

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// restoreCmd restores a backup into an empty cluster. It verifies the whole file before it sends it.
+// restoreCmd restores a backup into an empty cluster, as a copy. It verifies the whole file before it sends it.
 type restoreCmd struct {
 	access
 	File    string `arg:"" help:"Backup file."`
@@ -75,7 +75,30 @@ func (c *restoreCmd) Run(proc *process) error {
 const afterRestore = `All sessions have ended: sign in again with the passwords of the backup.
 Repeat what was done after the backup: replacing guardians' links, printed cards and the school's CA,
 erasing and deactivating people, and revoking devices. The page /admin/restored has the whole list.
+
+THE SCHOOL IS A COPY: it sends no messages, webhooks or exports, and makes no backups.
+If it replaces the old servers, switch them off, and run: hadir confirm-restore
 `
+
+// confirmRestoreCmd makes a restored copy the real school.
+type confirmRestoreCmd struct {
+	access
+	URL string `help:"URL of a node of the restored cluster." default:"http://127.0.0.1:8080"`
+}
+
+// Run implements the command.
+func (c *confirmRestoreCmd) Run(proc *process) error {
+	ctx, _ := proc.untilSignal()
+	client, err := c.client(ctx, c.URL)
+	if err != nil {
+		return err
+	}
+	if err := client.ConfirmRestore(ctx); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(proc.stdout, "this is the real school: it sends messages, and makes backups")
+	return err
+}
 
 // send sends a backup to the cluster. With --key-file it decrypts the backup first, so the nodes never get the old key.
 func (c *restoreCmd) send(ctx context.Context, client api.Client, backup io.Reader, size int64) (api.Restored, error) {

@@ -4995,6 +4995,7 @@ paths:
         before anything changes. If it is encrypted, the nodes must have the cluster key with which it was encrypted.
         After the restore, the cluster has a new epoch, which is the id of its event history, so clients cannot resume
         the event stream from an earlier position. All users are signed out, and the passwords in the backup apply.
+        The cluster is a copy, which sends nothing, until POST /restore/confirm.
       x-access: {admin: allowed}
       x-problems: [busy, incomplete_cluster, invalid_backup, no_space, not_empty]
       requestBody:
@@ -5007,6 +5008,21 @@ paths:
             The restored backup. The nodes listed in the field waiting receive it later, and cannot vote until then.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Restored'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/restore/confirm:
+    post:
+      operationId: postRestoreConfirm
+      tags: [Cluster]
+      summary: Make a restored copy the real school
+      description: >-
+        Starts the messages, webhooks, exports, remote access, certificates and nightly backups of a restored cluster.
+        Switch the old servers off first, because this cannot be undone. Any other cluster stays unchanged.
+      x-access: {admin: allowed}
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '204':
+          description: The cluster is the real school.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/healthz:
     get:

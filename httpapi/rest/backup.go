@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -128,4 +129,8 @@ func (a *API) postRestore(r *auth.Request) error {
 			At: web.Time(h.Clock),
 		},
 	})
+}
+
+func postRestoreConfirm(r *auth.Request) error {
+	return act(r, func(key string) error { return backups.Confirm(r.Context(), r.Caller, key) })
 }

@@ -235,6 +235,7 @@ func (a *API) Routes() []auth.Route {
 		post("/cluster/verify", access.Admins, a.postVerify).AboutMachine(),
 		get("/backup", access.Admins, a.getBackup),
 		post("/restore", access.Admins, a.postRestore).WithBody(unlimited).AboutMachine(),
+		post("/restore/confirm", access.Admins, postRestoreConfirm).AboutMachine(),
 
 		get("/queue", access.Admins, a.getQueue).AboutMachine(),
 		post("/queue/retry", access.Admins, a.postQueueRetry).AboutMachine(),

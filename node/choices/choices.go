@@ -70,9 +70,6 @@ type Founding struct {
 	// Restore means that the school comes from the backup at [BackupPath], which also supplies its name and its
 	// administrators.
 	Restore bool `json:"restore,omitempty"`
-	// Confirm means that the restored school sends messages and exports at once, because its former server is known to
-	// be gone. Otherwise, an administrator must first confirm the restore.
-	Confirm bool `json:"confirm,omitempty"`
 }
 
 // Load reads the choices of a data directory. The error is ErrNone if it has none.

@@ -33,6 +33,12 @@ func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAns
 	if answer.Really != "" && answer.Offer == "" || answer.Offer != "" && len(given) != 1 {
 		return errors.New("--really needs --offer, and --offer needs the name of one school")
 	}
+	return h.eachSetUp(given, func(school string) error { return h.answerClock(ctx, school, answer) })
+}
+
+// eachSetUp calls f for the given schools, or for all schools, except those that await their setup. It prints each
+// failure, and continues.
+func (h *Host) eachSetUp(given []string, f func(school string) error) error {
 	schools, err := h.selectSchools(given)
 	if err != nil {
 		return err
@@ -43,7 +49,7 @@ func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAns
 		if isNew, err := choices.NeedsSetup(h.dataDir(school)); err == nil && isNew {
 			continue
 		}
-		if err := h.answerClock(ctx, school, answer); err != nil {
+		if err := f(school); err != nil {
 			h.print("%s: %s", school, err)
 			failed = append(failed, school)
 		}

@@ -42,10 +42,9 @@ const (
 
 // secrets is the content of the sealed file beside a backup.
 type secrets struct {
-	Key    string    `json:"key"`               // the school's key file
-	Env    string    `json:"env,omitempty"`     // the school's NAME.env, with its extra flags
-	IsCopy bool      `json:"is_copy,omitempty"` // the backup is of a restored school that awaits confirmation
-	Copied time.Time `json:"copied,omitzero"`   // the time for the host's copiedFile; zero from hadir 0.5.0
+	Key    string    `json:"key"`             // the school's key file
+	Env    string    `json:"env,omitempty"`   // the school's NAME.env, with its extra flags
+	Copied time.Time `json:"copied,omitzero"` // the time for the host's copiedFile; zero from hadir 0.5.0
 }
 
 // Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
@@ -164,6 +163,10 @@ func (h *Host) copySchool(ctx context.Context, r *remote, school string, names [
 	if err != nil {
 		return "", err
 	}
+	// The backup of an unconfirmed restore would count as the school's newest copy, and displace the real ones.
+	if b.IsCopy {
+		return "", fmt.Errorf("its restore is not confirmed: run %s %s", confirmCommand, school)
+	}
 
 	name := filepath.Base(b.Path)
 	if len(backup.Named([]string{name}, began)) == 0 {
@@ -227,7 +230,7 @@ func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Bac
 	if err := r.writeSealed(ctx, schoolFile(school, newestFile), name); err != nil {
 		return err
 	}
-	sealed := secrets{Key: key, Env: string(env), IsCopy: b.IsCopy, Copied: began.Truncate(time.Second)}
+	sealed := secrets{Key: key, Env: string(env), Copied: began.Truncate(time.Second)}
 	return r.writeSealed(ctx, schoolFile(school, name+sealedSuffix), sealed)
 }
 

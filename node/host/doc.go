@@ -38,6 +38,7 @@
 //     error. For example, the schools keep running while the remote is unreachable.
 //   - A copy is complete once its .sealed file exists. That file is written last, and belongs to a single backup.
 //     Older copies therefore remain readable after a school loses its data or changes its key.
+//   - A restored school is not copied until its restore is confirmed.
 //   - A copy is deleted only after a newer copy of the same school is complete.
 //   - A school's data is never deleted. [Host.Remove] and [Host.Restore] move it aside.
 //   - Every operation can be rerun after an interruption, and then completes the remaining steps.

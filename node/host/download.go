@@ -13,7 +13,6 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/node/choices"
-	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -132,9 +131,8 @@ func receive(ctx context.Context, dir string, s secrets, fill func(io.Writer) er
 	return d, nil
 }
 
-// inspect verifies a backup by unpacking it in dir, as a restore does, and sets d.header and d.IsCopy (the school was
-// itself restored, and awaits confirmation). It returns store.ErrBackupKey for an unencrypted backup, because such a
-// backup could belong to any school.
+// inspect verifies a backup by unpacking it in dir, as a restore does, and sets d.header. It returns store.ErrBackupKey
+// for an unencrypted backup, because such a backup could belong to any school.
 func (d *download) inspect(ctx context.Context, file io.ReaderAt, keys [][]byte, dir string) (err error) {
 	d.header, err = store.ReadHeader(io.NewSectionReader(file, 0, math.MaxInt64))
 	if err != nil {
@@ -143,18 +141,6 @@ func (d *download) inspect(ctx context.Context, file io.ReaderAt, keys [][]byte,
 	if !d.header.Encrypted() {
 		return store.ErrBackupKey
 	}
-	plain, err := store.Decrypt(ctx, io.NewSectionReader(file, 0, math.MaxInt64), keys)
-	if err != nil {
-		return err
-	}
-	state, _, err := store.Receive(ctx, plain, dir, store.Options{})
-	if err != nil {
-		return err
-	}
-
-	err = store.InspectSnapshot(state, func(tx *store.ReadTx, _ *store.Snapshot) (err error) {
-		d.IsCopy, err = backups.IsCopy(tx)
-		return err
-	})
-	return errors.Join(err, os.Remove(state))
+	_, err = backup.Check(ctx, io.NewSectionReader(file, 0, math.MaxInt64), keys, dir)
+	return err
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 
 	"github.com/hadir-school/hadir/node/textfile"
 )
@@ -19,7 +20,7 @@ import (
 // machine becomes a host, with the old host's settings. The failure of one school does not stop the others.
 //
 // The machine takes the remote over, so the former host stops its schools. That happens only after one school has
-// proved to be restorable. The restored schools need no confirmation before they send messages again.
+// proved to be restorable. The restored schools send nothing until [Host.ConfirmRestore].
 //
 // With source.School, Restore replaces the data of that school, on the host that owns the remote.
 func (h *Host) Restore(ctx context.Context, source Source) error {
@@ -198,15 +199,21 @@ func (h *Host) restoreMissing(ctx context.Context, a *archive, source Source) er
 		return err
 	}
 
+	var hasRestored atomic.Bool
 	err = h.eachSchool(ctx, a, func(school string) (string, error) {
 		if !h.hasData(school) {
-			return h.replaceData(ctx, school, program, h.newestWithoutMembers(ctx, a, source, school))
+			result, err := h.replaceData(ctx, school, program, h.newestWithoutMembers(ctx, a, source, school))
+			hasRestored.CompareAndSwap(false, err == nil)
+			return result, err
 		}
 		if _, err := h.enable(ctx, school, program); err != nil {
 			return "", fmt.Errorf("%w; if its data is damaged, run %s", err, restoreCommand(school))
 		}
 		return "has its data already", nil
 	})
+	if hasRestored.Load() {
+		h.print("%s", confirmAdvice)
+	}
 	// Of two concurrent restores, the one with the lower claim stops here.
 	return errors.Join(err, a.damage, h.stopIfReplaced(ctx, a.checkOwner(ctx)), reloadUnits(ctx))
 }

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -65,6 +66,37 @@ func (p provider) newCopiedHost() (h *Host, path string) {
 	path = p.backUp(h, 1)
 	must(p.t, h.Copy(p.t.Context()))
 	return h, path
+}
+
+func TestUnconfirmedRestoreLeavesTheCopiesAlone(t *testing.T) {
+	p := newProvider(t)
+	h, first := p.newCopiedHost()
+	state := local.Backup{Path: p.backUp(h, 2), IsCopy: true}
+	var mu sync.Mutex
+	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		state.IsCopy = state.IsCopy && !strings.HasSuffix(r.URL.Path, "/confirm-restore")
+		if err := json.NewEncoder(w).Encode(state); err != nil {
+			t.Error(err)
+		}
+	}))
+	t.Cleanup(node.Close)
+	token := filepath.Join(h.dataDir("smp1"), "local.token")
+	must(t, os.WriteFile(token, []byte(node.Listener.Addr().String()+" token"), 0o600))
+	wantCopies := func(want ...string) {
+		t.Helper()
+		if got, err := filepath.Glob(p.copyOf("*.backup")); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("copies = %q, %v, want %q", got, err, want)
+		}
+	}
+
+	wantError(t, h.Copy(t.Context()), "cannot copy smp1")
+	wantCopies(p.copyOf(first))
+
+	must(t, h.ConfirmRestore(t.Context(), nil))
+	must(t, h.Copy(t.Context()))
+	wantCopies(p.copyOf(first), p.copyOf(state.Path))
 }
 
 func (p provider) copyOf(path string) string {

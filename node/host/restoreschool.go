@@ -59,6 +59,7 @@ func (h *Host) restoreSchool(ctx context.Context, source Source) error {
 		return fmt.Errorf("cannot restore %s: %w", source.School, err)
 	}
 	h.print("%s\t%s", source.School, result)
+	h.print("%s %s", confirmAdvice, source.School)
 	return reloadUnits(ctx)
 }
 
@@ -132,9 +133,7 @@ func prepareData(dir string, fetch fetchFunc) (download, error) {
 	if err != nil {
 		return download{}, err
 	}
-	// The school may send messages at once, unless the backup is of an earlier restore that still awaited confirmation.
-	// The backup supplies the real time zone.
-	founding := &choices.Founding{Restore: true, Confirm: !d.IsCopy, TimeZone: "UTC"}
+	founding := &choices.Founding{Restore: true, TimeZone: "UTC"} // The backup supplies the real time zone.
 	return d, choices.Create(dir, choices.Choices{Founding: founding}, d.Key)
 }
 

@@ -34,6 +34,7 @@ type Upkeep struct {
 	Time     admin.Timekeeper
 	Findings func(context.Context) []Finding             // returns the health status, the worst finding first
 	Backup   func(context.Context) (backup.Found, error) // returns a backup of the current state
+	Confirm  func(context.Context) error                 // makes a restored copy the real school
 }
 
 // Finding is one problem in the health status, with its English description.
@@ -64,6 +65,13 @@ func ReadStatus(ctx context.Context, dir string) (Status, error) {
 // backup unless its latest one is up to date.
 func BackUp(ctx context.Context, dir string) (Backup, error) {
 	return ask[Backup](ctx, dir, "backup", nil)
+}
+
+// ConfirmRestore makes the restored copy that runs on a data directory the real school. It does nothing to any other
+// school.
+func ConfirmRestore(ctx context.Context, dir string) error {
+	_, err := ask[any](ctx, dir, "confirm-restore", nil)
+	return err
 }
 
 // ask sends the named maintenance request to the node that runs on dir, and decodes the JSON response.
@@ -98,6 +106,8 @@ func (h handler) perform(r *http.Request, name string) (any, error) {
 	switch name {
 	case "status":
 		return Status{Version: h.upkeep.Version, Findings: h.upkeep.Findings(ctx)}, nil
+	case "confirm-restore":
+		return nil, h.upkeep.Confirm(ctx)
 	case "clock":
 		return h.readClock(ctx)
 	case "confirm-time":

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/redis/redistest"
 )
 
@@ -92,7 +93,7 @@ func TestRestoredCopyIsQuietUntilItIsConfirmed(t *testing.T) {
 	redistest.Await(t, "the event of the copy is delivered", func() bool { return requests.Load() == 1 })
 	b.await(node+"/api/v1/export", `"running"`)
 
-	t.Run("the API restores a school, also from the backup of a copy", func(t *testing.T) {
+	t.Run("the API restores a copy, too", func(t *testing.T) {
 		o := singleNode(t)
 		o.ClusterKeyFile = keyFile
 		node, stop := start(t, o)
@@ -109,8 +110,18 @@ func TestRestoredCopyIsQuietUntilItIsConfirmed(t *testing.T) {
 		b := newSetupBrowser(t)
 		b.expect(`"epoch"`)(b.client.Do(r)) //nolint:bodyclose // expect closes it
 
-		if page := b.signIn(node); strings.Contains(page, banner) {
-			t.Errorf("the school is a copy:\n%s", page)
+		b.signIn(node)
+		b.open(node+"/desk", banner)
+
+		login = `{"email":"sri@sekolah.example","password":"kopi tubruk pagi"}`
+		_, session = request(t, http.MethodPost, node+"/api/v1/session", "", login)
+		token, _ = session["token"].(string)
+		admin := api.Client{Base: node, HTTP: http.DefaultClient, Token: token}
+		if err := admin.ConfirmRestore(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if page := b.open(node+"/desk", ""); strings.Contains(page, banner) {
+			t.Errorf("the school is still a copy:\n%s", page)
 		}
 		if err := stop(); err != nil {
 			t.Error(err)

@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	switches "github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -120,16 +119,6 @@ func (g *genesis) renew() ([]attendance.Command, error) {
 		out = append(out, attendance.SystemCommand(g.node, "", body))
 	}
 	return out, nil
-}
-
-// mark marks a backup that the setup restores as an unconfirmed copy, in the same transaction as the restore. The
-// original server may still run, so such a copy sends no messages until it is confirmed. A backup that is restored
-// through the API replaces the running school, and is not marked.
-func (g *genesis) mark(tx *store.Tx) error {
-	if g.school == nil || !g.school.Restore {
-		return nil
-	}
-	return backups.MarkCopy(tx)
 }
 
 func (g *genesis) add(to []cluster.Dated, key string, body attendance.Body) []cluster.Dated {

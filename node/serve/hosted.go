@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
@@ -163,6 +164,7 @@ func (o *Options) backupOffset() time.Duration {
 func (n *running) upkeep() local.Upkeep {
 	return local.Upkeep{
 		Version: n.proc.Version, IsHosted: n.Hosted != "", Time: n.node, Backup: n.keeper.Current,
+		Confirm: func(ctx context.Context) error { return backups.ConfirmAsSystem(ctx, n.items) },
 		Findings: func(ctx context.Context) []local.Finding {
 			found, err := n.api.OperatorFindings(ctx)
 			if err != nil { // The findings (health problems) then report the unreadable part, too.

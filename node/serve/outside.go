@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -66,13 +67,16 @@ func (n *running) newOutside() *outside {
 	return &outside{addr: n.OutsideAddr, handler: http.HandlerFunc(serve), log: n.log, isOpen: n.isOpenToOutside}
 }
 
-func (n *running) isOpenToOutside(ctx context.Context) (bool, error) {
-	var settings home.Settings
-	_, err := n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		settings, err = home.Stored(tx)
-		return err
+// isOpenToOutside reports whether remote access is turned on. A restored copy stays closed, because a tunnel on its
+// machine may still serve the school's public address.
+func (n *running) isOpenToOutside(ctx context.Context) (isOpen bool, err error) {
+	_, err = n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		settings, errSettings := home.Stored(tx)
+		isCopy, errCopy := backups.IsCopy(tx)
+		isOpen = settings.IsOpen && !isCopy
+		return errors.Join(errSettings, errCopy)
 	})
-	return settings.IsOpen, err
+	return isOpen, err
 }
 
 // follow calls update once per outsideEvery, until stopping is closed.

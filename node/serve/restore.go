@@ -29,10 +29,6 @@ func (n *running) restoreFounding(ctx context.Context) error {
 		return fmt.Errorf("cannot restore the backup of the setup: %w: fix that and start again, "+
 			"or move %s away to begin anew", err, n.DataDir)
 	}
-	// A restored school sends no messages until the restore is confirmed, because its former server may still run.
-	if n.founding().Confirm {
-		return backups.ConfirmAsSystem(ctx, n.items)
-	}
 	return nil
 }
 

@@ -219,7 +219,7 @@ func (n *running) start(ctx context.Context) error {
 		NonVoter: n.NonVoter, Paired: n.joinedByToken(), MinFree: max(1, uint64(n.MinFreeMiB)<<20),
 		Stabilization: n.Stabilization, Snapshots: n.snapshotPolicy(),
 		Keys: n.keys, RaftMultiplier: n.RaftMultiplier, Version: n.proc.Version,
-		Genesis: g.commands, Founded: founded, Renew: g.renew, Mark: g.mark,
+		Genesis: g.commands, Founded: founded, Renew: g.renew, Mark: backups.MarkCopy,
 		Clock: n.machine, Synchronized: n.machine.Synchronized, TrustClock: n.TrustClock, MaySleep: n.Demo,
 		Rand: rand.Reader, Halt: func(reason error) { halt(n.adviseOperator(reason)) }, Log: n.log, Observe: measure,
 		Faults: n.machine.Faults, OnRemoval: n.leave,

@@ -92,6 +92,7 @@ func (s *singleServer) restore(t *testing.T, backup []byte) {
 	_, err := s.admin.Restore(within(t, time.Minute), bytes.NewReader(backup), int64(len(backup)))
 	must(t, err)
 	s.signInAgain(t)
+	must(t, s.admin.ConfirmRestore(within(t, time.Minute)))
 }
 
 func (s *singleServer) signInAgain(t *testing.T) {

@@ -80,6 +80,11 @@ func Restore(ctx context.Context, c *harness.Cluster, backup string) error {
 	if err := c.Healthy(ctx); err != nil {
 		return err
 	}
+	// Release 0.8.0 lacks this route, because its restores need no confirmation.
+	err = c.Admin.ConfirmRestore(ctx)
+	if problem, ok := errors.AsType[*api.Problem](err); err != nil && (!ok || problem.Code != "not_found") {
+		return err
+	}
 	return c.Admin.Call(ctx, http.MethodPut, "/api/v1/bells", api.NewKey(), bells(), nil)
 }
 

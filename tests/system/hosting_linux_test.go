@@ -368,6 +368,8 @@ func (s server) restoreLostData(remote string, school *hostedSchool) {
 	wantText(s.t, fmt.Sprint(err), "cannot copy "+school.name+": see")
 
 	wantText(s.t, s.run("hadir host restore"), school.name+"\tis restored", "sd01\thas its data already")
+	s.fails("hadir host copy", "cannot copy "+school.name)
+	s.run("hadir host confirm-restore " + school.name)
 	school.admin = school.signIn()
 	school.wantEachPupilOnce()
 }

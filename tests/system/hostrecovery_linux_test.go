@@ -170,7 +170,7 @@ func (s server) restoreOlderCopy(school *hostedSchool) {
 	if undo == nil {
 		s.t.Fatalf("no command that undoes the restore in:\n%s", out)
 	}
-	s.run(undo[1])
+	s.run(undo[1] + "; hadir host confirm-restore smp1")
 	school.wantClass("Mistake", true)
 }
 

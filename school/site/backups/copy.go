@@ -19,19 +19,19 @@ var (
 	confirmed = items.Plain[bool](ConfirmedItem)
 )
 
-// copyMark marks a cluster as a restored copy. Backups include the mark, so it contains the id of the cluster to which
-// it applies. Otherwise, restoring such a backup through the API would make that cluster a copy, too.
+// copyMark marks a cluster as a restored copy. It applies only to the cluster with its id, because releases up to
+// 0.8.0 restored a marked backup through the API as the real school.
 type copyMark struct {
 	Cluster string            `json:"cluster"`
 	Until   attendance.Millis `json:"until"`
 }
 
-// Restore describes a cluster that the setup has created from a backup. It is zero for any other cluster.
+// Restore describes a cluster that was created from a backup. It is zero for any other cluster.
 //
 // Such a cluster is a copy until an administrator confirms it, because the school's own server may still run. For
 // example, a technician who tests a backup on a laptop must not send messages to guardians. So a copy leaves alone all
-// that it shares with that server: DNS, the certificate authority, guardians, webhooks, SQL exports, the queue in Redis
-// and the backup disk. The code for each of these checks [IsCopy] in the state from which it acts.
+// that it shares with that server: DNS, the certificate authority, the tunnel, guardians, webhooks, SQL exports, the
+// queue in Redis and the backups. The code for each of these checks [IsCopy] in the state from which it acts.
 type Restore struct {
 	IsCopy    bool
 	Until     attendance.Millis // time of the backup's last change
@@ -90,8 +90,24 @@ func RefuseCopy(tx *store.ReadTx) error {
 // repeated request: a confirmation holds back the messages about earlier check-ins, because the old server may have
 // sent them.
 func Confirm(ctx context.Context, c *access.Caller, key string) error {
+	return confirm(ctx, items.For(c), func(put attendance.PutItem) error {
+		_, err := c.Change(ctx, key, put)
+		return err
+	})
+}
+
+// ConfirmAsSystem is like [Confirm], but acts for the node itself, at the request of the server's operator.
+func ConfirmAsSystem(ctx context.Context, s *items.System) error {
+	return confirm(ctx, s, func(put attendance.PutItem) error {
+		_, err := s.Write(ctx, put)
+		return err
+	})
+}
+
+// confirm calls write with the confirmation if the state that w reads is a copy.
+func confirm(ctx context.Context, w items.Writer, write func(attendance.PutItem) error) error {
 	var isCopy bool
-	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
+	err := w.View(ctx, func(tx *store.ReadTx) (err error) {
 		isCopy, err = IsCopy(tx)
 		return err
 	})
@@ -103,16 +119,5 @@ func Confirm(ctx context.Context, c *access.Caller, key string) error {
 	if err != nil {
 		return err
 	}
-	_, err = c.Change(ctx, key, put)
-	return err
-}
-
-// ConfirmAsSystem is like [Confirm], but acts for the node itself, after the server's operator has restored the school.
-func ConfirmAsSystem(ctx context.Context, s *items.System) error {
-	put, err := confirmed.Put(true)
-	if err != nil {
-		return err
-	}
-	_, err = s.Write(ctx, put)
-	return err
+	return write(put)
 }

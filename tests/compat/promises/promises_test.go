@@ -198,6 +198,8 @@ func (g *guard) restore() *site {
 		g.add(storage, "restore: the backup is refused: %v: %s", err, out)
 		return nil
 	}
+	_, err = node.command(g.current, "confirm-restore")
+	node.check(err)
 	return node
 }
 
