@@ -140,6 +140,9 @@ func TestLeaderDeletesOldSchoolYears(t *testing.T) {
 	const key, day = "key of an old check-in", 24 * time.Hour
 	g := newGroup(t, 1)
 	g.startAll()
+	params := attendance.DefaultParams()
+	params.KeepYears = 3
+	g.do(0, attendance.SetParams{Params: params})
 	last := g.checkIn(0, 1, key).Outcome.Seq
 	g.configs[0].Synchronized = func() bool { return true }
 	for _, later := range []time.Duration{5 * 365 * day, 7 * day, 7 * day} { // a school year may end in one of the weeks

@@ -203,6 +203,7 @@ func TestErasureRemovesTheCardAndKeepsItsKeys(t *testing.T) {
 
 func TestOldUnknownCardsAreDeletedWithTheirYear(t *testing.T) {
 	c := newGate(t)
+	c.keepYears(3)
 	review := c.readCard(1, "a", aCard)
 	c.pruneAfter(5 * year)
 	c.pruneAfter(noticeDays * attendance.DayMillis)

@@ -155,6 +155,7 @@ func TestErasureRemovesTheTextsOfFactsAndKeepsAttendanceCodes(t *testing.T) {
 
 func TestDeletedSchoolYearsHaveNeitherFactsNorAttendanceCodes(t *testing.T) {
 	c, day := newClass(t)
+	c.keepYears(3)
 	first := attendance.DefaultParams().FirstKeptDay(day + 4*366)
 	c.do(sickOn(2, first-1, attendance.Approved), sickOn(2, first, attendance.Approved),
 		attendance.CheckIn{UserID: 2, Kind: attendance.Out, Offline: true, ClientTime: c.now})

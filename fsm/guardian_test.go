@@ -59,6 +59,7 @@ func TestErasureRemovesGuardians(t *testing.T) {
 
 func TestGuardiansOfALeaverAreDeletedWithTheirSchoolYear(t *testing.T) {
 	c := newPupils(t, attendance.Level)
+	c.keepYears(3)
 	c.done(guardianOf(1, "Sutarno", "6281234567890"))
 	c.done(guardianOf(2, "Wagiyem", "6285700001111"))
 	c.done(attendance.DeactivateUser{UserID: 1})

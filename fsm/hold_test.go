@@ -94,8 +94,8 @@ func TestOnlyDataFromBeforeRetentionIsHeld(t *testing.T) {
 // newFiveYearSchool returns a client at a level whose pupil has checked in five years ago, and that check-in's seq.
 func newFiveYearSchool(t *testing.T, level uint32) (*client, uint64) {
 	t.Helper()
-	c := newPupils(t, level)
-	seq := c.do(arrivalOf(1))[0].Seq
+	c := newGateAt(t, level)
+	seq := c.do(arrivalOf(2))[0].Seq
 	c.now += 5 * year
 	return c, seq
 }
@@ -134,12 +134,12 @@ func TestSchoolYearsAreKeptUntilAnAdministratorChooses(t *testing.T) {
 }
 
 func TestStoredLogDeletesSchoolYearsWithoutAChoice(t *testing.T) {
-	c, seq := newFiveYearSchool(t, attendance.KeepYearsLevel-1)
-	c.pruneAfter(0)
-	c.pruneAfter(noticeDays * attendance.DayMillis)
-	if first := c.meta().FirstSeq; first <= seq {
-		t.Errorf("first event = %d, want one after %d", first, seq)
-	}
+	wantRuleChange(t, attendance.KeepYearsLevel, "true", "false", func(level uint32) any {
+		c, seq := newFiveYearSchool(t, level)
+		c.pruneAfter(0)
+		c.pruneAfter(noticeDays * attendance.DayMillis)
+		return c.meta().FirstSeq > seq
+	})
 }
 
 func TestCoordinatesFollowTheSetting(t *testing.T) {

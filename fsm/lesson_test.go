@@ -124,6 +124,7 @@ func TestErasureKeepsLessonsAndClearsTheirRequests(t *testing.T) {
 
 func TestLessonsAreDeletedWithTheirSchoolYear(t *testing.T) {
 	c, day := newClass(t)
+	c.keepYears(3)
 	first := attendance.DefaultParams().FirstKeptDay(day + 4*366)
 	call := attendance.RollCall{GroupID: 1, Day: first - 1, Session: 1} // It is filed after the lessons.
 	c.do(putOf(lessonAt(first, 480)), putOf(lessonAt(first-1, 480)), putOf(lessonAt(day, 480)),

@@ -187,6 +187,7 @@ func TestErasureRemovesThePINFromEventsAndBundles(t *testing.T) {
 
 func TestDecidedLinesAreForgottenWithTheirYear(t *testing.T) {
 	c := newWall(t)
+	c.keepYears(3)
 	old := lineAt(aPIN, c.now)
 	c.checkInLine(old)
 	c.pruneAfter(5 * year)

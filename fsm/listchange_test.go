@@ -39,6 +39,7 @@ func TestGroupIsArchivedOnlyWithAHistory(t *testing.T) {
 
 func TestArchivedGroupGoesWithItsLastSchoolYear(t *testing.T) {
 	c, day := newClass(t)
+	c.keepYears(3)
 	c.now += year
 	c.done(attendance.DeleteGroup{GroupID: 1})
 	for years, want := range []bool{true, false} {

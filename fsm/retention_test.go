@@ -40,6 +40,15 @@ func (c *client) erase(user uint64) {
 	c.done(attendance.EraseUser{UserID: user})
 }
 
+// keepYears chooses how many finished school years are kept, and leaves the other parameters as they are.
+func (c *client) keepYears(years uint32) {
+	c.t.Helper()
+	var p attendance.Params
+	view(c.t, c.Machine, func(r *store.ReadTx) { p = r.Params() })
+	p.KeepYears = years
+	c.done(attendance.SetParams{Params: p})
+}
+
 // pruneAfter lets time pass and proposes Prune like a leader. It returns the number of steps.
 func (c *client) pruneAfter(d attendance.Millis) int {
 	c.t.Helper()
@@ -153,6 +162,7 @@ func TestLateCheckInsOfAnErasedUserHaveNoPersonalData(t *testing.T) {
 
 func TestOldSchoolYearsAreDeletedAWeekAfterTheNotice(t *testing.T) {
 	c := newPupils(t, attendance.Level)
+	c.keepYears(3)
 	c.fillHistory(2 * dropPerStep)
 	c.pruneAfter(keptTime) // erases the coordinates
 	c.pruneAfter(keptTime) // passes the event about that
@@ -185,16 +195,13 @@ var corrections = map[string]func(*client){
 		c.now -= 10 * year
 		c.done(attendance.SetClock{Clock: c.now})
 	},
-	"years": func(c *client) {
-		p := attendance.DefaultParams()
-		p.KeepYears = 20
-		c.done(attendance.SetParams{Params: p})
-	},
+	"years": func(c *client) { c.keepYears(20) },
 }
 
 func TestCorrectionWithinTheNoticeDeletesNothing(t *testing.T) {
 	for name, correct := range corrections {
 		c := newPupils(t, attendance.Level)
+		c.keepYears(3)
 		c.pruneAfter(10 * year)
 		due := c.now + noticeDays*attendance.DayMillis
 		correct(c)
@@ -208,6 +215,7 @@ func TestCorrectionWithinTheNoticeDeletesNothing(t *testing.T) {
 
 func TestOldReviewsAreRejectedBeforeTheirDeletion(t *testing.T) {
 	c := newPupils(t, attendance.Level)
+	c.keepYears(3)
 	late, claim := arrivalOf(1), arrivalOf(2)
 	late.Age = 9 * attendance.DayMillis
 	claim.Offline, claim.ClientTime = true, c.now-60_000
@@ -236,7 +244,7 @@ func TestOldReviewsAreRejectedBeforeTheirDeletion(t *testing.T) {
 func TestRetentionKeepsTheMarginBehindAnExport(t *testing.T) {
 	c := newPupils(t, attendance.Level)
 	p := attendance.DefaultParams()
-	p.ExportMargin = 2
+	p.KeepYears, p.ExportMargin = 3, 2
 	c.done(attendance.SetParams{Params: p})
 	c.pruneAfter(4 * year)
 	for mark := uint64(3); mark <= 5; mark++ {
@@ -251,6 +259,7 @@ func TestRetentionKeepsTheMarginBehindAnExport(t *testing.T) {
 func TestCorrectionStopsADeletionThatHasStarted(t *testing.T) {
 	for name, correct := range corrections {
 		c, day := newClass(t)
+		c.keepYears(3)
 		c.done(attendance.ExportMark{Target: "sql"}) // delays the deletion
 		c.pruneAfter(10 * year)
 		c.pruneAfter(noticeDays * attendance.DayMillis)
@@ -270,6 +279,7 @@ func TestEventOfAWrongClockIsDeletedWithItsSchoolYear(t *testing.T) {
 	c := newClient(t)
 	c.now += 10 * year
 	c.do(attendance.SetLevel{Level: c.level}, attendance.Audit{Action: "test"})
+	c.keepYears(3)
 	corrections["clock"](c)
 	last := c.meta().Seq
 	c.pruneAfter(4 * year)

@@ -80,6 +80,7 @@ func TestStoredLogKeepsTheHourBeforeASchoolYearThatSkipsMidnight(t *testing.T) {
 		c := newGateAt(t, level)
 		later := c.now + 5*year
 		jump := c.skipMidnight(attendance.DefaultParams().FirstKeptDay(attendance.UTCDay(later)))
+		c.keepYears(3)
 		c.now = jump - 30*aMinute
 		seq := c.do(arrivalOf(2))[0].Seq
 

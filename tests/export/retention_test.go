@@ -96,7 +96,7 @@ func TestRetentionReachesTheExport(t *testing.T) {
 			r := start(t, school, url)
 			school.Advance(4 * 366 * 24 * time.Hour)
 			params := attendance.DefaultParams()
-			params.ExportMargin = 0
+			params.KeepYears, params.ExportMargin = 3, 0
 			_, err := school.Do(attendance.SetParams{Params: params})
 			must(t, errors.Join(err, school.AddEvents(600)))
 			r.waitForAll()

@@ -3,6 +3,7 @@ package system_test
 import (
 	"bytes"
 	"crypto/tls"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -228,7 +229,14 @@ func addPupils(t *testing.T, admin api.Client, n int) (pupils []uint64) {
 func (p *pc) missNight() {
 	p.t.Helper()
 	p.proc.Kill()
-	must(p.t, os.RemoveAll(filepath.Join(p.dir, "backups.json")))
+	// The version stays, so that the start is no upgrade.
+	path := filepath.Join(p.dir, "backups.json")
+	var record map[string]any
+	text, err := os.ReadFile(path)
+	must(p.t, errors.Join(err, json.Unmarshal(text, &record)))
+	delete(record, "result")
+	text, err = json.Marshal(record)
+	must(p.t, errors.Join(err, os.WriteFile(path, text, 0o600)))
 	p.serve("node is up")
 }
 
