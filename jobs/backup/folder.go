@@ -160,6 +160,16 @@ func (f folder) list() (files []File, err error) {
 	return files, nil
 }
 
+// isShared reports whether the directory has a backup of another node of the owner's cluster.
+func (f folder) isShared() bool {
+	cluster := f.owner[strings.LastIndex(f.owner, "-"):]
+	entries, _ := os.ReadDir(f.dir) // The node's report shows a folder that cannot be listed.
+	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		owner := ownerOf(e.Name())
+		return owner != f.owner && strings.HasSuffix(owner, cluster)
+	})
+}
+
 // describe returns the File with this name. It reads only the header and the end, so it misses damage in between.
 func (f folder) describe(name string) (File, error) {
 	in, size, err := f.open(name)

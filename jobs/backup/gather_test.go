@@ -72,3 +72,18 @@ func TestStateThatIsNotLiveWritesNothingToTheDefaultFolder(t *testing.T) {
 		n.after(24*time.Hour, "", "1 07:00", "2 02:00")
 	})
 }
+
+func TestNodeNoticesThatItSharesItsFolder(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		dir := scratch.Dir(t)
+		must(t, os.WriteFile(filepath.Join(dir, "hadir-2055-01-01-020000-n2-5c400100.backup"), nil, 0o600))
+		for i, name := range []string{"node-1", "node-2"} {
+			n := startNode(t, name)
+			n.restartWithDir(dir)
+			n.BackUp(t.Context())
+			if r := n.Result(); r.Good.IsZero() || r.Shared != (i > 0) {
+				t.Errorf("%s: %+v", name, r)
+			}
+		}
+	})
+}

@@ -90,6 +90,7 @@ type Result struct {
 	Seq      uint64    `json:"seq,omitzero"`       // number of the backup's last event; 0 in a record of 0.4.0
 	Size     int64     `json:"size,omitzero"`      // size of the backup's file in bytes
 	SameDisk bool      `json:"same_disk,omitzero"` // the backup is on the disk of the data directory
+	Shared   bool      `json:"shared,omitzero"`    // its folder also has backups of another node of the cluster
 	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack recent changes
 
 	Tried  time.Time `json:"tried,omitzero"`   // when the last attempt began
@@ -313,7 +314,7 @@ func (k *Keeper) attempt(ctx context.Context) {
 	}
 	good := Result{
 		Good: began, Tried: began, History: h.Cluster.History(h.Epoch), Alone: behind != nil,
-		Seq: h.Seq, Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir),
+		Seq: h.Seq, Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir), Shared: f.isShared(),
 	}
 	k.updateResult(func(r *Result) {
 		good.Since = r.Since

@@ -135,7 +135,10 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 
 	w.englishPage("/admin/checklist", `id="step-backup" data-state="open"`)
 	second := good
-	second.Node = "n2"
+	second.Node, second.Shared = "n2", true
+	k.set(nil, good, second)
+	w.englishPage(backupsPage, oneDisk)
+	second.Shared = false
 	k.set(nil, good, second)
 	wantAbsent(t, w.englishPage(backupsPage, "every night at 02:00"), oneDisk)
 	w.englishPage("/admin/checklist", `id="step-backup" data-state="done"`)

@@ -84,6 +84,7 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 			results[r.Node] = r.Result
 		}
 	}
+	var isShared bool
 	for _, node := range slices.Sorted(maps.Keys(results)) {
 		r := results[node]
 		pending := r.IsPending(now)
@@ -96,10 +97,13 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 		// pending.
 		if now.Sub(r.Good) < backup.MaxAge || pending && !r.Good.IsZero() {
 			s.Recent++
-			// A backup survives the loss of the data's disk if it is on another disk, or if two nodes have one.
-			s.Apart = s.Apart || !r.SameDisk || s.Recent > 1
+			s.Apart = s.Apart || !r.SameDisk
+			isShared = isShared || r.Shared
 		}
 	}
+	// Backups on the data's disk are apart, too, if two nodes have one. Nodes that share a folder there, as under
+	// Compose, have only one disk.
+	s.Apart = s.Apart || s.Recent > 1 && !isShared
 
 	shown, _, err := sheet.Get(tx)
 	if err != nil {
