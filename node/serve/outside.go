@@ -67,16 +67,20 @@ func (n *running) newOutside() *outside {
 	return &outside{addr: n.OutsideAddr, handler: http.HandlerFunc(serve), log: n.log, isOpen: n.isOpenToOutside}
 }
 
-// isOpenToOutside reports whether remote access is turned on. A restored copy stays closed, because a tunnel on its
-// machine may still serve the school's public address.
 func (n *running) isOpenToOutside(ctx context.Context) (isOpen bool, err error) {
-	_, err = n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		settings, errSettings := home.Stored(tx)
-		isCopy, errCopy := backups.IsCopy(tx)
-		isOpen = settings.IsOpen && !isCopy
-		return errors.Join(errSettings, errCopy)
+	_, err = n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		isOpen, err = admitsTunnel(tx)
+		return err
 	})
 	return isOpen, err
+}
+
+// admitsTunnel reports whether remote access is turned on. A restored copy stays closed, because a tunnel on its
+// machine may still serve the school's public address.
+func admitsTunnel(tx *store.ReadTx) (bool, error) {
+	settings, errSettings := home.Stored(tx)
+	isCopy, errCopy := backups.IsCopy(tx)
+	return settings.IsOpen && !isCopy, errors.Join(errSettings, errCopy)
 }
 
 // follow calls update once per outsideEvery, until stopping is closed.
