@@ -95,6 +95,10 @@ func (p *Photo) Fields() []any {
 // HasImage reports whether the state contains the image, or a part of it.
 func (p Photo) HasImage() bool { return p.State == PhotoArriving || p.State == PhotoStored }
 
+// IsExpired reports whether a stored photo is due for deletion. It then counts as deleted, although the deletion itself
+// waits while the date is in doubt.
+func (p Photo) IsExpired(today Day) bool { return p.State == PhotoStored && p.DeleteOn <= today }
+
 // IsFrom reports whether a principal has sent the photo. The guardians of a pupil share a principal, so their session
 // must match, too.
 func (p Photo) IsFrom(principal Principal, s Sender) bool {

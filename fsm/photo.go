@@ -149,6 +149,9 @@ func (a *applier) updatePhoto(typ attendance.EventType, changed attendance.Fact)
 	if n.UserID != p.UserID { // The photo must not become visible to the teachers of another person.
 		return a.ForgetPhoto(changed.ID, a.today())
 	}
+	if a.level >= attendance.ExpiredPhotoLevel && p.IsExpired(a.today()) {
+		return nil
+	}
 
 	old, err := a.Fact(attendance.NoteFact, changed.ID)
 	if err != nil {

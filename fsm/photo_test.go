@@ -94,6 +94,19 @@ func (c *client) purgeIndex() (index uint64) {
 	return index
 }
 
+func TestStoredLogRevivesAnExpiredPhotoWithItsNote(t *testing.T) {
+	wantRuleChange(t, attendance.ExpiredPhotoLevel, "false", "true", func(level uint32) any {
+		c := newGateAt(t, level)
+		today := query(c, func(r *store.ReadTx) (attendance.Day, error) { return r.DayAt(c.now), nil })
+		note, image := c.done(sickOn(2, today, attendance.Requested)), imageOf(1, 10)
+		c.addPhoto(note, image)
+
+		c.now += attendance.UndecidedPhotoDays * attendance.DayMillis
+		c.changeNote(note, func(n *attendance.Note) { n.State = attendance.Approved })
+		return c.wantPhoto(note, attendance.PhotoStored, image).IsExpired(today + attendance.UndecidedPhotoDays)
+	})
+}
+
 func TestPhotoIsStoredOnlyWhenWholeAndIsInNoEvent(t *testing.T) {
 	c, today := newLetters(t)
 	note := c.done(sickOn(2, today, attendance.Approved))

@@ -258,7 +258,7 @@ func New(c Config) (*API, error) {
 		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	rolls, pastCodes := new(register.Rolls), new(past.Index)
-	photoUploads := photos.NewUploads()
+	photoUploads := photos.NewUploads(c.Clock)
 	a.rest = rest.New(rest.Config{
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Day: day, Operator: operator,
 		Live: a.live, Journal: c.Journal,

@@ -175,7 +175,8 @@ func addPhoto[T any](r *request, in *form, _ *T) (next, error) {
 	}
 	body := r.SlowBody(photos.UploadTime)
 	err = r.site.Photos.Add(r.Context(), r.Caller, in.key, id, photos.File{
-		Size: r.HTTP.ContentLength, Open: func() (io.Reader, error) { return openPhotoField(r, body) },
+		Size: r.HTTP.ContentLength, Interrupt: r.InterruptBody,
+		Open: func() (io.Reader, error) { return openPhotoField(r, body) },
 	})
 	_, _ = io.Copy(io.Discard, body) // See maxPhotoForm. After an error, the server closes the connection.
 	if err != nil {

@@ -34,7 +34,7 @@ var remedies = map[string]string{
 	"port_lost": addressPath, "port_denied": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
 	"outside_port": fromHomePath, "old_authority": authorityPath, "restored": restoredPath,
-	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,
+	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath, "photos_full": photosHelp,
 	"machine_moved": tokensPath + "#machines",
 	"pc_stuck":      pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,
 	"pc_disk_low": diskHelp, "pc_backup": backupsPath, "pc_clock": clockPath,
@@ -49,6 +49,7 @@ const (
 	ageHelp    = "/guide/trouble#the-program-is-old"
 	diskHelp   = "/guide/trouble#the-disk-is-full"
 	slowHelp   = "/guide/trouble#a-server-is-slow"
+	photosHelp = "/guide/desks#the-photo-of-a-letter"
 	pcHelp     = "/guide/trouble#a-server-does-not-answer"
 )
 

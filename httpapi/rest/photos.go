@@ -33,7 +33,7 @@ func getPhoto(r *auth.Request) error {
 }
 
 func (a *API) putPhoto(r *auth.Request) error {
-	file := photos.File{Size: r.HTTP.ContentLength, Open: func() (io.Reader, error) {
+	file := photos.File{Size: r.HTTP.ContentLength, Interrupt: r.InterruptBody, Open: func() (io.Reader, error) {
 		if err := r.CheckMediaType("image/jpeg", "image/png"); err != nil {
 			return nil, err
 		}

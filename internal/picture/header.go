@@ -14,7 +14,7 @@ type header struct {
 	scans         int     // passes of the decoder over the pixels
 }
 
-// readPNGHeader reads the first chunk of a file that png.DecodeConfig has accepted. It assumes four channels, because a
+// readPNGHeader reads the chunks of a file that png.DecodeConfig has accepted. It assumes four channels, because a
 // later chunk can add transparency to any picture.
 func readPNGHeader(file []byte) header {
 	const depthAt, interlaceAt = 24, 28
@@ -25,7 +25,25 @@ func readPNGHeader(file []byte) header {
 	if file[interlaceAt] != 0 { // For an interlaced file, the decoder also allocates a picture for each pass.
 		h.bytesPerPixel *= 2
 	}
+	h.orientation = readOrientation(pngChunk(file, "eXIf"))
 	return h
+}
+
+// pngChunk returns the content of a file's first chunk of a type, or nil. A chunk consists of the length of its
+// content, its type, that content and a checksum.
+func pngChunk(file []byte, name string) []byte {
+	const typeAt, contentAt, checksumLen = 4, 8, 4
+	for rest := file[len(pngMagic):]; len(rest) >= contentAt; {
+		end := contentAt + uint64(binary.BigEndian.Uint32(rest))
+		if end+checksumLen > uint64(len(rest)) {
+			return nil
+		}
+		if string(rest[typeAt:contentAt]) == name {
+			return rest[contentAt:end]
+		}
+		rest = rest[end+checksumLen:]
+	}
+	return nil
 }
 
 // Markers of JPEG segments.

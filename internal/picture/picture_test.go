@@ -34,6 +34,22 @@ func TestPhotoIsScaledDownAndTurnedUpright(t *testing.T) {
 	}
 }
 
+func TestPNGIsTurnedUpright(t *testing.T) {
+	const afterFirstChunk = 33
+	exif := []byte("eXIfMM\x00\x2a\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00")
+	chunk := binary.BigEndian.AppendUint32(nil, uint32(len(exif)-len("eXIf")))
+	chunk = binary.BigEndian.AppendUint32(append(chunk, exif...), crc32.ChecksumIEEE(exif))
+	file := slices.Insert(picturetest.PNG(t, picturetest.Marked(40, 20, color.White)), afterFirstChunk, chunk...)
+
+	m, err := Read(file, 384, testMemory)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if topRight := m.RGBAAt(19, 0); m.Rect.Size() != image.Pt(20, 40) || topRight != (color.RGBA{R: 255, A: 255}) {
+		t.Errorf("size %v, colour %v at the top right", m.Rect.Size(), topRight)
+	}
+}
+
 func TestOtherFilesAreRefused(t *testing.T) {
 	small := picturetest.Marked(16, 16, color.White)
 	// Both claim more pixels than they have, so a refusal after decoding would be ErrDamaged.

@@ -15,8 +15,8 @@ import (
 const Side = 1600
 
 // maxDecodingBytes limits the memory for decoding one file. It is enough for a camera's JPEG of 12 megapixels at any
-// chroma subsampling, or of 24 megapixels at the usual 4:2:0. It is also enough for a progressive JPEG of 4.8
-// megapixels, and a PNG of 9 megapixels.
+// chroma subsampling, or of 24 megapixels at the usual 4:2:0. For a progressive JPEG, those limits are 2.4 and 4.8
+// megapixels. A PNG may have 9 megapixels.
 const maxDecodingBytes = 36 << 20
 
 // encodings are tried in order, until the JPEG has at most attendance.MaxPhotoBytes. The quality is lowered before the

@@ -84,6 +84,7 @@ func TestDecodingStaysWithinItsMemory(t *testing.T) {
 		"12 megapixels without subsampling": {greyJPEG(0xc0, 0x11, 4032, 3024), nil},
 		"largest square":                    {greyJPEG(0xc0, 0x11, 3510, 3510), nil},
 		"largest progressive":               {greyJPEG(0xc2, 0x22, 2210, 2210), nil},
+		"progressive without subsampling":   {greyJPEG(0xc2, 0x11, 1800, 1334), nil},
 		"progressive with 12 megapixels":    {greyJPEG(0xc2, 0x22, 4032, 3024), picture.ErrPixels},
 		"bomb":                              {greyJPEG(0xc0, 0x22, 30_000, 30_000), picture.ErrPixels},
 	} {

@@ -4,7 +4,7 @@
 // A photo is health data, often of a child. The note is always saved first, by another request, so a photo can neither
 // delay nor lose it. An uploaded file is never stored or served as received. It is decoded, turned upright, scaled down
 // and re-encoded, which strips metadata such as the location. Package fsm stores the result, enforces the limits, and
-// deletes it when it expires.
+// deletes it when it expires. That deletion may wait, so this package treats a photo as deleted once it is due.
 //
 // # Permissions
 //
@@ -18,5 +18,6 @@
 // # Memory
 //
 // The uploads of one node use at most 64 MB together: 12 MiB for the files that are arriving or waiting, 36 MiB for the
-// pixels of the one file that is being converted, and 10 MiB for its scaled copy.
+// pixels of the one file that is being converted, and 10 MiB for its scaled copy. A file takes memory only as its bytes
+// arrive, and a slow upload ends if others need its memory.
 package photos

@@ -40,6 +40,19 @@ type Letter struct {
 // AreOffered reports whether the school accepts photos.
 func AreOffered(tx *store.ReadTx) bool { return settings.Photos.IsOn(tx) }
 
+// AreFull reports whether the school accepts photos, but has no space for another one of the largest size.
+func AreFull(tx *store.ReadTx) (bool, error) {
+	all, err := tx.Photos()
+	if err != nil {
+		return false, err
+	}
+	size := attendance.MaxPhotoBytes
+	for _, p := range all {
+		size += int(p.Size)
+	}
+	return size > attendance.MaxSchoolPhotoBytes && AreOffered(tx), nil
+}
+
 // Of returns the letter of a note that the caller may see. s must be the scope of the request, and not one that
 // [access.Scope.ToView] has widened with further permissions, such as those of the front desk.
 func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
@@ -51,16 +64,16 @@ func Of(s *access.Scope, note attendance.Fact) (Letter, error) {
 
 	var l Letter
 	l.Note, _ = note.Content.(attendance.Note)
-	switch p.State {
-	case attendance.PhotoStored:
+	switch {
+	case p.State == attendance.PhotoDeleted || p.IsExpired(s.Today()):
+		l.State, l.DeleteOn = attendance.PhotoDeleted, p.DeleteOn
+	case p.State == attendance.PhotoStored:
 		isSender := may.openOwn && s.HasSent(p)
 		l.State, l.DeleteOn = p.State, p.DeleteOn
 		l.MayOpen = isSender || may.openAny
 		// A sender may remove the photo until the note is decided. A caller who may open any photo and add one may
 		// always remove it.
 		l.MayRemove = isSender && l.Note.State == attendance.Requested || may.openAny && may.add
-	case attendance.PhotoDeleted:
-		l.State, l.DeleteOn = p.State, p.DeleteOn
 	default:
 		isLate, err := fsm.IsLateForPhoto(s.ReadTx, note, s.Today())
 		if err != nil {
@@ -198,8 +211,9 @@ func CheckAdd(s *access.Scope, id uint64) error {
 	if err != nil {
 		return err
 	}
-	may, err := rightsTo(s, note)
-	if err != nil {
+	p, errPhoto := s.Photo(id)
+	may, errRights := rightsTo(s, note)
+	if err := errors.Join(errPhoto, errRights); err != nil {
 		return err
 	}
 	if err := checkView(s, note); err != nil {
@@ -214,6 +228,8 @@ func CheckAdd(s *access.Scope, id uint64) error {
 		return errNoLeave
 	case !AreOffered(s.ReadTx):
 		return errOff
+	case p.IsExpired(s.Today()):
+		return refusal(attendance.PhotoTooLate)
 	}
 	reason, err := fsm.CheckPhoto(s.ReadTx, note, s.Principal(), attendance.MaxPhotoBytes, s.Today())
 	if err != nil || reason == attendance.NoReason {

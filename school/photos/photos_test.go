@@ -2,11 +2,11 @@ package photos_test
 
 import (
 	"bytes"
-	"context"
 	"crypto/rand"
 	"errors"
 	"image/color"
 	"io"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -32,7 +32,7 @@ type school struct {
 }
 
 func newSchool(base *schooltest.School) school {
-	s := school{base, photos.NewUploads(), map[string]uint64{}, map[string]*access.Caller{}}
+	s := school{base, photos.NewUploads(base.Cluster.Clock), map[string]uint64{}, map[string]*access.Caller{}}
 	for role, names := range map[attendance.Role]string{
 		attendance.Admin: "admin", attendance.Student: "ani budi",
 		attendance.Teacher: "homeroom other desk counsellor principal clerk",
@@ -275,26 +275,60 @@ func TestFailedUploadShowsNothingAndCanBeRepeated(t *testing.T) {
 	})
 }
 
-func TestSlowUploadHoldsOnlyItsOwnMemory(t *testing.T) {
+// stall begins an upload of the largest size that stops after its first byte. The channel receives its result.
+func (s school) stall(who string, note uint64) <-chan error {
+	body, sender := io.Pipe()
+	result, key := make(chan error, 1), s.key()
+	f := photos.File{
+		Size: photos.MaxUpload, Open: func() (io.Reader, error) { return body, nil },
+		Interrupt: func() { sender.CloseWithError(os.ErrDeadlineExceeded) },
+	}
+	s.T.Cleanup(f.Interrupt)
+	go func() { result <- s.uploads.Add(s.T.Context(), s.callers[who], key, note, f) }()
+	_, err := sender.Write([]byte{1}) // It returns once the file is being read.
+	s.Must(err)
+	return result
+}
+
+func TestRetryReplacesAStalledUpload(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	note := s.request("ani", true)
+	stalled := s.stall("mother", note)
+
+	s.Must(s.add("mother", note, s.letter(8)))
+	s.want(<-stalled, problem.CodeOverloaded)
+}
+
+func TestStalledUploadsBlockNoOtherSender(t *testing.T) {
 	t.Parallel()
 	s := newSchool(schooltest.New(t))
 	first, second := s.request("ani", true), s.request("ani", true)
-	body, sender := io.Pipe()
-	result := make(chan error)
-	slow := photos.File{Size: photos.MaxUpload, Open: func() (io.Reader, error) { return body, nil }}
-	go func() { result <- s.uploads.Add(t.Context(), s.callers["mother"], "slow", first, slow) }()
-	_, err := sender.Write([]byte{1}) // It returns once the file is being read.
-	s.Must(err)
+	stalled := []<-chan error{s.stall("mother", first), s.stall("homeroom", first), s.stall("admin", first)}
 
-	s.want(s.add("mother", second, s.unread(1)), problem.CodeOverloaded)
-	s.Must(s.add("neighbour", s.request("budi", true), s.letter(8)))
-	ended, cancel := context.WithCancel(t.Context())
-	cancel()
-	s.want(s.uploads.Add(ended, s.callers["homeroom"], "large", second, s.unread(-1)), problem.CodeOverloaded)
+	s.Must(s.add("father", second, s.letter(8)))
+	for _, result := range stalled {
+		if len(result) > 0 {
+			t.Errorf("a slow upload has ended although memory was free: %v", <-result)
+		}
+	}
+}
 
-	s.Must(sender.Close())
-	s.want(<-result, problem.CodeNotAnImage)
-	s.Must(s.add("mother", second, s.letter(8)))
+func TestExpiredPhotoEndsBeforeItIsDeleted(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	note := s.requestWithPhoto(schooltest.Monday, schooltest.Monday)
+	s.At(schooltest.Monday+attendance.UndecidedPhotoDays-1, "23:59")
+	s.wantDeleteOn(note, s.Today()+1)
+
+	s.At(schooltest.Monday+attendance.UndecidedPhotoDays, "00:00")
+	_, err := s.open("admin", note)
+	s.want(err, problem.CodePhotoDeleted)
+	s.want(s.add("ani", note, s.unread(1)), "photo_too_late")
+
+	s.setState(note, attendance.Approved)
+	_, err = s.open("admin", note)
+	s.want(err, problem.CodePhotoDeleted)
 }
 
 func TestNoteRemembersAnExpiredPhoto(t *testing.T) {

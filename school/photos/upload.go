@@ -1,16 +1,18 @@
 package photos
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"sync"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/semaphore"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/internal/picture"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -18,8 +20,8 @@ import (
 
 // This file receives the photo for a note, which is a stored sick report or request for leave. An upload passes four
 // stages: admit checks the permissions and limits, the file is read into memory, convert makes a small JPEG of it, and
-// storeImage proposes that image in parts. Each of the last three stages waits for a semaphore of [Uploads], which
-// bounds the load on the node.
+// storeImage proposes that image in parts. Each of the last three stages waits for its turn in [Uploads], which bounds
+// the load on the node.
 
 // Limits of uploads.
 const (
@@ -27,7 +29,8 @@ const (
 	UploadTime = 2 * time.Minute // the time within which a file must arrive
 
 	maxHeldBytes = 12 << 20         // total size of the files that are arriving or waiting
-	maxWait      = 20 * time.Second // for each semaphore; see inTurn
+	chunkBytes   = 32 << 10         // the step in which a file takes memory
+	maxWait      = 20 * time.Second // for memory, and for each semaphore
 )
 
 var (
@@ -40,29 +43,29 @@ var (
 // File is an upload that has not been read yet.
 type File struct {
 	Size int64 // an upper bound, in bytes; negative if it is unknown
-	// Open returns the content. [Uploads.Add] calls it once the note can take a photo, and memory is free.
+	// Open returns the content. [Uploads.Add] calls it once the note can take a photo.
 	Open func() (io.Reader, error)
+	// Interrupt makes a blocked Open or Read fail. Another goroutine may call it until [Uploads.Add] returns.
+	Interrupt func()
 }
 
 // Uploads receives the photos of one node. Its methods may be called concurrently.
 type Uploads struct {
-	senders    sync.Map            // contains each attendance.Principal with an upload in progress
-	held       *semaphore.Weighted // bytes of files
+	inbox      *inbox
 	converting *semaphore.Weighted // one file at a time, which bounds memory and CPU time
 	storing    *semaphore.Weighted // one image at a time, so that its parts never queue up on a slow link
 }
 
 // NewUploads returns an Uploads. A node needs exactly one, because the limits apply to the node as a whole.
-func NewUploads() *Uploads {
+func NewUploads(c clock.Clock) *Uploads {
 	return &Uploads{
-		held: semaphore.NewWeighted(maxHeldBytes), converting: semaphore.NewWeighted(1),
-		storing: semaphore.NewWeighted(1),
+		inbox: newInbox(c, maxHeldBytes), converting: semaphore.NewWeighted(1), storing: semaphore.NewWeighted(1),
 	}
 }
 
 // Add stores a JPEG or PNG file as the photo of a note. It checks the permissions and the limits before it reads the
-// file. Sending the same file again stores no second photo, even with a new idempotency key. A sender can run only one
-// upload at a time.
+// file. Sending the same file again stores no second photo, even with a new idempotency key. A sender runs one upload at
+// a time: a new upload replaces one that is still arriving.
 //
 // After an error, the note is unchanged.
 func (u *Uploads) Add(ctx context.Context, c *access.Caller, key string, note uint64, f File) error {
@@ -83,12 +86,16 @@ func (u *Uploads) add(ctx context.Context, c *access.Caller, key string, note ui
 	if f.Size > MaxUpload {
 		return errTooLarge
 	}
-	if _, isSending := u.senders.LoadOrStore(c.Principal(), true); isSending {
-		return errBusy
+	if f.Size < 0 {
+		f.Size = MaxUpload
 	}
-	defer u.senders.Delete(c.Principal())
+	a, err := u.inbox.begin(senderOf(c), f.Size+1, f.Interrupt) // The extra byte reveals a file that is too large.
+	if err != nil {
+		return err
+	}
+	defer u.inbox.leave(a)
 
-	image, err := u.receive(ctx, f)
+	image, err := u.receive(ctx, a, f)
 	if err != nil {
 		return err
 	}
@@ -105,10 +112,18 @@ func (u *Uploads) add(ctx context.Context, c *access.Caller, key string, note ui
 		// The caller has already stored a different image, and must remove it first.
 		return refusal(attendance.PhotoExists)
 	}
-	return inTurn(ctx, u.storing, 1, func() error {
+	return inTurn(ctx, u.storing, func() error {
 		// The file has arrived, so a client that disconnects now still gets its photo stored.
 		return storeImage(context.WithoutCancel(ctx), c, key, parts, finish)
 	})
+}
+
+func senderOf(c *access.Caller) sender {
+	from := sender{principal: c.Principal()}
+	if from.principal.Kind == attendance.GuardianPrincipal {
+		from.session = c.Sender().Session
+	}
+	return from
 }
 
 // admission is the result of admit. It shows whether the upload may be a repeat, as when a phone sends its file again
@@ -139,46 +154,65 @@ func admit(s *access.Scope, key string, note uint64) (admission, error) {
 }
 
 // receive reads a file and returns the image to store.
-func (u *Uploads) receive(ctx context.Context, f File) (image []byte, err error) {
-	if f.Size < 0 {
-		f.Size = MaxUpload
+func (u *Uploads) receive(ctx context.Context, a *arrival, f File) (image []byte, err error) {
+	defer u.inbox.release(a)
+	chunks, err := u.read(ctx, a, f)
+	// An upload that was ended also has a read error, which is only the consequence.
+	if err := cmp.Or(u.inbox.finish(a), err); err != nil {
+		return nil, err
 	}
-	err = inTurn(ctx, u.held, f.Size, func() error {
-		file, err := f.read()
-		if err != nil {
-			return err
-		}
-		return inTurn(ctx, u.converting, 1, func() (err error) {
-			image, err = convert(file)
-			return explain(err)
-		})
+
+	err = inTurn(ctx, u.converting, func() (err error) {
+		file := slices.Concat(chunks...)
+		clear(chunks) // The file must not be in memory twice while its pixels are.
+		image, err = convert(file)
+		return explain(err)
 	})
 	return image, err
 }
 
-// read returns the content of the file. It allocates a single buffer, so that it uses only the memory reserved for
-// f.Size. The buffer has one extra byte, to detect a file that is larger than announced.
-func (f File) read() ([]byte, error) {
+// read returns the content of a file in chunks. It reserves the memory of each chunk just before it reads that chunk.
+func (u *Uploads) read(ctx context.Context, a *arrival, f File) (chunks [][]byte, _ error) {
 	content, err := f.Open()
 	if err != nil {
 		return nil, err
 	}
-	file := make([]byte, f.Size+1)
-	for n := 0; n < len(file); {
+	for rest := a.size; rest > 0; {
+		size := min(rest, chunkBytes)
+		if err := u.inbox.take(ctx, a, size); err != nil {
+			return nil, err
+		}
+		chunk, err := readChunk(content, size)
+		if err != nil {
+			return nil, err
+		}
+		chunks = append(chunks, chunk)
+		if int64(len(chunk)) < size {
+			return chunks, nil
+		}
+		rest -= size
+	}
+	return nil, errTooLarge
+}
+
+// readChunk returns the next size bytes, or fewer at the end of the content. Unlike io.ReadFull, it distinguishes that
+// end from a form that was cut off.
+func readChunk(content io.Reader, size int64) ([]byte, error) {
+	chunk := make([]byte, size)
+	for n := 0; n < len(chunk); {
 		// Valid with an error: a reader may return its last bytes with io.EOF.
-		more, err := content.Read(file[n:])
+		more, err := content.Read(chunk[n:])
 		n += more
-		if errors.Is(err, io.EOF) && n < len(file) {
-			return file[:n], nil
-		}
-		if errors.Is(err, io.ErrUnexpectedEOF) {
+		switch {
+		case errors.Is(err, io.EOF):
+			return chunk[:n], nil
+		case errors.Is(err, io.ErrUnexpectedEOF):
 			return nil, explain(picture.ErrDamaged)
-		}
-		if err != nil && !errors.Is(err, io.EOF) {
+		case err != nil:
 			return nil, err
 		}
 	}
-	return nil, errTooLarge
+	return chunk, nil
 }
 
 // explain returns the problem of a file that cannot be converted, or nil for nil.
@@ -208,13 +242,13 @@ func storeImage(
 	return err
 }
 
-// inTurn calls f while it holds n units of a semaphore. It returns errBusy if they are not free within maxWait.
-func inTurn(ctx context.Context, turns *semaphore.Weighted, n int64, f func() error) error {
+// inTurn calls f while it holds a semaphore. It returns errBusy if that is not free within maxWait.
+func inTurn(ctx context.Context, turns *semaphore.Weighted, f func() error) error {
 	ctx, cancel := context.WithTimeout(ctx, maxWait)
 	defer cancel()
-	if turns.Acquire(ctx, n) != nil {
+	if turns.Acquire(ctx, 1) != nil {
 		return errBusy
 	}
-	defer turns.Release(n)
+	defer turns.Release(1)
 	return f()
 }

@@ -104,6 +104,25 @@ func TestSheetKeepsThePhotoAfterARefusalAndRetriesOnlyThePhoto(t *testing.T) {
 	p.checkAccessibility(requireAxe(t), "the page of a photo")
 }
 
+// Android may end the browser while the camera is open, and then loads the page again.
+func TestSheetOffersTheCameraAndSurvivesAReload(t *testing.T) {
+	t.Parallel()
+	s, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
+	p.signIn(s.account(t, "admin"))
+	p.open(fmt.Sprintf("/people/%d/days/%s?leave=sick", s.student(t).ID, time.Now().In(zone).Format(time.DateOnly)))
+	p.await(`document.querySelector("[data-take]")?.checkVisibility()`)
+	p.await(`document.querySelector(".photopicker [capture=environment]")`)
+
+	p.click("[for=other-dates]")
+	must(t, p.Type("#leave-text", "demam"))
+	label := p.text(".leavesheet button.main")
+	value[bool](p, "(window.isOld = true, setTimeout(() => location.reload()), true)")
+	p.await(`!window.isOld && document.querySelector("#leave-text")?.value === "demam"`)
+	p.await(`document.querySelector("#other-dates").checked && !document.querySelector('[name^="on."]:checked')`)
+	p.awaitText(".leavesheet button.main", label)
+}
+
 // letterSchool is a cluster whose nodes have outside listeners, and a clock that can be shifted.
 type letterSchool struct {
 	*harness.Cluster

@@ -1,16 +1,21 @@
 package http_test
 
 import (
+	"bufio"
 	"bytes"
+	"fmt"
 	"image/jpeg"
+	"net"
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/internal/picture/picturetest"
 	"github.com/hadir-school/hadir/school/photos"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
@@ -60,6 +65,64 @@ func TestAPIAddsReadsAndRemovesAPhoto(t *testing.T) {
 	clear(s.token) // The sessions have expired.
 	s.want(s.send(adminID, "GET /notes/1/photo", ""), http.StatusGone, "photo_deleted")
 	wantParts(t, s.page(adminID, anisMonday), "With a letter. The photo was deleted on 23 Dec 2026.")
+}
+
+func TestRetryEndsAnUploadWhoseConnectionStaysOpen(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(teacherID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
+	lost, err := net.Dial("tcp", strings.TrimPrefix(s.url, "http://"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer lost.Close()
+	if err := lost.SetDeadline(time.Now().Add(time.Minute)); err != nil {
+		t.Fatal(err)
+	}
+	_, err = fmt.Fprintf(lost, "PUT /api/v1/notes/1/photo HTTP/1.1\r\nHost: school\r\nAuthorization: Bearer %s\r\n"+
+		"Content-Type: image/jpeg\r\nContent-Length: 300000\r\nExpect: 100-continue\r\n\r\n", s.token[teacherID])
+	if err != nil {
+		t.Fatal(err)
+	}
+	responses := bufio.NewReader(lost)
+	wantStatus := func(want int) {
+		t.Helper()
+		response, err := http.ReadResponse(responses, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer response.Body.Close()
+		if response.StatusCode != want {
+			t.Fatalf("the first upload gets status %d, want %d", response.StatusCode, want)
+		}
+	}
+	wantStatus(http.StatusContinue) // The node has begun to read the file.
+
+	s.must(teacherID, "PUT /notes/1/photo", string(letterFile(t)), "Content-Type", "image/jpeg")
+	wantStatus(http.StatusServiceUnavailable)
+}
+
+func TestHomeAndHealthReportFullPhotoStorage(t *testing.T) {
+	t.Parallel()
+	const warning = "The space for photos of letters is full."
+	s := newSchool(t)
+	wantAbsent(t, s.page(adminID, "/admin"), warning)
+
+	// Only the description counts, so one large photo stands for all.
+	err := s.node.machine.State().Update(func(tx *store.Tx) error {
+		return tx.PutPhoto(attendance.Photo{
+			NoteID: 1, State: attendance.PhotoArriving, DeleteOn: attendance.Forever - 1,
+			Size: attendance.MaxSchoolPhotoBytes - attendance.MaxPhotoBytes + 1,
+		}, 0)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, s.page(adminID, "/admin"), warning)
+	wantParts(t, s.page(adminID, "/health"), warning)
+
+	s.node.setUp(t, settings.Photos.Put(false))
+	wantAbsent(t, s.page(adminID, "/admin"), warning)
 }
 
 func TestParentAddsAPhotoWithoutJavaScriptAndTheTeacherSeesIt(t *testing.T) {

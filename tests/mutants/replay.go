@@ -89,6 +89,7 @@ var replayMutants = []mutant{
 	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
+	fold("expired-photo", "fsm/photo.go", "a.level >= attendance.ExpiredPhotoLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
 	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),

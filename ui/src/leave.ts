@@ -1,5 +1,6 @@
 // The dialog for sickness and leave. Its button names the chosen days. A notice lists the days whose attendance code
 // "present" or "late" the leave would replace.
+import { dropDraft, keepDraft } from "./lib/draft";
 import { type Run, runsOf, spell } from "./lib/spelled";
 import { Texts } from "./lib/texts";
 import { sendWithPhoto } from "./lib/withphoto";
@@ -87,6 +88,10 @@ form.addEventListener("change", ({ target }) => {
   describe();
 });
 form.addEventListener("input", describe);
+keepDraft(form);
+// A draft with other days has already replaced the preselected day.
+if (tiles.some((tile) => tile.checked !== tile.defaultChecked)) guess = null;
+for (const close of document.querySelectorAll(".scrim, .leavesheet > .lead a")) close.addEventListener("click", dropDraft);
 enableDates();
 describe();
 

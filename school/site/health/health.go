@@ -110,7 +110,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 		return errors.Join(
 			v.addRetention(tx, at),
 			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
-			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx),
+			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx), v.addPhotos(tx),
 		)
 	})
 	err = errors.Join(err, errWork)
@@ -135,7 +135,7 @@ var (
 	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{
 		"copy", "gate_silent", "gateway", "held", "job_failed", "no_sheet", "queued", "restored", "set_aside", "sheet",
-		"machine_moved",
+		"machine_moved", "photos_full",
 	}
 )
 

@@ -58,30 +58,29 @@ export class Picker {
 
   private readonly status: HTMLElement;
   private readonly canvas: HTMLCanvasElement;
-  private readonly choose: HTMLElement;
+  private readonly camera: HTMLElement;
   private readonly remove: HTMLElement;
 
   /** onPhoto is called when a photo is chosen or removed. */
   constructor(root: HTMLElement, private readonly onPhoto: () => void = () => undefined) {
     const find = <T extends HTMLElement>(selector: string): T => root.querySelector(selector) as T;
-    const input = find<HTMLInputElement>("input");
+    const gallery = find<HTMLInputElement>("#photo");
+    const choose = find("[data-choose]");
     this.texts = new Texts(root.dataset["texts"] ?? "");
     this.status = find(".alert");
     this.canvas = find("canvas");
-    this.choose = find("[data-choose]");
+    this.camera = find("[data-take]");
     this.remove = find("[data-remove]");
 
     // With JavaScript, the buttons replace the plain file input.
-    root.hidden = find(".acts").hidden = input.required = false;
-    input.hidden = true;
-    this.choose.addEventListener("click", () => input.click());
+    root.hidden = find(".acts").hidden = gallery.required = false;
+    gallery.hidden = true;
+    gallery.accept = "image/*";
+    this.connect(this.camera, find<HTMLInputElement>("[capture]"));
+    this.connect(choose, gallery);
     this.remove.addEventListener("click", () => {
       this.show(false);
-      this.choose.focus();
-    });
-    input.addEventListener("change", () => {
-      const file = input.files?.[0];
-      if (file) this.photo = this.read(file).finally(() => (input.value = "")); // The same file may be chosen again.
+      choose.focus();
     });
   }
 
@@ -107,6 +106,15 @@ export class Picker {
     return undefined;
   }
 
+  /** connect makes a button open a file input, and reads the file that the input gets. */
+  private connect(button: HTMLElement, input: HTMLInputElement): void {
+    button.addEventListener("click", () => input.click());
+    input.addEventListener("change", () => {
+      const file = input.files?.[0];
+      if (file) this.photo = this.read(file).finally(() => (input.value = "")); // The same file may be chosen again.
+    });
+  }
+
   private async read(file: File): Promise<Blob | undefined> {
     try {
       const photo = await scale(file, this.canvas);
@@ -122,7 +130,7 @@ export class Picker {
   private show(hasPhoto: boolean): void {
     if (!hasPhoto) this.photo = undefined;
     this.canvas.hidden = this.remove.hidden = !hasPhoto;
-    this.choose.textContent = hasPhoto ? this.texts.get("photo.js.retake") : this.texts.get("photo.js.choose");
+    this.camera.textContent = hasPhoto ? this.texts.get("photo.js.retake") : this.texts.get("photo.js.take");
     this.say("");
     this.onPhoto();
   }

@@ -1,0 +1,15 @@
+package health
+
+import (
+	"github.com/hadir-school/hadir/school/photos"
+	"github.com/hadir-school/hadir/store"
+)
+
+// addPhotos warns while the school has no space for another photo of a letter.
+func (v *Verdict) addPhotos(tx *store.ReadTx) error {
+	areFull, err := photos.AreFull(tx)
+	if areFull {
+		v.add("photos_full", Warning)
+	}
+	return err
+}
