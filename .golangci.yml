@@ -25,7 +25,7 @@ linters:
     # Imports point one way:
     #   cmd → demo → node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
     #   httpapi/pages → ui → export/report, school/reports/sheet
-    #   school → export/report, export/gateway, ui/texts     export → cluster     cmd → client
+    #   school → export/report, export/gateway, export/webhook, ui/texts     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
       rules:
@@ -193,6 +193,7 @@ linters:
             - github.com/hadir-school/hadir/jobs
             - github.com/hadir-school/hadir/export/report
             - github.com/hadir-school/hadir/export/gateway
+            - github.com/hadir-school/hadir/export/webhook
             - github.com/hadir-school/hadir/cluster
             - github.com/hadir-school/hadir/fsm
             - github.com/hadir-school/hadir/store

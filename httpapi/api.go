@@ -85,7 +85,7 @@ type Config struct {
 	Queue    checkin.Queue // decides check-ins, or queues them until the cluster can
 	Backlog  admin.Backlog // reports the queues and failed work of all nodes
 	Jobs     admin.Jobs
-	Webhooks live.Webhooks
+	Webhooks admin.Webhooks
 	Exports  copies.Exporter
 	Archive  admin.Archive // creates and restores backups
 	Backups  *backups.Backups
@@ -255,7 +255,7 @@ func New(c Config) (*API, error) {
 	}
 	operator := &admin.Operator{
 		Cluster: node, Log: c.Log, Members: c.Node, Backlog: c.Backlog, Copies: databases, Archive: c.Archive,
-		Demo: c.Demo, QueueChanged: a.live.WakeQueue,
+		Webhooks: c.Webhooks, Demo: c.Demo, QueueChanged: a.live.WakeQueue,
 	}
 	rolls, pastCodes := new(register.Rolls), new(past.Index)
 	photoUploads := photos.NewUploads(c.Clock)
@@ -280,6 +280,7 @@ func New(c Config) (*API, error) {
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
 			Jobs: c.Jobs, Copies: databases, Outside: c.Outside, SourceDate: c.SourceDate, Machines: uploads,
+			Webhooks: c.Webhooks,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),

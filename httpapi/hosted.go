@@ -18,9 +18,9 @@ func (a *API) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
 	return a.pages.OperatorFindings(ctx)
 }
 
-// ConcealJobError returns the error of a job as administrators may read it. The text can contain paths and addresses
+// concealJobError returns the error of a job as administrators may read it. The text can contain paths and addresses
 // of the machine, so a hosted school gets the operator's name instead, and the log gets the text.
-func (a *API) ConcealJobError(id string, err error) error {
+func (a *API) concealJobError(id string, err error) error {
 	if err == nil || !a.Hosting.IsOn() {
 		return err
 	}

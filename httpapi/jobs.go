@@ -22,8 +22,7 @@ import (
 var errRightsEnded = fmt.Errorf(
 	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
-// RunJob implements jobs.Runner for all jobs except webhook deliveries, with the owner's current permissions. It
-// reports the progress to the stream.
+// RunJob implements jobs.Runner, with the owner's current permissions. It reports the progress to the stream.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	end := a.BeginWork()
 	defer end()
@@ -32,7 +31,7 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 	if errors.Is(err, jobs.ErrPermanent) { // Such an error is about the request, so its owner needs the text.
 		return result, err
 	}
-	return result, a.ConcealJobError(id, err)
+	return result, a.concealJobError(id, err)
 }
 
 func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {

@@ -10,10 +10,10 @@ import (
 	"github.com/hadir-school/hadir/internal/panics"
 )
 
-// numbers matches the parts in which the same reason differs between jobs, as in "event 9: event was refused".
+// numbers matches the parts in which the same reason differs between jobs, as in "event 9 does not exist".
 var numbers = regexp.MustCompile(`[0-9]+`)
 
-// failureLog logs failed jobs. A webhook with a wrong secret fails one job for each event, so a repeated reason is
+// failureLog logs failed jobs. One cause, such as a lost quorum, fails many jobs, so a repeated reason is
 // logged at debug level until a job succeeds.
 type failureLog struct {
 	log    *slog.Logger

@@ -73,6 +73,7 @@ type Webhook struct {
 	Lag         uint64    // number of events that are not delivered yet
 	Reason      string    // reason of the last failure; "" for none
 	Failed      time.Time // time of the last failure
+	FailedSeq   uint64    // the event that is being retried; 0 for none
 }
 
 // QueueFilter is a value by which failures can be filtered, with the number of matching failures.

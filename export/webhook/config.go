@@ -28,7 +28,7 @@ const (
 	// MarkPrefix and a hook's name form the name of its mark, the delivery position in the replicated state. The prefix
 	// separates these marks from those of SQL exports.
 	MarkPrefix = "webhook:"
-	// JobKind is the kind of the jobs that deliver a refused event again.
+	// JobKind is the kind of the jobs in which 0.8.0 kept refused events. Redis may still contain some.
 	JobKind = "webhook"
 )
 
@@ -106,7 +106,7 @@ func parseLine(words []string) (h Hook, err error) {
 
 // wants reports whether the hook receives an event.
 func (h *Hook) wants(e attendance.Event) bool {
-	// Events about failed deliveries are never delivered, because each new failure would create another event.
+	// The record of a skip is never delivered, because an endpoint that refuses it could never catch up.
 	if note, ok := e.Detail.(attendance.AuditNote); ok && strings.HasPrefix(note.Action, auditPrefix) {
 		return false
 	}

@@ -20,22 +20,20 @@
 //
 // # Failures
 //
-//   - If the endpoint does not respond within ten seconds, or returns 408, 425, 429, 502, 503 or 504, it is
-//     considered unavailable. The same event is retried with a backoff of up to a minute.
-//   - Any other status rejects only this event. After three rejections, the event is handed to a background job, and
-//     delivery continues with the next event. The job retries the event, and then waits for an administrator (GET
-//     /queue). The audit log records this.
+//   - After any other status, or ten seconds without a response, the same event is retried with a backoff of up to a
+//     minute, and later events wait. Each hook has its own goroutine, so the other hooks continue.
+//   - An administrator can skip the event for which a hook waits; see [Hooks.Skip].
 //   - After a leader change, the events after the last mark are delivered again. Receivers deduplicate them by id.
-//   - After a restore, a hook resumes from the mark in the backup. Earlier jobs are dropped, because their sequence
-//     numbers now refer to other events. A restored copy delivers nothing until an administrator confirms it.
+//   - After a restore, a hook resumes from the mark in the backup. A restored copy delivers nothing until an
+//     administrator confirms it.
 //
 // # Invariants
 //
-//   - The mark advances past an event only if the event was delivered, handed to a job, or filtered out.
-//   - Events are delivered in order, except for events that were handed to jobs.
+//   - The mark advances past an event only if the event was delivered, skipped, or filtered out.
+//   - Events are delivered in order.
 //   - Requests follow no redirects and use no proxies, and at most 64 KiB of a response is read. Only hooks marked as
 //     private may connect to non-public addresses.
-//   - This package's own audit events are never delivered, because each failed delivery would create another event.
+//   - Audit events about webhooks are never delivered, because each skipped event would create another one.
 //
 // # Trade-offs
 //

@@ -67,7 +67,7 @@ func TestEachCauseIsLoggedOnceUntilAnEventIsAccepted(t *testing.T) {
 		r.sender.client.Transport = transport(func() (int, error) { return phase.status, phase.err })
 		a.note("x", "first")
 		a.note("x", "second")
-		a.steps(4 * refusals)
+		a.steps(4)
 		if strings.Count(log.String(), "\n") != 1 || !strings.Contains(log.String(), phase.want) {
 			t.Errorf("want one line with %q in the log:\n%s", phase.want, log)
 		}

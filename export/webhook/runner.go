@@ -16,8 +16,8 @@ import (
 )
 
 // runner delivers events to one webhook while this node is the leader. It keeps its position in memory, and regularly
-// stores it in the replicated state as the hook's mark, from which the next leader resumes. An event that the endpoint
-// keeps refusing is handed to a background job, so that it does not block later events.
+// stores it in the replicated state as the hook's mark, from which the next leader resumes. A mark that is ahead
+// of the position means that an administrator has skipped an event.
 //
 // A position is valid only within one history. A restore from a backup begins a new history, in which the same sequence
 // number (seq) may belong to another event.
@@ -31,10 +31,10 @@ type runner struct {
 	leads    bool   // begin has run, and neither the term nor the history has changed since
 	term     uint64 // term in which begin ran
 	epoch    string // identifies the history that pos belongs to
-	pos      uint64 // every event up to this seq was delivered, handed to a job, or not wanted
+	pos      uint64 // every event up to this seq was delivered, skipped, or not wanted
 	marked   uint64 // value of the mark
 	markedAt time.Time
-	refused  int           // how often the next event was refused
+	sending  uint64        // seq of the event whose delivery has begun, and not succeeded yet; 0 for none
 	pause    time.Duration // the current backoff after failures
 	outage   logs.Outage   // ensures that each failure is logged once
 
@@ -57,10 +57,28 @@ func (r *runner) updateStatus(f func(*Status)) {
 // run delivers until ctx ends.
 func (r *runner) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		if d := r.guardedStep(ctx); d > 0 {
-			_ = clock.Sleep(ctx, r.cfg.Clock, d/time.Duration(r.cfg.Pace), nil) // the loop checks ctx
+		r.wait(ctx, r.guardedStep(ctx))
+	}
+}
+
+// wait pauses for d, or until the event that has failed is skipped.
+func (r *runner) wait(ctx context.Context, d time.Duration) {
+	for ; d > 0; d -= minPause {
+		err := clock.Sleep(ctx, r.cfg.Clock, min(d, minPause)/time.Duration(r.cfg.Pace), nil)
+		if err != nil || r.sending != 0 && r.isSkipped(ctx) {
+			return
 		}
 	}
+}
+
+// isSkipped reports whether the mark is ahead of pos. It leaves a read error to the next step.
+func (r *runner) isSkipped(ctx context.Context) bool {
+	var mark uint64
+	_, err := r.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		mark = tx.Watermarks()[r.target]
+		return nil
+	})
+	return err == nil && mark > r.pos
 }
 
 // guardedStep is like step, but turns a panic into a failure of this hook. The event is then tried again.
@@ -80,7 +98,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	if !r.leading() {
 		term, ok := r.cfg.Cluster.IsLeader()
 		if !ok {
-			r.pause = 0
+			r.sending, r.pause = 0, 0
 			r.outage.End()
 			r.updateStatus(func(s *Status) { *s = Status{State: Standby} })
 			return idle
@@ -92,7 +110,8 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	events, last, err := r.next(ctx)
 	if errors.Is(err, errCopy) {
 		r.failed(err)
-		return minPause // The endpoint was not contacted, so no backoff is needed.
+		r.updateStatus(func(s *Status) { s.Failures = 0 }) // The health status has its own finding for a copy.
+		return minPause                                    // The endpoint was not contacted, so no backoff is needed.
 	}
 	if err != nil {
 		return r.failed(err)
@@ -145,7 +164,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 		return nil
 	})
 	if err == nil && !known {
-		err = r.propose(ctx, "", attendance.ExportMark{Target: r.target, Seq: at})
+		err = r.cfg.putMark(ctx, r.target, at)
 	}
 	if err != nil {
 		return err
@@ -154,7 +173,7 @@ func (r *runner) begin(ctx context.Context, term uint64) error {
 	r.leads, r.term = true, term
 	r.pos = at
 	r.marked, r.markedAt = at, r.cfg.Clock.Now()
-	r.refused, r.pause = 0, 0
+	r.sending, r.pause = 0, 0
 	r.updateStatus(func(s *Status) { *s = Status{State: Delivering, Seq: at} })
 	return nil
 }
@@ -168,6 +187,10 @@ func (r *runner) next(ctx context.Context) (events []attendance.Event, last uint
 		}
 		if err := r.refuseCopy(tx); err != nil {
 			return err
+		}
+		if mark := tx.Watermarks()[r.target]; mark > r.pos { // An administrator has skipped an event.
+			r.settled(mark)
+			r.marked = mark
 		}
 		var wrong error
 		tx.Events(r.pos, pageEvents, func(seq uint64, raw []byte) bool {
@@ -211,45 +234,23 @@ func (r *runner) isSameHistory(tx *store.ReadTx) bool {
 	return r.leads
 }
 
-// deliver sends an event. After enough refusals the event becomes a job.
+// deliver makes one attempt to send an event.
 func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
-	err := r.sender.send(ctx, r.epoch, e, r.cfg.Clock.Now())
-	if err == nil {
-		if r.outage.End() {
-			r.cfg.Log.Info("webhook accepts events again", "hook", r.sender.hook.Name, "seq", e.Seq)
-		}
-		r.updateStatus(func(s *Status) { s.Reason, s.FailedAt = "", time.Time{} })
-	}
-	if !errors.Is(err, errRefused) {
+	r.sending = e.Seq
+	if err := r.sender.send(ctx, r.epoch, e, r.cfg.Clock.Now()); err != nil {
 		return err
 	}
-	if r.refused++; r.refused < refusals {
-		return err
+	if r.outage.End() {
+		r.cfg.Log.Info("webhook accepts events again", "hook", r.sender.hook.Name, "seq", e.Seq)
 	}
-	// Record the refusal in the audit log, and hand the event to a job.
-	name := r.sender.hook.Name
-
-	// The idempotency key creates one audit record, even if several leaders hand the event to a job. The text omits the
-	// response, because a key cannot be reused with different content.
-	note := attendance.Audit{Action: auditPrefix + "refused", Subject: fmt.Sprintf("%s %d", name, e.Seq), Note: "the endpoint refuses it"}
-	if err := r.propose(ctx, fmt.Sprintf("webhook-%s-%d", name, e.Seq), note); errors.Is(err, errKeyReused) {
-		r.cfg.Log.Debug("audit trail has another record of this event", "hook", name, "seq", e.Seq)
-	} else if err != nil {
-		return err
-	}
-	if err := r.cfg.Defer(ctx, name, r.epoch, e.Seq); err != nil {
-		return fmt.Errorf("create a job for the event: %w", err)
-	}
-	r.cfg.Log.Debug("webhook refuses an event, retrying later", "hook", name, "seq", e.Seq, "error", err)
-	r.updateStatus(func(s *Status) { s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now() })
 	return nil
 }
 
-// settled records that everything up to an event was delivered or is not wanted.
+// settled records that everything up to an event was delivered or skipped, or is not wanted.
 func (r *runner) settled(seq uint64) {
 	r.pos = seq
-	r.refused, r.pause = 0, 0
-	r.updateStatus(func(s *Status) { s.State, s.Seq = Delivering, seq })
+	r.sending, r.pause = 0, 0
+	r.updateStatus(func(s *Status) { *s = Status{State: Delivering, Seq: seq} })
 }
 
 // failed returns the pause after a failure. It logs each cause once, until the endpoint accepts an event.
@@ -259,7 +260,8 @@ func (r *runner) failed(err error) time.Duration {
 	}
 	r.pause = min(max(minPause, 2*r.pause), maxPause)
 	r.updateStatus(func(s *Status) {
-		s.State = Pausing
+		s.State, s.FailedSeq = Pausing, r.sending
+		s.Failures++
 		s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now()
 	})
 	return r.pause
@@ -281,7 +283,7 @@ func (r *runner) mark(ctx context.Context) {
 		if !r.leading() {
 			return
 		}
-		err = r.propose(ctx, "", attendance.ExportMark{Target: r.target, Seq: r.pos})
+		err = r.cfg.putMark(ctx, r.target, r.pos)
 	}
 	if err != nil {
 		r.cfg.Log.Debug("cannot store the delivery position of a webhook", "hook", r.sender.hook.Name, "error", err)
@@ -290,24 +292,19 @@ func (r *runner) mark(ctx context.Context) {
 	r.marked = r.pos
 }
 
-var errKeyReused = errors.New("another command has this key")
-
-func (r *runner) propose(ctx context.Context, key string, body attendance.Body) error {
+// putMark stores the mark of a hook.
+func (c *Config) putMark(ctx context.Context, target string, seq uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
-	result, err := r.cfg.Cluster.Propose(ctx, cluster.Request{
-		Command:    attendance.SystemCommand(r.cfg.Cluster.Name(), key, body),
-		ReceivedAt: r.cfg.Clock.Now(),
+	result, err := c.Cluster.Propose(ctx, cluster.Request{
+		Command:    attendance.SystemCommand(c.Cluster.Name(), "", attendance.ExportMark{Target: target, Seq: seq}),
+		ReceivedAt: c.Clock.Now(),
 	})
 	if err != nil {
 		return err
 	}
-	switch out := result.Outcome; {
-	case out.Status != attendance.RejectedStatus:
-		return nil
-	case out.Reason == attendance.KeyReused:
-		return errKeyReused
-	default:
-		return fmt.Errorf("refused: %s", out.Reason)
+	if result.Outcome.Status == attendance.RejectedStatus {
+		return fmt.Errorf("refused: %s", result.Outcome.Reason)
 	}
+	return nil
 }

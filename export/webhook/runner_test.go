@@ -1,6 +1,7 @@
 package webhook
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -179,26 +180,21 @@ func TestRejectedMarkIsRetried(t *testing.T) {
 	}
 }
 
-// A refused event becomes a job even if the audit trail has another record under its key.
-func TestOtherAuditRecordUnderKeyIsAccepted(t *testing.T) {
+func TestSkipEndsTheBackoff(t *testing.T) {
 	e := newEndpoint(t)
-	a, _ := manualLeader(t, e)
+	a, r := manualLeader(t, e)
 	a.steps(1)
+	e.set(refuseBad)
 	a.note("x", "bad")
-	o, err := a.apply(attendance.Command{
-		Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Key: "webhook-h-2", Node: "a", Body: attendance.Audit{Action: "webhook.refused", Subject: "h 2", Note: "another text"},
-	})
-	if err != nil || o.Status != attendance.DoneStatus {
-		t.Fatalf("%+v %v", o, err)
+	a.steps(1)
+	if err := a.hooks.Skip(t.Context(), "h", 2); err != nil {
+		t.Fatal(err)
 	}
-	e.set(func(subject string) int {
-		if subject == "bad" {
-			return http.StatusBadRequest
-		}
-		return http.StatusOK
-	})
-	a.steps(refusals)
-	if !slices.Equal(a.deferred, []string{"h 0102030000000000-1 2"}) {
-		t.Errorf("became jobs: %v", a.deferred)
+
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	r.wait(ctx, 24*time.Hour)
+	if ctx.Err() != nil {
+		t.Error("the hook has continued to wait")
 	}
 }

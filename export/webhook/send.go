@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,15 +20,6 @@ import (
 )
 
 const sendTimeout = 10 * time.Second
-
-// errRefused means that the endpoint has answered and refuses this event.
-var errRefused = errors.New("event was refused")
-
-// unavailable lists the statuses which mean that the endpoint is unavailable, rather than that it refuses the event.
-var unavailable = []int{
-	http.StatusRequestTimeout, http.StatusTooEarly, http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable,
-	http.StatusGatewayTimeout,
-}
 
 // SignStandard returns the signature of Standard Webhooks (standardwebhooks.com). A secret in the form of that
 // specification, whsec_ and base64, stands for its decoded bytes. Any other secret is the key itself.
@@ -61,8 +51,7 @@ func newSender(h Hook, timeout time.Duration) *sender {
 }
 
 // send posts an event with its signature. The id of the delivery contains epoch, which changes when the cluster is
-// restored from a backup, because sequence numbers are then used again. errRefused concerns only this event. Any other
-// error means that the endpoint is unavailable.
+// restored from a backup, because sequence numbers are then used again.
 func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now time.Time) error {
 	body := eventjson.Append(nil, e)
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, s.hook.URL.String(), bytes.NewReader(body))
@@ -89,11 +78,9 @@ func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now
 	switch {
 	case resp.StatusCode/100 == 2:
 		return nil
-	case slices.Contains(unavailable, resp.StatusCode):
-		return fmt.Errorf("endpoint returned status %d", resp.StatusCode)
 	case resp.StatusCode == http.StatusUnauthorized, resp.StatusCode == http.StatusForbidden:
-		return fmt.Errorf("%w: endpoint returned status %d: check the secret and the receiver's permissions",
-			errRefused, resp.StatusCode)
+		return fmt.Errorf("endpoint returned status %d: check the secret and the receiver's permissions",
+			resp.StatusCode)
 	}
-	return fmt.Errorf("%w: endpoint returned status %d", errRefused, resp.StatusCode)
+	return fmt.Errorf("endpoint returned status %d", resp.StatusCode)
 }

@@ -4,21 +4,15 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
 	"time"
 
-	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/store"
 )
-
-// ErrUnknown means that an event cannot be delivered again. Either this node has no hook of that name, the hook does
-// not want the event, the event was pruned, or it dates from before a restore.
-var ErrUnknown = errors.New("no such webhook or event")
 
 // Cluster is the part of a *cluster.Node that webhooks use.
 type Cluster interface {
@@ -37,10 +31,6 @@ type Config struct {
 	Clock   clock.Clock
 	Log     *slog.Logger
 	Hooks   []Hook
-	// Defer creates a background job for an event that an endpoint refuses. The job calls Redeliver. seq is the event's
-	// sequence number. epoch identifies its history: a restore from a backup begins a new history, in which the numbers
-	// are used again.
-	Defer func(ctx context.Context, hook, epoch string, seq uint64) error
 	// IsCopy reports whether this cluster was restored from a backup, and is not yet confirmed as the replacement of
 	// the original. Such a cluster delivers nothing. Optional.
 	IsCopy func(*store.ReadTx) (bool, error)
@@ -54,7 +44,7 @@ const (
 	idle           = 250 * time.Millisecond // between two reads without events
 	minPause       = time.Second            // after the first failure
 	maxPause       = time.Minute
-	refusals       = 3 // number of refusals after which an event is handed to a job
+	failingAfter   = 5 // failed attempts in a row, which take 15 s
 	pageEvents     = 256
 	markEvery      = 5 * time.Second
 	proposeTimeout = 2 * time.Second
@@ -72,7 +62,7 @@ type State string
 const (
 	Standby    State = "standby" // this node does not lead
 	Delivering State = "delivering"
-	Pausing    State = "waiting" // the endpoint is unavailable, or this is a restored copy
+	Pausing    State = "waiting" // the last attempt has failed, or this is a restored copy
 )
 
 // Status is the state of a hook as one node sees it.
@@ -82,10 +72,24 @@ type Status struct {
 	Kinds    []string
 	Node     string // the node that reports this status
 	State    State
-	Seq      uint64 // everything up to this event was delivered or has become a job
+	Seq      uint64 // everything up to this event was delivered or skipped
 	Lag      uint64 // number of later events
 	Reason   string // cause of the last failure; "" when the last delivery succeeded
 	FailedAt time.Time
+
+	FailedSeq uint64 // the event that is being retried; 0 for none
+	Failures  int    // failed attempts in a row
+}
+
+// IsFailing reports whether the hook has failed for so long that an administrator should know.
+func (s Status) IsFailing() bool { return s.Failures >= failingAfter }
+
+// advance records that the hook has passed the event seq. Any failure up to that event is over.
+func (s *Status) advance(seq uint64) {
+	s.Seq = max(s.Seq, seq)
+	if s.FailedSeq != 0 && s.FailedSeq <= seq {
+		*s = Status{State: Delivering, Seq: s.Seq}
+	}
 }
 
 // Hooks delivers events to all webhooks that are configured on this node.
@@ -123,35 +127,13 @@ func (h *Hooks) Run(ctx context.Context) {
 	wg.Wait()
 }
 
-// Redeliver makes one attempt to send an event, and works on any node. It returns ErrUnknown, cluster.ErrBehind if this
-// node has not applied the event yet, or the delivery error.
-func (h *Hooks) Redeliver(ctx context.Context, hook, epoch string, seq uint64) error {
-	for _, r := range h.runners {
-		if r.sender.hook.Name != hook {
-			continue
-		}
-		var e attendance.Event
-		_, err := h.cfg.Cluster.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-			if !attendance.NamesHistory(epoch, tx.Meta().History()) {
-				return fmt.Errorf("%w: event %d of another history", ErrUnknown, seq)
-			}
-			if seq > tx.Meta().Seq {
-				return fmt.Errorf("%w: event %d is not applied yet", cluster.ErrBehind, seq)
-			}
-			e, err = tx.Event(seq)
-			return err
-		})
-		switch {
-		case errors.Is(err, store.ErrNotFound):
-			return fmt.Errorf("%w: event %d", ErrUnknown, seq)
-		case err != nil:
-			return err
-		case !r.sender.hook.wants(e):
-			return fmt.Errorf("%w: event %d is not wanted", ErrUnknown, seq)
-		}
-		return r.sender.send(ctx, epoch, e, h.cfg.Clock.Now())
+// Skip makes a hook continue after the event seq, which must be its Status.FailedSeq. It works on any node, because it
+// only moves the hook's mark, which the leader follows.
+func (h *Hooks) Skip(ctx context.Context, hook string, seq uint64) error {
+	if err := h.cfg.putMark(ctx, MarkPrefix+hook, seq); err != nil {
+		return fmt.Errorf("skip event %d of webhook %s: %w", seq, hook, err)
 	}
-	return fmt.Errorf("%w: %s", ErrUnknown, hook)
+	return nil
 }
 
 // Status returns the state of the hooks as the leader sees it, or, if it does not answer, as this node does.
@@ -166,7 +148,7 @@ func (h *Hooks) Status(ctx context.Context) ([]Status, error) {
 		}
 		h.cfg.Log.Debug("cannot ask the leader for the state of webhooks", "leader", s.Leader, "error", err)
 	}
-	return h.localStatus(ctx)
+	return h.localStatus(context.WithoutCancel(ctx)) // Asking the leader may have used up the deadline.
 }
 
 // localStatus returns the state of the hooks as this node sees it.
@@ -175,14 +157,12 @@ func (h *Hooks) localStatus(ctx context.Context) (all []Status, err error) {
 		marks, newest := tx.Watermarks(), tx.Meta().Seq
 		for _, r := range h.runners {
 			s := r.status()
+			// The mark is ahead if this node is not delivering, or directly after a skip.
+			s.advance(marks[r.target])
 			s.Name, s.Place, s.Node = r.sender.hook.Name, r.sender.hook.place(), h.cfg.Cluster.Name()
 			s.Kinds = []string{}
 			for _, kind := range r.sender.hook.Kinds {
 				s.Kinds = append(s.Kinds, kind.String())
-			}
-			// This node is not delivering. Use the position that the leader last stored in the replicated state.
-			if s.Seq == 0 {
-				s.Seq = marks[r.target]
 			}
 			s.Lag = newest - min(newest, s.Seq)
 			all = append(all, s)

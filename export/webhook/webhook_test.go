@@ -3,7 +3,6 @@ package webhook
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -43,9 +42,7 @@ type member struct {
 	name         string
 	answers      map[string]cluster.Answerer
 	hooks        *Hooks
-	deferred     []string // events that became jobs
-	deferError   error    // of Defer
-	proposeError error    // of every proposal
+	proposeError error // of every proposal
 	stop         func()
 }
 
@@ -191,16 +188,9 @@ func (h *history) add(name, hooks string, at clock.Clock) *member {
 		h.t.Fatal(err)
 	}
 	m := &member{history: h, name: name, answers: make(map[string]cluster.Answerer)}
-	m.hooks = New(Config{Cluster: m, Clock: at, Log: slog.New(slog.DiscardHandler), Hooks: parsed, Pace: 50, Timeout: 2 * time.Second,
-		Defer: func(_ context.Context, hook, epoch string, seq uint64) error {
-			h.mu.Lock()
-			defer h.mu.Unlock()
-			if m.deferError != nil {
-				return m.deferError
-			}
-			m.deferred = append(m.deferred, fmt.Sprint(hook, " ", epoch, " ", seq))
-			return nil
-		}})
+	m.hooks = New(Config{
+		Cluster: m, Clock: at, Log: slog.New(slog.DiscardHandler), Hooks: parsed, Pace: 50, Timeout: 2 * time.Second,
+	})
 	h.mu.Lock()
 	h.nodes[name] = m
 	h.mu.Unlock()
@@ -230,7 +220,6 @@ type endpoint struct {
 
 	mu     sync.Mutex
 	got    []string // subjects of notes
-	tries  int
 	epoch  int
 	answer func(subject string) int
 }
@@ -265,7 +254,6 @@ func (e *endpoint) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		r.Header.Get("X-Hadir-Event") != event.Type || r.Header.Get("Content-Type") != "application/json" || r.Method != http.MethodPost {
 		e.t.Errorf("%s %v: %s, %v", r.Method, r.Header, body, err)
 	}
-	e.tries++
 	status := e.answer(event.Data.Subject)
 	if status/100 == 2 {
 		e.got = append(e.got, event.Data.Subject)
@@ -281,12 +269,6 @@ func (e *endpoint) set(f func(subject string) int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.answer = f
-}
-
-func (e *endpoint) tried() int {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.tries
 }
 
 func (e *endpoint) all() []string {
@@ -318,7 +300,7 @@ func TestEventsAreDeliveredInOrder(t *testing.T) {
 	if _, err := h.apply(attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Node: "a", Body: attendance.PutGroup{Name: "X", Kind: attendance.Class}}); err != nil {
 		t.Fatal(err)
 	}
-	h.note(auditPrefix+"refused", "own event")
+	h.note(auditPrefix+"skipped", "own event")
 	h.note("x", "2")
 	e.await("1", "2")
 	redistest.Await(t, "the mark follows", func() bool { return h.mark("h") == 5 })
@@ -329,129 +311,77 @@ func TestEventsAreDeliveredInOrder(t *testing.T) {
 	if s := a.status(); s.Node != "b" || s.Seq != 6 || s.Lag != 0 || s.Reason != "" || !slices.Equal(s.Kinds, []string{"audit.noted"}) {
 		t.Errorf("status at a: %+v", s)
 	}
-	if err := a.hooks.Redeliver(t.Context(), "h", "0102030000000000-1", 2); err != nil {
-		t.Error(err)
-	}
-	e.await("1", "2", "3", "1")
-	for _, bad := range []struct {
-		hook, epoch string
-		seq         uint64
-		want        error
-	}{
-		{"other", "0102030000000000-1", 2, ErrUnknown}, {"h", "0102030000000000-1", 0, ErrUnknown}, // not kept
-		{"h", "0102030000000000-2", 2, ErrUnknown}, {"h", "", 2, ErrUnknown}, // another history
-		{"h", "0102-2", 99, ErrUnknown}, {"h", "0102-1", 99, cluster.ErrBehind}, // the short form
-		{"h", "0102030000000000-2", 99, ErrUnknown}, {"h", "0102030000000000-1", 99, cluster.ErrBehind},
-		{"h", "0102030000000000-1", 3, ErrUnknown}, {"h", "0102030000000000-1", 4, ErrUnknown}, // not wanted: a group, and an audit event of this package
-	} {
-		err := a.hooks.Redeliver(t.Context(), bad.hook, bad.epoch, bad.seq)
-		if !errors.Is(err, bad.want) || errors.Is(err, ErrUnknown) != errors.Is(bad.want, ErrUnknown) {
-			t.Errorf("%s %s %d: %v", bad.hook, bad.epoch, bad.seq, err)
-		}
-	}
-	e.await("1", "2", "3", "1")
 }
 
-func TestEventWaitsForUnavailableEndpoint(t *testing.T) {
+func TestEventWaitsForAnEndpointThatHangs(t *testing.T) {
 	e, h := newEndpoint(t), newHistory(t)
 	hang := make(chan struct{})
 	a := h.join("a", e.line("all private"))
 	h.lead("a")
 	a.ready()
-	for _, status := range []int{http.StatusServiceUnavailable, http.StatusTooManyRequests, 0} {
-		e.set(func(string) int {
-			if status == 0 {
-				<-hang
-				return http.StatusOK
-			}
-			return status
-		})
-		before := len(e.all())
-		e.mu.Lock()
-		tries := e.tries
-		e.mu.Unlock()
-		h.note("x", fmt.Sprint(status))
-		redistest.Await(t, "it waits", func() bool { s := a.status(); return s.State == Pausing && s.Lag == 1 && s.Reason != "" })
-		if strings.Contains(a.status().Reason, "hook?x=1") {
-			t.Errorf("the reason has the URL: %s", a.status().Reason)
-		}
-		if status == 0 {
-			close(hang)
-		} else {
-			redistest.Await(t, "it is retried more often than a refused event", func() bool {
-				e.mu.Lock()
-				defer e.mu.Unlock()
-				return e.tries-tries > refusals+1
-			})
-		}
-		e.set(func(string) int { return http.StatusOK })
-		redistest.Await(t, "it is delivered", func() bool { return len(e.all()) > before && a.status().Lag == 0 })
+	e.set(func(string) int {
+		<-hang
+		return http.StatusOK
+	})
+	h.note("x", "1")
+	redistest.Await(t, "it waits", func() bool { s := a.status(); return s.State == Pausing && s.Lag == 1 })
+	if reason := a.status().Reason; reason == "" || strings.Contains(reason, "hook?x=1") {
+		t.Errorf("the reason is empty, or has the URL: %s", reason)
 	}
-	if len(a.deferred) != 0 {
-		t.Errorf("became jobs: %v", a.deferred)
+	close(hang)
+	redistest.Await(t, "it is delivered", func() bool { return len(e.all()) > 0 && a.status().Lag == 0 })
+}
+
+func TestEventIsRetriedAfterAnyFailure(t *testing.T) {
+	for _, status := range []int{302, 400, 401, 404, 410, 429, 500, 503} {
+		e := newEndpoint(t)
+		a, r := manualLeader(t, e)
+		a.steps(1)
+		e.set(func(string) int { return status })
+		a.note("x", "1")
+		a.note("x", "2")
+
+		for i, seconds := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60} {
+			pause, s := r.step(t.Context()), a.status()
+			if pause != seconds*time.Second || s.FailedSeq != 2 || s.Lag != 2 || s.IsFailing() != (i >= 4) {
+				t.Fatalf("status %d, attempt %d: pause %s, %+v", status, i+1, pause, s)
+			}
+		}
+
+		e.set(func(string) int { return http.StatusOK })
+		a.steps(1)
+		if s := a.status(); !slices.Equal(e.all(), []string{"1", "2"}) || s.IsFailing() || s.Reason != "" {
+			t.Errorf("after status %d: delivered %v, %+v", status, e.all(), s)
+		}
 	}
 }
 
-// It is recorded once in the audit trail, and the next event follows.
-func TestRefusedEventBecomesJob(t *testing.T) {
-	e, h := newEndpoint(t), newHistory(t)
-	a := h.join("a", e.line("all private"))
+// refuseBad is the answer of an endpoint that cannot accept one event.
+func refuseBad(subject string) int {
+	if subject == "bad" {
+		return http.StatusBadRequest
+	}
+	return http.StatusOK
+}
+
+func TestSkippedEventLetsLaterOnesPass(t *testing.T) {
+	e, other, h := newEndpoint(t), newEndpoint(t), newHistory(t)
+	a := h.join("a", e.line("all private")+"other "+other.URL+" "+secret+" all private\n")
 	h.lead("a")
-	a.ready()
-	a.mu.Lock()
-	a.deferError = errors.New("full")
-	a.mu.Unlock()
-	e.set(func(subject string) int {
-		return map[string]int{"bad": http.StatusBadRequest, "moved": http.StatusFound, "worse": http.StatusInternalServerError, "good": http.StatusOK}[subject]
-	})
+	redistest.Await(t, "both hooks begin", func() bool { return h.mark("h") > 0 && h.mark("other") > 0 })
+	e.set(refuseBad)
 	h.note("x", "bad")
-	redistest.Await(t, "the job cannot be created", func() bool { return strings.Contains(a.status().Reason, "full") })
-	tries := e.tried()
-	e.set(func(subject string) int { // with another status
-		return map[string]int{"bad": http.StatusGone, "moved": http.StatusFound, "worse": http.StatusInternalServerError, "good": http.StatusOK}[subject]
-	})
-	redistest.Await(t, "the event is retried", func() bool {
-		s := a.status()
-		return s.State == Pausing && strings.Contains(s.Reason, "full") && e.tried() > tries+1
-	})
-	if s := a.status(); s.Lag < 1 || s.Seq != 1 {
-		t.Errorf("the event was skipped: %+v", s)
-	}
-	a.mu.Lock()
-	a.deferError = nil
-	a.mu.Unlock()
 	h.note("x", "good")
-	h.note("x", "moved")
-	h.note("x", "worse")
-	h.note("x", "good")
-	e.await("good", "good")
-	redistest.Await(t, "all three are jobs", func() bool {
-		a.mu.Lock()
-		defer a.mu.Unlock()
-		return len(a.deferred) == 3 && a.deferred[0] == "h 0102030000000000-1 2"
-	})
-	records := 0
-	err := h.state().View(func(tx *store.ReadTx) error {
-		for seq := uint64(1); seq <= tx.Meta().Seq; seq++ {
-			event, err := tx.Event(seq)
-			if err != nil {
-				return err
-			}
-			if event.Type == attendance.CommandRefused {
-				t.Errorf("event %d: %+v", seq, event.Detail)
-			}
-			if n, ok := event.Detail.(attendance.AuditNote); ok && n.Action == "webhook.refused" {
-				records++
-			}
-		}
-		return nil
-	})
-	if err != nil || records != 3 {
-		t.Errorf("the audit trail has %d records, want 3, %v", records, err)
+
+	other.await("bad", "good")
+	redistest.Await(t, "the hook fails", func() bool { return a.status().IsFailing() })
+	if err := a.hooks.Skip(t.Context(), "h", a.status().FailedSeq); err != nil {
+		t.Fatal(err)
 	}
-	if err := a.hooks.Redeliver(t.Context(), "h", "0102030000000000-1", 2); !errors.Is(err, errRefused) {
-		t.Errorf("second delivery: %v", err)
+	if s := a.status(); s.FailedSeq != 0 || s.IsFailing() {
+		t.Errorf("directly after the skip: %+v", s)
 	}
+	e.await("good")
 }
 
 func TestPrivateAddressIsRefused(t *testing.T) {

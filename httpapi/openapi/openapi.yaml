@@ -4430,7 +4430,7 @@ paths:
       tags: [Jobs]
       summary: List jobs
       description: >-
-        Returns the background jobs of all nodes, such as reports, imports and webhook retries, newest first. Failed
+        Returns the background jobs of all nodes, such as reports and imports, newest first. Failed
         jobs are also listed by GET /queue, where they can be retried or dismissed.
       x-access: {admin: allowed}
       responses:
@@ -4542,9 +4542,35 @@ paths:
       tags: [Jobs]
       summary: Get the state of the webhooks
       description: >-
-        Returns the leader's state, because the leader delivers the events. While an endpoint is unreachable, its
-        webhook waits and skips no event. An event that the endpoint refuses is retried as a background job.
+        Returns the leader's state, because the leader delivers the events. After any failure, a webhook retries
+        the same event, and later events wait.
       x-access: {admin: allowed}
+      responses:
+        '200':
+          description: The webhooks.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/webhooks/skip:
+    post:
+      operationId: postWebhookSkip
+      tags: [Jobs]
+      summary: Skip the event that a webhook is retrying
+      description: The webhook never receives that event, and continues with the next. The audit trail records the skip.
+      x-access: {admin: allowed}
+      x-problems: [not_found, not_now]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, seq]
+              properties:
+                name: {type: string, description: Name of the webhook., examples: [gate]}
+                seq: {type: integer, description: The failed_seq of the webhook., examples: [10483]}
+            example: {name: gate, seq: 10483}
       responses:
         '200':
           description: The webhooks.
@@ -8212,14 +8238,15 @@ components:
         state:
           type: string
           enum: [standby, delivering, waiting]
-          description: 'State of the delivery. waiting: the endpoint is unavailable. standby: another node delivers.'
+          description: 'State of the delivery. waiting: the last attempt has failed. standby: another node delivers.'
         seq:
           type: integer
-          description: Sequence number up to which all events were delivered or moved to retry jobs.
+          description: Sequence number up to which all events were delivered or skipped.
           examples: [10482]
         lag_events: {type: integer, description: Number of events after seq., examples: [0]}
         reason: {type: string, description: Error of the last failed delivery.}
         failed_at: {$ref: '#/components/schemas/Time', description: Time of that failure.}
+        failed_seq: {type: integer, description: Sequence number of the event that is being retried., examples: [10483]}
     Webhooks:
       type: object
       required: [items]

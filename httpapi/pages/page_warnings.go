@@ -27,7 +27,7 @@ var remedies = map[string]string{
 	"disk_full": diskHelp, "disk_low": diskHelp, "purge_waits": diskHelp, "pc_purge_waits": diskHelp,
 	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp, "lags": slowHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
-	"job_failed": queuePath, "export_refused": queuePath, "export_stopped": exportPath,
+	"job_failed": queuePath, "export_refused": queuePath, "export_stopped": exportPath, "webhook_failing": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
 	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_sheet": sheetPath,
 	"certificate_ends": addressPath, "certificate_ended": addressPath, "no_certificate": addressPath,

@@ -37,6 +37,7 @@ func (s *Site) queueRoutes() []auth.Route {
 		part(queuePath+"/failed", access.Admins, p.part("queuefailed")),
 		post(queuePath+"/act", access.Admins, p.form(s.actOnQueue)),
 		post(queuePath+"/parked", access.Admins, p.form(s.retryParked)).AboutMachine(),
+		post(queuePath+"/skip", access.Admins, p.form(s.skipEvent)).AboutMachine(),
 	}
 }
 
@@ -157,7 +158,10 @@ func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webho
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 		for _, h := range hooks {
-			row := ui.Webhook{Name: h.Name, Place: h.Place, State: string(h.State), Lag: h.Lag, Reason: h.Reason}
+			row := ui.Webhook{
+				Name: h.Name, Place: h.Place, State: string(h.State), Lag: h.Lag, Reason: h.Reason,
+				FailedSeq: h.FailedSeq,
+			}
 			if !h.FailedAt.IsZero() {
 				row.Failed = zone.local(attendance.MillisOf(h.FailedAt))
 			}
@@ -315,4 +319,13 @@ func (s *Site) retryParked(r *request, in *form, _ *ui.Queue) (next, error) {
 		return nil, err
 	}
 	return backToQueue("retried", count, missing), nil
+}
+
+// skipEvent skips the event that a webhook is retrying.
+func (s *Site) skipEvent(r *request, in *form, _ *ui.Queue) (next, error) {
+	seq, err := in.number("seq", 63)
+	if err != nil {
+		return nil, err
+	}
+	return done(queuePath, "event_skipped"), s.Operator.SkipEvent(r.Context(), r.Caller, in.text("hook"), seq)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/httpapi/auth"
@@ -123,6 +124,7 @@ type webhookJSON struct {
 	LagEvents uint64   `json:"lag_events"`
 	Reason    string   `json:"reason,omitempty"`
 	FailedAt  web.Time `json:"failed_at,omitzero"`
+	FailedSeq uint64   `json:"failed_seq,omitzero"`
 }
 
 func (a *API) getWebhooks(r *auth.Request) error {
@@ -134,10 +136,25 @@ func (a *API) getWebhooks(r *auth.Request) error {
 	for _, s := range all {
 		out.Items = append(out.Items, webhookJSON{
 			Name: s.Name, Place: s.Place, Kinds: append([]string{}, s.Kinds...), Node: s.Node, State: string(s.State), Seq: s.Seq,
-			LagEvents: s.Lag, Reason: s.Reason, FailedAt: web.TimeOf(s.FailedAt),
+			LagEvents: s.Lag, Reason: s.Reason, FailedAt: web.TimeOf(s.FailedAt), FailedSeq: s.FailedSeq,
 		})
 	}
 	return r.SendJSON(http.StatusOK, out)
+}
+
+// postWebhookSkip skips the event that a webhook is retrying, and sends the state of all webhooks.
+func (a *API) postWebhookSkip(r *auth.Request) error {
+	in := r.ReadJSON()
+	name := in.RequiredText("name", attendance.MaxTarget)
+	seq := in.ID("seq")
+	in.Require("seq", seq != 0)
+	if err := in.Done(); err != nil {
+		return err
+	}
+	if err := a.Operator.SkipEvent(r.Context(), r.Caller, name, seq); err != nil {
+		return err
+	}
+	return a.getWebhooks(r)
 }
 
 type exportListJSON struct {

@@ -242,6 +242,7 @@ func (a *API) Routes() []auth.Route {
 		post("/queue/dismiss", access.Admins, a.postQueueDismiss).AboutMachine(),
 		post("/queue/import", access.Admins, a.postQueueImport).AboutMachine(),
 		get("/webhooks", access.Admins, a.getWebhooks).AboutMachine(),
+		post("/webhooks/skip", access.Admins, a.postWebhookSkip).AboutMachine(),
 		get("/export", access.Admins, a.getExport).AboutMachine(),
 		post("/export/reset", access.Admins, a.postExportReset).AboutMachine(),
 		post("/export/retry", access.Admins, a.postExportRetry).AboutMachine(),

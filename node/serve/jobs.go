@@ -15,7 +15,7 @@ import (
 func (n *running) newJobs(keys [][]byte) {
 	n.jobs = jobs.New(jobs.Config{Peers: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Keys: keys, Redis: n.redis})
 	n.webhooks = webhook.New(webhook.Config{
-		Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, Defer: n.startDelivery, IsCopy: backups.IsCopy,
+		Cluster: n.node, Clock: n.clock, Log: n.log, Hooks: n.hooks, IsCopy: backups.IsCopy,
 	})
 }
 
@@ -40,10 +40,10 @@ func (n *running) runJobs() {
 	}
 }
 
-// RunJob implements jobs.Runner: webhook deliveries run here, all others in the HTTP API.
+// RunJob implements jobs.Runner.
 func (n *running) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	if t.Kind == webhook.JobKind {
-		return jobs.Result{}, n.api.ConcealJobError(id, n.deliver(ctx, t.Spec))
+		return jobs.Result{}, undelivered(t.Spec)
 	}
 	return n.api.RunJob(ctx, id, t)
 }

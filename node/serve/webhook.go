@@ -1,7 +1,6 @@
 package serve
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,9 +9,6 @@ import (
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/node/textfile"
 )
-
-// A webhook sends the school's events to another system over HTTP. If that system refuses an event, the delivery
-// becomes a background job, which is retried. This file reads the webhooks' configuration, and runs those jobs.
 
 // readWebhooks reads the webhooks. Errors do not contain the line, because it contains a secret.
 func (p *settings) readWebhooks() error {
@@ -29,35 +25,16 @@ func (p *settings) readWebhooks() error {
 	return nil
 }
 
-// delivery is the content of a job that delivers an event.
-type delivery struct {
-	Hook  string `json:"hook"`  // the webhook's name
-	Epoch string `json:"epoch"` // identifies the event's history, because a restore reuses event numbers
-	Seq   uint64 `json:"seq"`   // the event's number
-}
-
-// startDelivery starts a job for an event that an endpoint has refused.
-func (n *running) startDelivery(ctx context.Context, hook, epoch string, seq uint64) error {
-	spec, err := json.Marshal(delivery{hook, epoch, seq})
-	if err != nil {
-		return err
+// undelivered returns the failure of a job that 0.8.0 has left in Redis for a refused event. Later events have been
+// sent, so a delivery would be out of order. The Queue page and the health status report the failure.
+func undelivered(spec []byte) error {
+	var job struct {
+		Hook string `json:"hook"`
+		Seq  uint64 `json:"seq"`
 	}
-	_, err = n.jobs.Start(ctx, jobs.Task{Kind: webhook.JobKind, Spec: spec})
-	return err
-}
-
-// deliver runs a job that startDelivery has started.
-func (n *running) deliver(ctx context.Context, spec []byte) error {
-	var d delivery
-	if err := json.Unmarshal(spec, &d); err != nil {
+	if err := json.Unmarshal(spec, &job); err != nil {
 		return errors.Join(jobs.ErrPermanent, err)
 	}
-	err := n.webhooks.Redeliver(ctx, d.Hook, d.Epoch, d.Seq)
-	if errors.Is(err, webhook.ErrUnknown) {
-		return errors.Join(jobs.ErrPermanent, err)
-	}
-	if err != nil {
-		return fmt.Errorf("%s, event %d: %w", d.Hook, d.Seq, err)
-	}
-	return nil
+	return fmt.Errorf("%w: webhook %s refused event %d before the upgrade: fetch the event from GET /logs",
+		jobs.ErrPermanent, job.Hook, job.Seq)
 }

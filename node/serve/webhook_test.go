@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/export/webhook"
+	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/redis/redistest"
 )
 
@@ -95,20 +96,20 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 		t.Errorf("the first event is %s", event)
 	}
 	redistest.Await(t, "all is delivered", func() bool { return state() == want })
-	// After three refusals a job delivers the same event.
+	// A refused event is retried with the same id.
 	<-ids
-	refusals.Store(3)
+	refusals.Store(2)
 	if status, doc := request(t, "POST", url+"/api/v1/groups", token, `{"name":"X-2","kind":"class"}`); status != http.StatusCreated {
 		t.Fatal(status, doc)
 	}
 	first := <-ids
-	for range 3 {
+	for range 2 {
 		if id := <-ids; id != first {
 			t.Errorf("%s was delivered as %s", first, id)
 		}
 	}
 	if event := <-got; event != "group.created" {
-		t.Errorf("the job delivers %s", event)
+		t.Errorf("the retry delivers %s", event)
 	}
 	// Webhooks are not listed as export targets.
 	if _, doc := request(t, "GET", url+"/api/v1/export", token, ""); strings.Contains(fmt.Sprint(doc), "webhook") {
@@ -116,6 +117,15 @@ func TestANodeDeliversWebhooks(t *testing.T) {
 	}
 	if err := stop(); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestWebhookJobOfTheLastReleaseFailsAndNamesItsEvent(t *testing.T) {
+	t.Parallel()
+	task := jobs.Task{Kind: "webhook", Spec: []byte(`{"hook":"payroll","epoch":"c7f2a1e09b3d5c48-1","seq":42}`)}
+	_, err := new(running).RunJob(t.Context(), "redis-1", task)
+	if !errors.Is(err, jobs.ErrPermanent) || !strings.Contains(err.Error(), "webhook payroll refused event 42") {
+		t.Errorf("the job ends with %v", err)
 	}
 }
 

@@ -89,34 +89,52 @@ func TestAcceptancePresenceAndCheckInsAreBroadcast(t *testing.T) {
 	online.await("!" + isOnline)
 }
 
-// A receiver refuses the event of a webhook. The delivery must become a job that is retried, fails, and succeeds after
-// the administrator's retry. A report runs as another job meanwhile.
+// The demo makes a report fail, as its button "Fail a job" does. The job must appear as failed, and deliver its result
+// after the administrator's retry. Another report runs meanwhile.
 func TestAcceptanceFailedJobIsMonitoredAndRetried(t *testing.T) {
 	d := sharedDeployment(t)
 	user, _ := d.arrive(t, d.nginx.URL)
-	d.receiver.refuse(user.ID)
-	d.decide(t, d.nginx.URL, user, "in")
 	p := d.adminPage(t, d.nginx.URL, "/admin/queue")
-
 	d.reportRunsInRedis(t, user)
 	p.awaitLong(shows(".jobs div", "Reports") + " && !" + shows(".jobs div", "Reports", " 0 done"))
 
-	p.awaitLong(shows(".jobs div", "Webhooks", " 1 failed"))
+	var job struct{ ID string }
+	d.call(t, http.MethodPost, "/demo/failing-job", struct{}{}, &job)
+	p.awaitLong(shows(".jobs div", "Reports", " 1 failed"))
 	p.open("/admin/queue")
-	p.await(shows(".stuck li", "Webhooks", "status 500"))
-	if d.receiver.hasAccepted(user.ID) {
-		t.Fatal("the receiver has accepted the event before the retry")
+	p.await(shows(".stuck li", "Reports"))
+	if d.findInReport(t, job.ID, user) == nil {
+		t.Fatal("the job has a result before the retry")
 	}
 
-	d.receiver.refuse(0)
 	p.click(".stuck button[name=one]")
+	eventually(t, func() error { return d.findInReport(t, job.ID, user) })
+	p.awaitLong(shows("main", "Nothing has failed."))
+}
+
+// A receiver refuses the event about one user. The next event must wait until the administrator skips that one.
+func TestRefusedWebhookEventIsSkippedOnTheQueuePage(t *testing.T) {
+	d := sharedDeployment(t)
+	refused, _ := d.arrive(t, d.nginx.URL)
+	next, _ := d.arrive(t, d.nginx.URL)
+	d.receiver.refuse(refused.ID)
+	d.decide(t, d.nginx.URL, refused, "in")
+	d.decide(t, d.nginx.URL, next, "in")
+
+	p := d.adminPage(t, d.nginx.URL, "/admin/queue")
+	p.awaitLong(shows(".entries li", "status 500", "Skip this event"))
+	if d.receiver.hasAccepted(next.ID) {
+		t.Fatal("a later event has passed the refused one")
+	}
+
+	p.click(`[action^="/admin/queue/skip"] button`)
+	p.await(shows(".done", "The event is skipped."))
 	eventually(t, func() error {
-		if !d.receiver.hasAccepted(user.ID) {
-			return errors.New("the receiver has not accepted the event")
+		if !d.receiver.hasAccepted(next.ID) {
+			return errors.New("the receiver has not accepted the next event")
 		}
 		return nil
 	})
-	p.awaitLong(shows("main", "Nothing has failed."))
 }
 
 // reportRunsInRedis starts a report as a job in Redis, and checks that its result contains a user.
@@ -131,14 +149,17 @@ func (d *deployment) reportRunsInRedis(t *testing.T, user person) {
 		}
 		return nil
 	})
-	eventually(t, func() error {
-		resp, err := d.admin.Do(within(t, patience), http.MethodGet, "/api/v1/jobs/"+job.ID+"/result", "", nil)
-		if err != nil {
-			return err
-		}
-		if resp.Status != http.StatusOK || !strings.Contains(string(resp.Body), user.Name) {
-			return fmt.Errorf("the report lacks %s: %s", user.Name, resp)
-		}
-		return nil
-	})
+	eventually(t, func() error { return d.findInReport(t, job.ID, user) })
+}
+
+// findInReport returns an error unless the result of a job contains a user.
+func (d *deployment) findInReport(t *testing.T, job string, user person) error {
+	resp, err := d.admin.Do(within(t, patience), http.MethodGet, "/api/v1/jobs/"+job+"/result", "", nil)
+	if err != nil {
+		return err
+	}
+	if resp.Status != http.StatusOK || !strings.Contains(string(resp.Body), user.Name) {
+		return fmt.Errorf("the report lacks %s: %s", user.Name, resp)
+	}
+	return nil
 }

@@ -249,6 +249,7 @@ var probes = map[string]probe{
 	"POST /api/v1/restore":                                       {body: "HADIRBK1", media: "application/octet-stream", want: []int{http.StatusConflict}},
 	"POST /api/v1/export/reset":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/export/retry":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
+	"POST /api/v1/webhooks/skip":                                 {body: `{"name":"x","seq":1}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/export/verify":                                 {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/demo/{node}/{act:kill|freeze|thaw|start|stop}": {path: "/api/v1/demo/n2/kill"},
 	"GET /":                    {want: []int{http.StatusSeeOther}},
@@ -649,6 +650,7 @@ var probes = map[string]probe{
 	"POST /admin/params":               {body: paramsForm, media: formMedia, want: []int{http.StatusConflict}}, // without the version of a page
 	"POST /admin/queue/act":            {body: "act=retry_all", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/queue/parked":         {body: "target=x&all=yes", media: formMedia, want: []int{http.StatusNotFound}},
+	"POST /admin/queue/skip":           {body: "hook=x&seq=1", media: formMedia, want: []int{http.StatusNotFound}},
 	"POST /admin/export/act":           {body: "target=x&act=verify", media: formMedia, want: []int{http.StatusNotFound}},
 	"POST /admin/tokens":               {body: "name=gate", media: formMedia},
 	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: formMedia, want: []int{http.StatusSeeOther}},

@@ -4,19 +4,21 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/hadir-school/hadir/export/webhook"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 // noHooks has no webhooks.
-type noHooks struct{}
+type noHooks struct{ admin.Webhooks }
 
 func (noHooks) Status(context.Context) ([]webhook.Status, error) { return nil, nil }
 
-type fakeHooks struct{}
+type fakeHooks struct{ admin.Webhooks }
 
 func (fakeHooks) Status(context.Context) ([]webhook.Status, error) {
 	return []webhook.Status{
@@ -46,4 +48,37 @@ func TestWebhooks(t *testing.T) {
 	for _, who := range []int{aniID, teacherID} {
 		w.want(w.get(who, "/api/v1/webhooks"), http.StatusForbidden, "forbidden")
 	}
+}
+
+// failingHook retries one event after the other, until it is skipped.
+type failingHook struct{ seq atomic.Uint64 }
+
+func (h *failingHook) Status(context.Context) ([]webhook.Status, error) {
+	seq := h.seq.Load()
+	return []webhook.Status{{
+		Name: "payroll", Place: "https://payroll.test", Node: "n1", State: webhook.Pausing, Seq: seq, Lag: 3,
+		Reason: "endpoint returned status 400", FailedSeq: seq + 1, Failures: 9,
+	}}, nil
+}
+
+func (h *failingHook) Skip(_ context.Context, _ string, seq uint64) error {
+	h.seq.Store(seq)
+	return nil
+}
+
+func TestFailingWebhookIsReportedAndItsEventSkipped(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, func(c *httpapi.Config) { c.Webhooks = new(failingHook) })
+	for _, path := range []string{"/admin", "/health"} {
+		wantParts(t, s.page(adminID, path), "The webhook payroll cannot deliver")
+	}
+	wantParts(t, s.page(adminID, "/admin/queue"), "Skip this event", `name="seq" value="1"`)
+
+	s.form(adminID, "/admin/queue/skip", "hook=payroll&seq=1", http.StatusSeeOther)
+	s.form(adminID, "/admin/queue/skip", "hook=payroll&seq=1", http.StatusConflict)
+	wantParts(t, wordsOf(s.page(adminID, "/admin/audit")), "skipped an event of the webhook payroll #1")
+
+	s.want(s.send(adminID, "POST /webhooks/skip", `{"name":"payroll","seq":3}`), http.StatusConflict, "not_now")
+	s.want(s.send(adminID, "POST /webhooks/skip", `{"name":"other","seq":2}`), http.StatusNotFound, "not_found")
+	wantParts(t, string(s.must(adminID, "POST /webhooks/skip", `{"name":"payroll","seq":2}`).body), `"failed_seq":3`)
 }

@@ -47,7 +47,7 @@ func newServer(s *schooltest.School) *server {
 		Incomplete: s.Cluster.Incomplete, Budget: s.Cluster.Budget, ItemKeys: schooltest.Keys,
 		BackupKey: []byte{1}, Backups: &backups.Backups{}, Archive: struct{ admin.Archive }{},
 		Backlog: struct{ admin.Backlog }{}, Jobs: struct{ admin.Jobs }{},
-		Exports: struct{ copies.Exporter }{}, Webhooks: struct{ live.Webhooks }{},
+		Exports: struct{ copies.Exporter }{}, Webhooks: struct{ admin.Webhooks }{},
 		PasswordCost: password.Cost{MemoryKiB: 64, Passes: 1},
 	})
 	s.Must(err)

@@ -96,7 +96,7 @@ func (s *source) items() (names []string) {
 func (s *source) actions() values {
 	all := s.from(rules, "printedSecretNames").joined(values{"shown", "replaced"}).and(
 		s.among("export/report", "down stopped").after("export."),
-		s.among("export/webhook", "refused").after("webhook."),
+		values{"webhook.refused"}, // stored by 0.8.0 and earlier
 	)
 	for _, file := range s.programFiles("attendance.Audit", "audit(ctx", `Action = "`, `Action  `) {
 		for _, m := range constant.FindAllStringSubmatch(file, -1) {

@@ -65,12 +65,13 @@ var (
 // is a SQL database or a webhook to which the cluster copies its events.
 type Operator struct {
 	access.Cluster
-	Log     *slog.Logger
-	Members Members
-	Backlog Backlog
-	Copies  Copies
-	Archive Archive
-	Demo    Demo // nil outside of a demo
+	Log      *slog.Logger
+	Members  Members
+	Backlog  Backlog
+	Copies   Copies
+	Archive  Archive
+	Webhooks Webhooks
+	Demo     Demo // nil outside of a demo
 	// QueueChanged is called after an action on the queues.
 	QueueChanged func()
 

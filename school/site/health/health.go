@@ -90,6 +90,7 @@ type Checker struct {
 	Machines   Machines
 	Jobs       Jobs
 	Copies     Copies
+	Webhooks   Webhooks
 	Outside    home.ListenerFunc // reports the state of the port for requests from the internet
 	SourceDate time.Time         // date of the binary's source code; zero if it is unknown
 

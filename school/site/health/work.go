@@ -2,6 +2,7 @@ package health
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -9,10 +10,11 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/export/webhook"
 	"github.com/hadir-school/hadir/jobs"
 )
 
-// This file warns about background work that has failed on any node: jobs, and exports to SQL databases.
+// This file warns about background work that has failed on any node: jobs, webhooks, and exports to SQL databases.
 
 // askTimeout bounds how long a node that hangs can delay the health status.
 const askTimeout = 500 * time.Millisecond
@@ -25,6 +27,11 @@ type Jobs interface {
 // Copies lists the SQL exports of all nodes; *copies.Copies implements it.
 type Copies interface {
 	List(ctx context.Context) ([]report.Status, error)
+}
+
+// Webhooks reports the state of the webhooks; *webhook.Hooks implements it.
+type Webhooks interface {
+	Status(ctx context.Context) ([]webhook.Status, error)
 }
 
 // cache briefly keeps a result that needs the other nodes, because every page that an administrator opens shows it.
@@ -50,17 +57,21 @@ func (c *cache[T]) get(now time.Time, load func() T) T {
 type work struct {
 	failedJobs int
 	copies     []report.Status
-	err        error // this node's exports cannot be read
+	hooks      []webhook.Status
+	err        error // this node's exports or webhooks cannot be read
 }
 
-// readWork asks all nodes for their jobs and exports. Other requests use the result, so it outlives a canceled ctx.
+// readWork asks all nodes for their background work. Other requests use the result, so it outlives a canceled ctx.
 func (c *Checker) readWork(ctx context.Context) (w work) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), askTimeout)
 	defer cancel()
 	var wg sync.WaitGroup
-	wg.Go(func() { w.copies, w.err = c.Copies.List(ctx) })
+	var errCopies, errHooks error
+	wg.Go(func() { w.copies, errCopies = c.Copies.List(ctx) })
+	wg.Go(func() { w.hooks, errHooks = c.Webhooks.Status(ctx) })
 	all, _ := c.Jobs.List(ctx)
 	wg.Wait()
+	w.err = errors.Join(errCopies, errHooks)
 
 	for _, job := range all {
 		if job.State == jobs.Failed {
@@ -70,10 +81,15 @@ func (c *Checker) readWork(ctx context.Context) (w work) {
 	return w
 }
 
-// addWork adds the warnings about failed jobs and exports. It returns w.err.
+// addWork adds the warnings about failed jobs, webhooks and exports. It returns w.err.
 func (v *Verdict) addWork(w work) error {
 	if w.failedJobs > 0 {
 		v.add("job_failed", Warning, w.failedJobs)
+	}
+	for _, s := range w.hooks {
+		if s.IsFailing() {
+			v.add("webhook_failing", Warning, s.Name)
+		}
 	}
 
 	var stopped, refusing []string
