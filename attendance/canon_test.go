@@ -343,7 +343,7 @@ func exampleBodies() []Body {
 		EndSession{UserID: 7, ID: 9, Expires: 20, Device: "Chrome"},
 		EraseUser{UserID: 7},
 		PutFact{1, 2, SpecialDay{
-			"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true, 0, Exception{}, Ends{},
+			"Ujian", Dates{20647, 20648}, []uint64{4}, []Hours{NewHours(450, 720)}, true, 0, Exception{}, Ends{}, 0,
 		}},
 		DeleteFact{Kind: ScheduleFact, ID: 1, Seq: 2, Since: 20647},
 		Upload{Lines: []MachineLine{{"17", 1_764_000_000_000, In}}, Stamp: "9999"},

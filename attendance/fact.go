@@ -19,6 +19,19 @@ type Fact struct {
 	Content
 }
 
+// Order returns the fact's position in [JudgeInput.Entered], where later facts take precedence. That is its Seq, but an
+// edited special day keeps its earlier position. Renaming or extending Ramadan therefore leaves an exam day within it
+// as it is.
+func (f Fact) Order() uint64 {
+	if day, ok := f.Content.(SpecialDay); ok && day.Rank != 0 {
+		return day.Rank
+	}
+	return f.Seq
+}
+
+// CompareOrder compares two facts by their [Fact.Order].
+func CompareOrder(a, b Fact) int { return cmp.Compare(a.Order(), b.Order()) }
+
 // Content is the part of a fact that depends on its kind. Each kind has a file with its type and its [descriptor].
 type Content interface {
 	// Kind returns the kind of the fact.

@@ -330,9 +330,9 @@ func validContents(t *rapid.T) []Content {
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}, Breaks{}}}},
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), DayRange: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), DayRange: day.Onwards()},
-		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}, Ends{}},
+		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}, Ends{}, 0},
 		SpecialDay{
-			validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}, Ends{},
+			validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}, Ends{}, 0,
 		},
 		SpecialDay{Name: validName(t), Dates: Dates{day, day}, Sessions: shifts(7), Ends: Ends{4: 10 * 60}},
 		Assignment{ScheduleID: validID(t), GroupID: validID(t), DayRange: day.Only(), ClassWeek: ReplaceClass},

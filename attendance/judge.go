@@ -15,7 +15,7 @@ import (
 type JudgeInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group
-	Entered []Fact            // schedules, holidays, leave notes, corrections and the like; ascending by Seq
+	Entered []Fact            // schedules, holidays, leave notes, corrections and the like; ascending by Fact.Order
 	Records []Sighting
 	Claims  []Claim // ascending by time
 

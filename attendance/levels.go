@@ -109,6 +109,8 @@ const (
 	// ReceiptLevel makes a check-in count at the earliest time at which any node received it (Tap.CopyOf). A retry may
 	// differ in CheckIn.Offline. Retries and time corrections follow a check-in that was decided again at its own time.
 	ReceiptLevel = 20
+	// CalendarOrderLevel makes an edited [SpecialDay] keep its precedence; see [Fact.Order].
+	CalendarOrderLevel = 20
 	// LessonReportLevel lets a lesson retract its [LeaveReport]. A note makes a report redundant only if it covers half
 	// of the lesson.
 	LessonReportLevel = 20

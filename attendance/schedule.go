@@ -154,6 +154,16 @@ func (s Schedule) On(day Day) *Version {
 	return nil
 }
 
+// DaysFrom returns the days from since until the next version begins.
+func (s Schedule) DaysFrom(since Day) DayRange {
+	for _, v := range s.Versions {
+		if v.Since > since {
+			return DayRange{Since: since, Until: v.Since}
+		}
+	}
+	return since.Onwards()
+}
+
 // With returns s with the name of change, and with the versions of change merged in. A new version replaces a version
 // with the same Since.
 func (s Schedule) With(change Schedule) Schedule {

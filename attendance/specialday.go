@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -21,6 +22,9 @@ type SpecialDay struct {
 	Except    Exception
 
 	Ends Ends
+
+	// Rank is set by the state machine once the special day is edited; see [Fact.Order]. It is 0 in a command.
+	Rank uint64
 }
 
 // Ends contains the end time of special hours for each weekday, Monday first. 0 keeps the end of SpecialDay.Sessions.
@@ -90,7 +94,20 @@ func (s SpecialDay) For(user uint64) SpecialDay {
 	return s
 }
 
+// HasHoursOf reports whether both special days give the same people the same hours on the same days, apart from their
+// exceptions.
+func (s SpecialDay) HasHoursOf(other SpecialDay) bool {
+	// KeepDaysOff has no effect on a day off, and the ClassWeek of an older release replaces the class's hours.
+	return s.Dates == other.Dates && s.Ends == other.Ends &&
+		slices.Equal(s.Groups, other.Groups) && slices.Equal(s.Sessions, other.Sessions) &&
+		(s.KeepDaysOff == other.KeepDaysOff || len(s.Sessions) == 0) &&
+		(s.ClassWeek == KeepClass) == (other.ClassWeek == KeepClass)
+}
+
 func (s SpecialDay) check() error {
+	if s.Rank != 0 {
+		return errors.New("only the state machine sets the rank of a special day")
+	}
 	if len(s.Groups) > MaxSpecialGroups {
 		return invalid.New("groups", invalid.TooMany, MaxSpecialGroups)
 	}
@@ -125,6 +142,13 @@ func (s SpecialDay) canonLayout3(c codec) Content {
 	for i := range s.Ends {
 		c.fields((*int32)(&s.Ends[i]))
 	}
+	return s
+}
+
+func (s SpecialDay) hasLayout4() bool { return s.Rank != 0 }
+
+func (s SpecialDay) canonLayout4(c codec) Content {
+	c.fields(&s.Rank)
 	return s
 }
 

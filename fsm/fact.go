@@ -46,6 +46,10 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 	if n, ok := b.Content.(attendance.Note); ok {
 		f.Content = a.storedNote(old, n)
 	}
+	if day, ok := b.Content.(attendance.SpecialDay); ok && a.level >= attendance.CalendarOrderLevel {
+		day.Rank = old.Order() // It is 0 for a new special day.
+		f.Content = day
+	}
 	if g, ok := b.Content.(attendance.Guardian); ok {
 		f.Content = a.storedGuardian(old, g)
 	}

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -122,17 +121,15 @@ func (r *ReadTx) Departments() (ids []uint64, err error) {
 	return ids, nil
 }
 
-// FactsBySeq is like FactsAbout, but sorts the facts by their last change.
+// FactsBySeq is like FactsAbout, but sorts the facts by their last change; see [attendance.Fact.Order].
 func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	all, err := r.FactsAbout(subject, p)
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(all, bySeq)
+	slices.SortFunc(all, attendance.CompareOrder)
 	return all, nil
 }
-
-func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 
 // Read returns a user and the data needed to compute the user's attendance codes, or ErrNotFound.
 //
@@ -179,7 +176,7 @@ func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err erro
 	return f, err
 }
 
-// addEntered sets f.Entered to the facts about the user, the site and the groups in f.Groups, sorted by seq.
+// addEntered sets f.Entered to the facts about the user, the site and the groups in f.Groups, in their order.
 func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err error) {
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return err
@@ -191,7 +188,7 @@ func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err 
 		}
 		f.Entered = append(f.Entered, fact)
 	}
-	slices.SortFunc(f.Entered, bySeq)
+	slices.SortFunc(f.Entered, attendance.CompareOrder)
 	return nil
 }
 

@@ -13,8 +13,7 @@ type Calendar struct {
 	// Action is the URL to which the form is sent.
 	Action string
 	// Stored is the entry that the form edits. It is nil for a new entry.
-	Stored     *SpecialDay
-	Overridden []string // names of later entries for the same days, which saving would override
+	Stored *SpecialDay
 
 	// Groups lists the classes and departments to which the entry can be limited. A department is any group that is not
 	// a class, such as a club or the staff.
@@ -90,5 +89,13 @@ type SpecialDay struct {
 	// Users may not change their own attendance. Author is "" if the entry skips no days.
 	Author        string
 	AuthorThrough time.Time
+	Overrides     []OtherEntry
 	MayDelete     bool
+}
+
+// OtherEntry is an entry of the calendar that applies instead of another one, on their shared days.
+type OtherEntry struct {
+	Dates  // the shared days
+	Name   string
+	ForAll bool // it applies to the whole school, and not only to some groups
 }

@@ -37,6 +37,7 @@ type Schedule struct {
 // Version is a weekly schedule that applies from a given day on.
 type Version struct {
 	Since   time.Time
+	Last    time.Time // the day before the next version; zero for the last version
 	Current bool
 	// Spans contains the week, with adjacent days that have the same hours in one item.
 	Spans []Weekdays

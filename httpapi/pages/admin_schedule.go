@@ -38,6 +38,9 @@ func readSchedule(r *request, d *ui.Schedule) error {
 		week, current := facts.UsualWeek(), schedule.On(tx.Today())
 		for _, v := range slices.Backward(schedule.Versions) {
 			row := ui.Version{Since: v.Since.Time(), Spans: spansOf(v)}
+			if days := schedule.DaysFrom(v.Since); days != v.Since.Onwards() {
+				row.Last = (days.Until - 1).Time()
+			}
 			if current != nil && current.Since == v.Since {
 				week, row.Current = v.Week, true
 			}
@@ -72,8 +75,15 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	}
 
 	version := attendance.Version{Since: since, Week: week, Breaks: breaks}
-	saved := details{days: since.Onwards(), hours: facts.WeeklyHours{Version: version}.UsualDay(), week: week}
-	return done(timePath, "hours_saved").naming(saved), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
+	days, err := facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
+	if err != nil {
+		return nil, err
+	}
+	saved := details{days: days, hours: facts.WeeklyHours{Version: version}.UsualDay(), week: week}
+	if days != since.Onwards() {
+		return done(timePath, "hours_end").naming(saved), nil
+	}
+	return done(timePath, "hours_saved").naming(saved), nil
 }
 
 func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {

@@ -15,12 +15,12 @@ import (
 // some dates, with days off or with other hours. For example, school may end at 11:00 during Ramadan.
 
 // readSpecialDay returns the row of a calendar entry. The row also names those to whom the entry does not apply: groups
-// and people with their own hours, and possibly its author.
-func readSpecialDay(
-	tx *access.Scope, id uint64, day attendance.SpecialDay, groups []attendance.Group,
-) (ui.SpecialDay, error) {
+// and people with their own hours, and possibly its author. It names the entries that apply instead on some days.
+func readSpecialDay(tx *access.Scope, entry attendance.Fact, groups []attendance.Group) (ui.SpecialDay, error) {
+	day, _ := entry.Content.(attendance.SpecialDay)
 	row := ui.SpecialDay{
-		ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0,
+		ID: entry.ID, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions),
+		ForAll: len(day.Groups) == 0,
 	}
 	if day.First == day.Last {
 		row.Hours = uiHours(day.SessionsOn(day.First.Weekday()))
@@ -37,9 +37,16 @@ func readSpecialDay(
 			row.ReplacesClass = row.ReplacesClass || (isDepartment && day.ClassWeek != attendance.KeepClass)
 		}
 	}
-	keeping, err := facts.OwnHours(tx, day)
-	if err != nil {
+	others, errOthers := tx.FactsBySeq(0, day.Days())
+	keeping, errOwn := facts.OwnHours(tx, day)
+	if err := errors.Join(errOthers, errOwn); err != nil {
 		return ui.SpecialDay{}, err
+	}
+	for _, other := range facts.Overriding(others, entry) {
+		shared := attendance.Dates{First: max(day.First, other.First), Last: min(day.Last, other.Last)}
+		row.Overrides = append(row.Overrides, ui.OtherEntry{
+			Dates: uiDates(shared), Name: other.Name, ForAll: len(other.Groups) == 0,
+		})
 	}
 	row.OwnHours = namesOfOwners(keeping)
 	// Except exempts the entry's author on the days before Except.Until.

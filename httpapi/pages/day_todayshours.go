@@ -157,7 +157,7 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 			continue
 		}
 		special.First, special.Last = day, day // the front desk sees nothing of other days
-		row, err := readSpecialDay(tx, f.ID, special, groups)
+		row, err := readSpecialDay(tx, attendance.Fact{ID: f.ID, Seq: f.Seq, Content: special}, groups)
 		if err != nil {
 			return d, err
 		}

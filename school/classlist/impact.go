@@ -252,12 +252,10 @@ func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after at
 	after = before
 	after.Groups, after.Classless = p.after[store.Member], nil
 	after.Entered = slices.Clone(before.Entered)
-	// Add the stored schedule assignments and holidays that name one of the new groups. Entered must stay sorted by
-	// Seq.
+	// Add the stored schedule assignments and holidays that name one of the new groups. Entered must stay sorted.
 	isOwn := func(group uint64) bool { return len(after.Groups[group]) > 0 }
-	bySeq := func(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 	for _, fact := range site.Entered {
-		i, found := slices.BinarySearchFunc(after.Entered, fact, bySeq)
+		i, found := slices.BinarySearchFunc(after.Entered, fact, attendance.CompareOrder)
 		if !found && slices.ContainsFunc(fact.NamedGroups(), isOwn) {
 			after.Entered = slices.Insert(after.Entered, i, fact)
 		}

@@ -141,8 +141,11 @@ func (change CalendarChange) put(
 		if old.Seq != change.Seq {
 			return refusal(attendance.FactChanged)
 		}
-		if err := checkChange(s, old.Content, day); err != nil || len(day.Sessions) == 0 {
+		if err := checkChange(s, old.Content, day); err != nil {
 			return err
+		}
+		if len(day.Sessions) == 0 {
+			return change.checkRepeat(s, day)
 		}
 		people, err := distinctSchedules(s, day.Days())
 		if err != nil {
@@ -150,7 +153,7 @@ func (change CalendarChange) put(
 		}
 		special := day
 		special.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(old.Content, day))
-		if coversOnlyDaysOff(people, old.ID, special) {
+		if coversOnlyDaysOff(people, old, special) {
 			return invalid.New("keep_days_off", invalid.NoChange)
 		}
 		longer, err = longerDays(s, people, old, special)
@@ -167,12 +170,32 @@ func (change CalendarChange) put(
 	return err
 }
 
+// checkRepeat refuses a form that adds a day off which the calendar already has. It accepts one that would cancel
+// special hours, because those were added after the first entry.
+func (change CalendarChange) checkRepeat(s *access.Scope, day attendance.SpecialDay) error {
+	if change.Form == nil || change.ID != 0 {
+		return nil
+	}
+	all, err := s.FactsAbout(0, day.Days())
+	if err != nil {
+		return err
+	}
+	day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(nil, day))
+	for _, f := range all {
+		other, ok := f.Content.(attendance.SpecialDay)
+		if ok && day.HasHoursOf(other) && len(Overriding(all, f)) == 0 {
+			return invalid.New("day_off", invalid.Repeated)
+		}
+	}
+	return nil
+}
+
 // coversOnlyDaysOff reports whether KeepDaysOff leaves special hours without effect, because all their days are free
-// for all the people whom they concern. An example is an entry for one Saturday. special replaces the entry oldID.
-func coversOnlyDaysOff(people []attendance.JudgeInput, oldID uint64, special attendance.SpecialDay) bool {
+// for all the people whom they concern. An example is an entry for one Saturday. special replaces the entry old.
+func coversOnlyDaysOff(people []attendance.JudgeInput, old attendance.Fact, special attendance.SpecialDay) bool {
 	applies := func(special attendance.SpecialDay) bool {
 		for _, f := range people {
-			f.Entered = append(withoutSpecialDay(f.Entered, oldID), attendance.Fact{Content: special})
+			f.Entered = withSpecialDay(f.Entered, old, special)
 			for day := special.First; day <= special.Last; day++ {
 				// Only the unsaved entry has the id 0.
 				if source, ok := f.SpecialDayOn(day); ok && source.ID == 0 {
@@ -187,23 +210,23 @@ func coversOnlyDaysOff(people []attendance.JudgeInput, oldID uint64, special att
 	return special.KeepDaysOff && !applies(special) && applies(onAllDays)
 }
 
-// Overridden returns the special days that take precedence over entry, and that entry would override if it were saved
-// again. Where two special days cover the same people, the one that was changed last applies. site contains the
-// school's stored calendar, and must cover the days of entry.
-func Overridden(site *attendance.JudgeInput, entry attendance.Fact) (all []attendance.SpecialDay) {
-	edited := as[attendance.SpecialDay](entry.Content)
-	isShared := func(group uint64) bool { return slices.Contains(edited.Groups, group) }
-	for _, f := range site.Entered {
+// Overriding returns the special days among the facts that replace the hours of entry on shared days. An entry for some
+// groups takes precedence over one for the whole school. Otherwise, the one that was added last does.
+func Overriding(facts []attendance.Fact, entry attendance.Fact) (all []attendance.SpecialDay) {
+	day := as[attendance.SpecialDay](entry.Content)
+	isShared := func(group uint64) bool { return slices.Contains(day.Groups, group) }
+	for _, f := range facts {
 		other, ok := f.Content.(attendance.SpecialDay)
-		// Consider only the special days that were changed later, and that overlap entry.
-		if !ok || f.Seq <= entry.Seq || other.Days().Within(edited.Days()).IsEmpty() {
+		if !ok || other.Days().Within(day.Days()).IsEmpty() {
 			continue
 		}
-		if len(other.Sessions) == 0 && (edited.KeepDaysOff || len(edited.Sessions) == 0) { // The day stays free.
+		if len(day.Sessions) == 0 && (other.KeepDaysOff || len(other.Sessions) == 0) { // The day stays free.
 			continue
 		}
-		// They cover the same people if both are for the whole school, or if they share a group.
-		if len(other.Groups)+len(edited.Groups) == 0 || slices.ContainsFunc(other.Groups, isShared) {
+
+		isNarrower := len(day.Groups) == 0 && len(other.Groups) > 0
+		sharesPeople := len(other.Groups)+len(day.Groups) == 0 || slices.ContainsFunc(other.Groups, isShared)
+		if isNarrower || sharesPeople && f.Order() > entry.Order() {
 			all = append(all, other)
 		}
 	}

@@ -28,6 +28,10 @@ func (r *replacement) replace(s *access.Scope, old attendance.Fact, changed atte
 		n.Rank = before.RankAfter(n.Entered(), old.Seq, seq)
 		changed = n
 	}
+	if day, ok := changed.(attendance.SpecialDay); ok {
+		day.Rank = old.Order()
+		changed = day
+	}
 
 	if old.Content != nil {
 		r.removed = append(r.removed, old)
@@ -93,7 +97,7 @@ func (r replacement) apply(user uint64, f attendance.JudgeInput) attendance.Judg
 			x.Content = day.For(user)
 		}
 		if x.Subject() == 0 || x.Subject() == user {
-			f.Entered = append(f.Entered, x)
+			f.Entered = withFact(f.Entered, x)
 		}
 	}
 	return f

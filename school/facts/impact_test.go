@@ -63,7 +63,10 @@ func TestChangeOfPastDaysIsSavedOnlyOnceConfirmed(t *testing.T) {
 		return attendance.Version{Since: since, Week: attendance.Week{day, day, day, day, day}}
 	}
 	week := func(v attendance.Version) change {
-		return func(s pastSchool, c *access.Caller) error { return SetSiteWeek(s.T.Context(), c, "key", v) }
+		return func(s pastSchool, c *access.Caller) error {
+			_, err := SetSiteWeek(s.T.Context(), c, "key", v)
+			return err
+		}
 	}
 	days := func(first, last attendance.Day, days, recorded, people int) classlist.SchoolDays {
 		dates := attendance.Dates{First: first, Last: last}

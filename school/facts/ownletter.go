@@ -85,7 +85,7 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 		after := before
 		after.Entered = withoutSpecialDay(before.Entered, old.ID)
 		if day, ok := changed.(attendance.SpecialDay); ok {
-			after.Entered = append(after.Entered, attendance.Fact{Content: day.For(s.Viewer.ID)})
+			after.Entered = withSpecialDay(before.Entered, old, day.For(s.Viewer.ID))
 		}
 		for day := days.Since; day < days.Until; day++ {
 			if mayDiffer(before, after, day, s.Now()) {

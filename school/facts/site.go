@@ -46,27 +46,106 @@ func SiteSchedule(s *access.Scope, day attendance.Day) (id uint64, schedule atte
 	return id, site.Schedule(id), nil
 }
 
-// SetSiteWeek adds a version to the schedule of the site, which it creates if there is none.
-func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance.Version) error {
-	var id uint64
-	var schedule attendance.Schedule
-	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		id, schedule, err = SiteSchedule(s, v.Since)
-		if err != nil || id != 0 {
-			return err
-		}
-		// The site has no schedule yet. Check that the caller has confirmed the effect of a first schedule on past
-		// days.
-		first := Entry{Assignment: SiteAssignment(unsavedID), Schedule: NewSiteSchedule(v)}
-		return replacement{days: v.Since.Onwards(), added: first.facts()}.check(ctx, s, c)
-	}); err != nil {
-		return problem.NotDone(key, err)
+// HasDefaultHours reports whether a schedule is still the one that the setup has created, which no person has saved. If
+// its event is pruned, the school has used those hours for long, and they count as its own.
+func HasDefaultHours(s *access.Scope, id uint64) (bool, error) {
+	schedule, err := s.Fact(attendance.ScheduleFact, id)
+	if err != nil || schedule.Seq < s.Meta().FirstSeq {
+		return false, err
 	}
-	if id != 0 {
-		schedule.Versions = []attendance.Version{v} // The version is merged with the stored versions.
-		_, err := Replace(ctx, c, key, id, schedule)
+	saved, err := s.Event(schedule.Seq)
+	if err != nil {
+		return false, err
+	}
+	return saved.Principal.Kind == attendance.SystemPrincipal, nil
+}
+
+// SetSiteWeek adds a version to the schedule of the site, which it creates if there is none. It returns the days on
+// which the version applies. They end where a later version begins, but the setup's default hours give way.
+func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance.Version) (attendance.DayRange, error) {
+	var plan weekPlan
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		plan, err = planWeek(ctx, s, c, key, v)
+		return err
+	}); err != nil {
+		return attendance.DayRange{}, problem.NotDone(key, err)
+	}
+
+	change := attendance.Schedule{Name: plan.name, Versions: []attendance.Version{v}} // It is merged with the stored ones.
+	switch {
+	case plan.id == 0:
+		return v.Since.Onwards(), createSiteSchedule(ctx, c, key, v)
+	case plan.replacesDefault:
+		return v.Since.Onwards(), plan.replaceDefault(ctx, c, key, change)
+	}
+	_, err := Replace(ctx, c, key, plan.id, change)
+	return plan.days, err
+}
+
+// weekPlan describes how a version enters the schedule of the site.
+type weekPlan struct {
+	id              uint64 // of the schedule; 0 if there is none
+	name            string
+	days            attendance.DayRange // from the version's first day until the next stored version
+	replacesDefault bool                // that next version contains the setup's default hours
+}
+
+// firstHoursStep is appended to the idempotency key of the command that stores the hours which replace the default.
+const firstHoursStep = ".first"
+
+// planWeek returns the plan for a version. If that needs two commands, it checks that the caller has confirmed their
+// combined effect on past days.
+func planWeek(
+	ctx context.Context, s *access.Scope, c *access.Caller, key string, v attendance.Version,
+) (weekPlan, error) {
+	id, schedule, err := SiteSchedule(s, v.Since)
+	if err != nil {
+		return weekPlan{}, err
+	}
+	plan := weekPlan{id: id, name: schedule.Name, days: schedule.DaysFrom(v.Since)}
+	if id == 0 {
+		first := Entry{Assignment: SiteAssignment(unsavedID), Schedule: NewSiteSchedule(v)}
+		return plan, replacement{days: v.Since.Onwards(), added: first.facts()}.check(ctx, s, c)
+	}
+
+	// A retry finds the schedule already changed by its first command.
+	_, plan.replacesDefault, err = s.Key(c.Principal(), key+firstHoursStep)
+	if err != nil || plan.replacesDefault || len(schedule.Versions) != 1 || schedule.On(v.Since) != nil {
+		return plan, err
+	}
+	plan.replacesDefault, err = HasDefaultHours(s, id)
+	if err != nil || !plan.replacesDefault {
+		return plan, err
+	}
+
+	old, err := s.Fact(attendance.ScheduleFact, id)
+	if err != nil {
+		return weekPlan{}, err
+	}
+	var r replacement
+	r.replace(s, old, attendance.Schedule{Name: schedule.Name, Versions: []attendance.Version{v}})
+	r.days = v.Since.Onwards()
+	return plan, r.check(ctx, s, c)
+}
+
+// replaceDefault stores the first hours of a school, and then deletes the default hours that follow them.
+func (p weekPlan) replaceDefault(ctx context.Context, c *access.Caller, key string, change attendance.Schedule) error {
+	stored, err := decideStep(ctx, c, key+firstHoursStep, Ref{attendance.ScheduleFact, p.id}, change)
+	if err != nil {
 		return err
 	}
+	// stored is the result of that command even in a retry, so its last version is the default.
+	versions := as[attendance.Schedule](stored.Content).Versions
+	var deletion attendance.Body = attendance.DeleteFact{
+		Kind: attendance.ScheduleFact, ID: p.id, Seq: stored.Seq, Since: versions[len(versions)-1].Since,
+	}
+	_, err = decideWith(ctx, c, key, stored, deletion, func(*access.Scope) (attendance.Body, error) {
+		return deletion, nil
+	})
+	return err
+}
+
+func createSiteSchedule(ctx context.Context, c *access.Caller, key string, v attendance.Version) error {
 	created, err := decideStep(ctx, c, key+".create", Ref{Kind: attendance.ScheduleFact}, NewSiteSchedule(v))
 	if err == nil {
 		_, err = decideStep(ctx, c, key+".assign", Ref{Kind: attendance.AssignmentFact}, SiteAssignment(created.ID))

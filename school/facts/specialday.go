@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -41,6 +42,7 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	r.classWeek(&s.ClassWeek, s.Groups)
 	// An exception exempts the author, whose own attendance must not change. completeSpecialDay sets it anew.
 	s.Except = attendance.Exception{}
+	s.Rank = 0
 	if keep := r.Bool("keep_days_off"); keep != nil {
 		s.KeepDaysOff = *keep
 	}
@@ -97,6 +99,10 @@ func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
 	if day, ok := c.(attendance.SpecialDay); ok {
 		day.ClassWeek = cmp.Or(day.ClassWeek, defaultClassWeek(old.Content, day))
+		if before, exists := old.Content.(attendance.SpecialDay); exists && day.HasHoursOf(before) {
+			day.Except = before.Except // A new name changes no one's hours.
+			return day, nil
+		}
 		c = day
 	}
 	return keepOwnLetters(s, old, c)
@@ -121,4 +127,21 @@ func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 func closesSchool(c attendance.Content) bool {
 	day, ok := c.(attendance.SpecialDay)
 	return ok && len(day.Groups)+len(day.Sessions) == 0
+}
+
+// withSpecialDay returns a copy of a person's facts in which day replaces old, which is zero for a new special day. The
+// added fact has the id 0.
+func withSpecialDay(all []attendance.Fact, old attendance.Fact, day attendance.SpecialDay) []attendance.Fact {
+	day.Rank = old.Order()
+	return withFact(withoutSpecialDay(all, old.ID), attendance.Fact{Content: day})
+}
+
+// withFact adds a fact that is about to be stored to a person's facts. It comes last, unless it is an edited special
+// day, which keeps its position.
+func withFact(all []attendance.Fact, f attendance.Fact) []attendance.Fact {
+	if as[attendance.SpecialDay](f.Content).Rank == 0 {
+		return append(all, f)
+	}
+	i, _ := slices.BinarySearchFunc(all, f, attendance.CompareOrder)
+	return slices.Insert(all, i, f)
 }

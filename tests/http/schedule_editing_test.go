@@ -3,6 +3,7 @@ package http_test
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/cluster"
@@ -80,7 +81,7 @@ func TestInterruptedEditLeavesExactlyOneCalendarEntry(t *testing.T) {
 	s.wantEntries("[]")
 }
 
-func TestEditAsksAboutPastDaysAndNamesTheEntriesThatItOverrides(t *testing.T) {
+func TestEditAsksAboutPastDaysAndNamesTheEntriesThatOverrideIt(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.must(adminID, "POST /special-days", fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off"}`, lastFriday))
@@ -90,5 +91,48 @@ func TestEditAsksAboutPastDaysAndNamesTheEntriesThatItOverrides(t *testing.T) {
 
 	s.must(adminID, "POST /special-days",
 		fmt.Sprintf(`{"name":"Upacara","first":%q,"kind":"hours","sessions":%s}`, tuesday, laterDay))
-	s.wantWords(adminID, firstEntry, "save these again: Upacara.")
+	s.wantWords(adminID, firstEntry, "“Upacara” applies instead.")
+}
+
+func TestEditOfAnEntryLeavesALaterEntryWithinIt(t *testing.T) {
+	t.Parallel()
+	const entry = `{"name":%q,"first":%q,"last":%q,"kind":"hours","sessions":[{"start":%q,"end":"11:00"}]}`
+	s := newSchool(t)
+	s.must(adminID, "POST /special-days", fmt.Sprintf(entry, "Ramadan", lastFriday, lastFriday, "07:00"))
+	s.must(adminID, "POST /special-days", fmt.Sprintf(entry, "Ujian", lastFriday, lastFriday, "08:00"))
+	gate("in", lastFriday, "07:30")(s)
+	s.wantAni(lastFriday, "present")
+
+	// No past day changes, so the form asks no question.
+	s.submit(adminID, firstEntry, s.editForm("name=Puasa"), http.StatusSeeOther)
+	s.wantAni(lastFriday, "present")
+	s.wantWords(adminID, "/admin/time", "Puasa", "“Ujian” applies instead.")
+
+	s.must(adminID, "PATCH /special-days/1", `{"first":"2026-11-19"}`)
+	s.wantAni(lastFriday, "present")
+}
+
+func TestSameHolidayIsAddedOnce(t *testing.T) {
+	t.Parallel()
+	const holiday = "name=Nyepi&kind=off&first=" + tuesday
+	s := newSchool(t)
+	for range 2 { // The second request is a retry.
+		s.form(adminID, "/admin/calendar", holiday+"&key="+key1, http.StatusSeeOther)
+	}
+	wantParts(t, string(s.form(adminID, "/admin/calendar", holiday, http.StatusBadRequest).body), `id="wrong-day_off"`)
+	s.wantEntries("[Nyepi]")
+
+	s.must(adminID, "POST /special-days",
+		fmt.Sprintf(`{"name":"Upacara","first":%q,"kind":"hours","sessions":%s}`, tuesday, laterDay))
+	s.form(adminID, "/admin/calendar", holiday, http.StatusSeeOther)
+	s.wantAni(tuesday, "no_school")
+}
+
+func TestPageNamesTheDayOnWhichLaterHoursEndTheSavedOnes(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.form(adminID, "/admin/schedule", strings.Replace(weekForm, monday, friday, 1), http.StatusSeeOther)
+	saved := s.form(adminID, "/admin/schedule", strings.Replace(weekForm, monday, tuesday, 1), http.StatusSeeOther)
+	wantParts(t, s.messageAfter(adminID, saved), "hanya berlaku sampai", "24 Nov 2026 – 26 Nov 2026")
+	s.wantWords(adminID, "/admin/schedule", "From 24 Nov 2026 until 26 Nov 2026")
 }

@@ -88,6 +88,7 @@ var replayMutants = []mutant{
 	fold("redecided-retry", "store/copies.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("offline-mark", "store/read.go", "r.meta.Level >= attendance.ReceiptLevel"),
+	fold("calendar-order", "fsm/fact.go", "a.level >= attendance.CalendarOrderLevel"),
 	fold("lesson-report", "attendance/lesson.go", "level < LessonReportLevel"),
 	fold("expired-photo", "fsm/photo.go", "a.level >= attendance.ExpiredPhotoLevel"),
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),

@@ -59,16 +59,11 @@ func Hours(s School) (Progress, error) {
 	if err != nil || id == 0 {
 		return Progress{}, err
 	}
-	schedule, err := s.Fact(attendance.ScheduleFact, id)
-	// If the event that saved the hours is pruned, the school has used them for long, and the step counts as done.
-	if err != nil || schedule.Seq < s.Meta().FirstSeq {
-		return Progress{Done: err == nil}, err
-	}
-	saved, err := s.Event(schedule.Seq)
+	isDefault, err := facts.HasDefaultHours(s.Scope, id)
 	if err != nil {
 		return Progress{}, err
 	}
-	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, nil
+	return Progress{Done: !isDefault}, nil
 }
 
 // Calendar is done when the calendar has an entry. It reports the number of entries.
