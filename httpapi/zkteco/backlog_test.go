@@ -101,6 +101,11 @@ func TestOldLineWaitsOnlyIfTheMachineHadDeliveredItsTime(t *testing.T) {
 		"slow clock after one node's restart": {func(p pair) {
 			p.start("n2")
 		}, "1 06:30", true},
+		"slow clock after the restart of all nodes": {func(p pair) {
+			p.At(schooltest.Monday+1, "06:30")
+			p.start("n2")
+			p.start("n1")
+		}, "1 06:30", true},
 		"slow clock after a night without power": {func(p pair) {
 			p.At(schooltest.Monday+1, "06:30")
 		}, "1 06:30", true},

@@ -19,7 +19,8 @@ import (
 //	Monday 15:20   a backlog, because the machine was offline: it is checked in
 //	Monday 06:45   misdated, because the machine would have sent it on Monday: it goes to the bundle
 //
-// The evidence is in the nodes' contacts, so a restart loses it. Without evidence, every old line is a backlog.
+// The evidence is in the nodes' contacts, and each node keeps its last one on disk. Without evidence, every old line
+// is a backlog.
 
 // maxPollGap is the longest pause between two polls of a connected machine at one node. Machines poll every 10 seconds,
 // but a load balancer may spread the polls over five nodes.
@@ -46,6 +47,17 @@ func (m *Machines) notePoll(machine Machine) {
 		c.Steady = current
 	}
 	m.known.add(c)
+
+	if known := m.known.get(machine.Serial); known.Steady == current && known.isCaughtUp() {
+		m.Devices.NoteDelivery(machine.ID, activity.Delivery{At: now, Request: request})
+	}
+}
+
+// recallDelivery restores the evidence about a machine that this node had before its restart.
+func (m *Machines) recallDelivery(machine Machine, now attendance.Millis) {
+	if last := m.Devices.Deliveries()[machine.ID]; last.At <= now { // The server's clock may have been ahead.
+		m.known.add(Contact{Serial: machine.Serial, Steady: Connection{Until: last.At, Request: last.Request}})
+	}
 }
 
 // NoteBacklog records that a machine may have old lines left to send.
@@ -57,9 +69,11 @@ func (m *Machines) NoteBacklog(serial string) {
 // number of the current request for its memory.
 func (c Contact) deliveredUntil(now attendance.Millis, request uint64) (_ attendance.Millis, ok bool) {
 	wasSetBack := c.Steady.Until > now+activity.MaxDelay // the server's clock
-	isCaughtUp := c.Steady.Until >= c.Backlog.At+activity.UploadPause
-	return c.Steady.Until - maxDelay, c.Steady.Request == request && isCaughtUp && !wasSetBack
+	return c.Steady.Until - maxDelay, c.Steady.Request == request && c.isCaughtUp() && !wasSetBack
 }
+
+// isCaughtUp reports whether the machine's last steady connection has outlasted its last backlog.
+func (c Contact) isCaughtUp() bool { return c.Steady.Until >= c.Backlog.At+activity.UploadPause }
 
 // dated contains the lines of an upload, divided by whether their times can be right. Some of them may be known.
 type dated struct {
@@ -89,6 +103,7 @@ func (m *Machines) checkDates(ctx context.Context, c *access.Caller, lines []att
 	d := dated{others: lines}
 	// Only a line this old can be misdated, so a live upload never waits for the other nodes.
 	if slices.ContainsFunc(lines, isBefore(now-maxDelay)) {
+		m.recallDelivery(machine, now)
 		if until, ok := m.Contacts(ctx)[machine.Serial].deliveredUntil(now, machine.Request.Request); ok {
 			d.misdated, d.others = partition(lines, isBefore(until))
 		}

@@ -35,6 +35,6 @@
 //
 // # Trade-offs
 //
-//   - A slow clock is detected only after the machine has polled without a backlog, since the nodes started.
+//   - A slow clock is detected only after the machine has polled without a backlog.
 //   - Bundles are written and decided in small sequential commands, so that they do not block live check-ins.
 package machines

@@ -61,8 +61,14 @@ func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 	}
 }
 
-// Devices records when each device last reached this node, and its runs. Files preserve them across a restart, to
-// within a minute. Its methods may be called concurrently.
+// Delivery is a time at which an attendance machine had no backlog.
+type Delivery struct {
+	At      attendance.Millis
+	Request uint64 // the number of the last request for its whole log
+}
+
+// Devices records when each device last reached this node, its runs, and its last delivery. Files preserve them across
+// a restart, to within a minute. Its methods may be called concurrently.
 type Devices struct {
 	Backlogs *Backlogs
 
@@ -72,26 +78,31 @@ type Devices struct {
 	began attendance.Millis // when this node started
 	saver sync.WaitGroup
 
-	mu       sync.Mutex
-	heard    Heard // this field and the next three are described at Heartbeats
-	resumed  Heard
-	backlog  Heard
-	fresh    Heard
-	runs     map[uint64]Runs // A change replaces the slice, so that a copy of the map stays valid.
-	saved    Heard           // the times that last caused a write of the file
-	isDirty  bool            // the file must be written again
-	isSaving bool
-	isClosed bool
+	mu         sync.Mutex
+	heard      Heard // this field and the next three are described at Heartbeats
+	resumed    Heard
+	backlog    Heard
+	fresh      Heard
+	runs       map[uint64]Runs // A change replaces the slice, so that a copy of the map stays valid.
+	saved      Heard           // the times that last caused a write of the file
+	deliveries map[uint64]Delivery
+	isDirty    bool // the file must be written again
+	isSaving   bool
+	isClosed   bool
 }
 
-// OpenDevices reads the file at path and the file of the runs beside it, and answers the other nodes from now on. With
-// an empty path the times are only in memory. An unreadable file is logged and replaced. End it with Close.
+// OpenDevices reads the file at path and the files beside it, and answers the other nodes from now on. With an
+// empty path the times are only in memory. An unreadable file is logged and replaced. End it with Close.
 func OpenDevices(peers Peers, log *slog.Logger, path string, now attendance.Millis) *Devices {
 	d := &Devices{
 		Backlogs: newBacklogs(peers, log), peers: peers, log: log, path: path, began: now,
 		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{}, runs: map[uint64]Runs{},
+		deliveries: map[uint64]Delivery{},
 	}
-	if err := errors.Join(loadMap(path, d.heard), loadMap(d.runsPath(), d.runs)); err != nil {
+	err := errors.Join(
+		loadMap(path, d.heard), loadMap(d.pathOf("runs"), d.runs), loadMap(d.pathOf("deliveries"), d.deliveries),
+	)
+	if err != nil {
 		log.Warn("cannot read the last contact times of devices", "file", path, "error", err)
 	}
 	maps.Copy(d.resumed, d.heard) // Each device may still have had a backlog when this node stopped.
@@ -100,12 +111,12 @@ func OpenDevices(peers Peers, log *slog.Logger, path string, now attendance.Mill
 	return d
 }
 
-// runsPath returns the path of the file that stores the runs, or "".
-func (d *Devices) runsPath() string {
+// pathOf returns the path of the file that stores a further part of the record, or "".
+func (d *Devices) pathOf(part string) string {
 	if d.path == "" {
 		return ""
 	}
-	return strings.TrimSuffix(d.path, ".json") + "-runs.json"
+	return strings.TrimSuffix(d.path, ".json") + "-" + part + ".json"
 }
 
 // Note records a request of a device. It does not wait for the disk.
@@ -174,6 +185,20 @@ func (d *Devices) NoteFresh(token uint64, now attendance.Millis) {
 	d.fresh[token] = now
 }
 
+// NoteDelivery records a machine's latest delivery. It is written to disk together with a later request.
+func (d *Devices) NoteDelivery(token uint64, delivery Delivery) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.deliveries[token] = delivery
+}
+
+// Deliveries returns the latest delivery of each machine at this node, by the id of its token.
+func (d *Devices) Deliveries() map[uint64]Delivery {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return maps.Clone(d.deliveries)
+}
+
 // Own returns the heartbeats at this node at a time.
 func (d *Devices) Own(now attendance.Millis) Heartbeats {
 	d.mu.Lock()
@@ -194,7 +219,11 @@ func (d *Devices) heartbeats() Heartbeats {
 // save writes the files until they are up to date.
 func (d *Devices) save() {
 	for times := d.unsaved(); times != nil; times = d.unsaved() {
-		if err := errors.Join(saveMap(d.path, times.Heard), saveMap(d.runsPath(), times.Runs)); err != nil {
+		err := errors.Join(
+			saveMap(d.path, times.Heard), saveMap(d.pathOf("runs"), times.Runs),
+			saveMap(d.pathOf("deliveries"), d.Deliveries()),
+		)
+		if err != nil {
 			d.log.Warn("cannot write the last contact times of devices", "error", err)
 		}
 	}

@@ -46,3 +46,16 @@ func TestSignsOfAClockThatWasAheadCountAsAReturn(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestDeliverySurvivesARestart(t *testing.T) {
+	peers, log := node{"a", make(map[string]cluster.Answerer), false}, slog.New(slog.DiscardHandler)
+	path, want := filepath.Join(t.TempDir(), "devices.json"), Delivery{At: claimed, Request: 7}
+	d := OpenDevices(peers, log, path, claimed)
+	d.NoteDelivery(1, want)
+	d.Note(1, claimed)
+	d.Close()
+
+	if got := OpenDevices(peers, log, path, claimed).Deliveries()[1]; got != want {
+		t.Errorf("the delivery is %+v, want %+v", got, want)
+	}
+}
