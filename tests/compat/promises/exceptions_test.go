@@ -33,6 +33,10 @@ var exceptions = []exception{
 	{"0.8.0", programs, `^POST /users/import is gone$`, secondImport},
 	{"0.8.0", programs, `^GET /jobs/\{\}/result: response: \.200\.body\.stopped is gone$`, secondImport},
 	{
+		"0.8.0", programs, `^PUT /machines/\{\}/address: request: \S*address has become required$`,
+		"without an address, a machine's serial number sufficed to send check-ins",
+	},
+	{
 		"0.8.0", programs, `^webhook: the header X-Hadir-Signature is gone$`,
 		"a second signature did not cover the id of a delivery",
 	},
