@@ -15,6 +15,9 @@ const SecretPrefix = "secret/"
 // item exists. On those days, staff are neither present nor absent.
 const NoStaffItem = "no-staff-attendance"
 
+// RemoteAccessItem is the name of the item that says how the internet reaches the school.
+const RemoteAccessItem = "home/settings"
+
 // BarcodesItem is the name of the item that makes kiosks accept a pupil's number as a card, while its value is true.
 const BarcodesItem = "barcodes"
 

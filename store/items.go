@@ -48,6 +48,9 @@ func (r *ReadTx) ItemNames(prefix string) (names []string) {
 
 // PutItem stores an item, or deletes it if its value is empty.
 func (t *Tx) PutItem(item attendance.Item) error {
+	if item.Name == attendance.RemoteAccessItem { // It decides how far a request is trusted.
+		t.principals = nil
+	}
 	if len(item.Value) == 0 {
 		return t.delete(bucketItems, []byte(item.Name))
 	}

@@ -16,6 +16,7 @@ type Home struct {
 
 	NeedsProof  bool // a check-in needs the code shown at the gate, or a location in the school's area
 	HasGateCode bool // a screen at the gate shows codes for the user; used only with NeedsProof
+	IsPublic    bool // the server is on the internet, so the school's Wi-Fi is no proof; used only with NeedsProof
 
 	// HasAuthority reports whether the school has its own certificate authority (CA). After that CA was replaced, a
 	// phone cannot connect and shows the offline page, so that page needs to know.

@@ -17,7 +17,6 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/home"
-	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -125,25 +124,21 @@ func (a *Authenticator) readAccount(
 		if acc.user, err = find(tx); err != nil {
 			return err
 		}
-		return acc.readPassword(tx, a.Hosting, r, text)
+		return acc.readPassword(tx, text)
 	})
 	return acc, err
 }
 
 // readPassword sets the fields about the stored password and the submitted password, text. If text is refused as
 // guessable, the hash stays empty, so the attempt fails and is counted like a wrong password.
-func (acc *account) readPassword(tx *store.ReadTx, h hosting.Hosting, r *web.Request, text string) error {
+func (acc *account) readPassword(tx *store.ReadTx, text string) error {
 	own, err := people.OwnNames(tx, acc.user)
-	if err != nil {
-		return err
-	}
-	refuses, err := home.RefusesGuessable(tx, h, r.IsOutside)
 	if err != nil {
 		return err
 	}
 
 	acc.guessable = own.Guess(text)
-	acc.refused = refuses && acc.guessable
+	acc.refused = acc.exposed && acc.guessable
 	acc.temporary = tx.HasTemporaryPassword(acc.user.ID)
 	if acc.user.Active && !acc.refused {
 		acc.hash = tx.PasswordHash(acc.user.ID)

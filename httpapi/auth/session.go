@@ -108,8 +108,8 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	return c, nil
 }
 
-// checkSession returns access.ErrNoSession if the session was opened with a guessable password, and the school refuses
-// such passwords for this request; see home.CheckSession. Most sessions need no read.
+// checkSession returns access.ErrNoSession if the session was opened with a guessable password, and the request may
+// come from the internet; see home.CheckSession. Most sessions need no read.
 func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
 	if !c.MayBeGuessed() {
 		return nil

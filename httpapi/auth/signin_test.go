@@ -15,7 +15,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/schooltest"
-	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -38,7 +37,7 @@ func newSchool(s *schooltest.School, text string) school {
 	s.Must(err)
 	public, err := home.Item.Put(home.Settings{IsDirect: true})
 	s.Must(err)
-	s.Do(public, settings.GuardPasswords.Put(true), attendance.PutUser{
+	s.Do(public, attendance.PutUser{
 		Name: "Siti Aminah", Email: login, Role: attendance.Teacher, Active: new(true), PasswordHash: hash,
 	})
 

@@ -21,7 +21,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -322,7 +321,7 @@ func rights(e attendance.Event) stream.Rights {
 			return stream.Rights{Users: []uint64{d.Owner}}
 		}
 	case attendance.AuditNote:
-		return stream.Rights{Everyone: d.Subject == home.Item.Name() || d.Subject == settings.GuardPasswords.Item()}
+		return stream.Rights{Everyone: d.Subject == home.Item.Name()}
 	case attendance.SecretChange:
 		return stream.Rights{Everyone: d.Name == access.SecretName}
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion:

@@ -20,7 +20,6 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/checklist"
-	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -72,9 +71,6 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 
 		typed := typedSettings(d.Values)
 		for _, setting := range settings.All {
-			if setting.Switch == settings.GuardPasswords && tx.Hosting().IsOn() { // Always on at a hosted school.
-				continue
-			}
 			if isOnForm(tx, setting, typed) {
 				d.Settings = append(d.Settings, uiSetting(setting, present, typed))
 			}
@@ -214,30 +210,15 @@ func changedSettings(lang ui.Lang, changes []ui.Change) details {
 
 // changeSettings stores the changes. Once a switch has changed, the pages no longer suggest changing it.
 func changeSettings(r *request, key string, before, after settings.Values) error {
-	changes := before.Changes(after)
-	for _, c := range changes {
-		if err := checkSwitch(r, c.Switch, c.After.IsYes()); err != nil {
-			return err
-		}
-	}
 	if err := admin.ChangeSettings(r.Context(), r.Caller, key, before, after); err != nil {
 		return err
 	}
-	for _, c := range changes {
+	for _, c := range before.Changes(after) {
 		if err := endOffer(r, c.Switch); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// checkSwitch returns an error if the caller may not yet set a switch to on. Only the switch that refuses guessable
-// passwords has such a condition.
-func checkSwitch(r *request, s settings.Switch, on bool) error {
-	if s != settings.GuardPasswords || !on {
-		return nil
-	}
-	return home.CheckGuard(r.Context(), r.Caller)
 }
 
 // endOffer stops the pages from suggesting a switch.
@@ -255,9 +236,6 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 		answer := in.text(s.Name)
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
-		}
-		if err := checkSwitch(r, s, answer == "yes"); err != nil {
-			return nil, err
 		}
 		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
 			return nil, err
@@ -277,21 +255,14 @@ func (s *Site) readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
-	way, err := home.Read(tx.ReadTx, tx.Hosting())
-	if err != nil {
-		return err
-	}
 	canSendKeys, err := notices.CanSendKeys(tx.ReadTx, s.ItemKeys, s.Hosting)
 	if err != nil {
 		return err
 	}
 
-	hasNoEffect := map[settings.Switch]bool{
-		settings.GuardPasswords: way.Way() == home.Closed || s.Hosting.IsOn(), // It turns on when the school opens.
-		settings.GuardianKeys:   !canSendKeys,
-	}
 	for _, offered := range settings.Offered {
-		if !hasNoEffect[offered] && !offered.IsOn(tx.ReadTx) && !slices.Contains(answered, offered.Name) {
+		hasEffect := offered != settings.GuardianKeys || canSendKeys
+		if hasEffect && !offered.IsOn(tx.ReadTx) && !slices.Contains(answered, offered.Name) {
 			d.Offers = append(d.Offers, ui.Link{Name: offered.Name, Href: switchPath(offered)})
 		}
 	}

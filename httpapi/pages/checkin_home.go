@@ -67,6 +67,7 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 			return err
 		}
 		if d.NeedsProof {
+			d.IsPublic = !r.IsOutside // Without a tunnel, only a public server needs proof.
 			if d.HasGateCode, err = checkin.HasGateCode(tx); err != nil {
 				return err
 			}

@@ -27,7 +27,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/people"
-	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -119,14 +119,16 @@ func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 }
 
 // sendRefusedNames sends, one per line, the names and numbers from which a user's password must not be made. The list
-// is empty if the school accepts such guessable passwords from the internet. It is also empty for an unknown login,
-// which setHash reports.
+// is empty if the school is closed to the internet. It is also empty for an unknown login, which setHash reports.
 func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
 	var names password.Names
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		way, err := home.Stored(tx)
+		if err != nil || !h.upkeep.IsHosted && way.Way() == home.Closed {
+			return err
+		}
 		user, err := tx.Holder(attendance.ParseLogin(r.FormValue("login")))
-		// Names are refused only at a school that an operator hosts on the internet, or that has switched the check on.
-		if err != nil || !h.upkeep.IsHosted && !settings.GuardPasswords.IsOn(tx) {
+		if err != nil {
 			return err
 		}
 		names, err = people.OwnNames(tx, user)

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/node/local"
 	"github.com/hadir-school/hadir/school/schooltest"
-	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/home"
 )
 
 func TestResetNeverSetsAPasswordThatCountsAsWrong(t *testing.T) {
@@ -20,7 +20,9 @@ func TestResetNeverSetsAPasswordThatCountsAsWrong(t *testing.T) {
 
 	s.Must(local.SetPassword(t.Context(), dir, login, "SitiAminah123"))
 
-	s.Do(settings.GuardPasswords.Put(true))
+	public, err := home.Item.Put(home.Settings{IsDirect: true})
+	s.Must(err)
+	s.Do(public)
 	err = local.SetPassword(t.Context(), dir, login, "SitiAminah123")
 	if err == nil || !strings.Contains(err.Error(), "choose another one") {
 		t.Errorf("a password of her name: %v", err)

@@ -122,6 +122,9 @@ func (c *Caller) MustChangePassword() bool {
 // ThroughTunnel reports whether the request has come from the internet, rather than from the school's network.
 func (c *Caller) ThroughTunnel() bool { return c.isOutside }
 
+// Principals returns the version of the authentication data by which the caller was identified.
+func (c *Caller) Principals() *store.Principals { return c.principals }
+
 // Hosting describes the provider that hosts the school. It is zero if the school has its own servers.
 func (c *Caller) Hosting() hosting.Hosting { return c.cluster.Hosting }
 

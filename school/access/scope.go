@@ -284,11 +284,8 @@ func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 // IsInPerson reports whether the caller is a person, rather than an API client with that person's token.
 func (s *Scope) IsInPerson() bool { return s.caller.User.ID != 0 && s.caller.APIToken == 0 }
 
-// IsAtSchool reports whether the caller is a person (see IsInPerson) on the school's network. It is always false on a
-// hosted server, which cannot distinguish school from home.
-func (s *Scope) IsAtSchool() bool {
-	return s.IsInPerson() && !s.caller.isOutside && !s.Hosting().IsOn()
-}
+// ThroughTunnel reports whether the caller's request has arrived from the internet, through a tunnel.
+func (s *Scope) ThroughTunnel() bool { return s.caller.ThroughTunnel() }
 
 // Hosting describes the provider that hosts the school. It is zero if the school has its own servers.
 func (s *Scope) Hosting() hosting.Hosting { return s.caller.Hosting() }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -44,6 +45,10 @@ type Service struct {
 	Devices *activity.Devices
 	// Count is called with the status or the problem code of each submitted check-in, for metrics.
 	Count func(outcome string, replayed bool)
+
+	// private is the latest version of the authentication data at which the server was found not to be public. It saves
+	// most check-ins at school a read.
+	private atomic.Pointer[store.Principals]
 }
 
 // States of a check-in without a decision.

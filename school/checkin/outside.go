@@ -17,22 +17,23 @@ import (
 var (
 	errUnprovenPlace = problem.New(problem.CodeUnprovenPlace, "Nothing was recorded. "+
 		"Scan the gate code, send a location inside the school's area, or use the school's Wi-Fi.")
-	errUnprovenHosted = problem.New(problem.CodeUnprovenPlace,
+	errUnprovenPublic = problem.New(problem.CodeUnprovenPlace,
 		"Nothing was recorded. Scan the gate code, or send a location inside the school's area.")
 )
 
-// NeedsProof reports whether the caller's check-ins need a gate code or a location inside the school's area. A hosted
-// server cannot distinguish school from home, so it requires proof for each person's own check-in.
+// NeedsProof reports whether the caller's check-ins need a gate code or a location inside the school's area. A public
+// server, such as a hosted one, cannot distinguish school from home, so it requires proof for each person's own
+// check-in.
 func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
-	// A tunnel carries the requests from the internet to a server that stands in the school.
-	if !c.ThroughTunnel() {
-		return c.Hosting().IsOn() && c.HasSession(), nil
-	}
 	way, err := home.Read(tx, c.Hosting())
 	if err != nil {
 		return false, err
 	}
-	return !way.AdmitsRemoteCheckIns(), nil
+	// A tunnel carries the requests from the internet to a server that stands in the school.
+	if c.ThroughTunnel() {
+		return !way.AdmitsRemoteCheckIns(), nil
+	}
+	return way.IsDirect && c.HasSession(), nil
 }
 
 // checkPlace returns a problem if a new check-in lacks the proof that the school requires. It needs no quorum.
@@ -40,12 +41,12 @@ func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 // A retry needs no proof. For example, a check-in with a gate code is accepted at 06:50, but the response is lost. When
 // the phone retries at 06:53, the code has expired, and the phone still gets the first decision.
 func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string, b attendance.CheckIn) error {
-	// On the school's own server, only a check-in from the internet can lack proof. On a hosted server, any check-in
-	// that users make for themselves can.
+	// Through a tunnel, every check-in can lack proof. Otherwise only a person's own can, and only at a public server.
 	evidence, refusal := evidenceOf(c.Principal(), b), errUnprovenPlace
 	isUnproven := evidence.IsRemote()
-	if c.Hosting().IsOn() {
-		isUnproven, refusal = evidence.IsBare(b.UserID), errUnprovenHosted
+	if !c.ThroughTunnel() {
+		refusal = errUnprovenPublic
+		isUnproven = c.HasSession() && evidence.IsBare(b.UserID) && svc.private.Load() != c.Principals()
 	}
 	if !isUnproven {
 		return nil
@@ -54,6 +55,9 @@ func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string
 	var needsProof bool
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		needsProof, err = NeedsProof(s.ReadTx, c)
+		if err == nil && !needsProof && !c.ThroughTunnel() {
+			svc.private.Store(s.Principals())
+		}
 		return err
 	})
 	if err != nil || !needsProof {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -194,7 +195,11 @@ func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attenda
 	if err != nil {
 		return err
 	}
-	save := attendance.Save{UserID: s.Viewer.ID, Of: of, At: at, AtSchool: s.IsAtSchool()}
+	mayBeAway, err := home.MayBeStranger(s.ReadTx, s.Hosting(), s.ThroughTunnel())
+	if err != nil {
+		return err
+	}
+	save := attendance.Save{UserID: s.Viewer.ID, Of: of, At: at, AtSchool: !mayBeAway}
 	o, ok := f.AtWork(save, s.Now())
 	if !ok {
 		return nil

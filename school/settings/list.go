@@ -20,7 +20,6 @@ var All = []Setting{
 	CheckOut.row(),
 	StaffAttendance.row(),
 	WiderRights.row(),
-	GuardPasswords.row(),
 	GuardianKeys.row(),
 	Photos.row(),
 	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
@@ -45,7 +44,7 @@ var All = []Setting{
 }
 
 // Offered contains the switches that are on in a new school. An existing school is asked whether it wants them.
-var Offered = []Switch{WiderRights, GuardPasswords, GuardianKeys}
+var Offered = []Switch{WiderRights, GuardianKeys}
 
 // Setting describes one school-wide setting. [All] lists them.
 type Setting struct {

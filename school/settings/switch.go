@@ -23,10 +23,6 @@ var (
 	// it.
 	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
 
-	// GuardPasswords refuses a sign-in from the internet if the password consists of the person's or the school's
-	// names, and so is easy to guess. It is turned on when a school enables remote access.
-	GuardPasswords = Switch{Name: "guard_passwords", item: "guard-passwords"}
-
 	// GuardianKeys lets a pupil's guardians request their sign-in link by message, so that they need no printed slip
 	// from the school. A new school starts with it.
 	GuardianKeys = Switch{Name: "guardian_keys", item: "guardian-keys"}

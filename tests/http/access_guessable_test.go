@@ -6,19 +6,16 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/home"
 )
 
 const (
-	teacherNIP   = "198503122010012015"
-	soundPhrase  = "guru suka kopi tubruk"
-	guardAddress = "/admin/params/guard-passwords"
+	teacherNIP  = "198503122010012015"
+	soundPhrase = "guru suka kopi tubruk"
 )
 
 var publicServer = home.Settings{IsDirect: true}
@@ -44,7 +41,9 @@ func newWorldWithNIP(t *testing.T) *world {
 
 // uncheckedToken returns a session as release 0.4.0 has issued it.
 func (w *world) uncheckedToken(user uint64) string {
-	return signToken(bytes.Repeat([]byte{7}, 32), user, 0, 0, w.clock.Now().Add(time.Hour))
+	now := attendance.MillisOf(w.clock.Now())
+	claims := access.Claims{User: user, Issued: now, Expires: now + attendance.HourMillis}
+	return claims.Sign(bytes.Repeat([]byte{7}, 32))
 }
 
 func TestPagesRefuseAPasswordOfOwnNames(t *testing.T) {
@@ -72,20 +71,18 @@ func TestOwnerOfAGuessablePasswordIsAskedToChangeIt(t *testing.T) {
 	t.Parallel()
 	w := newWorldWithNIP(t)
 	w.storePassword(teacherID, teacherNIP)
-	out := w.outside(forMembers) // The school has not turned on GuardPasswords.
 
-	signedIn := out.signIn(teacherNIP, teacherNIP)
-	out.wantPage(signedIn, http.StatusOK, `"must_change_password":true`)
+	signedIn := w.signIn(teacherNIP, teacherNIP)
+	w.wantPage(signedIn, http.StatusOK, `"must_change_password":true`)
 	w.token[teacherID] = fmt.Sprint(signedIn.doc["token"])
-	for _, at := range []*world{w, out} {
-		if to := at.get(teacherID, "/dashboard").Header.Get("Location"); to != "/account" {
-			t.Errorf("the dashboard leads to %q", to)
-		}
-		at.wantPage(at.get(teacherID, "/account?lang=en"), http.StatusOK, "Others can guess it")
+	if to := w.get(teacherID, "/dashboard").Header.Get("Location"); to != "/account" {
+		t.Errorf("the dashboard leads to %q", to)
 	}
+	w.wantPage(w.get(teacherID, "/account?lang=en"), http.StatusOK, "Others can guess it")
 
-	changed := out.postForm(teacherID, "/account/password", passwordForm(teacherNIP, soundPhrase, soundPhrase))
-	w.token[teacherID] = changed.Cookies()[0].Value
+	changed := w.postForm(teacherID, "/account/password", passwordForm(teacherNIP, soundPhrase, soundPhrase))
+	out := w.outside(forMembers)
+	out.token[teacherID] = changed.Cookies()[0].Value
 	wantAbsent(t, out.wantPage(out.get(teacherID, "/api/v1/session"), http.StatusOK), "must_change_password")
 }
 
@@ -97,22 +94,24 @@ func TestGuessablePasswordCountsAsWrongFromTheInternet(t *testing.T) {
 			w := newWorldWithNIP(t)
 			w.clock.Freeze()
 			w.storePassword(teacherID, teacherNIP)
+			w.token[teacherID] = fmt.Sprint(w.signIn(teacherNIP, teacherNIP).doc["token"])
+			unchecked, checked := w.uncheckedToken(budiID), w.tokenOf(aniID)
+			stream := w.subscribe(teacherID, "")
+			stream.next("hello")
+
 			out := w.outside(way)
 			if way.IsDirect {
 				out = w
+				if code := stream.closeCode(); code != 4003 {
+					t.Errorf("close code %d", code)
+				}
 			}
-			w.token[teacherID] = fmt.Sprint(out.signIn(teacherNIP, teacherNIP).doc["token"])
-			unchecked, checked := w.uncheckedToken(budiID), w.tokenOf(aniID)
-			stream := out.subscribe(teacherID, "")
-			stream.next("hello")
-
-			w.want(w.postForm(adminID, guardAddress, "guard_passwords=yes"), http.StatusSeeOther, "")
 			wrong, right := out.signIn(teacherNIP, "salah"), out.signIn(teacherNIP, teacherNIP)
 			if right.StatusCode != wrong.StatusCode || right.at("detail") != wrong.at("detail") {
 				t.Errorf("the right password: %s", right.body)
 			}
-			page := out.postForm(0, "/sign-in", "login="+teacherNIP+"&password="+teacherNIP)
-			out.wantPage(page, http.StatusUnauthorized)
+			page := out.postForm(0, "/sign-in?lang=en", "login="+teacherNIP+"&password="+teacherNIP)
+			out.wantPage(page, http.StatusUnauthorized, "easy to guess")
 			if more := out.guesses(20, teacherNIP); more != 7 {
 				t.Errorf("%d more passwords were checked, want 7", more)
 			}
@@ -120,11 +119,8 @@ func TestGuessablePasswordCountsAsWrongFromTheInternet(t *testing.T) {
 			if out.isValid(w.token[teacherID]) || out.isValid(unchecked) || !out.isValid(checked) {
 				t.Error("only the session of a sound password must stay valid")
 			}
-			if code := stream.closeCode(); code != 4003 {
-				t.Errorf("close code %d", code)
-			}
 			if way.IsOpen && (!w.isValid(unchecked) || w.signIn(teacherNIP, teacherNIP).StatusCode != http.StatusOK) {
-				t.Error("the guard has an effect at school")
+				t.Error("a guessable password is refused at school")
 			}
 
 			w.storePassword(teacherID, soundPhrase)
@@ -133,30 +129,15 @@ func TestGuessablePasswordCountsAsWrongFromTheInternet(t *testing.T) {
 	}
 }
 
-func TestOpenSchoolIsWarnedAndAnOpeningOneIsGuarded(t *testing.T) {
+// Release 0.8.0 had a switch that allowed guessable passwords from the internet.
+func TestFormerPasswordSwitchStaysInTheActivityLog(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct {
-		before            home.Settings
-		choice            string
-		isWarned, turnsOn bool
-	}{
-		{home.Settings{}, "way=closed", false, false},
-		{home.Settings{}, "way=tunnel", false, true},
-		{home.Settings{}, "way=direct", false, true},
-		{forGuardians, "way=tunnel", true, false},
-		{forGuardians, "way=tunnel&members=on", true, true},
-		{forMembers, "way=tunnel&members=on", true, false},
-		{publicServer, "way=direct", true, false},
-	} {
-		s := school{newWorld(t)}
-		s.setHome(tc.before)
-		isWarned := strings.Contains(s.page(adminID, "/admin"), guardAddress)
-		s.form(adminID, "/admin/home", tc.choice, http.StatusSeeOther)
-		isOn := s.switches()["guard_passwords"]
-		if isWarned != tc.isWarned || isOn != tc.turnsOn {
-			t.Errorf("%+v: warned %t, on %t", tc, isWarned, isOn)
-		}
-	}
+	w := newWorld(t)
+	w.node.setUp(t, attendance.PutItem{Name: "guard-passwords", Value: []byte("true")})
+
+	const label = "Refuse guessable passwords"
+	w.wantPage(w.get(adminID, "/admin/audit?lang=en"), http.StatusOK, label)
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/params?lang=en"), http.StatusOK), label)
 }
 
 func TestAdministratorOfAPublicServerCannotLockHerselfOut(t *testing.T) {
@@ -165,14 +146,12 @@ func TestAdministratorOfAPublicServerCannotLockHerselfOut(t *testing.T) {
 	w.token[adminID] = w.uncheckedToken(adminID)
 	const warning = "this could lock you out"
 	w.wantPage(w.postForm(adminID, "/admin/home?lang=en", "way=direct"), http.StatusConflict, warning)
-	w.setHome(publicServer)
-	w.wantPage(w.postForm(adminID, guardAddress+"?lang=en", "guard_passwords=yes"), http.StatusConflict, warning)
 
 	delete(w.token, adminID)
-	w.want(w.postForm(adminID, guardAddress, "guard_passwords=yes"), http.StatusSeeOther, "")
+	w.want(w.postForm(adminID, "/admin/home", "way=direct"), http.StatusSeeOther, "")
 	change := `{"current_password":"` + testPassword + `","password":"admin@sekolah.test"}`
 	w.want(w.do(adminID, "POST", "/api/v1/users/1/password", change), http.StatusBadRequest, "")
 
-	w.node.setUp(t, settings.GuardPasswords.Put(false))
+	w.setHome(home.Settings{})
 	w.wantPage(w.do(adminID, "POST", "/api/v1/users/1/password", change), http.StatusOK, `"must_change_password":true`)
 }

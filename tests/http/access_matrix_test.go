@@ -290,7 +290,6 @@ var probes = map[string]probe{
 	"POST /admin/checklist":              button("", "aside=cards"),
 	"POST /admin/not-taken":              button("", "school=yes&first=2026-11-20&last=2026-11-20"),
 	"POST /admin/checklist/gate":         button("", "gate=no"),
-	"POST /admin/params/guard-passwords": button("", "guard_passwords=no"),
 	"POST /admin/params/guardian-keys":   button("", "guardian_keys=no"),
 	"POST /admin/params/wider-rights":    button("", "wider_rights=no"),
 	"POST /admin/checklist/staff":        button("", "staff_attendance=no"),

@@ -9,7 +9,6 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
@@ -72,7 +71,6 @@ func TestSchoolThatWasOpenIsAskedAboutCheckIns(t *testing.T) {
 	s.form(adminID, fromHomePath, "way=closed&members=on&check_ins=anywhere", http.StatusSeeOther)
 	wantParts(t, s.page(adminID, fromHomePath), `value="at_school" checked`)
 	s.form(adminID, fromHomePath, "way=tunnel&members=on", http.StatusSeeOther)
-	s.node.setUp(t, settings.GuardPasswords.Put(false)) // It refuses the test's sessions, which have had no sign-in.
 	s.want(out.send(citraID, "POST /checkins", arrive), http.StatusForbidden, "unproven_place")
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -381,10 +382,15 @@ func (n *fakeNode) replaceState(t testing.TB) {
 	}
 }
 
-// signToken returns the token of a session.
+// signToken returns the token of a session that was opened with a sound password.
 func signToken(secret []byte, user, epoch, global uint64, until time.Time) string {
+	id, err := access.NewSessionID(bytes.NewReader(binary.LittleEndian.AppendUint64(nil, user)), access.Marks{})
+	if err != nil {
+		panic(err)
+	}
 	issued, expires := attendance.MillisOf(until.Add(-time.Hour)), attendance.MillisOf(until)
-	return access.Claims{User: user, Epoch: epoch, Global: global, Issued: issued, Expires: expires}.Sign(secret)
+	claims := access.Claims{User: user, ID: id, Epoch: epoch, Global: global, Issued: issued, Expires: expires}
+	return claims.Sign(secret)
 }
 
 // newWorld returns a world. Options change the configuration.

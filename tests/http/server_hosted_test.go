@@ -26,6 +26,7 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
@@ -334,7 +335,29 @@ func TestHostedSchoolIsPublicAtItsURL(t *testing.T) {
 
 func TestHostedCheckInNeedsProof(t *testing.T) {
 	t.Parallel()
-	s := school{newSchool(t).hosted(smp1)}
+	wantProofOfOwnCheckIns(t, school{newSchool(t).hosted(smp1)})
+}
+
+func TestCheckInAtAPublicServerNeedsProof(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setHome(publicServer)
+	wantProofOfOwnCheckIns(t, s)
+}
+
+func TestProofIsNeededAsSoonAsTheServerIsPublic(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(aniID, "POST /checkins", arrive)
+	s.setHome(publicServer)
+	s.want(s.send(budiID, "POST /checkins", arrive), http.StatusForbidden, "unproven_place")
+	s.setHome(home.Settings{})
+	s.must(budiID, "POST /checkins", arrive)
+}
+
+// wantProofOfOwnCheckIns checks the rules of a server that cannot distinguish school from home.
+func wantProofOfOwnCheckIns(t *testing.T, s school) {
+	t.Helper()
 	s.setClock(monday, "09:50")
 	s.wantWords(aniID, "/check-in", "You can check in only at school. Ask the admin")
 	s.must(adminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)

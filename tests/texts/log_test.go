@@ -15,7 +15,8 @@ import (
 // ofLog returns the keys of the activity log. A new type of event, kind of fact, action or item needs a text.
 func ofLog(s *source) map[string]values {
 	const log = "school/acts"
-	var types, kinds, items values
+	var types, kinds values
+	items := values{"guard_passwords"} // a former switch, which stored events still name
 	for _, t := range attendance.EventTypes() {
 		types = append(types, t.String())
 	}

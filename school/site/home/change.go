@@ -38,8 +38,9 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 		return invalid.New("check_ins", invalid.Unknown)
 	}
 
-	if err := guardPasswords(ctx, c, way, choice.AdmitsMembers); err != nil {
-		return err
+	// At a public server, every request counts as from the internet, including those of the caller.
+	if way == Direct && c.MayBeGuessed() {
+		return ErrOwnPassword
 	}
 	return Item.Update(ctx, items.For(c), func(s *Settings) error {
 		*s = s.with(choice)

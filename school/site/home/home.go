@@ -9,13 +9,14 @@
 package home
 
 import (
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
 
 // Item stores the settings. If it does not exist, remote access is closed.
-var Item = items.Plain[Settings]("home/settings")
+var Item = items.Plain[Settings](attendance.RemoteAccessItem)
 
 // Settings configure remote access. An administrator sets them on the From home page.
 type Settings struct {
@@ -100,7 +101,7 @@ func (s Settings) Origin() string {
 
 // MembersOrigin returns the address at which teachers and pupils reach the school from home, or "".
 func (s Settings) MembersOrigin() string {
-	if !s.takesPasswords() {
+	if !s.IsDirect && !s.IsOpenToMembers() {
 		return ""
 	}
 	return s.Origin()
