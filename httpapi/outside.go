@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/selfcheck"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
@@ -44,6 +45,9 @@ func (a *API) handleOutside(r *auth.Request) error {
 		}
 		if r.IsForwardedPlain() && r.Home.Address != "" {
 			return redirectToPublic(r)
+		}
+		if r.IsForwardedPlain() && r.HTTP.URL.Path != selfcheck.Path { // There is no address to redirect to yet.
+			return auth.ErrSchoolOnly
 		}
 		if r.Secure() {
 			r.Header().Set("Strict-Transport-Security", strictTransport)

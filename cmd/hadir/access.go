@@ -60,7 +60,11 @@ func (a *access) client(ctx context.Context, url string) (api.Client, error) {
 
 // signIn signs a client in, by default as the administrator of hadir demo.
 func (a *access) signIn(ctx context.Context, c api.Client) (api.Client, error) {
-	var err error
+	err := c.CheckEncryption(ctx)
+	if err != nil {
+		return c, err
+	}
+
 	switch {
 	case a.TokenFile != "":
 		if c.Token, err = textfile.ReadValue(a.TokenFile); err != nil {

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/hadir-school/hadir/node/certs/https"
@@ -18,11 +19,52 @@ import (
 )
 
 // A node gets HTTPS in one of three ways: from the files of --tls-cert, from a proxy in front of it, or by making its
-// own certificates. The last is the default on a school's own PC, which was configured through the setup pages (see
-// isPC). This file selects the way, and connects the node to package https, which makes those certificates.
+// own certificates. Only a node on the loopback address does without. This file selects the way, and connects the node
+// to package https, which makes those certificates.
 
-// speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
-func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.isPC() }
+// speaksHTTPS reports whether the node has a certificate: from a file, or its own.
+func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.makesCertificates() }
+
+// makesCertificates reports whether the node issues its own certificates. A school's own PC (see isPC) does so unless
+// it has a file. A node that runs by flags does so if passwords would otherwise cross a network in plain HTTP: other
+// machines can reach it, and it has neither a file nor a trusted proxy.
+func (o *Options) makesCertificates() bool {
+	isUnprotected := len(o.TrustedProxies) == 0 && !isLoopback(o.HTTPAddr)
+	return o.TLSCert == "" && (o.isPC() || isUnprotected)
+}
+
+// sharesPort reports whether the node serves HTTPS and plain HTTP on one port. Other nodes serve only one of them.
+func (o *Options) sharesPort() bool { return o.isPC() || o.makesCertificates() }
+
+// choices returns the stored choices, which are empty for a node that runs by flags alone.
+func (o *Options) choices() *choices.Choices { return cmp.Or(o.Chosen, &choices.Choices{}) }
+
+// isOwnPort reports whether a URL names the port of --http-addr, and so leads to this node without a proxy.
+func (o *Options) isOwnPort(u *url.URL) bool {
+	port, err := net.LookupPort("tcp", cmp.Or(u.Port(), u.Scheme))
+	return err == nil && strings.HasSuffix(o.HTTPAddr, ":"+strconv.Itoa(port))
+}
+
+// publicURL returns the URL at which people reach this node, whose machine announces itself as host.
+func (n *running) publicURL(host string) string {
+	given, bound := n.HTTPAdvertise, n.listener.Addr().String()
+	if !n.makesCertificates() {
+		return httpURL(given, bound, host, n.speaksHTTPS())
+	}
+
+	// The node would only redirect a URL with plain HTTP.
+	if u, err := url.Parse(given); err == nil && u.Scheme == "http" && n.isOwnPort(u) {
+		u.Scheme, u.Host = "https", net.JoinHostPort(u.Hostname(), strconv.Itoa(n.boundAddr().Port))
+		given = u.String()
+	}
+	// The school's CA cannot sign a bare host name, so the URL names an address.
+	if addr, err := n.choices().Advertise(bound); err == nil {
+		bound = addr
+	} else {
+		n.log.Debug("cannot read the address of this machine", "error", err)
+	}
+	return httpURL(given, bound, host, true)
+}
 
 // front describes the proxies in front of the node. A school that hadir host runs always has a proxy. Otherwise, front
 // sets Origin to the advertised URL if a proxy terminates TLS for the school. That is assumed if trusted proxies are
@@ -40,9 +82,8 @@ func (p *settings) front() setup.Front {
 		return f
 	}
 
-	isOwnPort := strings.HasSuffix(p.HTTPAddr, ":"+cmp.Or(u.Port(), "443"))
 	isOneOfMany := p.Chosen == nil && len(p.Join) > 0
-	if len(p.proxies) > 0 && !isOwnPort && !isOneOfMany {
+	if len(p.proxies) > 0 && !p.isOwnPort(u) && !isOneOfMany {
 		f.Origin = "https://" + u.Host
 	}
 	return f
@@ -56,7 +97,7 @@ func (n *running) open(addr string) (net.Listener, error) {
 	}
 
 	// The port in ":0" is a placeholder. Only the IP address of the result is used.
-	ownAddr, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
+	ownAddr, err := n.choices().Advertise(":0")
 	if err != nil {
 		n.log.Debug("cannot read the address of this machine", "error", err)
 		return net.Listen("tcp", addr)
@@ -75,7 +116,7 @@ func (n *running) newAddress() (s domain.Service, err error) {
 			leaf := n.cert.Load().Leaf
 			return domain.Served{File: domain.Validity{From: leaf.NotBefore, Until: leaf.NotAfter}, Proxy: proxy}
 		}
-	} else if n.isPC() {
+	} else if n.makesCertificates() {
 		n.certs, err = https.New(https.Config{
 			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
 			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso, Proxy: proxy,
@@ -95,13 +136,15 @@ func (n *running) boundAddr() *net.TCPAddr {
 	return addr
 }
 
-// redirect sends plain HTTP to HTTPS, on a node that was set up.
+// redirect sends plain HTTP to HTTPS, on a node that serves both. A node that runs by flags stays plain for the
+// programs on its own machine, which have no stored choices from which to learn its CA.
 func (n *running) redirect(next http.Handler) http.Handler {
-	if !n.isPC() {
+	if !n.sharesPort() {
 		return next
 	}
 	return https.Redirect{
 		Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Proxy: n.front().Origin, Manager: n.certs,
+		ServesLoopback: !n.isPC(),
 	}
 }
 
@@ -131,7 +174,7 @@ func (n *running) serveAlso(l net.Listener) {
 
 // ownHosts returns the names and addresses of this machine, the preferred one first. It implements https.Config.Hosts.
 func (n *running) ownHosts() ([]string, error) {
-	addr, err := n.Chosen.Advertise(n.HTTPAddr)
+	addr, err := n.choices().Advertise(n.HTTPAddr)
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +187,7 @@ func (n *running) ownHosts() ([]string, error) {
 		return nil, err
 	}
 	name, _, _ := strings.Cut(hostname, ".")
-	all := []string{hostOf(n.HTTPAdvertise), hostOf("//" + addr), name + ".local", n.Chosen.Host}
+	all := []string{hostOf(n.HTTPAdvertise), hostOf("//" + addr), name + ".local", n.choices().Host}
 	return slices.DeleteFunc(append(all, others...), func(host string) bool { return host == "" }), nil
 }
 

@@ -9,10 +9,10 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// A school's PC often gets its IP address by DHCP, so the address may change while the node runs. A node that was set
-// up in a browser watches for that, and announces its new address to the cluster.
+// A school's PC often gets its IP address by DHCP, so the address may change while the node runs. A node that
+// announces an IP address of its own choice watches for that, and announces its new address to the cluster.
 
-// hostPoll is how often a node that was set up reads the addresses of its machine.
+// hostPoll is how often such a node reads the addresses of its machine.
 const hostPoll = 2 * time.Second
 
 // addresses returns the addresses that the node announces if its machine is reached at host. The --*-advertise flags
@@ -21,14 +21,14 @@ func (n *running) addresses(host string) cluster.Addresses {
 	return cluster.Addresses{
 		Peer:   advertised(n.PeerAdvertise, n.PeerAddr, host),
 		Gossip: advertised(n.GossipAdvertise, n.GossipAddr, host),
-		HTTP:   httpURL(n.HTTPAdvertise, n.listener.Addr().String(), host, n.speaksHTTPS()),
+		HTTP:   n.publicURL(host),
 	}
 }
 
 // followHost announces each change of the machine's IP address, until the shutdown. It does not store the new address,
 // so a machine with two networks returns to the address from its setup as soon as that is available again.
 func (n *running) followHost() {
-	if !n.isPC() {
+	if !n.isPC() && !n.makesCertificates() {
 		return
 	}
 	poll := time.NewTicker(hostPoll)

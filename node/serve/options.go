@@ -68,7 +68,7 @@ type Options struct {
 	AdminPasswordFile string        `help:"File with the password of the first administrator." placeholder:"FILE"`
 	TLSCert           string        `name:"tls-cert" help:"Certificate file for HTTPS (PEM). SIGHUP reads it and its key again." placeholder:"FILE"`
 	TLSKey            string        `name:"tls-key" help:"Key file of the certificate (PEM)." placeholder:"FILE"`
-	TrustedProxies    []string      `help:"Networks of proxies whose X-Forwarded-For header is trusted, separated by commas." placeholder:"CIDR"`
+	TrustedProxies    []string      `help:"Networks of proxies that provide HTTPS, and whose X-Forwarded headers are trusted, separated by commas." placeholder:"CIDR"`
 	MetricsAllow      []string      `help:"Networks that read /metrics without the token of an administrator, separated by commas. Requests through a proxy always need one." default:"127.0.0.0/8,::1"`
 	StreamPerPerson   uint16        `help:"Maximum number of stream connections of one person to this node." default:"5"`
 	StreamClients     uint16        `help:"Maximum number of stream connections to this node." default:"5000"`

@@ -152,7 +152,7 @@ type running struct {
 	cache      *cache.Cache // nil without Redis
 	exporter   *export.Exporter
 	api        *httpapi.API
-	certs      *https.Manager // nil unless the node was set up, and has no --tls-cert
+	certs      *https.Manager // nil unless the node makes its own certificates
 	server     *http.Server
 	starting   *setup.Starting // the handler of server
 	machines   *http.Server    // for attendance machines; nil without --machine-addr
@@ -251,7 +251,6 @@ func (n *running) start(ctx context.Context) error {
 	}
 	n.log.Info("node is up", "url", at.HTTP, "data", n.DataDir, "version", n.proc.Version)
 	warnOfMissingScripts(n.log)
-	n.warnOfPlainHTTP(n.listener.Addr().String())
 	go n.followHost()
 	if n.Hosted == "" {
 		go n.outside.follow(ctx, n.stopping)

@@ -2,9 +2,7 @@ package serve
 
 import (
 	"context"
-	"crypto/tls"
 	"fmt"
-	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -104,21 +102,5 @@ func TestChangedFirstStartFlagsAreLogged(t *testing.T) {
 				t.Error("the log contains a password")
 			}
 		})
-	}
-}
-
-func TestPlainHTTPBeyondLoopbackIsLogged(t *testing.T) {
-	t.Parallel()
-	for _, tc := range []struct {
-		bound string
-		tls   *tls.Config
-		want  int
-	}{{"[::]:80", nil, 1}, {"192.0.2.1:80", nil, 1}, {"127.0.0.1:80", nil, 0}, {"[::]:443", &tls.Config{}, 0}} {
-		var out strings.Builder
-		n := &running{settings: &settings{tls: tc.tls}, log: slog.New(slog.NewTextHandler(&out, nil))}
-		n.warnOfPlainHTTP(tc.bound)
-		if got := strings.Count(out.String(), "--tls-cert"); got != tc.want {
-			t.Errorf("%s: %d warnings, want %d", tc.bound, got, tc.want)
-		}
 	}
 }

@@ -19,9 +19,7 @@ func (n *running) servePages() {
 	n.starting = setup.NewStarting(n.log, n.hosting())
 	n.server = httpapi.NewServer(n.starting, n.log)
 	l := n.listener
-	// A school's own PC, which was configured through the setup, serves HTTP and HTTPS on one port. Other nodes serve
-	// only one of them.
-	if !n.isPC() {
+	if !n.sharesPort() {
 		n.server.TLSConfig = n.tls
 	} else {
 		if n.TLSCert == "" {
@@ -32,7 +30,7 @@ func (n *running) servePages() {
 	go n.serve("HTTP server", n.server, l)
 }
 
-// ownCertificate implements tls.Config.GetCertificate for a node that was configured through the setup. The CA and the
+// ownCertificate implements tls.Config.GetCertificate for a node that makes its own certificates. The CA and the
 // domain's certificate are in the replicated state. During startup, a client that would reject the certificate on disk
 // therefore waits until they are loaded.
 func (n *running) ownCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {

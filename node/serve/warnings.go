@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/store"
@@ -89,14 +88,6 @@ func (n *running) compareAdmin(user attendance.User, hash string) {
 	// An error means that the user has no usable password, which differs, too.
 	if same, err := password.Verify(hash, n.password); err != nil || !same {
 		n.log.Warn("--admin-password-file applies only to a new cluster: set the password with hadir user passwd --local, or delete the file")
-	}
-}
-
-// warnOfPlainHTTP logs that other machines can connect to the bound address without TLS.
-func (n *running) warnOfPlainHTTP(bound string) {
-	if n.tls == nil && !isLoopback(bound) && !setup.IsSocket(n.HTTPAddr) {
-		n.log.Warn("serving plain HTTP, which shows passwords to the network: "+
-			"set --tls-cert and --tls-key, or let only a proxy with TLS reach this address", "addr", bound)
 	}
 }
 

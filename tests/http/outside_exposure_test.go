@@ -105,6 +105,16 @@ func TestOnlyTheOutsideListenerRedirectsPlainHTTP(t *testing.T) {
 	}
 }
 
+func TestOutsideListenerWithoutAnAddressRefusesPlainHTTP(t *testing.T) {
+	t.Parallel()
+	out := newWorld(t).outside(home.Settings{IsOpen: true, AdmitsMembers: true})
+	const proto = "X-Forwarded-Proto"
+
+	out.want(out.signIn(emails[aniID], testPassword, proto, "http"), http.StatusForbidden, "school_only")
+	out.wantPage(out.do(0, "GET", "/", "", proto, "http"), http.StatusForbidden)
+	out.want(out.signIn(emails[aniID], testPassword, proto, "https"), http.StatusOK, "")
+}
+
 func TestStreamHidesTheServersOutside(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -142,7 +142,7 @@ func TestThreeMachinesServeHTTPSAndRenewTheirCertificate(t *testing.T) {
 		t.Cleanup(func() {
 			log := m.run("cat /run/hadir.log; tail /var/log/nginx/error.log")
 			checkRaces(t, log)
-			if t.Failed() || strings.Contains(log, "plain HTTP") || strings.Contains(log, "applies only") {
+			if t.Failed() || strings.Contains(log, "applies only") {
 				t.Errorf("log of node-%d:\n%s", i+1, log)
 			}
 		})

@@ -28,12 +28,15 @@ func call(program string, args ...string) error {
 	return nil
 }
 
+// networkClient is the address of the test itself in the network of newNetwork.
+const networkClient = "10.231.0.254"
+
 // newNetwork builds a network in the namespace of isolate, which also ends it.
 func newNetwork(t *testing.T, nodes int) *network {
 	t.Helper()
 	const bridge, subnet = "lan", "10.231.0"
 	must(t, ip("link", "add", bridge, "up", "type", "bridge"))
-	must(t, ip("addr", "add", subnet+".254/24", "dev", bridge))
+	must(t, ip("addr", "add", networkClient+"/24", "dev", bridge))
 	must(t, call("mount", "--mkdir", "-t", "tmpfs", "none", "/run/netns"))
 
 	n := &network{}
@@ -83,6 +86,7 @@ func TestIsolatedLeaderIsReplaced(t *testing.T) {
 	net := newNetwork(t, 3)
 	c := newCluster(t, harness.Options{
 		Students: 150, Hosts: net.hosts, Wrap: func(node int) []string { return []string{"ip", "netns", "exec", net.names[node]} },
+		Args: []string{"--trusted-proxies", networkClient}, // The nodes then serve plain HTTP.
 	})
 	must(t, c.Up(within(t, 40*time.Second)))
 	var ops []*load.Op
@@ -128,7 +132,4 @@ func TestIsolatedLeaderIsReplaced(t *testing.T) {
 		must(t, c.Healthy(within(t, 40*time.Second)))
 	}
 	check(t, c, ops)
-	if got := strings.Count(c.Log(), "serving plain HTTP"); got != len(c.Nodes) {
-		t.Errorf("%d warnings about plain HTTP, want one from each node", got)
-	}
 }

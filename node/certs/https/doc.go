@@ -1,5 +1,4 @@
-// Package https manages the TLS certificates of a node that was configured through the setup pages, and redirects
-// HTTP to HTTPS.
+// Package https manages the TLS certificates of a node that has no certificate file, and redirects HTTP to HTTPS.
 //
 // # The school's certificate authority
 //

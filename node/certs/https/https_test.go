@@ -366,7 +366,6 @@ func TestPlainRequestsAreRedirected(t *testing.T) {
 		{443, "GET", "http://pc.local/certificate/hadir.crt", "", ""},
 		{443, "GET", "http://pc.local/readyz", "", ""},
 		{443, "GET", "http://pc.local/", "10.0.0.9:1", ""},
-		{443, "GET", "http://pc.local/", "10.0.0.8:1", "https://pc.local/"},
 	} {
 		r, w := httptest.NewRequest(tt.method, tt.url, nil), httptest.NewRecorder()
 		if tt.proxy != "" {

@@ -1,8 +1,10 @@
 package https
 
 import (
+	"fmt"
 	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"slices"
 	"strconv"
@@ -21,13 +23,16 @@ type Redirect struct {
 	Proxies web.Proxies // proxies whose X-Forwarded-Proto header is trusted
 	Proxy   string      // the URL of a reverse proxy in front of the node; see [domain.Served]
 	Manager *Manager    // nil with --tls-cert
+	// ServesLoopback passes plain requests from this machine to Next, too. They cross no network.
+	ServesLoopback bool
 }
 
-// plainPaths are also served without TLS: the pages that a phone needs to install the CA certificate, and the probes.
-// They neither accept nor return secrets. A path that ends with a slash is a prefix.
+// plainPaths are also served without TLS: the pages that a phone needs to install the CA certificate, the probes, and
+// the metrics. They neither need nor return secrets. A path that ends with a slash is a prefix.
 var plainPaths = []string{
-	"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", "/health", "/healthz", "/readyz",
-	selfcheck.Path,
+	"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", selfcheck.Path,
+	"/health", "/healthz", "/readyz", "/metrics", web.Prefix + "/healthz", web.Prefix + "/readyz",
+	web.Prefix + "/metrics",
 }
 
 // isPlain reports whether a request may be served without TLS: it is a GET or HEAD for one of the plainPaths.
@@ -38,15 +43,32 @@ func isPlain(r *http.Request) bool {
 	})
 }
 
+// hasCredential reports whether an API client has sent a token or a password.
+func hasCredential(r *http.Request) bool {
+	signsIn := r.Method == http.MethodPost && r.URL.Path == web.Prefix+"/session"
+	return signsIn || r.Header.Get("Authorization") != ""
+}
+
+// peerOf returns the address at the other end of a request's connection, or an invalid address if there is none.
+func peerOf(r *http.Request) netip.Addr { return web.Proxies(nil).Client(r) }
+
 // ServeHTTP implements http.Handler.
 func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case h.Manager != nil && strings.HasPrefix(r.URL.Path, acme.ChallengePath):
 		h.Manager.answer(w, r)
-	case r.TLS != nil || isPlain(r) || h.Proxies.ForwardsTLS(r):
+	case r.TLS != nil, h.Proxies.ForwardsTLS(r), h.ServesLoopback && peerOf(r).IsLoopback():
 		h.Next.ServeHTTP(w, r)
+	case isPlain(r) && !hasCredential(r):
+		h.Next.ServeHTTP(w, r)
+	case r.Header.Get("X-Forwarded-Proto") == "https": // A redirect would lead through the same proxy again.
+		text := fmt.Sprintf("this server does not trust its proxy: add %s to --trusted-proxies", peerOf(r))
+		http.Error(w, text, http.StatusBadGateway)
 	case r.Host == "":
 		http.Error(w, "this server speaks HTTPS", http.StatusBadRequest)
+	case hasCredential(r): // A client that follows a redirect would work, and show its secret in each request.
+		text := "this server accepts no password or token in plain HTTP: use https://" + h.secureHost(r)
+		http.Error(w, text, http.StatusBadRequest)
 	default:
 		to := url.URL{Scheme: "https", Host: h.secureHost(r), Path: r.URL.Path, RawPath: r.URL.RawPath}
 		to.RawQuery = r.URL.RawQuery
