@@ -1,10 +1,15 @@
 package demo
 
 import (
+	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"net"
+	"os"
+	"os/exec"
 	"strconv"
 
 	"github.com/hadir-school/hadir/internal/errno"
@@ -50,6 +55,11 @@ func listenForAudience(addr string, frontPort int) (net.Listener, string, error)
 
 // localHost returns this machine's address in the local network.
 func localHost() (string, error) {
+	if isBehindWSL(os.DirFS("/"), wslNetworkingMode) {
+		return "", errors.New("cannot admit an audience: phones cannot reach WSL 2 behind its NAT: " +
+			"set networkingMode=mirrored under [wsl2] in .wslconfig, or run the demo in Docker Desktop")
+	}
+
 	hosts, err := choices.Hosts()
 	if err != nil {
 		return "", err
@@ -59,6 +69,39 @@ func localHost() (string, error) {
 			"cannot admit an audience: this machine is in no network: connect it to the phones' Wi-Fi")
 	}
 	return hosts[0], nil
+}
+
+// isBehindWSL reports whether this machine is a WSL 2 system whose address only its Windows host can reach. root is the
+// file system, and mode returns the output of wslinfo.
+func isBehindWSL(root fs.FS, mode func() ([]byte, error)) bool {
+	kernel, err := fs.ReadFile(root, "proc/sys/kernel/osrelease")
+	if err != nil || !bytes.Contains(kernel, []byte("WSL2")) {
+		return false
+	}
+	name, err := mode()
+	return err != nil || string(bytes.TrimSpace(name)) == "nat" // A version without wslinfo has only NAT.
+}
+
+func wslNetworkingMode() ([]byte, error) {
+	return exec.Command("wslinfo", "--networking-mode").Output()
+}
+
+// otherAddrs returns this machine's other addresses at which the audience could listen.
+func (a *audience) otherAddrs() []string {
+	own, port, errOwn := net.SplitHostPort(a.host)
+	hosts, errHosts := choices.Hosts()
+	if err := cmp.Or(errOwn, errHosts); err != nil {
+		a.log.Debug("cannot list the other addresses for the audience", "error", err)
+		return nil
+	}
+
+	var others []string
+	for _, host := range hosts {
+		if host != own {
+			others = append(others, net.JoinHostPort(host, port))
+		}
+	}
+	return others
 }
 
 // serveAudience starts the audience's listener if Config.Audience is set. site renders the demo's own pages.

@@ -22,6 +22,9 @@ func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 	fmt.Fprintf(t, "  gateway\t%s\t(messages to parents)\n", s.school.GatewayURL)
 	if link := s.audience.link(); link != "" {
 		fmt.Fprintf(t, "  audience\t%s\t(phones; its QR code is on the Replicas tab)\n", link)
+		for _, addr := range s.audience.otherAddrs() {
+			fmt.Fprintf(t, "  \t--audience-addr %s\t(if the phones are in that network)\n", addr)
+		}
 	}
 	for _, n := range s.info().Nodes {
 		fmt.Fprintf(t, "  %s\t%s\tpid %d\n", n.ID, n.URL, n.PID)

@@ -166,7 +166,7 @@ func chooseHost(stored string, physical, virtual []*net.IPNet) string {
 	return candidates[0].IP.String()
 }
 
-// Hosts returns the IPv4 addresses at which other computers may reach this machine, private ones first.
+// Hosts returns the IPv4 addresses at which other computers may reach this machine, the likeliest first.
 func Hosts() ([]string, error) {
 	physical, virtual, err := interfaceAddrs()
 	if err != nil {
@@ -192,7 +192,7 @@ var virtualName = regexp.MustCompile(`(?i)^(docker|br-|virbr|vboxnet|virtualbox|
 	`podman|u?tun|wg|tailscale|zt)`)
 
 // interfaceAddrs returns the IPv4 addresses of the connected interfaces, with their subnet masks. Among the physical
-// addresses, the private ones come first.
+// addresses, the private ones come first, and among those the address of the default route.
 func interfaceAddrs() (physical, virtual []*net.IPNet, err error) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
@@ -213,7 +213,7 @@ func interfaceAddrs() (physical, virtual []*net.IPNet, err error) {
 				continue
 			}
 			switch {
-			case virtualName.MatchString(in.Name):
+			case virtualName.MatchString(in.Name), in.Flags&net.FlagLoopback != 0:
 				virtual = append(virtual, network)
 			case network.IP.IsPrivate():
 				physical = append(physical, network)
@@ -222,7 +222,30 @@ func interfaceAddrs() (physical, virtual []*net.IPNet, err error) {
 			}
 		}
 	}
-	return append(physical, public...), virtual, nil
+	return append(withFirst(physical, defaultSource()), public...), virtual, nil
+}
+
+// withFirst moves the address first to the front of addrs, if it is among them.
+func withFirst(addrs []*net.IPNet, first net.IP) []*net.IPNet {
+	i := slices.IndexFunc(addrs, func(addr *net.IPNet) bool { return addr.IP.Equal(first) })
+	if i < 0 {
+		return addrs
+	}
+	return slices.Concat(addrs[i:i+1], addrs[:i], addrs[i+1:])
+}
+
+// defaultSource returns this machine's address on its default route, or nil if it has no such route. The route tells a
+// real adapter from a virtual one with an ordinary name, such as VirtualBox's "Ethernet 2" on Windows.
+//
+// Connecting a UDP socket only looks up the route, and sends nothing. The destination is reserved for documentation
+// (RFC 5737), so no network has a route of its own to it.
+func defaultSource() net.IP {
+	conn, err := net.DialUDP("udp4", nil, &net.UDPAddr{IP: net.IPv4(198, 51, 100, 1), Port: 9})
+	if err != nil {
+		return nil
+	}
+	defer conn.Close()
+	return conn.LocalAddr().(*net.UDPAddr).IP
 }
 
 // isAnyHost reports whether the host of an address means all interfaces.
