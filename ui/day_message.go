@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // maxChatURL is the URL length that RFC 9110, section 4.1, recommends that every server accept.
@@ -91,7 +92,7 @@ func (m DayMessage) Title() string {
 	if m.Off != nil {
 		subject = m.Lang.Text("code.no_school")
 	}
-	return strings.TrimSpace(subject+" "+m.Of) + " · " + m.weekdayAndDay(m.Day)
+	return asPlainChat(strings.TrimSpace(subject+" "+m.Of)) + " · " + m.weekdayAndDay(m.Day)
 }
 
 // Body returns the text after its title, beginning with a line break.
@@ -112,7 +113,7 @@ func (m DayMessage) Chat() string {
 // body returns the text after the title. It inserts details between the totals and the closing lines.
 func (m DayMessage) body(details []string) string {
 	if m.Off != nil {
-		return "\n" + joinFilled([]string{m.Off.Name, m.resumption(), m.School}, "\n")
+		return "\n" + asPlainChat(joinFilled([]string{m.Off.Name, m.resumption(), m.School}, "\n"))
 	}
 
 	var untaken, warning, asOf string
@@ -129,10 +130,31 @@ func (m DayMessage) body(details []string) string {
 	if m.IsAboutStaff {
 		came = "daymessage.came.staff"
 	}
-	return "\n" + joinFilled([]string{
+	return "\n" + asPlainChat(joinFilled([]string{
 		m.headline(m.Total, came), m.counts(m.Total, " · "), untaken, strings.Join(details, "\n"), warning,
 		joinFilled([]string{asOf, m.School}, " · "),
-	}, "\n")
+	}, "\n"))
+}
+
+// chatMarks maps the characters with which WhatsApp formats a text to look-alikes. WhatsApp has no escape character.
+var chatMarks = map[rune]rune{'*': '∗', '_': 'ˍ', '~': '∼', '`': 'ʼ'}
+
+// asPlainChat returns a text in which no name can add formatting or a line. A mark within a word, as in X_IPA_1,
+// formats nothing, and stays.
+func asPlainChat(text string) string {
+	runes := []rune(text)
+	isInWord := func(i int) bool { return i >= 0 && i < len(runes) && unicode.In(runes[i], unicode.L, unicode.N) }
+
+	var plain strings.Builder
+	for i, r := range runes {
+		if lookAlike, isMark := chatMarks[r]; isMark && (!isInWord(i-1) || !isInWord(i+1)) {
+			r = lookAlike
+		} else if unicode.In(r, unicode.Zl, unicode.Zp) { // Names from earlier releases may contain these separators.
+			r = ' '
+		}
+		plain.WriteRune(r)
+	}
+	return plain.String()
 }
 
 // resumption returns the line that says when school starts again after a day off, or "" if that is unknown.

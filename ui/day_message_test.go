@@ -53,3 +53,17 @@ func TestChatOfFourHundredClassesContainsOnlyTheTotals(t *testing.T) {
 		t.Error("the text to copy lacks the last class")
 	}
 }
+
+func TestNameAddsNeitherFormattingNorALineToTheChat(t *testing.T) {
+	t.Parallel()
+	m := schoolMessage(0)
+	m.Of, m.School = "X_IPA_1", "_SMP_ ~Contoh~"
+	m.Total.Names = map[ui.MessagePart][]string{ui.NoWord: {"*Ani*", "Budi\u2028Sakit: Citra", "Ma`ruf"}}
+
+	got := chatText(t, m)
+	for _, want := range []string{"X_IPA_1", "∗Ani∗, Budi Sakit: Citra, Ma`ruf", "ˍSMPˍ ∼Contoh∼"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q lacks %q", got, want)
+		}
+	}
+}

@@ -29,7 +29,6 @@ var problemTexts = map[problem.Code]string{
 	problem.CodeForbidden:       "this account lacks permission: give --email and --password-file of an administrator",
 	problem.CodeWrongPassword:   "the current password is wrong: type it again, or use hadir user passwd --local on a node",
 	problem.CodeRateLimited:     "too many requests or wrong passwords: wait a few minutes and try again",
-	problem.CodeTooLarge:        "the file is too large: split it, or remove other sheets and columns",
 	"email_taken":               adviceTaken,
 	problem.CodeIdentifierTaken: adviceTaken,
 

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -41,7 +42,7 @@ func (s *Server) newSchool(r *web.Request) error {
 
 // readSchool returns the settings in a form, except for the password hash, and the names of the invalid fields.
 func readSchool(form url.Values) (f choices.Founding, wrong []string) {
-	text := func(name string) string { return strings.TrimSpace(form.Get(name)) }
+	text := func(name string) string { return strings.TrimSpace(input.WithoutSeparators(form.Get(name))) }
 	check := func(name string, valid bool) {
 		if !valid {
 			wrong = append(wrong, name)

@@ -199,12 +199,25 @@ func (b *Body) Text(field string, maxLen int) (s string, ok bool) {
 		b.Wrong(field, invalid.NotString)
 		return "", false
 	}
+	if !IsPassword(field) {
+		s = WithoutSeparators(s)
+	}
 	if len(s) > maxLen {
 		b.Wrong(field, invalid.TooLong, maxLen)
 		return "", false
 	}
 	return s, true
 }
+
+// IsPassword reports whether a field contains a password, which is taken exactly as it was sent.
+func IsPassword(field string) bool { return strings.HasSuffix(field, "password") }
+
+// WithoutSeparators replaces Unicode's line and paragraph separators by spaces. They arrive with text from a word
+// processor, are invisible in a form, and break a name in two wherever it is shown. The state machine accepts them,
+// because they are no control characters.
+func WithoutSeparators(s string) string { return separators.Replace(s) }
+
+var separators = strings.NewReplacer("\u2028", " ", "\u2029", " ")
 
 // RequiredText reads the text of a field that must be present.
 func (b *Body) RequiredText(field string, maxLen int) string {

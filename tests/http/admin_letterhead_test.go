@@ -56,7 +56,7 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 	}
 	large := w.uploadLogo(strings.Repeat("x", letterhead.MaxUpload))
 	wantAbsent(t, w.wantPage(large, http.StatusRequestEntityTooLarge, "Gambar ini terlalu besar"),
-		texttest.Phrase(t, "problem.too_large", "50.000 orang"))
+		texttest.Phrase(t, "problem.too_large", "baris judul"))
 
 	removed := w.postForm(adminID, "/admin/letterhead/logo/delete", "delete=logo")
 	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "logo_deleted"), "/assets/logo")
