@@ -31,8 +31,6 @@
 // # Trade-offs
 //
 //   - Success means that the gateway has queued the message. Delivery to the phone is not tracked.
-//   - An endpoint that was configured in 0.4.0 or through the API needs no success indicator until a test message is
-//     confirmed, unless its host matches a preset. This keeps existing endpoints working after an upgrade.
 //   - Each message uses a new connection. The server might close an idle connection just as it is reused, which would
 //     leave the outcome unknown.
 package gateway

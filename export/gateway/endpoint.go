@@ -30,10 +30,6 @@ type Endpoint struct {
 	// machine's own public addresses are then refused too. Errors omit details of the provider's network.
 	IsHosted bool `json:"-"`
 
-	// NeedsSign means that a response counts as a success only if it contains a sign of success; see sign.go. It is set
-	// for an endpoint that was entered on the settings page, where a person can confirm that a test message has
-	// arrived. It is false for an endpoint from the API or from 0.4.0.
-	NeedsSign bool `json:"needs_sign,omitempty"`
 	// Shape is the digest of the response to a test message whose arrival a person has confirmed. It becomes invalid if
 	// the URL, the headers or the body change.
 	Shape string `json:"shape,omitempty"`

@@ -3,7 +3,6 @@ package gateway
 import (
 	"regexp"
 	"slices"
-	"strings"
 )
 
 // Preset is the ready-made endpoint of a known gateway, without the token. A gateway is a service that sends WhatsApp
@@ -63,21 +62,12 @@ func PresetOf(key string) (e Endpoint, ok bool) {
 	return Endpoint{}, false
 }
 
-// presetSign returns the success pattern of the preset that the endpoint was made from, or nil. An unrelated gateway
-// may use the same request format. An endpoint that was not entered on the settings page (NeedsSign is false) must
-// therefore also be at the preset's host.
+// presetSign returns the success pattern of the preset that the endpoint was made from, or nil.
 func (e Endpoint) presetSign() *regexp.Regexp {
 	for _, p := range presets {
-		if p.request.MatchString(e.URL+"\n"+e.Body) && (e.NeedsSign || p.hosts(e)) {
+		if p.request.MatchString(e.URL + "\n" + e.Body) {
 			return p.sign
 		}
 	}
 	return nil
-}
-
-// hosts reports whether an endpoint is at the preset's host, or at a subdomain of it.
-func (p Preset) hosts(e Endpoint) bool {
-	_, own, _ := strings.Cut(p.Origin(), "://")
-	_, host, _ := strings.Cut(strings.ToLower(e.Origin()), "://")
-	return strings.HasSuffix("."+host, "."+own)
 }

@@ -34,6 +34,14 @@ func served(t *testing.T, e gateway.Endpoint, h http.HandlerFunc) gateway.Endpoi
 	return e
 }
 
+// accepting returns a handler that shows each request to see, and reports a success.
+func accepting(see func(*http.Request)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		see(r)
+		_, _ = io.WriteString(w, `{"status":true}`)
+	}
+}
+
 func TestPresetsSendWhatTheirGatewaysDocument(t *testing.T) {
 	type request struct{ path, tokenHeader, media, phoneField, phone, textField string }
 	form := "application/x-www-form-urlencoded"
@@ -82,7 +90,7 @@ func fieldsOf(t *testing.T, r *http.Request) map[string]string {
 func TestValuesStayTextInTheURL(t *testing.T) {
 	got := make(chan *url.URL, 1)
 	e := served(t, gateway.Endpoint{URL: "http://host/{token}/send?to={phone}&text={text}"},
-		func(_ http.ResponseWriter, r *http.Request) { got <- r.URL })
+		accepting(func(r *http.Request) { got <- r.URL }))
 	if err := errors.Join(e.Check(), e.Send(t.Context(), message)); err != nil {
 		t.Fatal(err)
 	}
@@ -100,9 +108,9 @@ func TestValuesStayTextInJSONWithinAnotherValue(t *testing.T) {
 		{URL: "http://host/", Body: `{"data":"[{\"to\":{phone},\"text\":\"{text}\"}]"}`},
 	} {
 		got := make(chan string, 1)
-		e = served(t, e, func(_ http.ResponseWriter, r *http.Request) {
+		e = served(t, e, accepting(func(r *http.Request) {
 			got <- fieldsOf(t, r)["data"] + r.URL.Query().Get("data")
-		})
+		}))
 		if err := errors.Join(e.Check(), e.Send(t.Context(), message)); err != nil {
 			t.Fatal(err)
 		}
@@ -135,7 +143,6 @@ func evolution(message string) string {
 	return `{"error":"Bad Request","response":{"message":` + message + `}}`
 }
 
-// The endpoint is one of 0.4.0, which needs no sign of success.
 func TestResponsesAreClassified(t *testing.T) {
 	down, refused, unknown := gateway.ErrUnavailable, gateway.ErrRefused, gateway.ErrUnknown
 	for _, tc := range []struct {
@@ -150,7 +157,7 @@ func TestResponsesAreClassified(t *testing.T) {
 		{200, `{"status":200,"error":null}`, nil, ""},
 		{200, `{"error":false}`, nil, ""},
 		{200, `OK`, nil, ""},
-		{204, ``, nil, ""},
+		{204, ``, unknown, gateway.Unconfirmed},
 		{200, `{"Status":false,"reason":"token invalid"}`, down, gateway.WrongToken},
 		{200, "\ufeff" + `{"status":false,"reason":"insufficient quota"}`, down, gateway.NoQuota},
 		{200, `{"status":false,"reason":"disconnected device"}`, down, gateway.Disconnected},
@@ -247,8 +254,8 @@ func TestResponsesAreClassified(t *testing.T) {
 		{404, `{"message":"Cannot POST /api/session/send","error":"Not Found"}`, down, gateway.WrongURL},
 		{500, waha("session closed"), unknown, gateway.Unclear},
 		// A retry would add a copy to the gateway's queue.
-		{200, `{"message":"device disconnected, message queued"}`, nil, ""},
-		{200, `{"status":1,"message":"device disconnected, will be sent on reconnect"}`, nil, ""},
+		{200, `{"message":"device disconnected, message queued"}`, unknown, gateway.Unconfirmed},
+		{200, `{"status":1,"message":"device disconnected, will be sent on reconnect"}`, unknown, gateway.Unconfirmed},
 		{200, `{"status":1,"message":"device disconnected"}`, unknown, gateway.Unconfirmed},
 		{200, `{"status":0,"message":"device disconnected"}`, down, gateway.Disconnected},
 		{200, `{"error":"0","id":"A1"}`, nil, ""},
@@ -351,7 +358,7 @@ func TestCheckNamesTheField(t *testing.T) {
 func TestStoredTemplateThatCheckNowRefusesKeepsSending(t *testing.T) {
 	var got string
 	e := gateway.Endpoint{URL: "https://h/", Body: `data={'to':'{phone}','text':'{text}'}`}
-	e = served(t, e, func(_ http.ResponseWriter, r *http.Request) { got = r.PostFormValue("data") })
+	e = served(t, e, accepting(func(r *http.Request) { got = r.PostFormValue("data") }))
 
 	err := e.Send(t.Context(), gateway.Message{Phone: "628", Text: "Ani"})
 	if err != nil || got != `{'to':'628','text':'Ani'}` || e.Check() == nil {

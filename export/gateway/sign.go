@@ -64,10 +64,8 @@ func (e Endpoint) hasSign(a answer) bool {
 	case e.isConfirmed(): // The shape of a success is known, and this response differs.
 		return false
 	}
-	// Nothing is known about the gateway. An endpoint that needs no sign passes with any response except HTML. Others
-	// need a word such as "sent". Either way, the response must not indicate a failure.
-	isTrusted := !e.NeedsSign && !markup.MatchString(a.text)
-	return (isTrusted || a.claimsSuccess()) && !a.has(failedSign) && !a.namesFault()
+	// Nothing is known about the gateway, so the response needs a word such as "sent", and must not indicate a failure.
+	return a.claimsSuccess() && !a.has(failedSign) && !a.namesFault()
 }
 
 // NeedsTrial reports whether hadir has yet to learn how the gateway reports a success.

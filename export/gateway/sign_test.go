@@ -47,7 +47,7 @@ type scripted struct {
 func script(t *testing.T, e gateway.Endpoint) *scripted {
 	s := &scripted{t: t}
 	s.Endpoint = served(t, e, func(w http.ResponseWriter, r *http.Request) { (*s.next.Load())(w, r) })
-	s.URL, s.NeedsSign = strings.Replace(s.URL, "{PHONE_NUMBER_ID}", "1", 1), true
+	s.URL = strings.Replace(s.URL, "{PHONE_NUMBER_ID}", "1", 1)
 	return s
 }
 
@@ -173,7 +173,6 @@ func TestConfirmedTrialTeachesTheShape(t *testing.T) {
 		{``, []string{``}, []string{`-1`, `{"status":true}`}},
 	} {
 		s := script(t, plain)
-		s.NeedsSign = false // The shape also ends the trust in an endpoint of 0.4.0.
 		s.Shape, _ = s.try(trial, http.StatusOK, tc.trial)
 		if s.NeedsTrial() || strings.Trim(s.Shape, "0123456789abcdef") != "" {
 			t.Errorf("%s: shape %q", tc.trial, s.Shape)
@@ -183,33 +182,21 @@ func TestConfirmedTrialTeachesTheShape(t *testing.T) {
 	}
 }
 
-func TestStoredLookalikeOfAPresetKeepsSending(t *testing.T) {
+func TestLookalikeOfAPresetSendsAfterATrial(t *testing.T) {
 	for _, key := range []string{"fonnte", "wablas", "waha"} {
 		s := script(t, preset(t, key))
-		s.NeedsSign = false
-		s.want(http.StatusOK, []string{`OK`, ``}, []string{`{"status":"1005"}`})
-		if shape, _ := s.try(trial, http.StatusOK, `OK`); !s.NeedsTrial() || !s.Fits(shape) {
-			t.Errorf("%s has no trial", key)
-		}
-	}
-
-	for host, want := range map[string]bool{"wablas.com": false, "solo.wablas.com": false, "nowablas.com": true} {
-		e := preset(t, "wablas")
-		e.URL = "https://" + host + "/api/send-message"
-		if e.NeedsTrial() != want {
-			t.Errorf("%s: NeedsTrial is not %t", host, want)
-		}
+		s.want(http.StatusOK, nil, []string{`OK`, ``})
+		s.Shape, _ = s.try(trial, http.StatusOK, `OK`)
+		s.want(http.StatusOK, []string{`OK`}, []string{``, `{"status":"1005"}`})
 	}
 }
 
 func TestPlainTextOfTheCloudAPIIsNeverASuccess(t *testing.T) {
 	const body = `{"messaging_product":"whatsapp","to":"{phone}","type":"text","text":{"body":"{text}"}}`
 	s := script(t, gateway.Endpoint{URL: "https://h/", Body: body})
-	for _, s.NeedsSign = range []bool{true, false} {
-		shape, failure := s.try(trial, http.StatusOK, `{"messages":[{"id":"wamid.1","message_status":"accepted"}]}`)
-		if shape != "" || failure.Fault != gateway.PlainText || !errors.Is(&failure, gateway.ErrUnknown) {
-			t.Errorf("shape %q, %#v", shape, failure)
-		}
+	shape, failure := s.try(trial, http.StatusOK, `{"messages":[{"id":"wamid.1","message_status":"accepted"}]}`)
+	if shape != "" || failure.Fault != gateway.PlainText || !errors.Is(&failure, gateway.ErrUnknown) {
+		t.Errorf("shape %q, %#v", shape, failure)
 	}
 }
 

@@ -100,7 +100,7 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 	err = notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
 		Gateway: gateway.Endpoint{
 			URL: in.text("url"), Headers: in.text("headers"), Body: in.text("body"), Token: in.text("token"),
-			Private: in.text("private") == "true", NeedsSign: true,
+			Private: in.text("private") == "true",
 		},
 		Enabled: in.text("enabled") == "true", Lateness: in.text("lateness") == "true",
 		Arrivals: in.text("arrivals") == "true", SentHome: in.text("sent_home") == "true",

@@ -25,7 +25,7 @@ func (s *School) Messages() notices.Settings {
 		Gateway: gateway.Endpoint{
 			URL: s.GatewayURL, Headers: "Authorization: {token}",
 			Body:  "target={phone}&message={text}&countryCode=0",
-			Token: GatewayToken, Private: true, NeedsSign: true,
+			Token: GatewayToken, Private: true,
 		},
 	}
 }

@@ -134,7 +134,7 @@ func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
 	s.want(s.send(adminID, "GET /gateway", ""), http.StatusNotFound, "not_found")
 }
 
-func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
+func TestGatewayFromTheAPINeedsASignOfSuccess(t *testing.T) {
 	t.Parallel()
 	s, server := newSchool(t), gatewaytest.New(t)
 	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.Mumble })
@@ -147,25 +147,8 @@ func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
 	}
 	wantParts(t, s.page(adminID, "/admin"), "Confirm a test message")
 
-	const form = "&private=true&pause_seconds=5&language=id"
-	request := func(more string) string {
-		return url.Values{"url": {server.Endpoint.URL}, "body": {server.Endpoint.Body + more}}.Encode()
-	}
-	wantTrial := func(want string) {
-		t.Helper()
-		wantParts(t, string(s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).body), want)
-	}
-	for _, step := range [][2]string{{"", `"sent":true`}, {"&kind={kind}", `"sent":false`}, {"", `"sent":false`}} {
-		s.form(adminID, "/admin/gateway", request(step[0])+form, http.StatusSeeOther)
-		wantTrial(step[1])
-	}
-
-	// An API client cannot confirm a trial.
-	s.must(adminID, "PUT /gateway",
-		fmt.Sprintf(`{"url":"%s/a","body":%q,"private":true,"enabled":true}`, server.Endpoint.URL,
-			server.Endpoint.Body))
-	wantTrial(`{"sent":true}`)
-	wantParts(t, s.page(adminID, "/admin"), "Confirm a test message")
+	trial := s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`)
+	wantParts(t, string(trial.body), `"sent":false`, `"fault":"unconfirmed"`)
 }
 
 func TestGatewayPageWarnsOfAPlainTextToTheCloudAPI(t *testing.T) {

@@ -145,7 +145,7 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	e.Shape = ""
 	if e.SameRequest(old.Gateway) {
 		e.Token = cmp.Or(e.Token, old.Gateway.Token)
-		e.NeedsSign, e.Shape = old.Gateway.NeedsSign, old.Gateway.Shape
+		e.Shape = old.Gateway.Shape
 	}
 
 	next.Texts = next.Texts.withoutDefaults()
