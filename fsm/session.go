@@ -84,6 +84,9 @@ func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended in
 	}
 	m, listed := a.Meta(), 0
 	for _, s := range all {
+		if s.ID == store.PastSignOuts && a.level >= attendance.SignOutLevel {
+			continue
+		}
 		// A row is needed while its token could be accepted: the token has not expired, and no "sign out everywhere"
 		// has ended it.
 		needed := !s.Outdated(u, m.SessionEpoch) && m.Clock < s.Expires+sessionMargin
@@ -93,10 +96,30 @@ func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended in
 		case needed && listed < attendance.MaxListedSessions:
 			listed++
 		default:
-			if err := a.DeleteSignIn(s); err != nil {
+			if err := a.dropSession(u, s); err != nil {
 				return 0, err
 			}
 		}
 	}
 	return ended, nil
+}
+
+// dropSession deletes the row of a session. It adds a sign-out to the user's store.PastSignOuts, because the token
+// may only seem to have expired. For example, the clock runs two months ahead, the user signs in, and the clock is set
+// back.
+func (a *applier) dropSession(u attendance.User, s store.SignIn) error {
+	if err := a.DeleteSignIn(s); err != nil {
+		return err
+	}
+	if a.level < attendance.SignOutLevel || !s.Ended || s.Outdated(u, a.Meta().SessionEpoch) {
+		return nil
+	}
+
+	past, _, err := found(a.SignIn(u.ID, store.PastSignOuts))
+	if err != nil {
+		return err
+	}
+	return a.PutSignIn(store.SignIn{Ended: true, SignIn: attendance.SignIn{
+		UserID: u.ID, ID: store.PastSignOuts, Issued: max(past.Issued, s.Issued), Expires: max(past.Expires, s.Expires),
+	}})
 }

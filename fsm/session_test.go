@@ -23,6 +23,9 @@ func (c *client) sessions() (listed, ended []attendance.SessionID) {
 			c.t.Fatal(err)
 		}
 		for _, s := range all {
+			if s.ID == store.PastSignOuts {
+				continue
+			}
 			if s.Ended {
 				ended = append(ended, s.ID)
 			} else {
@@ -147,5 +150,40 @@ func TestSignOutOutlastsAnExtensionThatTheListHasDropped(t *testing.T) {
 	c.done(attendance.ListSession(c.session(99)))
 	if _, ended := c.sessions(); !slices.Contains(ended, first.ID) {
 		t.Error("the sign-out is forgotten while the extended token lasts")
+	}
+}
+
+// signOutAheadOfTime ends a session of user 1, lets the user sign in while the clock is two months ahead, and sets the
+// clock back. It returns the ended session.
+func (c *client) signOutAheadOfTime() attendance.SignIn {
+	c.t.Helper()
+	ended := c.session(1)
+	c.done(attendance.ListSession(ended))
+	c.done(attendance.EndSession(ended))
+
+	const ahead = 60 * attendance.DayMillis
+	c.now += ahead
+	c.done(attendance.ListSession(c.session(2)))
+	c.now -= ahead
+	c.done(attendance.SetClock{Clock: c.now})
+	return ended
+}
+
+func (c *client) isSignedOut(s attendance.SignIn) bool {
+	return query(c, func(r *store.ReadTx) (bool, error) { return r.IsSignedOut(s) })
+}
+
+func TestSettingTheClockBackRevivesNoSession(t *testing.T) {
+	c := newClient(t)
+	c.done(person(0, "ani@x", student, true))
+	ended := c.signOutAheadOfTime()
+
+	fresh := c.session(3)
+	if c.isSignedOut(fresh) || c.isSignedOut(c.session(2)) {
+		t.Error("a session without a sign-out has ended")
+	}
+	c.done(attendance.ListSession(fresh))
+	if !c.isSignedOut(ended) {
+		t.Error("the ended session is valid again")
 	}
 }

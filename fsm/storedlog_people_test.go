@@ -29,6 +29,13 @@ func TestStoredLogExtendsNoSession(t *testing.T) {
 	})
 }
 
+func TestStoredLogForgetsAnExpiredSignOut(t *testing.T) {
+	wantRuleChange(t, attendance.SignOutLevel, "false", "true", func(level uint32) any {
+		c := newGateAt(t, level)
+		return c.isSignedOut(c.signOutAheadOfTime())
+	})
+}
+
 func TestStoredLogLetsAnAPITokenEraseAnAdministrator(t *testing.T) {
 	wantRuleChange(t, attendance.ReplaceLevel, "done", "rejected", func(level uint32) any {
 		c := newScripts(t)

@@ -2,7 +2,9 @@ package store
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -30,6 +32,25 @@ func (r *ReadTx) SignIn(user uint64, id attendance.SessionID) (SignIn, error) {
 		return SignIn{}, ErrNotFound
 	}
 	return get(r.tx, bucketSessions, keyPair(user, uint64(id)), decodeSignIn)
+}
+
+// PastSignOuts is the id of the ended row that replaces a user's expired sign-outs. Its Issued and Expires are the
+// latest of theirs. It matters only after the clock was set back, which makes their tokens current again.
+const PastSignOuts attendance.SessionID = math.MaxUint64
+
+// IsSignedOut reports whether the user has signed out of a session. A session without a row counts as signed out if it
+// may be one of the [PastSignOuts].
+func (r *ReadTx) IsSignedOut(s attendance.SignIn) (bool, error) {
+	stored, err := r.SignIn(s.UserID, s.ID)
+	if !errors.Is(err, ErrNotFound) {
+		return stored.Ended, err
+	}
+
+	past, err := r.SignIn(s.UserID, PastSignOuts)
+	if errors.Is(err, ErrNotFound) {
+		return false, nil
+	}
+	return s.Issued <= past.Issued && s.Expires <= past.Expires, err
 }
 
 // SignIns returns the sign-ins of a user, newest first. Some may be expired or outdated.

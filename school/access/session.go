@@ -139,12 +139,12 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	}
 	// Check that the user is active, and that no sign-out or new epoch has ended the session. A new session may not be
 	// stored yet, and is valid nevertheless.
-	stored, err := tx.SignIn(s.User, s.ID)
-	if err != nil && !errors.Is(err, store.ErrNotFound) {
+	isSignedOut, err := tx.IsSignedOut(s.Session())
+	if err != nil {
 		return identity{}, err
 	}
 	expires := expiry(s.Session(), user)
-	if !user.Active || s.Epoch < user.SessionEpoch || stored.Ended || now >= expires {
+	if !user.Active || s.Epoch < user.SessionEpoch || isSignedOut || now >= expires {
 		return identity{}, ErrNoSession
 	}
 	// A token with a later epoch may come from a password change that this node has not applied yet. The stored

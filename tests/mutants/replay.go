@@ -94,6 +94,7 @@ var replayMutants = []mutant{
 	fold("equipment", "fsm/people.go", "a.level < attendance.EquipmentLevel"),
 	fold("slip-expiry", "fsm/link.go", "a.level >= attendance.SlipLevel"),
 	fold("keep-years", "store/hold.go", "r.meta.Level >= attendance.KeepYearsLevel"),
+	fold("sign-out-summary", "fsm/session.go", "a.level < attendance.SignOutLevel"),
 	fold("reversal", checkin, "a.level < attendance.ReversalLevel"),
 	fold("exit", "store/exits.go", "level < attendance.ExitLevel"),
 }
