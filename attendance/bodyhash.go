@@ -61,6 +61,9 @@ func (b Resolve) canon(c codec) {
 	}
 }
 
+// lastDayTag precedes a last day in the hash of a [PutUser]. No identifier has this kind.
+const lastDayTag = 256
+
 func (b PutUser) canon(c codec) {
 	c.fields(&b.UserID, &b.Name, &b.Email, (*uint8)(&b.Role))
 	if b.Active == nil && b.UserID != 0 {
@@ -74,6 +77,10 @@ func (b PutUser) canon(c codec) {
 	}
 	for _, id := range b.Identifiers {
 		c.fields((*uint8)(&id.Kind), &id.Value)
+	}
+	if b.LastDay != nil {
+		c.w.Uint(lastDayTag)
+		c.fields((*int32)(b.LastDay))
 	}
 	if b.Nickname != nil {
 		c.w.Uint(0) // No identifier has kind 0, so a nickname cannot hash like an identifier.

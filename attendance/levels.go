@@ -120,6 +120,8 @@ const (
 	EquipmentLevel = 20
 	// SlipLevel records when the printed slip of a guardian's link stops admitting new devices (Link.Expires).
 	SlipLevel = 20
+	// LastDayLevel adds User.LastDay, which a graduation sets too. Reaching it stores [EarlierLeaversItem].
+	LastDayLevel = 20
 	// ReversalLevel makes a duplicate count for the person's whereabouts if it follows a check-in in the other
 	// direction, or an [Exit] (Tap.MayReverse).
 	ReversalLevel = 20

@@ -138,7 +138,7 @@ const NearDays = 60
 // Their later moves stay. From [LeaverLevel] on, users who left the school before that day do not return.
 type UndoPromotion struct{ From uint64 }
 
-// BeginDay is the command that applies the membership changes that were scheduled for the current local day.
+// BeginDay is the command that applies the membership changes and the last days that are due on the current local day.
 type BeginDay struct{}
 
 // Promotion is the result of a Promote.

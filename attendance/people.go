@@ -18,6 +18,26 @@ func (u User) CalledName() string {
 	return cmp.Or(u.Nickname, name, u.Name)
 }
 
+// IsActiveOn reports whether the user may sign in and check in on a day. With Tuesday as the last day, a card scan from
+// Tuesday counts even if it arrives on Thursday. A user who was deactivated by hand is active on no day.
+func (u User) IsActiveOn(day Day) bool {
+	if u.LastDay == 0 {
+		return u.Active
+	}
+	return day <= u.LastDay
+}
+
+// Outlasts reports whether b is a move that lasts beyond a pupil's last day, which is 0 for none. A move to a class
+// then cancels that last day.
+func (b Join) Outlasts(lastDay Day) bool {
+	return lastDay != 0 && !b.AsTeachers && !b.KeepsClasses && !b.IsEmpty() && b.Until > lastDay+1
+}
+
+// IsAdmin reports whether the user is an active administrator with a name to sign in with.
+func (u User) IsAdmin() bool {
+	return u.ID != 0 && u.Active && u.Role == Admin && u.SignInName() != ""
+}
+
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
 // two concurrent changes both take effect.
 type PutUser struct {
@@ -31,7 +51,12 @@ type PutUser struct {
 	Identifiers  []Identifier // identifiers to set, sorted by kind; an empty value removes one
 	NonTeaching  *bool        // staff who enter no lessons; cleared for any role other than Teacher
 	Nickname     *string      // "" removes it
+	// LastDay plans the end of an active account, and 0 cancels that. A change of Active also cancels it.
+	LastDay *Day
 }
+
+// IsNew implements [NewBody].
+func (b PutUser) IsNew() bool { return b.LastDay != nil }
 
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
 func (b *PutUser) SetIdentifier(id Identifier) {
@@ -49,8 +74,11 @@ func (b PutUser) Apply(u User) User {
 	u.Email = cmp.Or(b.Email, u.Email)
 	u.Role = cmp.Or(b.Role, u.Role)
 	u.Sex = cmp.Or(b.Sex, u.Sex)
-	if b.Active != nil {
-		u.Active = *b.Active
+	if b.Active != nil && *b.Active != u.Active {
+		u.Active, u.LastDay = *b.Active, 0
+	}
+	if b.LastDay != nil && u.Active {
+		u.LastDay = *b.LastDay
 	}
 	if b.NonTeaching != nil {
 		u.NonTeaching = *b.NonTeaching
@@ -78,8 +106,13 @@ func (b PutUser) IsEmpty() bool {
 
 // extended reports whether the command sets a field that the first release lacked.
 func (b PutUser) extended() bool {
-	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil
+	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil || b.LastDay != nil
 }
+
+// EarlierLeaversItem is the name of the [Item] that lists, as JSON, the ids of the users who may have left below
+// [LastDayLevel]. A departure then ended only the memberships, and left the account active. The item exists until an
+// administrator has settled those accounts.
+const EarlierLeaversItem = "earlier-leavers"
 
 // DeactivateUser is the command that revokes a user's permissions and login sessions. Existing records are kept.
 type DeactivateUser struct{ UserID uint64 }
@@ -121,6 +154,8 @@ func (b PutUser) check() error {
 		return errors.New("password hash is malformed")
 	case b.Sex > Female:
 		return invalid.New("sex", invalid.Unknown)
+	case b.LastDay != nil && (*b.LastDay < 0 || *b.LastDay >= Forever):
+		return invalid.New("last_day", invalid.OutOfRange)
 	}
 	for i, id := range b.Identifiers {
 		// Email to PrintedCard are the kinds that a user can have.

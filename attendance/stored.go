@@ -58,13 +58,14 @@ func DecodeParams(b []byte) (Params, error) { return decode(b, (*Params).canon) 
 //   - 4: version 2 and the code of a printed card.
 //   - 5: version 4, for a user with NonTeaching. The version itself stores that flag.
 //   - 6: version 4, the nickname and NonTeaching.
+//   - 7: version 6 and the last day.
 //
 // In an event whose personal data was erased (c.erased), the appended fields may all be empty.
 func (u *User) canon(c codec) {
 	hasDetails := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	version := c.layout(hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "")
+	version := c.layout(hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "", u.LastDay != 0)
 	u.Erased = version == 3
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
@@ -85,6 +86,10 @@ func (u *User) canon(c codec) {
 		c.personalFields(&u.PrintedCard, &u.Nickname)
 		c.fields(&u.NonTeaching)
 		c.requireExtension(u.Nickname != "" || c.erased())
+	case 7:
+		c.personalFields(&u.PrintedCard, &u.Nickname)
+		c.fields(&u.NonTeaching, (*int32)(&u.LastDay))
+		c.requireExtension(u.LastDay != 0)
 	}
 }
 

@@ -189,6 +189,10 @@ type User struct {
 	CreatedAt    Millis
 	UpdatedAt    Millis
 
+	// LastDay is the last day of an account that ends by itself; 0 for none. While it is set, it alone determines
+	// Active; see [User.IsActiveOn].
+	LastDay Day
+
 	// These identifiers are stored as entered; "" for none. NIS, NISN and NIP are the numbers of pupils and employees,
 	// and Dapodik is the id in the national school database. See [IdentifierKind].
 	Email, Login, NIS, NISN, NIP, Card, MachinePIN, Dapodik string

@@ -40,7 +40,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		b := PutUser{
 			UserID: m.UserId, Name: m.Name, Email: m.Email, Role: Role(m.Role), PasswordHash: m.PasswordHash,
-			Sex: Sex(m.Sex), NonTeaching: m.NonTeaching, Nickname: m.Nickname,
+			Sex: Sex(m.Sex), NonTeaching: m.NonTeaching, Nickname: m.Nickname, LastDay: (*Day)(m.LastDay),
 		}
 		for i, kind := range m.IdentifierKinds {
 			b.Identifiers = append(b.Identifiers, Identifier{IdentifierKind(kind), m.IdentifierValues[i]})
@@ -250,7 +250,7 @@ func (b PutUser) wire() message {
 	m := &pb.PutUser{
 		UserId: b.UserID, Name: b.Name, Email: b.Email, Role: uint32(b.Role), PasswordHash: b.PasswordHash,
 		Active: b.Active != nil && *b.Active, KeepActive: b.Active == nil, Sex: uint32(b.Sex),
-		NonTeaching: b.NonTeaching, Nickname: b.Nickname,
+		NonTeaching: b.NonTeaching, Nickname: b.Nickname, LastDay: (*int32)(b.LastDay),
 	}
 	for _, id := range b.Identifiers {
 		m.IdentifierKinds = append(m.IdentifierKinds, byte(id.Kind))

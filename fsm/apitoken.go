@@ -31,6 +31,10 @@ func (a *applier) admitToken() (attendance.Reason, error) {
 	if !isOwnersToken || t.Revoked {
 		return attendance.RevokedToken, nil
 	}
+	// The owner's last day may have passed before the revocation is stored.
+	if owner, _, err := a.user(t.Owner); err != nil || !owner.Active {
+		return attendance.RevokedToken, err
+	}
 	if needs, err := a.needsSession(); needs || err != nil {
 		return attendance.NeedsSession, err
 	}

@@ -15,7 +15,7 @@ import (
 // today returns the local day of the replicated clock.
 func (a *applier) today() attendance.Day { return a.DayAt(a.Meta().Clock) }
 
-// beginDay puts today's memberships into effect, unless that is already done. The first call from
+// beginDay puts today's memberships and last days into effect, unless that is already done. The first call from
 // attendance.PeopleLevel on instead converts the member lists to sets of days.
 func (a *applier) beginDay() error {
 	today := a.today()
@@ -54,7 +54,7 @@ func (a *applier) beginDay() error {
 			return err
 		}
 	}
-	return a.SetDay(today)
+	return errors.Join(a.SetDay(today), a.settleAccounts())
 }
 
 // rewritePeriods makes today the stored current day. It then stores all memberships and promotions again, with each

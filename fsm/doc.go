@@ -71,6 +71,15 @@
 //     is today. A closing is the only new fact that can refer to it. The group is deleted with the last school year in
 //     which it had a member.
 //
+// # Last days
+//
+//   - A user with a last day is active if and only if the replicated clock is on that day or before. A check-in is
+//     judged by its own day.
+//   - The stored account follows when a day begins, or before a command changes it. Its end has an event of the system,
+//     ends the sessions, and revokes the API tokens. Cards and duties stay stored.
+//   - At least one administrator has no last day.
+//   - A graduation sets a pupil's last day. Undoing it, or a move to a class for the time after it, cancels that day.
+//
 // # Facts and claims
 //
 // The state machine stores the inputs of attendance codes. It stores computed codes only as part of a closing.

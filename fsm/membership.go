@@ -91,6 +91,9 @@ func (a *applier) decideMemberships(
 			return attendance.Outcome{}, err
 		}
 	}
+	if err := a.updateLastDays(typ, detail); err != nil {
+		return attendance.Outcome{}, err
+	}
 	return a.decide(typ, detail)
 }
 

@@ -16,8 +16,12 @@ import (
 // user returns a user; ok is false if there is none.
 func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { return found(a.User(id)) }
 
-// changeableUser returns a user, or a reason to refuse the command if the user is unknown or erased.
+// changeableUser returns a user, or a reason to refuse the command if the user is unknown or erased. It first stores
+// the end of an account whose last day has passed, so that the change starts from what is stored.
 func (a *applier) changeableUser(id uint64) (attendance.User, attendance.Reason, error) {
+	if err := a.settleAccount(id); err != nil {
+		return attendance.User{}, attendance.NoReason, err
+	}
 	u, ok, err := a.user(id)
 	if err != nil {
 		return attendance.User{}, attendance.NoReason, err
@@ -58,18 +62,20 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		old = u
 	}
 	u := b.Apply(old)
-	u.UpdatedAt = now
+	u.UpdatedAt, u.Active = now, u.IsActiveOn(a.today())
 
 	// No other user may have the same email or identifier, an administrator must remain, and a pupil cannot teach.
-	teaches, err := a.Teaches(u.ID)
-	switch taken := a.Taken(u); {
-	case err != nil:
+	teaches, errTeaches := a.Teaches(u.ID)
+	losesLastAdmin, err := a.LosesLastAdmin(old, u)
+	if err := errors.Join(errTeaches, err); err != nil {
 		return attendance.Outcome{}, err
+	}
+	switch taken := a.Taken(u); {
 	case taken == attendance.Email:
 		return a.refuse(attendance.EmailTaken, b.UserID)
 	case taken != 0:
 		return a.refuse(attendance.IdentifierTaken, b.UserID)
-	case a.losesLastAdmin(old, u):
+	case losesLastAdmin:
 		return a.refuse(attendance.LastAdmin, b.UserID)
 	case teaches && u.Role == attendance.Student:
 		return a.refuse(attendance.NotATeacher, b.UserID)
@@ -106,16 +112,6 @@ func endsSessions(old, u attendance.User, passwordHash string) bool {
 	return old.ID != 0 && (passwordHash != "" || (old.Active && !u.Active))
 }
 
-// isAdmin reports whether the user is an active administrator with a name to sign in with.
-func isAdmin(u attendance.User) bool {
-	return u.ID != 0 && u.Active && u.Role == attendance.Admin && u.SignInName() != ""
-}
-
-// losesLastAdmin reports whether the change would leave no administrator.
-func (a *applier) losesLastAdmin(old, u attendance.User) bool {
-	return isAdmin(old) && !isAdmin(u) && a.Meta().Admins == 1
-}
-
 // saveUser stores a user, updates the number of administrators, and revokes the API tokens that the change ends.
 func (a *applier) saveUser(u, old attendance.User) error {
 	if endsAPITokens(old, u) {
@@ -124,10 +120,10 @@ func (a *applier) saveUser(u, old attendance.User) error {
 		}
 	}
 	a.SetMeta(func(m *store.Meta) {
-		if isAdmin(old) {
+		if old.IsAdmin() {
 			m.Admins--
 		}
-		if isAdmin(u) {
+		if u.IsAdmin() {
 			m.Admins++
 		}
 	})

@@ -42,9 +42,9 @@ func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 		return err
 	}
 	days = moveDays(days, s.move)
-	// A user who was deactivated on the wrong day is inactive from the correct day on.
+	// A user who was deactivated on the wrong day is inactive from the correct day on. A last day keeps its date.
 	updated, _ := a.Params().Zone.Day(u.UpdatedAt)
-	if !u.Active && updated == s.wrong {
+	if !u.Active && u.LastDay == 0 && updated == s.wrong {
 		days = days.With(s.right.Onwards())
 	}
 	return a.PutInactiveDays(user, days)

@@ -89,7 +89,7 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 			return attendance.NoReason, err
 		}
 	}
-	if err := a.noteNewRules(b.Level); err != nil {
+	if err := errors.Join(a.noteNewRules(b.Level), a.noteEarlierLeavers(b.Level)); err != nil {
 		return attendance.NoReason, err
 	}
 	if err := a.noteOlderSlips(b.Level); err != nil {

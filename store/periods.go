@@ -127,6 +127,15 @@ func (r *ReadTx) PeopleDuring(group uint64, p attendance.DayRange) (map[Part][]u
 	return users, nil
 }
 
+// IsEverTaught reports whether a group has a teacher on any day: past, present or planned.
+func (r *ReadTx) IsEverTaught(group uint64) bool {
+	prefix := keyPart(group, Responsible)
+	for range r.rows(bucketPeriods, prefix, len(prefix)) {
+		return true
+	}
+	return false
+}
+
 // Teaches reports whether a user is responsible for a group now, or will be.
 func (r *ReadTx) Teaches(user uint64) (bool, error) {
 	day, _ := r.Day()

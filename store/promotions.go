@@ -18,6 +18,25 @@ func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
 	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
 }
 
+// GraduationDays returns, by user, the first day after the class that has graduated.
+func (r *ReadTx) GraduationDays() (map[uint64]attendance.Day, error) {
+	promotions, err := r.Promotions()
+	if err != nil {
+		return nil, err
+	}
+
+	days := make(map[uint64]attendance.Day)
+	for _, p := range promotions {
+		if p.To != 0 {
+			continue
+		}
+		for _, id := range p.Users {
+			days[id] = max(days[id], p.On)
+		}
+	}
+	return days, nil
+}
+
 // PromotedUsers returns the users whom a command moves out of its class, or [ErrNotFound] if the class does not exist.
 func (r *ReadTx) PromotedUsers(b attendance.Promote) ([]uint64, error) {
 	earlier, err := r.Promotions()

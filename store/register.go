@@ -393,6 +393,9 @@ func (r *ReadTx) InactiveDays(u attendance.User) (attendance.DaySet, error) {
 	}
 	if !u.Active {
 		since, _ := r.params.Zone.Day(min(u.UpdatedAt, r.meta.Clock))
+		if u.LastDay != 0 {
+			since = u.LastDay + 1
+		}
 		days = days.With(since.Onwards())
 	}
 	return days, nil

@@ -41,8 +41,6 @@ type Step struct {
 	// Figures contains the values for the text sofar.KEY, which reports the step's progress. Without values, the text
 	// is omitted.
 	Figures []any
-	// From is the first day on which the step can be done. It is zero if the step can be done now.
-	From time.Time
 }
 
 // Open reports whether the step is still to be done.
@@ -67,14 +65,14 @@ func (c Checklist) AsksFor(key string) bool {
 	return slices.ContainsFunc(c.Open(), func(s Step) bool { return s.Key == key })
 }
 
-// Next returns the first step that can be done now; nil for none. A step that can wait comes last.
+// Next returns the first open step; nil for none. A step that can wait comes last.
 func (c Checklist) Next() *Step {
-	ready := slices.DeleteFunc(c.Open(), func(s Step) bool { return !s.From.IsZero() })
-	if len(ready) == 0 {
+	open := c.Open()
+	if len(open) == 0 {
 		return nil
 	}
-	// If all ready steps can wait, the index is -1, and the first step is used.
-	return &ready[max(0, slices.IndexFunc(ready, func(s Step) bool { return !s.CanWait }))]
+	// If all open steps can wait, the index is -1, and the first step is used.
+	return &open[max(0, slices.IndexFunc(open, func(s Step) bool { return !s.CanWait }))]
 }
 
 // Unlisted returns the health warnings that an open step will fix, if that step is neither Next nor among Later. The

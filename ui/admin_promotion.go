@@ -27,9 +27,6 @@ type Promotion struct {
 
 	// IsUnfinished reports whether a promotion was interrupted, so that the form is filled with the remaining classes.
 	IsUnfinished bool
-
-	// Graduates is the number of pupils who have graduated, but whose accounts are still active.
-	Graduates int
 }
 
 // TargetSelects returns the selects for the next class of each class.

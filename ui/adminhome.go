@@ -18,6 +18,10 @@ type AdminHome struct {
 	Reviews HubItem
 	// Untold lists the missing pupils whose parents have not been notified.
 	Untold Untold
+	// Leavers lists the people who left before an upgrade, and are still active.
+	Leavers EarlierLeavers
+	// WithoutTeacher names the classes that have lost their homeroom teacher.
+	WithoutTeacher []string
 	// WithoutCard is the number of pupils without a card.
 	WithoutCard int
 	NeedsTrial  bool // the gateway for messages to guardians needs a test message
@@ -47,9 +51,24 @@ type AdminHome struct {
 	Decisions []LeaveRequest
 }
 
+// EarlierLeavers are the active people whose last day was entered before an upgrade.
+type EarlierLeavers struct {
+	People    []EarlierLeaver // without the graduates
+	Graduates int
+}
+
+// EarlierLeaver is a person whose time in all groups has ended, or will end.
+type EarlierLeaver struct {
+	Choice
+	LastDay time.Time
+}
+
+// Count returns the number of all leavers.
+func (l EarlierLeavers) Count() int { return len(l.People) + l.Graduates }
+
 // HasWaiting reports whether the page lists something that needs the administrator's attention.
 func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
-	waiting += len(h.EarlyCutOffs.Rows)
+	waiting += len(h.EarlyCutOffs.Rows) + len(h.WithoutTeacher)
 	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More || h.AsksAboutCheckIns || h.NeedsTrial
 }

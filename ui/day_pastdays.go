@@ -59,6 +59,7 @@ type ChangedMonth struct {
 // Leaving is the form that deactivates a person, or activates the person again.
 type Leaving struct {
 	Day         string    // value of its date field
+	Planned     time.Time // the saved last day; zero for none
 	AbsentSince time.Time // first day of the person's present absence; zero for none
 	Former      []Choice  // groups that a deactivated person can rejoin
 }

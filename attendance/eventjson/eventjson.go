@@ -239,6 +239,9 @@ func (w *writer) user(u attendance.User) {
 	w.flag("erased", u.Erased)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)
+	if u.LastDay != 0 {
+		w.string("last_day", u.LastDay.String())
+	}
 	if u.Nickname != "" {
 		w.string("nickname", u.Nickname)
 	}

@@ -641,8 +641,10 @@ type PutUser struct {
 	IdentifierKinds  []byte   `protobuf:"bytes,9,opt,name=identifier_kinds,json=identifierKinds,proto3" json:"identifier_kinds,omitempty"`     // one byte for each value
 	IdentifierValues []string `protobuf:"bytes,10,rep,name=identifier_values,json=identifierValues,proto3" json:"identifier_values,omitempty"` // empty removes
 	// Since level 16:
-	NonTeaching   *bool   `protobuf:"varint,11,opt,name=non_teaching,json=nonTeaching,proto3,oneof" json:"non_teaching,omitempty"`
-	Nickname      *string `protobuf:"bytes,12,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"` // empty removes
+	NonTeaching *bool   `protobuf:"varint,11,opt,name=non_teaching,json=nonTeaching,proto3,oneof" json:"non_teaching,omitempty"`
+	Nickname    *string `protobuf:"bytes,12,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"` // empty removes
+	// Since level 20:
+	LastDay       *int32 `protobuf:"varint,13,opt,name=last_day,json=lastDay,proto3,oneof" json:"last_day,omitempty"` // 0 cancels
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -759,6 +761,13 @@ func (x *PutUser) GetNickname() string {
 		return *x.Nickname
 	}
 	return ""
+}
+
+func (x *PutUser) GetLastDay() int32 {
+	if x != nil && x.LastDay != nil {
+		return *x.LastDay
+	}
+	return 0
 }
 
 type DeactivateUser struct {
@@ -3067,7 +3076,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"bySchedule\x12\x1b\n" +
 	"\tcard_kind\x18\x18 \x01(\rR\bcardKind\x12!\n" +
 	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\x12\x19\n" +
-	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\x8f\x03\n" +
+	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\xbc\x03\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -3082,9 +3091,11 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x11identifier_values\x18\n" +
 	" \x03(\tR\x10identifierValues\x12&\n" +
 	"\fnon_teaching\x18\v \x01(\bH\x00R\vnonTeaching\x88\x01\x01\x12\x1f\n" +
-	"\bnickname\x18\f \x01(\tH\x01R\bnickname\x88\x01\x01B\x0f\n" +
+	"\bnickname\x18\f \x01(\tH\x01R\bnickname\x88\x01\x01\x12\x1e\n" +
+	"\blast_day\x18\r \x01(\x05H\x02R\alastDay\x88\x01\x01B\x0f\n" +
 	"\r_non_teachingB\v\n" +
-	"\t_nickname\")\n" +
+	"\t_nicknameB\v\n" +
+	"\t_last_day\")\n" +
 	"\x0eDeactivateUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\"K\n" +
 	"\vSetPassword\x12\x17\n" +

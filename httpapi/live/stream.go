@@ -97,7 +97,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 		r.Header().Set("Upgrade", "websocket")
 		return problem.New(problem.CodeUpgrade, "This is a WebSocket.")
 	}
-	sub := stream.Subscriber{Topics: topics, Position: from, Until: r.Expires.Time(), Recheck: l.recheck(r.Caller)}
+	sub := stream.Subscriber{Topics: topics, Position: from, Until: r.Ends().Time(), Recheck: l.recheck(r.Caller)}
 	var err error
 	if sub.Audience, err = sub.Recheck(r.Context()); err != nil {
 		if errors.Is(err, stream.ErrForbidden) {

@@ -8183,6 +8183,7 @@ components:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
+        last_day: {$ref: '#/components/schemas/Date', description: 'Day after which the account ends by itself; omitted for none.'}
         erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
@@ -8205,6 +8206,7 @@ components:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
+        last_day: {$ref: '#/components/schemas/Date', description: 'Day after which the account ends by itself; omitted for none.'}
         erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}

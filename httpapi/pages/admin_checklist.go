@@ -87,7 +87,6 @@ var yearSteps = []step{
 	guardiansStep,
 	{key: "holidays", path: calendarImportPath, progress: checklist.Holidays},
 	{key: "duties", path: dutiesPath, progress: checklist.Duties},
-	{key: "graduates", path: promotionPath, progress: checklist.Graduates},
 }
 
 func (s *Site) checklistRoutes() []auth.Route {
@@ -213,9 +212,6 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 		// Figures are the numbers that show a step's progress. A step has them once it is begun.
 		row.CanWait = st.isGradual && len(p.Figures) > 0
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
-		if p.From != 0 {
-			row.From = p.From.Time()
-		}
 		all = append(all, row)
 	}
 	return all, nil

@@ -7,16 +7,22 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file contains the forms on a person's page that record that the person leaves the school, or returns to it.
+// This file contains the forms on a person's page that record that the person leaves the school, or returns to it. It
+// also contains the form on Home that ends the accounts of earlier leavers.
 
 // readLeaving fills in the form that deactivates a user, or activates the user again.
 func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
-	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), tx.Today().String())
+	day := tx.Today()
+	if u.Active && u.LastDay != 0 {
+		day, d.Leaving.Planned = u.LastDay, u.LastDay.Time()
+	}
+	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), day.String())
 	if u.Active {
 		since, err := people.AbsentSince(tx, u.ID)
 		if err != nil || since == 0 {
@@ -38,7 +44,7 @@ func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error
 	return nil
 }
 
-// activateUser activates or deactivates a user.
+// activateUser activates or deactivates a user, or cancels a planned last day.
 func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "active"
 	id, err := r.PathID()
@@ -53,11 +59,15 @@ func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 		return readmit(r, in, id)
 	case "false":
 		return deactivate(r, in, id)
+	case "stays":
+		then := done(userPath(id), "stays").naming(details{user: id})
+		return then, people.CancelDeparture(r.Context(), r.Caller, in.keyFor("stay"), id)
 	}
 	return nil, problem.InvalidField("active", invalid.NotBoolean)
 }
 
-// deactivate ends a user's memberships after the last day. If the form has no last day, it only locks the account.
+// deactivate ends a user's account and memberships after the last day. If the form has no last day, it only locks the
+// account.
 func deactivate(r *request, in *form, id uint64) (next, error) {
 	key := in.keyFor("deactivate")
 	if in.text("last_day") == "" {
@@ -91,4 +101,32 @@ func readmit(r *request, in *form, id uint64) (_ next, err error) {
 	}
 	then := done(userPath(id), "readmitted").naming(details{user: id, groups: back.Groups, days: back.Since.Onwards()})
 	return then, people.Readmit(r.Context(), r.Caller, in.keyFor("activate"), back)
+}
+
+// readEarlierLeavers lists the people who left before an upgrade, and are still active.
+func readEarlierLeavers(tx *access.Scope, d *ui.AdminHome) error {
+	all, err := people.OtherLeavers(tx)
+	if err != nil {
+		return err
+	}
+
+	for _, l := range all {
+		if l.IsGraduate {
+			d.Leavers.Graduates++
+			continue
+		}
+		stays := ui.Choice{ID: l.ID, Name: tx.NameInSchool(l.ID, l.Name), Picked: d.Values.Has(fmt.Sprint("pick.", l.ID))}
+		d.Leavers.People = append(d.Leavers.People, ui.EarlierLeaver{Choice: stays, LastDay: l.Last.Time()})
+	}
+	return nil
+}
+
+// settleLeavers ends the accounts of the earlier leavers, except those who are ticked as staying.
+func settleLeavers(r *request, in *form, d *ui.AdminHome) (next, error) {
+	return submit(r, in, d, adminPath, bulk.Task{Kind: bulk.SettleLeavers, Users: in.pickedIDs()}, leaversSettled)
+}
+
+// leaversSettled returns the response when the task of settleLeavers has ended.
+func leaversSettled(_ *request, _ *form, _ *ui.AdminHome, o bulk.Outcome) (next, error) {
+	return done(adminPath, "leavers_settled"), o.Err
 }

@@ -21,10 +21,11 @@ import (
 func (s *Site) adminHomeRoutes() []auth.Route {
 	p := newPage(s, adminTab.Key, s.readAdminHome)
 	return []auth.Route{
-		get(adminPath, access.Admins, p.show),
+		get(adminPath, access.Admins, showAfter(p, leaversSettled)),
 		part(adminPath+"/today", access.Admins, newPage(s, "", s.readLiveFigures).part("schooltoday")),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
 		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
+		post(adminPath+"/leavers", access.Admins, p.form(settleLeavers)),
 	}
 }
 
@@ -62,7 +63,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		return errors.Join(
 			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnContactStatuses(tx, t),
 			s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
-			s.readChangedMonths(r, tx, &d.Changed),
+			s.readChangedMonths(r, tx, &d.Changed), readEarlierLeavers(tx, d),
 		)
 	})
 
@@ -118,7 +119,8 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 		}
 	}
 	d.Lapses = earliestLapses(school.Vacancies)
-	if d.Checklist.IsSettled() {
+	if d.Checklist.IsSettled() { // Otherwise the table of classes shows them.
+		d.WithoutTeacher = school.WithoutTeacher()
 		return nil
 	}
 

@@ -156,7 +156,7 @@ func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 		return ui.Trouble(lang.Text("adminhome.lapse", lang.Text("duty."+lapses[0].Kind))), nil
 	}
 
-	atDesk, err := access.Holders(tx.ReadTx, attendance.FrontDeskDuty, tx.Today())
+	atDesk, err := tx.OnDuty(attendance.FrontDeskDuty)
 	if err != nil {
 		return ui.Condition{}, err
 	}

@@ -127,7 +127,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		p.AbsentDays = absent[m.ID]
 		offerArrival(tx, roll, m, &p)
 		d.NotYetOnLeave += oneIf(codeOf(m.Mark) == ui.NotYet && m.Leave != 0)
-		d.Batches = withBatches(d.Batches, entered, m.Session.Day)
+		d.Batches = withBatches(tx, d.Batches, entered, m.Session.Day)
 		list := listOf(d, m, b.where(m), p)
 		*list = append(*list, p)
 	}

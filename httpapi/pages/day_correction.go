@@ -29,7 +29,7 @@ func (p personDay) corrections(tx *access.Scope) (all []ui.Correction) {
 	}
 	slices.SortStableFunc(entered, func(a, b attendance.Fact) int { return cmp.Compare(after(a), after(b)) })
 	for _, f := range slices.Backward(entered) {
-		c, ok := f.Content.(attendance.Correction)
+		c, ok := facts.Shown(tx, f).Content.(attendance.Correction)
 		if !ok || c.Day != p.day {
 			continue
 		}

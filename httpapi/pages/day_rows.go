@@ -91,7 +91,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 			p.Request = &note
 		case !covers || n.State != attendance.Approved:
 		case n.Code == attendance.Late:
-			p.Reason = n.Text
+			p.Reason = note.Text
 		case m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
 			p.Excuse = &note
 		}
@@ -131,9 +131,9 @@ func mayExcuse(tx *access.Scope, user uint64, day attendance.Day) bool {
 	return facts.MayChange(tx, nil, note)
 }
 
-// plainNote returns a note without actions.
-func plainNote(f attendance.Fact) ui.Note {
-	n, _ := f.Content.(attendance.Note)
+// plainNote returns a note as the caller may see it, without actions.
+func plainNote(tx *access.Scope, f attendance.Fact) ui.Note {
+	n, _ := facts.Shown(tx, f).Content.(attendance.Note)
 	return ui.Note{
 		Dates: uiDates(n.Dates), ID: f.ID, Seq: f.Seq, Code: ui.Code(n.Code.String()), State: n.State.String(),
 		Text: n.Text, Session: n.Session, From: uiBound(n.From), Until: uiBound(n.Until), Reason: n.Reason.String(),
@@ -144,7 +144,7 @@ func plainNote(f attendance.Fact) ui.Note {
 // uiNote returns a note with the changes of its state that the caller may make.
 func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	n, _ := f.Content.(attendance.Note)
-	note := plainNote(f)
+	note := plainNote(tx, f)
 	note.Back = back
 	change, err := tx.Event(f.Seq)
 	if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned

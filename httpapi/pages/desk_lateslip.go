@@ -41,7 +41,7 @@ func (s *Site) readLateSlip(r *request, d *ui.LateSlip) error {
 			return nil
 		}
 
-		note := facts.LateNote(p.facts, p.user.ID, p.day, session)
+		note := facts.LateNote(tx, p.facts, p.user.ID, p.day, session)
 		d.Member = uiMember(tx, p.user.Name, p.marks[session-1])
 		d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
 		d.Nth, err = lateDaysUntil(tx, p.user.ID, p.day)
@@ -70,7 +70,7 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 
 	zone := tx.Params().Zone
 	d.Arrives, d.In = true, siteZone(zone).local(tx.Now())
-	note := facts.LateNote(p.facts, m.ID, p.day, m.Session.Number)
+	note := facts.LateNote(tx, p.facts, m.ID, p.day, m.Session.Number)
 	d.Reason = note.Text
 	d.IsCorrected = m.HasCorrectedLetter
 	// Ask for a reason only if the arrival will count as late. A manually corrected attendance code would not change.
@@ -180,7 +180,7 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 		if err != nil {
 			return err
 		}
-		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
+		note = facts.LateNote(tx, p.facts, p.user.ID, p.day, p.lateSession())
 		mayWrite = facts.MayChange(tx, nil, note)
 		return nil
 	}); err != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
@@ -74,7 +75,7 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 		}
 		seen++
 		if seen <= counted {
-			l.sortCounted(person)
+			l.sortCounted(b.tx, person)
 		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
 			l.others.add(person)
 		}
@@ -88,13 +89,13 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 
 	// These come last, because sortNoted needs the complete list of batches on leave.
 	for _, person := range noted {
-		l.sortNoted(person)
+		l.sortNoted(b.tx, person)
 	}
 	return l
 }
 
 // sortCounted adds a member whom the school's totals include to the lists that match the member's attendance.
-func (l *deskLists) sortCounted(person listed) {
+func (l *deskLists) sortCounted(tx *access.Scope, person listed) {
 	m := *person.Member
 	switch part, isPupil := partOf(m), m.Role == attendance.Student; {
 	case m.IsLate():
@@ -105,13 +106,13 @@ func (l *deskLists) sortCounted(person listed) {
 		l.notYet.add(person)
 	}
 	if m.Excused() {
-		l.leave.addWithNotes(person, m.Notes)
+		l.leave.addWithNotes(tx, person, m.Notes)
 	}
 }
 
 // sortNoted lists a member who has a decided leave note, but is not excused by it. A batch gets only one row. If the
 // batch is already in the leave list, that row also counts this member.
-func (l *deskLists) sortNoted(person listed) {
+func (l *deskLists) sortNoted(tx *access.Scope, person listed) {
 	var amongLeave, rest []attendance.Fact
 	for _, f := range person.Notes {
 		n, _ := f.Content.(attendance.Note)
@@ -122,17 +123,17 @@ func (l *deskLists) sortNoted(person listed) {
 		rest = append(rest, f)
 	}
 
-	l.leave.batches = withBatches(l.leave.batches, amongLeave, person.Session.Day)
+	l.leave.batches = withBatches(tx, l.leave.batches, amongLeave, person.Session.Day)
 	// Skip a member whose leave is fully described by the batches in the leave list.
-	if !isOnlyInBatch(*person.Member) || len(withBatches(nil, rest, person.Session.Day)) > 0 {
-		l.notes.addWithNotes(person, rest)
+	if !isOnlyInBatch(*person.Member) || len(withBatches(tx, nil, rest, person.Session.Day)) > 0 {
+		l.notes.addWithNotes(tx, person, rest)
 	}
 }
 
 // addWithNotes counts a member in the rows of the batches to which the notes belong. The member also gets a separate
 // row, unless the batches describe all of the member's leave.
-func (l *deskList) addWithNotes(person listed, notes []attendance.Fact) {
-	l.batches = withBatches(l.batches, notes, person.Session.Day)
+func (l *deskList) addWithNotes(tx *access.Scope, person listed, notes []attendance.Fact) {
+	l.batches = withBatches(tx, l.batches, notes, person.Session.Day)
 	if isOnlyInBatch(*person.Member) {
 		l.count++
 		return

@@ -153,7 +153,7 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 // familyNote returns a leave request for display, with its photo of a written excuse.
 func familyNote(tx *access.Scope, n link.Request) (note ui.Note, err error) {
 	f := attendance.Fact{ID: n.ID, Seq: n.Seq, Content: n.Note}
-	note = plainNote(f)
+	note = plainNote(tx, f)
 	if note.Letter, err = readLetter(tx, f); err != nil {
 		return note, err
 	}

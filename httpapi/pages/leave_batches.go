@@ -306,7 +306,7 @@ func readBatch(r *request, d *ui.Batch) error {
 // readBatchForms reads the note of a batch, and what the caller may do with it as a whole.
 func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	n := b.Note
-	d.Note = plainNote(attendance.Fact{Seq: b.Seq, Content: n})
+	d.Note = plainNote(tx, attendance.Fact{Seq: b.Seq, Content: n})
 	d.Note.Batch = b.ID
 	if !d.Values.Has("first") {
 		d.Values = url.Values{
@@ -381,7 +381,7 @@ func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err e
 	for _, f := range all {
 		isOther := f.Kind() == attendance.NoteFact && f.ID != note.ID
 		if isOther && attendance.SetsLetters(f.Content) && facts.Sees(tx, f) {
-			others = append(others, plainNote(f))
+			others = append(others, plainNote(tx, f))
 		}
 	}
 	return others, nil
@@ -389,7 +389,7 @@ func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err e
 
 // withBatches adds one person's notes to rows, which count the people of each batch. It ignores notes that are not
 // approved, or that end before day.
-func withBatches(rows []ui.BatchRow, notes []attendance.Fact, day attendance.Day) []ui.BatchRow {
+func withBatches(tx *access.Scope, rows []ui.BatchRow, notes []attendance.Fact, day attendance.Day) []ui.BatchRow {
 	for _, f := range notes {
 		n, _ := f.Content.(attendance.Note)
 		if n.Batch == 0 || n.State != attendance.Approved || n.Last < day {
@@ -398,7 +398,7 @@ func withBatches(rows []ui.BatchRow, notes []attendance.Fact, day attendance.Day
 		i := slices.IndexFunc(rows, func(row ui.BatchRow) bool { return row.Batch == n.Batch })
 		if i < 0 {
 			i = len(rows)
-			rows = append(rows, ui.BatchRow{Note: plainNote(f)})
+			rows = append(rows, ui.BatchRow{Note: plainNote(tx, f)})
 		}
 		rows[i].People++
 	}

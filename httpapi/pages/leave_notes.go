@@ -294,7 +294,7 @@ func readPermit(r *request, d *ui.PermitSlip) error {
 		if err != nil {
 			return err
 		}
-		d.Note, d.Valid = plainNote(f), n.Reason.IsDeparture() && n.State == attendance.Approved
+		d.Note, d.Valid = plainNote(tx, f), n.Reason.IsDeparture() && n.State == attendance.Approved
 		d.Name = person.User.Name
 		d.Day, d.Back = n.First.Time(), dayOf(n.UserID, n.First)
 		d.Class, err = classOn(tx, person.Facts, n.First)

@@ -120,7 +120,7 @@ func readNotePhoto(r *request, d *ui.NotePhoto) error {
 			return err
 		}
 		d.Name, d.Back = person.Name, photoPageReturn(r, l.Note)
-		d.Note = plainNote(attendance.Fact{ID: id, Content: l.Note})
+		d.Note = plainNote(tx, attendance.Fact{ID: id, Content: l.Note})
 		d.Letter, d.MayRemove = uiLetter(tx, id, l), l.MayRemove
 		d.DeleteOn = l.DeleteOn.Time()
 		if l.State != 0 {

@@ -49,7 +49,7 @@ func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveReques
 		return nil, err
 	}
 	for _, x := range all {
-		row := ui.LeaveRequest{Note: plainNote(x.Fact), Name: tx.NameInClass(x.User.ID, x.User.Name)}
+		row := ui.LeaveRequest{Note: plainNote(tx, x.Fact), Name: tx.NameInClass(x.User.ID, x.User.Name)}
 		row.Href = dayOf(x.User.ID, x.Note.First)
 		if row.Class, err = classOf(tx.ReadTx, x.User.ID); err != nil {
 			return nil, err
@@ -63,7 +63,7 @@ func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveReques
 func requestEntry(x ui.LeaveRequest) entry { return entry{x.Class, x.Name} }
 
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
-	n, _ := f.Content.(attendance.Note)
+	n, _ := facts.Shown(tx, f).Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()
 	row.Note, err = listedNote(tx, f, back)
 	return row, err
@@ -80,7 +80,7 @@ func readDecisions(tx *access.Scope, listed []ui.LeaveRequest) (rows []ui.LeaveR
 			continue
 		}
 		n, _ := f.Content.(attendance.Note)
-		rows = append(rows, ui.LeaveRequest{Note: plainNote(f), Kind: timesheet.KindOf(n.Code, n.Reason).String()})
+		rows = append(rows, ui.LeaveRequest{Note: plainNote(tx, f), Kind: timesheet.KindOf(n.Code, n.Reason).String()})
 	}
 	return rows, nil
 }

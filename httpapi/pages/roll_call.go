@@ -135,7 +135,7 @@ func fillRollCall(
 
 		// A new form preselects a guardian's report. A submitted form keeps the report only if it has accepted it.
 		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
-			row.Report = new(plainNote(seat.Report))
+			row.Report = new(plainNote(tx, seat.Report))
 			row.Why = string(row.Report.Code)
 		}
 		d.Seats = append(d.Seats, row)

@@ -19,6 +19,7 @@ type userJSON struct {
 	Email       string           `json:"email"`
 	Role        string           `json:"role"`
 	Active      bool             `json:"active"`
+	LastDay     string           `json:"last_day,omitempty"`
 	NonTeaching bool             `json:"non_teaching,omitempty"`
 	Erased      bool             `json:"erased,omitempty"`
 	CreatedAt   web.Time         `json:"created_at"`
@@ -38,6 +39,9 @@ func jsonUser(u attendance.User) userJSON {
 		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
 		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(),
 		NonTeaching: u.NonTeaching, Nickname: u.Nickname, Identifiers: []identifierJSON{},
+	}
+	if u.LastDay != 0 {
+		out.LastDay = u.LastDay.String()
 	}
 	for _, id := range u.OtherIdentifiers() {
 		out.Identifiers = append(out.Identifiers, identifierJSON{id.Kind.String(), id.Value})

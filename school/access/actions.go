@@ -39,6 +39,22 @@ func (s *Scope) ToSeeNumbers(days attendance.DayRange) *Scope {
 	return &numbers
 }
 
+// SeesReasons reports whether the caller, who may see a user's attendance on some days, may also read why that user was
+// away. The front desk duty grants that only for pupils. It returns false if the user cannot be read.
+//
+// On Monday, the front desk sees that a colleague is sick. She reads the diagnosis only if she is also the principal,
+// or the head of that colleague's department.
+func (s *Scope) SeesReasons(user uint64, days attendance.DayRange) bool {
+	if !s.capacities[frontDesk] || s.sees(pupils, user) {
+		return true
+	}
+
+	offDuty := *s
+	offDuty.capacities[frontDesk] = false
+	offDuty.grant = offDuty.granted(view, days)
+	return offDuty.NeedSome(user, days) == nil
+}
+
 // ToOverseeStaff returns the scope for the timesheets and the requests of the staff.
 func (s *Scope) ToOverseeStaff() *Scope { return s.with(s.granted(overseeStaff, attendance.Always())) }
 

@@ -17,7 +17,16 @@ var ErrNeedsSession = problem.Forbidden(problem.RuleNeedsSession,
 // owner loses that role.
 func ownerOf(tx *store.ReadTx, t attendance.Token) (identity, error) {
 	owner, err := tx.User(t.Owner)
-	return identity{User: owner, APIToken: t.ID, Expires: attendance.MaxMillis, principals: tx.Principals()}, err
+	if err != nil {
+		return identity{}, err
+	}
+	if !owner.Active { // The last day has passed, and the revocation is yet to be stored.
+		return identity{}, ErrNoSession
+	}
+	return identity{
+		User: owner, APIToken: t.ID, Expires: attendance.MaxMillis,
+		leaves: endOfLastDay(tx, owner), principals: tx.Principals(),
+	}, nil
 }
 
 // checkAPIToken returns ErrNoSession if the caller uses an API token, and tx shows that the token is revoked.

@@ -82,6 +82,12 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 	return all, nil
 }
 
+// OnDuty returns the active teachers who have a kind of duty today, sorted by id.
+func (s *Scope) OnDuty(kind attendance.DutyKind) ([]attendance.User, error) {
+	all, err := Holders(s.ReadTx, kind, s.Today())
+	return slices.DeleteFunc(all, func(u attendance.User) bool { return !u.Active || u.Role != attendance.Teacher }), err
+}
+
 // Duties are the duties that a teacher has at one time.
 type Duties struct {
 	kinds    []attendance.DutyKind // without StandInDuty, which grants nothing for the whole school

@@ -25,9 +25,26 @@ type identity struct {
 	// HasTemporaryPassword is set while the user has a password that another user has set.
 	HasTemporaryPassword bool
 
+	leaves     attendance.Millis // end of the user's last day; 0 for none
 	claims     Claims            // contents of the session's token
 	secret     uint64            // id of the secret that signs sessions
 	principals *store.Principals // version of the users and tokens from which it was read
+}
+
+// Ends returns when the caller's access ends by itself: with the session, or with the user's last day.
+func (who identity) Ends() attendance.Millis {
+	if who.leaves == 0 {
+		return who.Expires
+	}
+	return min(who.Expires, who.leaves)
+}
+
+// endOfLastDay returns the midnight after the last day of a user, or 0 for a user who stays.
+func endOfLastDay(tx *store.ReadTx, u attendance.User) attendance.Millis {
+	if u.LastDay == 0 {
+		return 0
+	}
+	return tx.Params().Zone.Start(u.LastDay + 1)
 }
 
 // maxIdentities bounds the identities in memory, which take about 300 bytes each.
@@ -136,7 +153,7 @@ func (all *Callers) identify(ctx context.Context, token string, now attendance.M
 	hash := sha256.Sum256([]byte(token))
 	who, ok := all.identities.find(all.Node.Principals(), hash)
 	// A device token never expires.
-	if ok && (who.Device != nil || now < who.Expires) {
+	if ok && (who.Device != nil || now < who.Ends()) {
 		return who, nil
 	}
 

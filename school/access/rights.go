@@ -163,7 +163,7 @@ type action uint32
 
 const (
 	seeCodes        action = 1 << iota // names and attendance codes: ToView
-	seeDetails                         // times, notes, corrections and roll calls: ToView
+	seeDetails                         // times, notes, corrections and roll calls: ToView, SeesReasons
 	seeRecaps                          // recaps, the reports with totals of attendance codes: ToSeeRecaps
 	seeNumbers                         // pupil numbers (NIS and NISN) in a recap: ToSeeNumbers
 	change                             // notes, corrections and roll calls: ToChange, ToChangeFor

@@ -152,7 +152,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
 	return identity{
 		User: user, Expires: expires, HasTemporaryPassword: temporary,
-		claims: s, secret: secret.ID, principals: tx.Principals(),
+		leaves: endOfLastDay(tx, user), claims: s, secret: secret.ID, principals: tx.Principals(),
 	}, nil
 }
 

@@ -203,7 +203,8 @@ func (c *command) causes(e attendance.Event) bool {
 
 	switch c.Type {
 	case attendance.MembershipSet, attendance.Promoted, attendance.PromotionUndone:
-		return e.Type == attendance.GroupUpdated
+		_, isLastDay := e.Detail.(attendance.UserChange)
+		return e.Type == attendance.GroupUpdated || isLastDay
 	case attendance.AuditNoted: // The replacement of a group's links or cards ends with an audit note.
 		_, isLink := part.(attendance.Link)
 		return noteOf(c.Event).Holders().Group != 0 && (isLink || e.Type == attendance.UserUpdated)

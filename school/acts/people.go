@@ -34,6 +34,12 @@ func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	if u.Active && !before.Active {
 		l.add(w.lang.Text("field.active"))
 	}
+	if u.LastDay != 0 && (u.LastDay != before.LastDay || e.Type == attendance.UserDeactivated) {
+		l.add(w.lang.Text("person.move.last_day", w.lang.Date(u.LastDay.Time())))
+	}
+	if u.LastDay == 0 && before.LastDay != 0 && u.Active && before.Active {
+		l.add(w.lang.Text("field.last_day"))
+	}
 
 	// A card or a PIN checks its holder in, so the row names no value.
 	for _, kind := range attendance.IdentifierKinds() {

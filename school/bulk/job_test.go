@@ -32,9 +32,19 @@ func prepare(s *schooltest.School, kind bulk.Kind) bulk.Task {
 		class := s.AddGroup(fmt.Sprint("XII-", i), attendance.Class, []uint64{pupil})
 		t.Users, t.Classes = append(t.Users, pupil), append(t.Classes, class)
 		t.Promotions.Targets[class] = 0
-		if kind == bulk.UndoPromotions || kind == bulk.DeactivateGraduates {
+		if kind == bulk.UndoPromotions {
 			s.Do(attendance.Promote{From: class, On: later})
 		}
+		if kind == bulk.SettleLeavers {
+			never := attendance.DayRange{Since: later - 1, Until: later - 1}
+			s.Do(attendance.Join{GroupID: class, Users: []uint64{pupil}, DayRange: never})
+		}
+	}
+	if kind == bulk.SettleLeavers { // An upgrade has listed the pupils, and none of them stays.
+		leavers, err := json.Marshal(t.Users)
+		s.Must(err)
+		s.Do(attendance.PutItem{Name: attendance.EarlierLeaversItem, Value: leavers})
+		t.Users = nil
 	}
 	s.At(later, "06:00")
 	return t
@@ -61,7 +71,8 @@ func countChanges(s *schooltest.School, after uint64) int {
 				return err
 			}
 			audit, _ := e.Detail.(attendance.AuditNote)
-			isNote := audit.Subject == "promotion" // of the request, which a promotion keeps while it runs
+			// These items contain the request of a running promotion, and the leavers who are yet to be settled.
+			isNote := audit.Subject == "promotion" || audit.Subject == attendance.EarlierLeaversItem
 			if e.Principal.Kind == attendance.UserPrincipal && e.Key != "" && !isNote {
 				keys[e.Key] = true
 			}
@@ -73,7 +84,7 @@ func countChanges(s *schooltest.School, after uint64) int {
 
 func TestInterruptedJobMakesEachChangeOnce(t *testing.T) {
 	for _, kind := range []bulk.Kind{
-		bulk.IssueCards, bulk.IssueLinks, bulk.Promote, bulk.UndoPromotions, bulk.DeactivateGraduates, bulk.CloseMonth,
+		bulk.IssueCards, bulk.IssueLinks, bulk.Promote, bulk.UndoPromotions, bulk.SettleLeavers, bulk.CloseMonth,
 	} {
 		t.Run(string(kind), func(t *testing.T) {
 			schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {

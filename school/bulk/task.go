@@ -23,20 +23,20 @@ type Kind string
 
 // The kinds of task. Jobs store these values.
 const (
-	IssueCards          Kind = "cards"     // create a printed card for each user
-	IssueLinks          Kind = "links"     // create the secret URL at which each pupil's guardians view attendance
-	UnlockLinks         Kind = "unlock"    // make the expired slips with those URLs admit new devices again
-	Promote             Kind = "promotion" // move classes up at the end of the school year
-	UndoPromotions      Kind = "undo"      // move them back
-	DeactivateGraduates Kind = "graduates" // deactivate the pupils who have finished school
-	CloseMonth          Kind = "closing"   // make a month's reports final
+	IssueCards     Kind = "cards"     // create a printed card for each user
+	IssueLinks     Kind = "links"     // create the secret URL at which each pupil's guardians view attendance
+	UnlockLinks    Kind = "unlock"    // make the expired slips with those URLs admit new devices again
+	Promote        Kind = "promotion" // move classes up at the end of the school year
+	UndoPromotions Kind = "undo"      // move them back
+	SettleLeavers  Kind = "leavers"   // end the accounts of the people who left before an upgrade
+	CloseMonth     Kind = "closing"   // make a month's reports final
 )
 
 // Task is a change for many people. Its kind selects the fields that apply. Jobs store it as JSON.
 type Task struct {
 	Kind       Kind
 	Key        string            // idempotency key; used by Promote and UndoPromotions
-	Users      []uint64          // used by IssueCards, IssueLinks and UnlockLinks
+	Users      []uint64          // used by IssueCards, IssueLinks and UnlockLinks; for SettleLeavers, those who stay
 	Promotions people.Promotions // used by Promote
 	Classes    []uint64          // used by UndoPromotions
 	Closing    Closing           // used by CloseMonth
@@ -77,8 +77,8 @@ func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Ou
 		o = Outcome{Err: err, SomeStayed: len(stayed) > 0}
 	case UndoPromotions:
 		o.Err = people.UndoPromotions(ctx, c, t.Key, t.Classes)
-	case DeactivateGraduates:
-		o.Err = people.DeactivateGraduates(ctx, c)
+	case SettleLeavers:
+		o.Err = people.SettleLeavers(ctx, c, t.Users)
 	case CloseMonth:
 		o = t.Closing.run(ctx, c)
 	default:
@@ -119,12 +119,9 @@ func (t Task) size(s *access.Scope) (int, error) {
 		return countMembers(s.ReadTx, slices.Collect(maps.Keys(t.Promotions.Targets))), nil
 	case UndoPromotions:
 		return countMembers(s.ReadTx, t.Classes), nil
-	case DeactivateGraduates:
-		graduates, err := people.ReadGraduates(s)
-		if err != nil {
-			return 0, err
-		}
-		return len(graduates.Gone), nil
+	case SettleLeavers:
+		leavers, err := people.OtherLeavers(s)
+		return len(leavers), err
 	case CloseMonth:
 		groups, err := recap.ReadContents(s, recap.Selection{Days: t.Closing.Month, View: recap.Days})
 		if err != nil {

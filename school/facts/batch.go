@@ -51,7 +51,7 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 	for _, f := range all {
 		switch err = checkView(s, f); {
 		case err == nil:
-			visible = append(visible, f)
+			visible = append(visible, Shown(s, f))
 		case !problem.IsCode(err, problem.CodeForbidden):
 			return Batch{}, err
 		}
@@ -61,6 +61,9 @@ func FindBatch(s *access.Scope, id uint64) (Batch, error) {
 	}
 	b := batchOf(all)
 	b.Notes = visible
+	if !slices.ContainsFunc(all, func(f attendance.Fact) bool { return Sees(s, f) && !isPrivate(s, f) }) {
+		b.Note = withoutReason(b.Note)
+	}
 	return b, nil
 }
 

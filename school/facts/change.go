@@ -116,7 +116,7 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 			return attendance.Fact{}, refusal(d.Reason)
 		}
 	}
-	return Find(s, ref)
+	return findStored(s, ref)
 }
 
 // decide checks the caller's permissions, and that the caller has confirmed any effect on past days. It then proposes

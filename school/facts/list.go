@@ -14,8 +14,17 @@ import (
 // sick note or a holiday. Its subject is the person whom it is about, or 0. For example, a teacher who lists the notes
 // of last week gets only those of her own pupils.
 
-// Find returns a fact that the caller may see.
+// Find returns a fact that the caller may see, as [Shown] returns it.
 func Find(s *access.Scope, ref Ref) (attendance.Fact, error) {
+	f, err := findStored(s, ref)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return Shown(s, f), nil
+}
+
+// findStored is like Find, but keeps a private reason.
+func findStored(s *access.Scope, ref Ref) (attendance.Fact, error) {
 	f, err := s.Fact(ref.Kind, ref.ID)
 	if err != nil {
 		return f, err
@@ -131,7 +140,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Fact, next uint64, err er
 		}
 		switch err := needDays(s, f, f.Days().Within(l.Days)); {
 		case err == nil:
-			page = append(page, f)
+			page = append(page, Shown(s, f))
 		case !problem.IsCode(err, problem.CodeForbidden):
 			return nil, 0, err
 		}

@@ -192,8 +192,10 @@ func NoteActs(s *access.Scope, n attendance.Note, change attendance.Event) []Not
 func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
 
 // LateNote returns an approved note for a user's late arrival in a session. Its text is copied from the last approved
-// late note in f that covers the same day and session, if there is one.
-func LateNote(f attendance.JudgeInput, user uint64, day attendance.Day, session uint8) attendance.Note {
+// late note in f that covers the same day and session, if there is one and the caller may read it.
+func LateNote(
+	s *access.Scope, f attendance.JudgeInput, user uint64, day attendance.Day, session uint8,
+) attendance.Note {
 	note := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Session: session,
 		Code: attendance.Late, State: attendance.Approved,
@@ -201,7 +203,7 @@ func LateNote(f attendance.JudgeInput, user uint64, day attendance.Day, session 
 	for _, fact := range slices.Backward(f.Entered) {
 		n := as[attendance.Note](fact.Content)
 		if n.Code == note.Code && n.State == note.State && n.Covers(day, session) {
-			note.Text = n.Text
+			note.Text = as[attendance.Note](Shown(s, fact).Content).Text
 			break
 		}
 	}

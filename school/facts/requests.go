@@ -31,7 +31,7 @@ const (
 // DeciderOf returns who decides a request of the caller. That is always another person, and in a closed month an
 // administrator.
 func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
-	principals, err := access.Holders(s.ReadTx, attendance.PrincipalDuty, s.Today())
+	principals, err := s.OnDuty(attendance.PrincipalDuty)
 	if err != nil {
 		return "", err
 	}

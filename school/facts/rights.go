@@ -44,7 +44,10 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 	}
 	// If only the last day of a note moves, the caller needs permission only for the days that are added or removed.
 	if days, ok := movedEnd(old, changed); ok {
-		return cmp.Or(checkRight(s, days), checkStart(s, old, changed), checkClosed(s, old, changed))
+		return cmp.Or(
+			checkRight(s, days), checkColleague(s, old, changed), checkStart(s, old, changed),
+			checkClosed(s, old, changed),
+		)
 	}
 	// The principal may approve or reject a request of the staff without any further permission.
 	if decides, err := isPrincipalsDecision(s, old, changed); decides || err != nil {
@@ -52,7 +55,10 @@ func checkChange(s *access.Scope, old, changed attendance.Content) error {
 	}
 	// Otherwise the caller needs permission for both versions. checkStart keeps the start of a note from moving by
 	// accident, and checkClosed protects the months whose reports are signed.
-	return cmp.Or(checkRight(s, old), checkRight(s, changed), checkStart(s, old, changed), checkClosed(s, old, changed))
+	return cmp.Or(
+		checkRight(s, old), checkRight(s, changed), checkColleague(s, old, changed), checkStart(s, old, changed),
+		checkClosed(s, old, changed),
+	)
 }
 
 // checkRight returns a problem unless the caller may enter a fact.

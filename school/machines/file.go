@@ -240,7 +240,8 @@ func (f *fileRun) canAccept(x examiner, machine attendance.Token, l Line) (bool,
 	}
 	// A machine may be limited to some groups. Without groups, it serves all users.
 	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
-	if !u.Active || !isServed || mayBePadded(x.ReadTx, l.PIN) {
+	day, _ := x.Params().Zone.Day(l.At)
+	if !u.IsActiveOn(day) || !isServed || mayBePadded(x.ReadTx, l.PIN) {
 		return false, nil
 	}
 	cutoff, err := x.Cutoff(x.Params().Deferral, x.Now())
@@ -248,7 +249,7 @@ func (f *fileRun) canAccept(x examiner, machine attendance.Token, l Line) (bool,
 		return false, err
 	}
 	// A line is too old if it is before the chosen day or, without such a day, beyond the age limit of network uploads.
-	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < cutoff {
+	if day < f.Since || f.Since == 0 && l.At < cutoff {
 		f.report.Older++
 		return false, nil
 	}

@@ -266,7 +266,8 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 	if err != nil {
 		return false, err
 	}
-	return !u.Active || !s.Sees(u.ID), nil
+	day, _ := p.Zone.Day(at)
+	return !u.IsActiveOn(day) || !s.Sees(u.ID), nil
 }
 
 // button returns the kind, in or out, that the person chose on the machine. It returns 0 if the machine's buttons are

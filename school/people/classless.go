@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// WithoutClass returns the active pupils who are in no class, by name. It omits those whose class has graduated, and
+// WithoutClass returns the active pupils who are in no class, by name. It omits graduates, the [EarlierLeavers], and
 // those who join a class on a later day. It returns nil if no class has any member. It checks no permissions.
 func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
 	placed, err := placedUsers(tx)
@@ -43,18 +43,23 @@ func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.U
 	return pupils, nil
 }
 
-// placedUsers returns by id whether a user is in a class or has graduated; nil if no class has a member.
+// placedUsers returns by id whether a user is in a class or has left it for good; nil if no class has a member.
 func placedUsers(tx *store.ReadTx) ([]bool, error) {
-	placed, errClasses := tx.InClasses()
-	promotions, err := tx.Promotions()
-	if err := cmp.Or(errClasses, err); err != nil || !slices.Contains(placed, true) {
+	placed, err := tx.InClasses()
+	if err != nil || !slices.Contains(placed, true) {
 		return nil, err
 	}
 
-	for _, p := range promotions {
-		for _, id := range p.Users {
-			placed[id] = placed[id] || p.To == 0 // A promotion to no class is a graduation.
-		}
+	graduated, errGraduates := tx.GraduationDays()
+	leavers, err := EarlierLeavers(tx)
+	if err := cmp.Or(errGraduates, err); err != nil {
+		return nil, err
+	}
+	for id := range graduated {
+		placed[id] = true
+	}
+	for _, l := range leavers {
+		placed[l.ID] = true
 	}
 	return placed, nil
 }

@@ -18,7 +18,7 @@ type Departures struct {
 }
 
 // PickLeavers returns the users among the given ids who can leave the school together: all active users except the
-// caller. So the school keeps an administrator, and the caller keeps the permission to finish the change.
+// caller. So the caller keeps the permission to finish the change.
 func PickLeavers(s *access.Scope, users []uint64) (Picked, error) {
 	p, err := PickActive(s.ReadTx, users)
 	if err != nil {
@@ -45,8 +45,8 @@ func (all Departures) draft(s *access.Scope, d *classlist.Draft) error {
 	return nil
 }
 
-// DepartAll stores the departures, and returns who has left. It deactivates these people unless the last day is after
-// today. After an error, the same call continues with the people who are still active.
+// DepartAll stores the departures, and returns who has left. It deactivates them as [Depart] does. After an error, the
+// same call continues with the people who are still active.
 func DepartAll(
 	ctx context.Context, c *access.Caller, key string, all Departures,
 ) (leavers Picked, areDeactivated bool, _ error) {

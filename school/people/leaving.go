@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
@@ -42,7 +43,8 @@ func Remove(ctx context.Context, c *access.Caller, key string, r Removal) error 
 	return joinAll(ctx, c, key, r.joins())
 }
 
-// Departure is a person who leaves the school, and is neither member nor teacher of any group after LastDay.
+// Departure is a person who leaves the school, and is neither member nor teacher of any group after LastDay. It
+// replaces a last day that is already planned.
 type Departure struct {
 	User    uint64
 	LastDay attendance.Day
@@ -77,8 +79,8 @@ func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
 	return classlist.Apply(d, joins...)
 }
 
-// Depart stores a departure, and deactivates the user unless the last day is after today. After an error, a call with
-// the same key continues.
+// Depart stores a departure. If the last day is after today, the account ends by itself after that day. Otherwise
+// Depart deactivates it at once. After an error, a call with the same key continues.
 func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
 	if err := CheckPast(ctx, c, key, x); err != nil {
 		return false, err
@@ -94,10 +96,8 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 		if err := s.Need(x.User); err != nil {
 			return err
 		}
-		if isDeactivated {
-			if err := checkNotLastAdmin(s.ReadTx, x.User); err != nil {
-				return err
-			}
+		if err := checkNotLastAdmin(s.ReadTx, x.User); err != nil {
+			return err
 		}
 		joins, err = x.joins(s)
 		return err
@@ -105,8 +105,19 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 		return false, problem.NotDone(key, err)
 	}
 
+	if !isDeactivated {
+		// The account comes first, so that it ends even if the request is interrupted.
+		if err := setLastDay(ctx, c, key, x.User, x.LastDay); err != nil {
+			return false, err
+		}
+		if err := joinAll(ctx, c, key, joins); err != nil {
+			return false, partly(key, err)
+		}
+		return false, nil
+	}
+
 	// The groups come first, because callers who deactivate themselves can change nothing afterwards.
-	if err := joinAll(ctx, c, key, joins); err != nil || !isDeactivated {
+	if err := joinAll(ctx, c, key, joins); err != nil {
 		return false, err
 	}
 	err := DeactivateUser(ctx, c, key, x.User)
@@ -116,14 +127,78 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 	return err == nil, err
 }
 
-// checkNotLastAdmin returns the refusal that the deactivation of a user would get, if no other administrator is active.
+// CancelDeparture cancels the planned last day of a user, who stays in the groups that would have ended with it. After
+// an error, a call with the same key continues.
+func CancelDeparture(ctx context.Context, c *access.Caller, key string, user uint64) error {
+	return setLastDay(ctx, c, key, user, 0)
+}
+
+// setLastDay stores a future last day, or 0 for none. If that postpones the departure, it first extends the memberships
+// that end with the present last day. It refuses a user who has left meanwhile.
+func setLastDay(ctx context.Context, c *access.Caller, key string, user uint64, day attendance.Day) error {
+	var joins []attendance.Join
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		if err := s.Need(user); err != nil {
+			return err
+		}
+		u, err := s.User(user)
+		if err != nil {
+			return err
+		}
+		if !u.Active {
+			return problem.InvalidField("active", invalid.Deactivated)
+		}
+		joins, err = extensions(s.ReadTx, u, day)
+		return err
+	}); err != nil {
+		return problem.NotDone(key, err)
+	}
+
+	if err := joinAll(ctx, c, key+".stay", joins); err != nil {
+		return err
+	}
+	_, err := c.Change(ctx, key, attendance.PutUser{UserID: user, LastDay: &day})
+	if err != nil && len(joins) > 0 {
+		return partly(key, err)
+	}
+	return err
+}
+
+// extensions returns the commands that extend the memberships that end with the last day of u. They then end with day,
+// or never if day is 0.
+func extensions(tx *store.ReadTx, u attendance.User, day attendance.Day) (joins []attendance.Join, _ error) {
+	added := (u.LastDay + 1).Onwards()
+	if day != 0 {
+		added.Until = day + 1
+	}
+	if u.LastDay == 0 || added.IsEmpty() {
+		return nil, nil
+	}
+
+	all, err := Memberships(tx, u.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range all {
+		if m.Until == added.Since && !m.Archived {
+			joins = append(joins, attendance.Join{
+				GroupID: m.ID, Users: []uint64{u.ID}, AsTeachers: m.As == TeacherRole, DayRange: added,
+				KeepsClasses: true,
+			})
+		}
+	}
+	return joins, nil
+}
+
+// checkNotLastAdmin returns the refusal that the departure of a user would get, if no other administrator stays.
 func checkNotLastAdmin(tx *store.ReadTx, user uint64) error {
-	staff, err := ActiveStaff(tx)
+	u, err := tx.User(user)
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(staff, func(u attendance.User) bool { return u.Role == attendance.Admin && u.ID != user }) {
-		return nil
+	isLast, err := tx.LosesLastAdmin(u, attendance.User{ID: user})
+	if err != nil || !isLast {
+		return err
 	}
 	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.LastAdmin})
 }

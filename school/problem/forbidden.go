@@ -49,6 +49,7 @@ const (
 	RuleOwnRequest      Rule = "own_request"
 	RuleNoRequests      Rule = "no_requests"      // the school's pupils may not request leave themselves
 	RuleGuardianRequest Rule = "guardian_request" // a pupil may not withdraw a guardian's request
+	RuleColleague       Rule = "colleague"        // the front desk may not decide or edit a colleague's leave
 	RulePrivatePhoto    Rule = "private_photo"
 	RuleSchedules       Rule = "schedules"
 	RuleNonTeaching     Rule = "non_teaching"

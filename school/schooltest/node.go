@@ -139,5 +139,8 @@ func (s *School) Propose(ctx context.Context, req cluster.Request) (cluster.Resu
 
 // Read implements access.Node. The state is always fresh.
 func (s *School) Read(_ context.Context, _ cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error) {
-	return cluster.Freshness{Index: s.Applied(), AsOf: s.Clock.Now()}, s.State.View(f)
+	return cluster.Freshness{Index: s.Applied(), AsOf: s.Clock.Now()}, s.State.View(func(tx *store.ReadTx) error {
+		tx.SetNow(attendance.MillisOf(s.Clock.Now()))
+		return f(tx)
+	})
 }

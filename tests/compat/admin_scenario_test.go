@@ -142,3 +142,16 @@ func (w *writer) leave() {
 	w.mustDo(admin, "", attendance.PutFact{ID: id, Seq: last.Seq - 1, Content: batch.For(3)})
 	w.mustDo(admin, "", attendance.PutBatch{ID: id, Seq: last.Seq, Delete: true})
 }
+
+// lastDays covers a last day that is cancelled, one that passes, and the refusal that keeps an administrator.
+func (w *writer) lastDays() {
+	today := attendance.UTCDay(w.now)
+	id := w.mustDo(admin, "", put("Pensiun", "pensiun@sekolah.example", attendance.Teacher, true)).ID
+	for _, day := range []attendance.Day{today + 9, 0, today + 1} {
+		w.mustDo(admin, "", attendance.PutUser{UserID: id, LastDay: &day})
+	}
+	w.mustReject(admin, "", attendance.PutUser{UserID: admin.ID, LastDay: new(today + 9)}, attendance.LastAdmin)
+
+	w.now += 3 * attendance.DayMillis
+	w.mustDo(admin, "", attendance.BeginDay{})
+}

@@ -75,7 +75,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	}
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-23","last":"2027-06-30"}`)
 	s.travelTo("2027-06-21")
-	s.wantOpenYearSteps("promotion new_pupils homerooms guardians holidays duties graduates")
+	s.wantOpenYearSteps("promotion new_pupils homerooms guardians holidays duties")
 	s.wantWords(adminID, "/admin", "Principal: assign someone new Guru, until 30 Jun 2027")
 	for _, step := range []string{"homerooms", "guardians"} {
 		s.form(adminID, "/admin/aside", "aside=2027."+step, http.StatusSeeOther)
@@ -90,22 +90,19 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	// A new pupil needs a card before the first day, and the graduate is not counted.
 	pupil := s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`).at("id")
 	s.must(adminID, "POST /groups/1/join", fmt.Sprintf(`{"users":[%v],"since":"2027-07-12"}`, pupil))
-	s.wantOpenYearSteps("cards holidays duties graduates")
-	s.wantWords(adminID, "/admin", "2 of 3 pupils have a card", "Wait until 12 Jul 2027")
+	s.wantOpenYearSteps("cards holidays duties")
+	s.wantWords(adminID, "/admin", "2 of 3 pupils have a card")
 	s.form(adminID, "/admin/aside", "aside=2027.cards", http.StatusSeeOther)
 	s.wantWords(adminID, "/admin", "1 pupil has no card")
 
 	s.must(adminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2027-06-28","last":"2027-07-11"}`)
-	s.wantOpenYearSteps("holidays duties graduates")
+	s.wantOpenYearSteps("holidays duties")
 	s.must(adminID, "POST /special-days", `{"name":"Kemerdekaan","kind":"off","first":"2027-08-17"}`)
 	s.form(adminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01", http.StatusSeeOther)
 	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "adminhome.lapse", "assign someone new"))
 
-	for _, day := range []string{"2027-07-11", "2027-07-12"} {
-		s.travelTo(day)
-		s.wantOpenYearSteps("graduates")
-		s.form(adminID, "/admin/promotion/graduates", "", http.StatusSeeOther)
-	}
+	s.travelTo("2027-07-12")
+	s.node.setUp(t, attendance.BeginDay{})
 	s.wantOpenYearSteps("")
 	if s.storedUser(citraID).Active || !s.storedUser(aniID).Active {
 		t.Error("the graduate is active, or a pupil is not")
@@ -113,7 +110,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 
 	// What was put aside in one year is asked again in the next.
 	s.travelTo("2028-06-01")
-	s.wantOpenYearSteps("promotion new_pupils cards homerooms guardians holidays graduates")
+	s.wantOpenYearSteps("promotion new_pupils cards homerooms guardians holidays")
 }
 
 func TestFirstPageOfAnAdministratorSaysNoZero(t *testing.T) {

@@ -162,6 +162,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	const dewiID = goneID + 1
 	s.addDepartment("Pramuka", fmt.Sprint(teacherID, ",", aniID, ",", citraID, ",", dewiID))
 	s.must(adminID, "POST /groups/promote", `{"from":2,"graduate":true,"on":"2026-11-18"}`)
+	s.must(adminID, "PATCH /users/5", `{"active":true}`) // The graduate stays in the club.
 	s.setClock(monday, "09:00")
 
 	s.wantCodes(citraID, "unknown unknown")

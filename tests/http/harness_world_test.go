@@ -159,7 +159,10 @@ func (n *fakeNode) Read(ctx context.Context, how cluster.Read, f func(*store.Rea
 	if how.MinIndex > applied {
 		return fresh, fmt.Errorf("%w: entry %d", cluster.ErrBehind, how.MinIndex)
 	}
-	return fresh, n.machine.State().View(f)
+	return fresh, n.machine.State().View(func(tx *store.ReadTx) error {
+		tx.SetNow(attendance.MillisOf(n.clock.Now()))
+		return f(tx)
+	})
 }
 
 // Ask implements machines.Peers: the other nodes have no answers.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
@@ -259,4 +260,16 @@ func TestFailoverTokenEndsWithTheSignIn(t *testing.T) {
 			w.want(w.failOver(d, "GET", path, ""), http.StatusUnauthorized, "")
 		}
 	}
+}
+
+func TestFailoverTokenEndsWithTheLastDay(t *testing.T) {
+	t.Parallel()
+	w := newThreeServers(t)
+	w.node.setUp(t, attendance.PutUser{UserID: aniID, LastDay: new(mustDay(t, monday))})
+	leaver := w.directoryIn(w.withCookie(aniID, "/check-in"))
+	other := w.directoryIn(w.withCookie(budiID, "/check-in"))
+
+	w.clock.Advance(20 * time.Hour)
+	w.want(w.failOver(leaver, "GET", "/check-in", ""), http.StatusUnauthorized, "")
+	w.want(w.failOver(other, "GET", "/check-in", ""), http.StatusOK, "")
 }

@@ -30,6 +30,7 @@ var notOffered = map[string]string{
 	"GET /family/key":              "only a message has its address",
 	"POST /family/key":             "only a message leads to its form",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
+	"POST /admin/leavers":          "it needs a departure from below command level 20",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }
 

@@ -81,7 +81,8 @@ const hostedAreas = `
 / /account /admin /admin/aside /admin/audit /admin/backups /admin/backups/file /admin/backups/now
 /admin/backups/servers /admin/backups/sheet /admin/barcodes /admin/bells /admin/calendar /admin/cards
 /admin/checklist /admin/data /admin/duties /admin/first-day /admin/gateway /admin/groups /admin/hours /admin/imports
-/admin/journal /admin/letterhead /admin/limits /admin/links /admin/machine-files /admin/machines /admin/new-rules
+/admin/journal /admin/leavers /admin/letterhead
+/admin/limits /admin/links /admin/machine-files /admin/machines /admin/new-rules
 /admin/not-taken /admin/params /admin/people /admin/places /admin/profile /admin/promotion /admin/queue
 /admin/restored /admin/schedule /admin/settings /admin/time /admin/today /admin/tokens /agenda /api
 /api/v1/assignments /api/v1/earlier-totals

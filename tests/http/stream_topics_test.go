@@ -444,6 +444,10 @@ func TestStreamPermissionsEnd(t *testing.T) {
 		"another secret": {aniID, func(w *world) {
 			w.node.setUp(w.t, attendance.RotateSecret{Name: "session", Value: bytes.Repeat([]byte{8}, 32), DropPrevious: true})
 		}},
+		"the last day": {aniID, func(w *world) {
+			w.node.setUp(w.t, attendance.PutUser{UserID: aniID, LastDay: new(mustDay(w.t, monday))})
+			w.clock.Advance(24 * time.Hour)
+		}},
 		"the session's end": {aniID, func(w *world) { w.clock.Advance(31 * 24 * time.Hour) }},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -115,7 +115,7 @@ func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
 	s.form(adminID, path, "active=true&pick.1=on&since=2026-11-26", http.StatusSeeOther)
 	s.wantPupilsOn(1, "2026-11-26", aniID, budiID)
 	planned := s.form(adminID, path, leaves+"2026-11-30", http.StatusSeeOther)
-	s.wantWords(adminID, planned.Header.Get("Location"), "The account is still active",
+	s.wantWords(adminID, planned.Header.Get("Location"), "The account ends by itself after that day",
 		"!"+texttest.English(t, "person.reactivate"))
 	s.wantPupilsOn(1, "2026-12-01", budiID)
 }

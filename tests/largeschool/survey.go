@@ -31,7 +31,7 @@ var ranks = []struct {
 	path *regexp.Regexp
 }{
 	{-1, regexp.MustCompile(`^(/admin/cards/print|/admin/links|/month-end/.*)$`)},
-	{1, regexp.MustCompile(`^/admin/promotion(/graduates|/strays)?$`)},
+	{1, regexp.MustCompile(`^/admin/promotion(/strays)?$`)},
 	{2, regexp.MustCompile(`^/admin/promotion/undo$`)},
 	{3, regexp.MustCompile(`^/admin/(people/import|imports/)`)},
 	{5, regexp.MustCompile(`^(/admin/(params|checklist/|bells/delete)|/desk/hours/close)`)},

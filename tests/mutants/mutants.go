@@ -352,7 +352,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "last-admin-goes", breaks: "the last administrator can be deactivated",
-		edits: []edit{{people, "a.Meta().Admins == 1", "a.Meta().Admins == 0"}},
+		edits: []edit{{"store/lastday.go", "other.ID != u.ID && stays(other)", "stays(other)"}},
 		pkgs:  fsmTests,
 	},
 	{

@@ -84,6 +84,9 @@ var replayMutants = []mutant{
 	fold("old-clock-covers", "store/shifts.go", "r.meta.Level < attendance.OldClockLevel"),
 
 	// Level 20.
+	fold("graduate-last-day", "fsm/lastday.go", "a.level < attendance.LastDayLevel"),
+	fold("earlier-leavers-from", "fsm/lastday.go", "m.Level >= attendance.LastDayLevel"),
+	fold("earlier-leavers-to", "fsm/lastday.go", "|| level < attendance.LastDayLevel"),
 	fold("earliest-receipt", "fsm/copy.go", "a.level < attendance.ReceiptLevel"),
 	fold("redecided-retry", "store/copies.go", "r.meta.Level >= attendance.ReceiptLevel"),
 	fold("redecided-shift", "store/shifts.go", "r.meta.Level >= attendance.ReceiptLevel"),

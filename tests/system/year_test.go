@@ -64,8 +64,6 @@ func TestSchoolLivesAYearByTheGuide(t *testing.T) {
 	y.goHome()
 	y.prepareYear(july)
 	y.liveMorning(july, 3*gradeSize+1)
-	y.admin.follow("#step-graduates a.main")
-	y.admin.follow("#graduates button")
 	y.wantActions("the new year", maxNewYearActions)
 
 	y.goHome()

@@ -379,6 +379,9 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		}
 		w.moves = append(w.moves, move{group: m.group, part: m.part, second: second})
 		w.change(fieldOfKind[m.group.Kind])
+		if m.isClass() && m.part == store.Member && !second && w.old.Active && w.old.LastDay != 0 {
+			w.change("last_day") // A move to a class cancels it.
+		}
 	}
 
 	// Plan the departures. In a complete list, an empty class cell also ends the user's classes.

@@ -148,8 +148,8 @@ func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, e
 	}
 
 	isTeacher := func(u attendance.User) bool { return u.Active && u.Role == attendance.Teacher }
-	desk, err := access.Holders(tx.ReadTx, attendance.FrontDeskDuty, tx.Today())
-	if err != nil || !slices.ContainsFunc(desk, isTeacher) {
+	desk, err := tx.OnDuty(attendance.FrontDeskDuty)
+	if err != nil || len(desk) == 0 {
 		return all, err
 	}
 

@@ -55,7 +55,7 @@ func notesOf(s *access.Scope, row recap.Row, days attendance.DayRange) (notes []
 	// A row has no attendance code on the days on which its person was not in the group.
 	isInGroup := func(day attendance.Letters) bool { return day != attendance.Letters{} }
 	for _, f := range stored {
-		n, isNote := f.Content.(attendance.Note)
+		n, isNote := facts.Shown(s, f).Content.(attendance.Note)
 		shared := n.Days().Within(days)
 		if !isNote || shared.IsEmpty() || n.State == attendance.Withdrawn || !facts.Sees(s, f) {
 			continue

@@ -328,6 +328,8 @@ func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User,
 		return nil, err
 	}
 
+	// The duty of a principal ends with her last day at school.
+	then = slices.DeleteFunc(then, func(u attendance.User) bool { return u.LastDay != 0 && u.LastDay < day })
 	namesSuccessor := len(then) > 0 && slices.ContainsFunc(present, l.Names) && !slices.ContainsFunc(then, l.Names)
 	if l.Principal == "" || namesSuccessor {
 		return then, nil

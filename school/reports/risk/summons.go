@@ -170,7 +170,7 @@ func (out *Summons) readGuardians(view *access.Scope) error {
 }
 
 func (out *Summons) readSigners(view *access.Scope) error {
-	counsellors, err := access.Holders(view.ReadTx, attendance.CounsellorDuty, view.Today())
+	counsellors, err := view.OnDuty(attendance.CounsellorDuty)
 	if err != nil {
 		return err
 	}

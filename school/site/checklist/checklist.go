@@ -23,8 +23,6 @@ type Progress struct {
 	Done bool
 	// Figures contains the numbers and times that describe what exists so far. It is empty if nothing exists.
 	Figures []any
-	// From is the day before which the step cannot be done; 0 if it can be done now.
-	From attendance.Day
 }
 
 // School is the state from which the steps compute their progress. Its pupils are the current and planned members of

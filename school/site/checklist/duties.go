@@ -85,6 +85,11 @@ func Vacancies(s *access.Scope) ([]Vacancy, error) {
 		return nil, err
 	}
 
+	for i, d := range duties {
+		if d.Holder.Active && d.Holder.LastDay != 0 { // The duty ends with its holder's last day at school.
+			duties[i].Last = min(d.Last, d.Holder.LastDay)
+		}
+	}
 	r := roster{site: &site, today: today}
 	r.duties = slices.DeleteFunc(duties, func(d Duty) bool {
 		return d.Post == attendance.StandInDuty || (d.Post == attendance.FrontDeskDuty && d.First == d.Last)

@@ -41,6 +41,16 @@ func Homerooms(s School) (Progress, error) {
 	return share(with, len(classes)), nil
 }
 
+// WithoutTeacher returns the names of the classes with pupils that have lost their homeroom teacher.
+func (s School) WithoutTeacher() (names []string) {
+	for _, class := range s.classes {
+		if len(class.People) > 0 && len(class.Heads) == 0 && s.IsEverTaught(class.ID) {
+			names = append(names, class.Name)
+		}
+	}
+	return names
+}
+
 // Principal is done when a teacher is assigned as principal, and that assignment does not end soon without a successor.
 func Principal(s School) (Progress, error) {
 	return Progress{Done: !s.isVacant(attendance.PrincipalDuty)}, nil

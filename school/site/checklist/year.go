@@ -151,19 +151,3 @@ func Duties(s School) (Progress, error) {
 	isOpen := func(v Vacancy) bool { return v.Duty != 0 || v.Post == attendance.PrincipalDuty }
 	return Progress{Done: !slices.ContainsFunc(s.Vacancies, isOpen)}, nil
 }
-
-// Graduates is done when all classes have moved on, and every graduate is deactivated. It reports the number of active
-// graduates. While they are still at school, Progress.From is the day on which they will have left.
-func Graduates(s School) (Progress, error) {
-	g, err := people.ReadGraduates(s.Scope)
-	if err != nil {
-		return Progress{}, err
-	}
-	switch {
-	case len(g.Gone) > 0:
-		return Progress{Figures: []any{len(g.Gone)}}, nil
-	case g.Coming > 0:
-		return Progress{Figures: []any{g.Coming}, From: g.From}, nil
-	}
-	return Progress{Done: s.Year.moved == s.Year.classes}, nil
-}
