@@ -71,7 +71,8 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 		return attendance.DayRange{}, problem.NotDone(key, err)
 	}
 
-	change := attendance.Schedule{Name: plan.name, Versions: []attendance.Version{v}} // It is merged with the stored ones.
+	// The version is merged with the stored versions.
+	change := attendance.Schedule{Name: plan.name, Versions: []attendance.Version{v}}
 	switch {
 	case plan.id == 0:
 		return v.Since.Onwards(), createSiteSchedule(ctx, c, key, v)

@@ -64,8 +64,8 @@ func NewUploads(c clock.Clock) *Uploads {
 }
 
 // Add stores a JPEG or PNG file as the photo of a note. It checks the permissions and the limits before it reads the
-// file. Sending the same file again stores no second photo, even with a new idempotency key. A sender runs one upload at
-// a time: a new upload replaces one that is still arriving.
+// file. Sending the same file again stores no second photo, even with a new idempotency key. A sender runs one upload
+// at a time: a new upload replaces one that is still arriving.
 //
 // After an error, the note is unchanged.
 func (u *Uploads) Add(ctx context.Context, c *access.Caller, key string, note uint64, f File) error {

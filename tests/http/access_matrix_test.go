@@ -249,7 +249,7 @@ var probes = map[string]probe{
 	"POST /api/v1/restore":                                       {body: "HADIRBK1", media: "application/octet-stream", want: []int{http.StatusConflict}},
 	"POST /api/v1/export/reset":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/export/retry":                                  {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
-	"POST /api/v1/webhooks/skip":                                 {body: `{"name":"x","seq":1}`, want: []int{http.StatusNotFound}},
+	"POST /api/v1/webhooks/skip":                                 {body: skipBody, want: []int{http.StatusNotFound}},
 	"POST /api/v1/export/verify":                                 {body: `{"target":"x"}`, want: []int{http.StatusNotFound}},
 	"POST /api/v1/demo/{node}/{act:kill|freeze|thaw|start|stop}": {path: "/api/v1/demo/n2/kill"},
 	"GET /":                    {want: []int{http.StatusSeeOther}},

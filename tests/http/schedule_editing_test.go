@@ -106,7 +106,7 @@ func TestEditOfAnEntryLeavesALaterEntryWithinIt(t *testing.T) {
 	// No past day changes, so the form asks no question.
 	s.submit(adminID, firstEntry, s.editForm("name=Puasa"), http.StatusSeeOther)
 	s.wantAni(lastFriday, "present")
-	s.wantWords(adminID, "/admin/time", "Puasa", "“Ujian” applies instead.")
+	s.wantWords(adminID, "/admin/time", "Puasa", "with exceptions", "“Ujian” applies instead.")
 
 	s.must(adminID, "PATCH /special-days/1", `{"first":"2026-11-19"}`)
 	s.wantAni(lastFriday, "present")

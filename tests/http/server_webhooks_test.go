@@ -30,6 +30,9 @@ func (fakeHooks) Status(context.Context) ([]webhook.Status, error) {
 	}, nil
 }
 
+// skipBody names an event of a webhook that does not exist.
+const skipBody = `{"name":"x","seq":1}`
+
 func withHooks(c *httpapi.Config) { c.Webhooks = fakeHooks{} }
 
 func TestWebhooks(t *testing.T) {
