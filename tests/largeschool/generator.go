@@ -64,6 +64,7 @@ func (s *generator) run(dir string) (err error) {
 		s.addPastDay(day)
 	}
 	s.state.Advance(s.Now.Sub(s.state.Now().Time()))
+	s.addLinks()
 	s.beginToday()
 	return errors.Join(s.err, s.state.Close())
 }

@@ -93,12 +93,20 @@ func phoneOf(pupil uint64) attendance.PhoneNumber {
 	return attendance.PhoneNumber(fmt.Sprint("62812", 10_000_000+pupil))
 }
 
-// addGuardians adds a guardian for each pupil, and their links.
+// addGuardians adds a guardian for each pupil.
 func (s *generator) addGuardians() {
 	var all []attendance.Body
-	for link := s.link; link.UserID <= uint64(s.Pupils); link.UserID++ {
-		guardian := attendance.Guardian{UserID: link.UserID, Relation: attendance.Mother, Phone: phoneOf(link.UserID)}
+	for pupil := uint64(1); pupil <= uint64(s.Pupils); pupil++ {
+		guardian := attendance.Guardian{UserID: pupil, Relation: attendance.Mother, Phone: phoneOf(pupil)}
 		all = append(all, attendance.PutFact{Content: guardian})
+	}
+	s.do(all...)
+}
+
+// addLinks adds the guardians' links. It runs on the last day, so that their slips have not expired.
+func (s *generator) addLinks() {
+	var all []attendance.Body
+	for link := s.link; link.UserID <= uint64(s.Pupils); link.UserID++ {
 		if s.HasCards || link == s.link {
 			all = append(all, attendance.PutFact{Content: link})
 		}
