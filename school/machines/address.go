@@ -52,7 +52,10 @@ func parseNetwork(text string) (netip.Prefix, error) {
 		return netip.ParsePrefix(text)
 	}
 	address, err := netip.ParseAddr(text)
-	return only(address.Unmap()), err
+	if err != nil {
+		return netip.Prefix{}, err
+	}
+	return only(address.Unmap()), nil
 }
 
 // only returns the network that contains only address.

@@ -32,8 +32,11 @@ func (s *school) lastRefusal() (r machines.Refusal) {
 	contact := s.machines.Contacts(s.T.Context())[serial]
 	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		m, err := machines.Find(tx, s.machine)
+		if err != nil {
+			return err
+		}
 		r = m.LastRefusal(contact, s.Now())
-		return err
+		return nil
 	}))
 	return r
 }

@@ -9,7 +9,8 @@ import (
 func TestLinesFromANewAddressWaitUntilOnePressConfirmsIt(t *testing.T) {
 	t.Parallel()
 	w := newWall(t).add()
-	const old, moved, warning = "203.0.113.7", "203.0.113.80", `data-warning="machine_moved"`
+	const old, moved = "203.0.113.7", "203.0.113.80"
+	const warning = `data-warning="machine_moved"`
 	w.setClock(tuesday, "06:40")
 	w.Header = http.Header{"X-Forwarded-For": {old}}
 	w.restart()
