@@ -259,13 +259,13 @@ func (k *Keeper) report(ctx context.Context) Report {
 	r.Node, r.Key = k.cfg.Cluster.Name(), store.FingerprintOf(k.cfg.Key)
 
 	f, err := k.folder(ctx)
-	if r.Dir == "" {
-		r.Dir, r.Default = f.dir, true
-	}
 	if err == nil {
 		r.Files, err = f.list()
 	}
 	r.Unlisted = FaultOf(err)
+	if r.Dir == "" {
+		r.Dir, r.Default = f.dir, true
+	}
 	now := k.cfg.Clock.Now()
 	for i, file := range r.Files {
 		r.Files[i].Future = file.At.After(now.Add(clockSlack))

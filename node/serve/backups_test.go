@@ -25,10 +25,13 @@ func TestNodeWithFlagsMakesNightlyBackupsOnceItHasData(t *testing.T) {
 	}
 	err := store.InspectSnapshot(filepath.Join(o.DataDir, "state.db"), func(tx *store.ReadTx, _ *store.Snapshot) error {
 		live, err := isLive(tx)
+		if err != nil {
+			return err
+		}
 		if live {
 			t.Error("an empty school is live")
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		t.Fatal(err)

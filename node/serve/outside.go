@@ -80,7 +80,10 @@ func (n *running) isOpenToOutside(ctx context.Context) (isOpen bool, err error) 
 func admitsTunnel(tx *store.ReadTx) (bool, error) {
 	settings, errSettings := home.Stored(tx)
 	isCopy, errCopy := backups.IsCopy(tx)
-	return settings.IsOpen && !isCopy, errors.Join(errSettings, errCopy)
+	if err := errors.Join(errSettings, errCopy); err != nil {
+		return false, err
+	}
+	return settings.IsOpen && !isCopy, nil
 }
 
 // follow calls update once per outsideEvery, until stopping is closed.

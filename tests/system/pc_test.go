@@ -233,10 +233,12 @@ func (p *pc) missNight() {
 	path := filepath.Join(p.dir, "backups.json")
 	var record map[string]any
 	text, err := os.ReadFile(path)
-	must(p.t, errors.Join(err, json.Unmarshal(text, &record)))
+	must(p.t, err)
+	must(p.t, json.Unmarshal(text, &record))
 	delete(record, "result")
 	text, err = json.Marshal(record)
-	must(p.t, errors.Join(err, os.WriteFile(path, text, 0o600)))
+	must(p.t, err)
+	must(p.t, os.WriteFile(path, text, 0o600))
 	p.serve("node is up")
 }
 
