@@ -6,7 +6,7 @@ import { Words } from "./words";
 function cards(morning) {
   const members = ["node-1", "node-2", "node-3"].map((id) => ({ id, up: id === "node-1", voter: true }));
   const faults = [{ node: "node-2", kind: "frozen", at: 1, until: Infinity }, { node: "node-3", kind: "ended", at: 1, until: Infinity }];
-  const scene = { now: 2, isDemo: true, morning, faults, summary: { members, elections: [], verdict: "stopped", leader: "" } };
+  const scene = { now: 2, isDemo: true, morning, faults, summary: { diverged: [], members, elections: [], verdict: "stopped", leader: "" } };
   return cardsOf(scene, undefined, new Words({ get: (key) => key }, "en"));
 }
 

@@ -63,8 +63,9 @@ export function roleOf(scene: Scene, member: Member): Role {
   if (standingOf(member.id, scene.morning?.servers) === "joining" && member.id !== leader) return "joining";
   // The node's fault is over, but it does not respond yet.
   if (!member.up && fault?.caughtUp === Infinity) return "starting";
-  // The node may be running if the page reaches no node at all, or if only connections to it are blocked.
-  if (!member.up) return verdict === "unreachable" || scene.summary.blocked?.includes(member.id) ? "unknown" : "down";
+  // The node may be running if the page reaches no node at all, or if only connections to it are blocked or refused.
+  const isRefused = scene.summary.blocked?.includes(member.id) || scene.summary.diverged.includes(member.id);
+  if (!member.up) return verdict === "unreachable" || isRefused ? "unknown" : "down";
   if (member.stall || member.damaged) return "stuck";
   if (member.id === leader) return "leader";
   // The node runs, but lacks a quorum.

@@ -51,7 +51,7 @@ export type Outcome = [headline: string, detail: string];
 /** outcomeOf returns the sentences above the cards. stop is a cause that only the server knows, such as a full disk. */
 export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: string, words: Words): Outcome {
   const { text } = words;
-  const { verdict, stalled, blocked, leader, members } = scene.summary;
+  const { verdict, stalled, blocked, diverged, leader, members } = scene.summary;
   const away = awayOf(scene);
   const running = members.filter(({ up }) => up).map(({ id }) => id);
   const cutOff = members.filter(({ isCutOff }) => isCutOff).map(({ id }) => id);
@@ -59,8 +59,9 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   const frozen = away.filter((id) => isFrozen(scene, id));
   const keeping = stop || text("stage.keeping", words.list(running));
 
-  // The most serious states come first: no contact, no quorum, a stuck node, and blocked connections.
+  // The most serious states come first: no contact, other data, no quorum, a stuck node, and blocked connections.
   if (verdict === "unreachable") return [text("stage.unreachable"), text("stage.retrying")];
+  if (diverged.length > 0) return [text("stage.diverged", words.list(diverged)), ""];
   if (verdict === "stopped" && cutOff.length > 0) return [text("stage.split"), keeping];
   if (verdict === "stopped") {
     const counts = [words.spelled(away.length), words.spelled(members.length)];

@@ -86,6 +86,11 @@ test.each([
   expect(summarize([down(), up(refusing), down()]).blocked).toEqual(link);
 });
 
+test("a node with another history is named with the node that refuses it", () => {
+  const refusing = { ...view("n2", "n2", 7), refusals: [{ node_id: "n1", cause: "history" }] };
+  expect(summarize([down(), up(refusing), down()]).diverged).toEqual(["n1", "n2"]);
+});
+
 test("a leader trails its followers only if it is stalled", () => {
   const lagOfLeader = (n1) => summarize([down(), up(view("n2", "n1", 7, "n1 n3", { n1 })), up(view("n3", "n1", 7, "n1 n2", { n1 }))]).members[0].lag;
   expect([lagOfLeader({ lag: 4 }), lagOfLeader({ lag: 4, stall: "disk" })]).toEqual([0, 4]);

@@ -92,6 +92,7 @@ export interface Summary {
   members: Member[]; // by name
   stalled: Member | undefined;
   blocked: Link | undefined; // a link that fails although both of its nodes run
+  diverged: string[]; // the running nodes whose histories contradict each other
   elections: Election[]; // oldest first
   seq: number; // newest event
 }
@@ -151,6 +152,7 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   return {
     at, verdict, canLose, members, stalled, elections,
     blocked: [...alive.values()].flatMap(blockedLinks).find((link) => !link.some((id) => cut.has(id))),
+    diverged: [...new Set([...alive.values()].flatMap(divergedNodes))].sort(),
     leader: canLose < 0 ? "" : leader, // A leader notices the loss of its majority only after its lease.
     voters: voters.length,
     seats: seatsOf(voters.map(({ id }) => id), last?.seats ?? [], at),
@@ -175,6 +177,12 @@ function blockedLinks({ node_id: self, refusals = [], isDerived }: View): Link[]
     if (cause === "blocked_to") return [[self, peer]];
     return cause === "blocked_from" ? [[peer, self]] : [];
   });
+}
+
+/** divergedNodes returns a view's node and the nodes whose history contradicts it, or nothing if there are none. */
+function divergedNodes({ node_id: self, refusals = [], isDerived }: View): string[] {
+  if (isDerived) return [];
+  return refusals.flatMap(({ node_id: peer, cause }) => (cause === "history" ? [self, peer] : []));
 }
 
 /** memberOf adds what a node has said of itself to what another one knows of it. */
