@@ -27,8 +27,8 @@ import (
 )
 
 // This file implements "hadir recover". If two of three servers are destroyed, the third can never reach a quorum
-// again. A recovery makes it a cluster of one node, to which new servers can be added. A recovery also starts a school's
-// only server after its Raft log was lost.
+// again. A recovery makes it a cluster of one node, to which new servers can be added. A recovery also starts a
+// school's only server after its Raft log was lost.
 //
 // A recovery raises two counters to the same new value. The membership epoch makes the node refuse the former members.
 // The history epoch marks that events after the survivor's last event may have been lost.

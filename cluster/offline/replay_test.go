@@ -53,7 +53,8 @@ func TestOnlyServerIsRecoveredWithoutItsLog(t *testing.T) {
 			if in, err := Inspect(dir, 0); err != nil || in.Name != cfg.Name {
 				t.Fatalf("inspected: %+v, %v", in, err)
 			}
-			if _, err := cluster.Start(t.Context(), cfg); err == nil || !strings.Contains(err.Error(), "hadir recover") {
+			_, err := cluster.Start(t.Context(), cfg)
+			if err == nil || !strings.Contains(err.Error(), "hadir recover") {
 				t.Fatalf("the start: %v, want a refusal that names the remedy", err)
 			}
 

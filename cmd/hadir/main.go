@@ -30,7 +30,7 @@ type cli struct {
 	Export  exportCmd  `cmd:"" help:"Verify and resume exports to SQL databases."`
 	Outbox  outboxCmd  `cmd:"" help:"Rescue undecided check-ins from the disk of a node that will not run again."`
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
-	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others, or its raft log, are permanently lost."`
+	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others or its log are lost."`
 
 	ConfirmRestore confirmRestoreCmd `cmd:"" help:"Make a restored copy the real school, for good."`
 

@@ -69,7 +69,9 @@ func (c *recoverCmd) Run(proc *process) error {
 }
 
 // confirm prints what the recovery does and asks for confirmation.
-func (c *recoverCmd) confirm(ctx context.Context, proc *process, in offline.Inspection, planned offline.Recovery) error {
+func (c *recoverCmd) confirm(
+	ctx context.Context, proc *process, in offline.Inspection, planned offline.Recovery,
+) error {
 	fmt.Fprintf(proc.stderr, "%s of cluster %s, epoch %d: events up to %d, the last one decided %s; %d more entries in its log.\n",
 		in.Name, in.Node.Cluster, in.State.Epoch, in.State.Seq, formatTime(in.State.Clock), in.Log.Unapplied)
 	if planned.LogLost {

@@ -757,7 +757,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "outdated-peer-stays", breaks: "a server of an old release receives entries that stop it",
-		edits: []edit{{"cluster/outdated.go", "transport.ProtocolRaft && n", "transport.ProtocolJoin && n"}},
+		edits: []edit{{"cluster/barred.go", "(n.outdated.contains(p) || ", "("}},
 		pkgs:  clusterTests, run: "TestOutdatedMemberGetsNoEntries",
 	},
 	{
