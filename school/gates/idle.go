@@ -26,12 +26,13 @@ func (sh shift) hasOutageIn(outages []attendance.Outage) bool {
 	return slices.ContainsFunc(sh, func(s session) bool { return s.hasOutageIn(outages) })
 }
 
-// dueShifts returns the shifts whose latecomers have had time to come.
-func dueShifts(sessions []session, zone attendance.Zone, now attendance.Millis) (all []shift) {
+// isDue reports whether the shift's latecomers have had time to come.
+func (sh shift) isDue(zone attendance.Zone, now attendance.Millis) bool {
+	return now >= max(sh[0].onTime.Until, sh[0].cutOff(zone)-idleLead)
+}
+
+func shiftsOf(sessions []session) (all []shift) {
 	for _, s := range sessions {
-		if now < max(s.onTime.Until, s.cutOff(zone)-idleLead) {
-			continue
-		}
 		i := slices.IndexFunc(all, func(sh shift) bool {
 			return sh[0].DatedSession == s.DatedSession && sh[0].previous == s.previous
 		})
@@ -58,8 +59,8 @@ func (g Gate) idleOutages(
 		return nil, nil
 	}
 
-	// The people's schedules and notes are read only now, because most days have no such pause.
-	before, err := withoutExcused(tx, first, before, came)
+	// The people's own data is read only now, because most days have no such pause.
+	before, err := withoutExplained(tx, first, before, came)
 	if err != nil {
 		return nil, err
 	}
@@ -83,40 +84,44 @@ func (g Gate) idleOutages(
 
 // refutesIdle reports whether the people whom an idle outage has missed did check in, at a gate that was offline. It
 // ignores notes, so that a later note changes no classmate's attendance code.
-func (g Gate) refutesIdle(o attendance.Outage, shifts []shift, usage *Usage, zone attendance.Zone) bool {
-	isJudged := false
-	for _, sh := range shifts {
+func (g Gate) refutesIdle(tx *store.ReadTx, o attendance.Outage, usage *Usage) (isRefuted bool, _ error) {
+	sessions, err := readSessions(tx, o.Days())
+	if err != nil {
+		return false, err
+	}
+	for _, sh := range shiftsOf(sessions) {
 		if !sh.hasOutageIn([]attendance.Outage{o}) {
 			continue
 		}
 		before := g.arrivalsIn(sh[0].previous)
-		if len(before) == 0 || g.idleFrom(sh[0], before, usage.arrivedFor(sh[0], zone)) != 0 {
-			return false
+		if len(before) == 0 || g.idleFrom(sh[0], before, usage.arrivedFor(sh[0], tx.Params().Zone)) != 0 {
+			return false, nil
 		}
-		isJudged = true
+		isRefuted = true
 	}
-	return isJudged
+	return isRefuted, nil
 }
 
-// withoutExcused returns the arrivals of the people who have come for a session, or are expected. It leaves out people
-// who have leave, other hours or a day off.
-func withoutExcused(tx *store.ReadTx, s session, all []Arrival, came map[uint64]bool) (kept []Arrival, _ error) {
+// withoutExplained returns the arrivals of the people who have come to a gate for a session, or are missing there. It
+// leaves out people who have checked in by phone, or have leave, other hours or a day off.
+func withoutExplained(tx *store.ReadTx, s session, all []Arrival, came map[uint64]bool) (kept []Arrival, _ error) {
 	register, err := tx.Register(s.Day.Only())
 	if err != nil {
 		return nil, err
 	}
+	isArrival := func(x attendance.Sighting) bool { return x.Kind == attendance.In && s.onTime.Has(x.At) }
 	for _, a := range all {
 		if came[a.UserID] {
 			kept = append(kept, a)
 			continue
 		}
-		f, err := register.Schedule(a.UserID)
+		_, f, err := register.Read(a.UserID)
 		if err != nil {
 			return nil, err
 		}
 		leave := f.Leave(s.DatedSession)
 		isExcused := leave.Excuse.Code != 0 || leave.LateFrom() > s.LateFrom()
-		if !isExcused && slices.Contains(f.Sessions(s.Day), s.Hours) {
+		if !isExcused && slices.Contains(f.Sessions(s.Day), s.Hours) && !slices.ContainsFunc(f.Records, isArrival) {
 			kept = append(kept, a)
 		}
 	}

@@ -109,7 +109,7 @@ func (w *Watcher) changes(
 	if !isComplete {
 		sessions = slices.DeleteFunc(sessions, func(s session) bool { return s.cutOff(zone) <= now })
 	}
-	shifts := dueShifts(sessions, zone, now)
+	shifts := slices.DeleteFunc(shiftsOf(sessions), func(sh shift) bool { return !sh.isDue(zone, now) })
 
 	for _, g := range all {
 		downtime := g.downtime(now)
@@ -121,7 +121,10 @@ func (w *Watcher) changes(
 			}
 			isRefuted := g.refutes(o, downtime, w.usage.accepted, now)
 			if o.IsIdle {
-				isRefuted = g.refutesIdle(o, shifts, &w.usage, zone)
+				isRefuted, err = g.refutesIdle(tx, o, &w.usage)
+			}
+			if err != nil {
+				return nil, err
 			}
 			if isComplete && isRefuted {
 				changes = append(changes, attendance.DeleteFact{Kind: f.Kind(), ID: f.ID, Seq: f.Seq})

@@ -140,6 +140,8 @@ func (s *school) do(verb string, d *device) {
 	case "excuse":
 		days := attendance.Dates{First: s.Today(), Last: s.Today()}
 		s.Put(attendance.Note{UserID: s.pupils[0][6], Dates: days, Code: attendance.Sick, State: attendance.Approved})
+	case "phone":
+		s.Do(attendance.CheckIn{UserID: s.pupils[0][6], Kind: attendance.In})
 	case "lose":
 		s.isAway = true
 	case "replace":
@@ -283,12 +285,16 @@ func TestIdleGateProvesNoAbsence(t *testing.T) {
 		{"it is plugged in again", monday + "30:40 early main; 30:45 four main; 31:05 early main; 32:00", "??"},
 		{"three people are missing", monday + "30:40 early main; 30:45 five main; 32:00", "AA"},
 		{"one of four is sick", monday + "30:40 early main; 30:45 four main; 31:30 excuse main; 32:00", "AA"},
+		{"one of four uses her phone", monday + "30:40 early main; 30:45 four main; 31:00 phone main; 32:00", "AA"},
 		{"one of four comes late", monday + "30:40 early main; 30:45 four main; 31:50 one main; 32:00", "AA"},
 		{"one of four takes another gate", monday + "30:40 early main; 30:45 four main; 31:00 one side; 32:00", "AA"},
 		{"it works while they usually come",
 			monday + "30:40 early main; 30:59 four main; 31:01 four main; 32:00", "AA"},
 		{"it was only offline",
 			monday + "30:40 early main; 30:45 four main; 30:50 offline main; 31:00 one main; 32:05 online main; 32:10",
+			"AA"},
+		{"it has delivered days later",
+			monday + "30:40 early main; 30:45 four main; 30:50 offline main; 31:00 one main; 77:05 online main; 77:10",
 			"AA"},
 		{"it is still offline", monday + "30:40 early main; 30:45 four main; 30:50 offline main; 32:00", "??"},
 		{"a note comes later", monday + "30:40 early main; 30:45 four main; 32:05 excuse main; 32:10", "??"},
