@@ -30,6 +30,14 @@ var exceptions = []exception{
 	{"0.6.0", storage, `^restore: ` + unknownInStoredDay, absentAfterRestore},
 	{"0.6.0", storage, doubtedInJournal, absentAfterRestore},
 
+	{"0.2.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.3.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.4.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.5.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.6.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.7.0", storage, unchosenYears, yearsWereDeletedUnasked},
+	{"0.8.0", storage, unchosenYears, yearsWereDeletedUnasked},
+
 	{"0.8.0", programs, `^POST /users/import is gone$`, secondImport},
 	{"0.8.0", programs, `^GET /jobs/\{\}/result: response: \.200\.body\.stopped is gone$`, secondImport},
 	{
@@ -55,6 +63,11 @@ var exceptions = []exception{
 	// The current binary has closed this month itself. A month that the release has closed keeps its B?.
 	{"0.8.0", programs, `^unsure marks in the closed journal: \.value was B, is $`, skipWasUnsure},
 }
+
+const yearsWereDeletedUnasked = "old school years were deleted although no administrator had chosen that"
+
+// unchosenYears matches the setting that is empty until an administrator enters a number.
+const unchosenYears = `\.keep_years was 3, is $`
 
 const skipWasUnsure = "a skipped lesson was unsure if only one teacher had marked the pupil present"
 

@@ -124,6 +124,7 @@ func (s *school) history() {
 		s.start(s.program, then.shift)
 		if i == 0 {
 			s.found()
+			s.chooseKeptYears()
 		}
 		for n := range 3 {
 			body := atSchool(object{"type": "in", "user_id": pupil(n)})
@@ -139,6 +140,14 @@ func (s *school) history() {
 		})
 		s.noteEvents()
 		s.stop()
+	}
+}
+
+// chooseKeptYears enters the usual number of school years if the binary waits for that choice, as it does after 0.8.0.
+func (s *school) chooseKeptYears() {
+	const name = "keep_years"
+	if form := s.settingsForm(settingsPath, s.adminBrowser()); form.Has(name) && form.Get(name) == "" {
+		s.saveSettings(map[string]string{name: "3"})
 	}
 }
 
