@@ -22,10 +22,11 @@ func (t *Tx) StoredUser(id uint64) (attendance.User, error) {
 
 func (r *ReadTx) decodeUser(b []byte) (attendance.User, error) {
 	u, err := attendance.DecodeUser(b)
-	if u.LastDay != 0 {
-		u.Active = u.IsActiveOn(r.DayAt(r.now))
+	if err != nil || u.LastDay == 0 {
+		return u, err
 	}
-	return u, err
+	u.Active = u.IsActiveOn(r.DayAt(r.now))
+	return u, nil
 }
 
 // LosesLastAdmin reports whether changing the user old into u would leave the school without an administrator, now or

@@ -115,7 +115,8 @@ func readEarlierLeavers(tx *access.Scope, d *ui.AdminHome) error {
 			d.Leavers.Graduates++
 			continue
 		}
-		stays := ui.Choice{ID: l.ID, Name: tx.NameInSchool(l.ID, l.Name), Picked: d.Values.Has(fmt.Sprint("pick.", l.ID))}
+		stays := ui.Choice{ID: l.ID, Name: tx.NameInSchool(l.ID, l.Name)}
+		stays.Picked = d.Values.Has(fmt.Sprint("pick.", l.ID))
 		d.Leavers.People = append(d.Leavers.People, ui.EarlierLeaver{Choice: stays, LastDay: l.Last.Time()})
 	}
 	return nil

@@ -86,17 +86,17 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 		// and can be undone. A note that yields to other notes, as for a class trip, is the Excuse only if it has the
 		// member's code.
 		today, covers := n.In(m.Session)
+		applies := covers && n.State == attendance.Approved
 		switch {
 		case n.State == attendance.Requested && (covers || (p.Request == nil && len(note.Acts) > 0)):
 			p.Request = &note
-		case !covers || n.State != attendance.Approved:
-		case n.Code == attendance.Late:
+		case applies && n.Code == attendance.Late:
 			p.Reason = note.Text
-		case m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
+		case applies && m.Excused() && !note.Changed.IsZero() && (!n.Yields || n.Code == m.Code):
 			p.Excuse = &note
 		}
 		// List approved leave that covers only some hours of the session.
-		if m.Leave != 0 && today.HasHours() && n.State == attendance.Approved && covers {
+		if m.Leave != 0 && today.HasHours() && applies {
 			note := note
 			note.From, note.Until = uiBound(today.From), uiBound(today.Until)
 			p.Leave = append(p.Leave, note)

@@ -521,7 +521,8 @@ var refusals = map[attendance.Reason]struct {
 		"A student cannot have a duty or be responsible for a group. Change the role, or remove the responsibility first.", invalid.New("role", invalid.Teaches),
 	},
 	attendance.LastAdmin: {
-		"One administrator must have no last day. Make another user an administrator first.", invalid.New("", invalid.LastAdmin),
+		"One administrator must have no last day. Make another user an administrator first.",
+		invalid.New("", invalid.LastAdmin),
 	},
 	attendance.GroupFull: {
 		detail: fmt.Sprintf("A group has at most %d members and %d teachers.", attendance.MaxGroupMembers, attendance.MaxGroupTeachers),

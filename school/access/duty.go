@@ -85,7 +85,11 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 // OnDuty returns the active teachers who have a kind of duty today, sorted by id.
 func (s *Scope) OnDuty(kind attendance.DutyKind) ([]attendance.User, error) {
 	all, err := Holders(s.ReadTx, kind, s.Today())
-	return slices.DeleteFunc(all, func(u attendance.User) bool { return !u.Active || u.Role != attendance.Teacher }), err
+	if err != nil {
+		return nil, err
+	}
+	hasLeft := func(u attendance.User) bool { return !u.Active || u.Role != attendance.Teacher }
+	return slices.DeleteFunc(all, hasLeft), nil
 }
 
 // Duties are the duties that a teacher has at one time.

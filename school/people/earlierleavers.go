@@ -92,7 +92,10 @@ func leaverOf(tx *store.ReadTx, u attendance.User, graduated attendance.Day) (_ 
 // OtherLeavers returns the [EarlierLeavers] except the caller, who must keep the permission to settle them.
 func OtherLeavers(s *access.Scope) ([]Leaver, error) {
 	all, err := EarlierLeavers(s.ReadTx)
-	return slices.DeleteFunc(all, func(l Leaver) bool { return l.ID == s.Viewer.ID }), err
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(l Leaver) bool { return l.ID == s.Viewer.ID }), nil
 }
 
 // SettleLeavers ends the accounts of the [OtherLeavers], except those in staying. An account ends now if its last day

@@ -288,7 +288,8 @@ func TestPeoplePages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/people/7", "name=Dewi&email=budi@sekolah.test&role=teacher"), http.StatusConflict, `value="budi@sekolah.test"`, "<h1>Dewi S</h1>")
 	w.wantPage(w.postForm(adminID, "/admin/people/2", "name=Guru&email=guru@sekolah.test&role=student"),
 		http.StatusUnprocessableEntity, "Siswa tidak dapat menjadi wali kelas")
-	w.wantPage(w.postForm(adminID, "/admin/people/1/active", "active=false"), http.StatusConflict, "Sekolah perlu admin yang tidak punya hari terakhir")
+	w.wantPage(w.postForm(adminID, "/admin/people/1/active", "active=false"), http.StatusConflict,
+		"Sekolah perlu admin yang tidak punya hari terakhir")
 	sent = w.postForm(adminID, "/admin/people/7/active", "active=false")
 	wantParts(t, w.wantDone(sent, "/admin/people/7", "deactivated"), "nonaktif", "Aktifkan lagi")
 	w.wantDone(w.postForm(adminID, "/admin/people/7/active", "active=true"), "/admin/people/7", "readmitted")
