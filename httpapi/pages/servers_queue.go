@@ -2,6 +2,7 @@ package pages
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"math"
 	"net/http"
@@ -327,5 +328,7 @@ func (s *Site) skipEvent(r *request, in *form, _ *ui.Queue) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(queuePath, "event_skipped"), s.Operator.SkipEvent(r.Context(), r.Caller, in.text("hook"), seq)
+	hook := in.text("hook")
+	then := done(queuePath, "event_skipped").naming(details{name: fmt.Sprintf("%s #%d", hook, seq)})
+	return then, s.Operator.SkipEvent(r.Context(), r.Caller, hook, seq)
 }

@@ -18,14 +18,16 @@ type noHooks struct{ admin.Webhooks }
 
 func (noHooks) Status(context.Context) ([]webhook.Status, error) { return nil, nil }
 
-type fakeHooks struct{ admin.Webhooks }
+type fakeHooks struct{}
+
+func (fakeHooks) Skip(context.Context, string, uint64) error { return nil }
 
 func (fakeHooks) Status(context.Context) ([]webhook.Status, error) {
 	return []webhook.Status{
 		{Name: "gate", Place: "https://gate.test", Node: "n2", State: "delivering", Seq: 17},
 		{
 			Name: "sms", Place: "https://sms.test", Kinds: []string{"attendance.accepted"}, Node: "n2", State: "waiting", Seq: 12, Lag: 5, Reason: "no answer",
-			FailedAt: time.UnixMilli(1_795_388_400_000),
+			FailedAt: time.UnixMilli(1_795_388_400_000), FailedSeq: 13,
 		},
 	}, nil
 }
