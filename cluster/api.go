@@ -194,6 +194,8 @@ type NodeStatus struct {
 	Damaged     bool   // its state.db is corrupt and awaits repair
 	// PurgeWaits reports whether deleted personal data stays in its files, because the purge lacks disk space or fails.
 	PurgeWaits bool
+	// SnapshotWaits reports whether its log keeps growing, because a snapshot lacks disk space.
+	SnapshotWaits bool
 	// CatchingUp reports whether its state is not proven to contain all writes up to ten seconds ago, as on a new
 	// server that is receiving its first copy.
 	CatchingUp bool

@@ -3,6 +3,7 @@ package cluster
 import (
 	"errors"
 	"log/slog"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -193,6 +194,28 @@ func TestPurgeWaitsForRoomAndStopsNoCheckIn(t *testing.T) {
 	free[tight].Store(1 << 10)
 	g.awaitPurge(tight)
 	g.await("the report ends", func() bool { return !purgeWaits() })
+}
+
+func TestSnapshotThatLacksRoomIsReported(t *testing.T) {
+	t.Parallel()
+	free, disks := diskSpace(3)
+	g := newGroup(t, 3, steadyLeader, disks, func(_ int, c *Config) {
+		c.Snapshots = SnapshotPolicy{MinGrowth: 1, Share: 1e-9}
+	})
+	g.startAll()
+	leader := g.leader()
+	tight := (leader + 1) % 3
+	waits := func() bool { return g.nodes[leader].Status().Nodes[tight].SnapshotWaits }
+
+	free[tight].Store(defaultMinFree>>20 + 20)
+	sent := 0
+	g.await("the leader reports the postponed snapshot", func() bool {
+		sent++
+		g.checkIn(leader, 1, strconv.Itoa(sent))
+		return waits()
+	})
+	free[tight].Store(1 << 10)
+	g.await("the report ends", func() bool { return !waits() })
 }
 
 func TestSnapshotEndsWhenTheRoomRunsOut(t *testing.T) {

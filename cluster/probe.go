@@ -169,6 +169,7 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
 		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm), encodeLatency(own.logWrite),
 		flagSection(own.purgeWaits), flagSection(own.catchingUp), n.reportHistory().encode(),
+		flagSection(own.snapshotWaits),
 	)
 }
 
@@ -191,6 +192,7 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	p.damaged = len(sections[sectionDamage]) > 0
 	p.paired = len(sections[sectionPaired]) > 0
 	p.purgeWaits = len(sections[sectionPurge]) > 0
+	p.snapshotWaits = len(sections[sectionSnapshot]) > 0
 	p.catchingUp = len(sections[sectionCatchingUp]) > 0
 	if err := p.decodeSite(sections[sectionTime], sections[sectionTimeDetails]); err != nil {
 		return probe{}, nil, err
@@ -223,7 +225,7 @@ func (n *Node) ownProbe() probe {
 		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
 		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired, logWrite: n.logs.Latency(),
-		purgeWaits: n.purgeWaits(), catchingUp: n.isCatchingUp(),
+		purgeWaits: n.purgeWaits(), snapshotWaits: n.snapshotWaits.Load(), catchingUp: n.isCatchingUp(),
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -268,9 +270,10 @@ type probe struct {
 	site      siteProbe        // its view of the cluster time
 	logWrite  latency.Estimate // duration of its log writes
 
-	history    historyReport
-	purgeWaits bool // see NodeStatus.PurgeWaits
-	catchingUp bool // see NodeStatus.CatchingUp
+	history       historyReport
+	purgeWaits    bool // see NodeStatus.PurgeWaits
+	snapshotWaits bool // see NodeStatus.SnapshotWaits
+	catchingUp    bool // see NodeStatus.CatchingUp
 }
 
 func (p probe) encode() []byte {

@@ -67,6 +67,7 @@ func (r *repairer) repair(ctx context.Context) (healthy bool) {
 	if r.snapshotIndex() > 0 { // the damage may be older than the last snapshot
 		if err := r.renewSnapshots(); err != nil && ctx.Err() == nil {
 			r.log.Warn("cannot take a snapshot", "error", err)
+			r.snapshots.unreadable.Store(true) // replaceDamagedSnapshot tries again.
 		}
 	}
 	return true

@@ -127,7 +127,7 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 
 	switch err := n.rewriteSnapshot(newest); {
 	// The snapshot cannot be replaced, but Raft can do without it.
-	case errors.Is(err, errSnapshotLost) && !needed:
+	case (errors.Is(err, errSnapshotLost) || errors.Is(err, datadir.ErrNoSpace)) && !needed:
 		return restore, refusal
 	case errors.Is(err, errSnapshotLost) && refusal != nil:
 		return false, fmt.Errorf("%w (%w)", err, refusal)

@@ -143,8 +143,10 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 			wait = snapshotAgain
 		}
 		// Take a snapshot to limit the disk usage, or to shorten the next start.
-		if n.cfg.Snapshots.due(grown.bytes, n.stateSize()) || started && n.shortensStart(grown) {
-			if n.hasSnapshotRoom(limit) && n.snapshot() {
+		isDue := n.cfg.Snapshots.due(grown.bytes, n.stateSize()) || started && n.shortensStart(grown)
+		n.snapshotWaits.Store(isDue && !n.hasSnapshotRoom(limit))
+		if isDue {
+			if !n.snapshotWaits.Load() && n.snapshot() {
 				grown.bytes = 0
 			} else {
 				wait = snapshotAgain

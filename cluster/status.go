@@ -105,7 +105,8 @@ func (s *NodeStatus) fill(p probe) {
 	s.HTTP, s.State, s.Commit, s.Applied, s.Seq = p.http, p.role, p.commit, p.applied, p.seq
 	s.Version, s.Level, s.Replica, s.DiskLow, s.DiskFree = p.version, p.level, p.nonVoter, p.diskLow, p.free
 	s.Stall, s.Damaged = p.stall, p.damaged
-	s.PurgeWaits, s.CatchingUp = p.purgeWaits, p.catchingUp
+	s.PurgeWaits, s.SnapshotWaits = p.purgeWaits, p.snapshotWaits
+	s.CatchingUp = p.catchingUp
 	s.Paired = p.paired
 	if p.startedAt > 0 {
 		s.StartedAt = p.startedAt.Time()

@@ -171,6 +171,7 @@ const (
 	sectionPurge              // not empty if its purge of deleted data is postponed or fails
 	sectionCatchingUp         // not empty if its state is far behind the cluster
 	sectionHistory            // the end of its history, and the servers that contradict it; see historyReport
+	sectionSnapshot           // not empty if a snapshot lacks disk space
 	probeSections             // the number of sections
 )
 

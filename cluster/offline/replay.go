@@ -109,6 +109,11 @@ func (s *survivor) continueWithoutLog(newest raft.SnapshotMeta) error {
 	if err != nil || applied >= newest.Index {
 		return err
 	}
+	// Raft's index also counts entries that change no state. A snapshot that adds nothing may as well be damaged.
+	h, err := store.ReadFileHeader(filepath.Join(s.dir, datadir.Snapshots, newest.ID, datadir.SnapshotState))
+	if err == nil && applied >= h.Index {
+		return nil
+	}
 	return s.restore(newest)
 }
 

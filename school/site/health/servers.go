@@ -85,7 +85,8 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	// The remaining findings do not stop check-ins.
 	about("damaged", Grave, func(n cluster.NodeStatus) bool { return n.Damaged })
 	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
-		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
+		isTight := n.SnapshotWaits || n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
+		return n.Reachable && !n.DiskLow && isTight
 	})
 	about("purge_waits", Warning, func(n cluster.NodeStatus) bool { return n.PurgeWaits })
 	if names, longest := slowNodes(s, servers.SlowWrite); names != "" {

@@ -92,9 +92,11 @@ func TestLaggingNodeDoesNotReportAMissingLeader(t *testing.T) {
 func TestPostponedPurgeAndStuckNewServerAreReported(t *testing.T) {
 	t.Parallel()
 	s := healthyStatus()
-	s.Nodes[1].PurgeWaits = true
+	s.Nodes[1].PurgeWaits, s.Nodes[2].SnapshotWaits = true, true
 	s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: "n4", Reachable: true, Stall: cluster.StallBehind})
-	want := Verdict{{"server_out", Warning, []any{"n4"}}, {"purge_waits", Warning, []any{"n2"}}}
+	want := Verdict{
+		{"server_out", Warning, []any{"n4"}}, {"disk_low", Warning, []any{"n3"}}, {"purge_waits", Warning, []any{"n2"}},
+	}
 	if diff := cmp.Diff(want, ofStatus(s)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
