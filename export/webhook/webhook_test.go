@@ -365,7 +365,8 @@ func refuseBad(subject string) int {
 }
 
 func TestSkippedEventLetsLaterOnesPass(t *testing.T) {
-	e, other, h := newEndpoint(t), newEndpoint(t), newHistory(t)
+	e, other := newEndpoint(t), newEndpoint(t)
+	h := newHistory(t)
 	a := h.join("a", e.line("all private")+"other "+other.URL+" "+secret+" all private\n")
 	h.lead("a")
 	redistest.Await(t, "both hooks begin", func() bool { return h.mark("h") > 0 && h.mark("other") > 0 })

@@ -32,7 +32,8 @@ func readPNGHeader(file []byte) header {
 // pngChunk returns the content of a file's first chunk of a type, or nil. A chunk consists of the length of its
 // content, its type, that content and a checksum.
 func pngChunk(file []byte, name string) []byte {
-	const typeAt, contentAt, checksumLen = 4, 8, 4
+	const typeAt, contentAt = 4, 8
+	const checksumLen = 4
 	for rest := file[len(pngMagic):]; len(rest) >= contentAt; {
 		end := contentAt + uint64(binary.BigEndian.Uint32(rest))
 		if end+checksumLen > uint64(len(rest)) {

@@ -8,8 +8,11 @@ import (
 // addPhotos warns while the school has no space for another photo of a letter.
 func (v *Verdict) addPhotos(tx *store.ReadTx) error {
 	areFull, err := photos.AreFull(tx)
+	if err != nil {
+		return err
+	}
 	if areFull {
 		v.add("photos_full", Warning)
 	}
-	return err
+	return nil
 }
