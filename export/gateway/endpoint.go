@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"cmp"
+	"encoding/json"
 	"mime"
 	"net/http"
 	"net/url"
@@ -37,6 +38,16 @@ type Endpoint struct {
 	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template that hadir 0.3.0 has accepted
 	// keeps working.
 	isStrict bool
+}
+
+// MarshalJSON implements json.Marshaler. It adds needs_sign for hadir 0.8.0, which reads the stored settings during a
+// rolling upgrade and after a rollback. Without that field, it would count an empty response as a sent message.
+func (e Endpoint) MarshalJSON() ([]byte, error) {
+	type fields Endpoint // lacks this method
+	return json.Marshal(struct {
+		fields
+		NeedsSign bool `json:"needs_sign"`
+	}{fields(e), true})
 }
 
 // IDHeader is the header that has the id of a message.

@@ -365,3 +365,19 @@ func TestStoredTemplateThatCheckNowRefusesKeepsSending(t *testing.T) {
 		t.Errorf("sent %q: %v; Check returns %v", got, err, e.Check())
 	}
 }
+
+func TestStoredEndpointMakesThePreviousReleaseRequireASign(t *testing.T) {
+	want := gateway.Endpoint{URL: "https://gateway.example", Body: "to={phone}", Token: token, Shape: "abc"}
+	stored, err := json.Marshal(want)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var got gateway.Endpoint
+	if err := json.Unmarshal(stored, &got); err != nil {
+		t.Fatal(err)
+	}
+	if got != want || !strings.Contains(string(stored), `"needs_sign":true`) {
+		t.Errorf("stored %s, and read %+v", stored, got)
+	}
+}
