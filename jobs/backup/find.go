@@ -19,9 +19,14 @@ func (f Found) Path() string { return filepath.Join(f.Dir, f.Name) }
 
 // Find returns the backups on this machine that a new server could restore. It interprets the time in each name as UTC.
 // The newest backup comes first, and backups dated in the future come last. Find skips unreadable folders and files,
-// because the administrator can still upload a file.
-func Find(dataDir string, now time.Time) (all []Found) {
-	for _, dir := range usualFolders(dataDir) {
+// because the administrator can still upload a file. backupDir is the node's [Config.Dir], and may be "".
+func Find(dataDir, backupDir string, now time.Time) (all []Found) {
+	dirs := usualFolders(dataDir)
+	isGiven := func(dir string) bool { return isSameFolder(dir, backupDir) }
+	if backupDir != "" && !slices.ContainsFunc(dirs, isGiven) {
+		dirs = append(dirs, backupDir)
+	}
+	for _, dir := range dirs {
 		entries, _ := os.ReadDir(dir) // most disks have no such folder
 		for _, e := range entries {
 			file, err := folder{dir: dir, owner: ownerOf(e.Name()), zone: time.UTC}.describe(e.Name())
@@ -34,6 +39,13 @@ func Find(dataDir string, now time.Time) (all []Found) {
 	}
 	slices.SortStableFunc(all, func(a, b Found) int { return byTrust(a.File, b.File) })
 	return all
+}
+
+// isSameFolder reports whether two paths lead to one existing folder.
+func isSameFolder(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }
 
 // packageDir is the directory that hadir's Linux package creates for backups.

@@ -87,3 +87,23 @@ func TestNodeNoticesThatItSharesItsFolder(t *testing.T) {
 		}
 	})
 }
+
+func TestBackupsInTheGivenFolderAreFoundOnceWithoutTheDataDirectory(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n, dir := startNode(t, "n1"), scratch.Dir(t)
+		n.after(startDelay, "", "1 07:00")
+		wantOneIn := func(dataDir, backupDir string) {
+			t.Helper()
+			found := Find(dataDir, backupDir, time.Now())
+			found = slices.DeleteFunc(found, func(f Found) bool { return !isSameFolder(f.Dir, backupDir) })
+			if len(found) != 1 {
+				t.Errorf("found %v in %s, want one backup", found, backupDir)
+			}
+		}
+		wantOneIn(n.dir, filepath.Join(n.dir, DefaultFolder)+"/")
+
+		n.restartWithDir(dir)
+		n.after(startDelay, "", "1 07:00")
+		wantOneIn(scratch.Dir(t), dir)
+	})
+}

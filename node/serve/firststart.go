@@ -132,7 +132,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		return none, &UsageError{err.Error()}
 	}
 	server, err := setup.Listen(setup.Config{
-		Dir: o.DataDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log, Front: p.front(),
+		Dir: o.DataDir, BackupDir: o.BackupDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log, Front: p.front(),
 		Given: choices.Choices{
 			Node: o.ifGiven("node-id", o.NodeID), HTTPAddr: o.ifGiven("http-addr", o.HTTPAddr),
 			PeerAddr: o.ifGiven("peer-addr", o.PeerAddr), GossipAddr: o.ifGiven("gossip-addr", o.GossipAddr),

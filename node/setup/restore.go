@@ -87,7 +87,7 @@ func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
 	if s.Front.Hosting.IsOn() {
 		return page
 	}
-	for i, f := range backup.Find(s.Dir, r.Began) {
+	for i, f := range backup.Find(s.Dir, s.BackupDir, r.Began) {
 		file := ui.BackupFile{At: f.At, Size: ui.Bytes(f.Size), Future: f.Future}
 		page.Found = append(page.Found, ui.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})
 	}

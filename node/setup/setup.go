@@ -25,7 +25,8 @@ const (
 
 // Config configures a setup [Server].
 type Config struct {
-	Dir string // data directory
+	Dir       string // data directory
+	BackupDir string // the folder of --backup-dir, or ""
 	// Given has the name and the addresses that flags have set. The setup chooses the others.
 	Given choices.Choices
 	// MinFree is how many bytes the node needs on the disk to accept changes.
