@@ -144,7 +144,7 @@ func (n *running) redirect(next http.Handler) http.Handler {
 	}
 	return https.Redirect{
 		Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Proxy: n.front().Origin, Manager: n.certs,
-		ServesLoopback: !n.isPC(),
+		ServesLoopback: !n.isPC(), Bound: n.boundAddr().AddrPort().Addr().Unmap(),
 	}
 }
 

@@ -25,6 +25,9 @@ type Redirect struct {
 	Manager *Manager    // nil with --tls-cert
 	// ServesLoopback passes plain requests from this machine to Next, too. They cross no network.
 	ServesLoopback bool
+	// Bound is the IP address on which the node listens. If that is a single address, it stands in for the loopback
+	// address, at which this machine cannot reach the node.
+	Bound netip.Addr
 }
 
 // plainPaths are also served without TLS: the pages that a phone needs to install the CA certificate, the probes, and
@@ -52,12 +55,22 @@ func hasCredential(r *http.Request) bool {
 // peerOf returns the address at the other end of a request's connection, or an invalid address if there is none.
 func peerOf(r *http.Request) netip.Addr { return web.Proxies(nil).Client(r) }
 
+// isFromThisMachine reports whether a program on this machine has sent a request.
+//
+// It is not enough that both ends of the connection have the same address. A rootless container engine may forward
+// requests from the network in that way, to a node that listens on all addresses.
+func (h Redirect) isFromThisMachine(r *http.Request) bool {
+	peer := peerOf(r)
+	isForwarded := r.Header.Get("X-Forwarded-For") != "" || r.Header.Get("X-Forwarded-Proto") != ""
+	return peer.IsLoopback() || peer.IsValid() && peer == h.Bound && !isForwarded
+}
+
 // ServeHTTP implements http.Handler.
 func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case h.Manager != nil && strings.HasPrefix(r.URL.Path, acme.ChallengePath):
 		h.Manager.answer(w, r)
-	case r.TLS != nil, h.Proxies.ForwardsTLS(r), h.ServesLoopback && peerOf(r).IsLoopback():
+	case r.TLS != nil, h.Proxies.ForwardsTLS(r), h.ServesLoopback && h.isFromThisMachine(r):
 		h.Next.ServeHTTP(w, r)
 	case isPlain(r) && !hasCredential(r):
 		h.Next.ServeHTTP(w, r)

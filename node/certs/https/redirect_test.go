@@ -3,6 +3,7 @@ package https
 import (
 	"net/http"
 	"net/http/httptest"
+	"net/netip"
 	"strings"
 	"testing"
 )
@@ -10,6 +11,7 @@ import (
 func TestPlainHTTPCarriesNoCredentialOverANetwork(t *testing.T) {
 	const (
 		remote, local = "192.168.1.50:4000", "127.0.0.1:4000"
+		bound         = "192.168.1.5:4000"
 		token, proto  = "Authorization: Bearer hd1.secret", "X-Forwarded-Proto: https"
 		served        = http.StatusNotFound
 		advice        = "use https://pc.local:8080"
@@ -31,6 +33,9 @@ func TestPlainHTTPCarriesNoCredentialOverANetwork(t *testing.T) {
 		{remote, "POST /api/v1/checkins", "Cookie: a=b", http.StatusTemporaryRedirect, ""},
 		{local, "POST /api/v1/session", "", served, ""},
 		{"[::1]:4000", "GET /api/v1/users", token, served, ""},
+		{bound, "GET /api/v1/users", token, served, ""},
+		{bound, "GET /", proto, http.StatusBadGateway, "add 192.168.1.5 to --trusted-proxies"},
+		{bound, "POST /api/v1/session", "X-Forwarded-For: 192.168.1.50", http.StatusBadRequest, advice},
 	} {
 		method, path, _ := strings.Cut(tt.request, " ")
 		r, w := httptest.NewRequest(method, "http://pc.local:8080"+path, nil), httptest.NewRecorder()
@@ -39,7 +44,8 @@ func TestPlainHTTPCarriesNoCredentialOverANetwork(t *testing.T) {
 			r.Header.Set(name, value)
 		}
 
-		Redirect{Next: http.NotFoundHandler(), Port: 8080, ServesLoopback: true}.ServeHTTP(w, r)
+		own := netip.MustParseAddrPort(bound).Addr()
+		Redirect{Next: http.NotFoundHandler(), Port: 8080, ServesLoopback: true, Bound: own}.ServeHTTP(w, r)
 		if w.Code != tt.want || !strings.Contains(w.Body.String(), tt.text) {
 			t.Errorf("%+v: %d %s", tt, w.Code, w.Body)
 		}
