@@ -1,17 +1,14 @@
 #!/bin/sh
 # Creates the folder for the nightly backups of docker-compose.yml. secrets.sh and compose.sh run it.
-# HADIR_BACKUPS, in the environment or in .env, names the folder. The default is ./backups.
+#
+#   deploy/backups.sh FOLDER
 #
 # Docker would create a missing folder for root, and the nodes run as another user, whose id depends on the engine.
 # So all users may write to the inner folder, which the nodes mount, and only the caller can enter the outer one.
 # New files get the caller's group, so that the caller can copy them.
 set -eu
 cd "$(dirname "$0")/.."
-dir=${HADIR_BACKUPS:-}
-if [ -z "$dir" ] && [ -e .env ]; then
-    dir=$(sed -n 's/^HADIR_BACKUPS=//p' .env | tail -n 1 | tr -d "\"'\r")
-fi
-dir=${dir:-./backups}
+dir=$1
 
 # A folder that is prepared may belong to another user, such as after sudo make up.
 if [ -n "$(find "$dir/nodes" -prune -perm -2777 2>/dev/null)" ]; then

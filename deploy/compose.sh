@@ -22,6 +22,21 @@ keep_monitoring() {
     fi
 }
 
+# prepare_backups creates the folder that Compose will mount at /backups. Compose is asked for its path, because .env
+# has its own rules for quotes, comments, variables and ~.
+prepare_backups() {
+    config=$("$@" config)
+    # Compose folds long lines, so they are joined. It prints "source: PATH target: /backups", or "- PATH:/backups" in
+    # version 1.29, and doubles each ' and $ that it escapes.
+    dir=$(printf '%s\n' "$config" | sed 's/^ *//' | tr '\n' ' ' |
+        sed -n -E "s#.* (source:|-) '?(/[^:]*)/nodes('? target: |:)/backups.*#\2#p" | sed -E "s/(['\$])\1/\1/g")
+    if [ -n "$dir" ]; then
+        sh deploy/backups.sh "$dir"
+    else
+        echo "Compose mounts no folder HADIR_BACKUPS/nodes. Check that the nodes can write to /backups." >&2
+    fi
+}
+
 # faults prints what does not work yet, or nothing. Each container answers from inside its network.
 faults() {
     for node in node-1 node-2 node-3; do
@@ -53,7 +68,7 @@ remedy() { # faults, COMPOSE…
 }
 
 up() {
-    sh deploy/backups.sh
+    prepare_backups "$@"
     # These containers run as other users, and a clone made under umask 077 is readable only by its owner.
     # Other files in these folders, such as a token, keep their permissions.
     find deploy/nginx deploy/prometheus deploy/grafana/* -user "$(id -u)" ! -perm -444 \
@@ -85,7 +100,7 @@ down() {
 # The base images come first, so that the next make docker builds on them. An upgrade begins here, and replaces the
 # nodes before it runs up, so their folder for backups must exist by then.
 pull() {
-    sh deploy/backups.sh
+    prepare_backups "$@"
     sed -n 's/^FROM \(--[^ ]* \)*\([^ ]*\).*/\2/p' Dockerfile | xargs -n 1 docker pull
     services=$("$@" config --services)
     # shellcheck disable=SC2046 # Each service is an argument.

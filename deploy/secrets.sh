@@ -79,4 +79,5 @@ if [ ! -e "$dir/tls/server.crt" ] || [ $# -gt 0 ]; then
 fi
 
 [ -e .env ] || { umask 022 && sed "s|^HADIR_SECRETS=.*|HADIR_SECRETS=${HADIR_SECRETS:-./secrets}|" .env.example >.env && echo "made .env"; }
-sh deploy/backups.sh
+# Only Compose can tell which folder a setting in .env means, so make up creates that one.
+grep -qs '^[^#]*HADIR_BACKUPS' .env || sh deploy/backups.sh "${HADIR_BACKUPS:-./backups}"

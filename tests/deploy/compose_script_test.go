@@ -1,8 +1,11 @@
 package deploy_test
 
 import (
+	"cmp"
+	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -147,12 +150,30 @@ func TestNodesCanWriteToABackupFolderThatOthersCannotEnter(t *testing.T) {
 		}
 	}
 
+	for _, version := range []string{currentCompose, legacyCompose} {
+		t.Run(version, func(t *testing.T) { wantBackupFolders(t, findCompose(t, version)) })
+	}
+}
+
+// wantBackupFolders checks that make creates the folder that a real Compose reads from .env.
+func wantBackupFolders(t *testing.T, command []string) {
+	t.Helper()
+	program, err := exec.LookPath(command[0])
+	must(t, err)
+	config := fmt.Sprintf("config) exec '%s' %s config ;;\n", program, strings.Join(command[1:], " "))
+
+	long := strings.Repeat("a long name ", 9) + "that is folded"
 	for _, tc := range []struct{ target, setting, dir string }{
 		{"up", "", "backups"},
-		{"pull", "HADIR_BACKUPS=\"./other disk\"\n", "other disk"},
+		{"pull", `HADIR_BACKUPS="./school's disk #2"`, "school's disk #2"},
+		{"up", "HADIR_BACKUPS=~/backups # on the other disk", "home/backups"},
+		{"up", "HADIR_BACKUPS='./" + long + "'", long},
 	} {
-		c := newFakeInstallation(t, `"config --services") echo mysql ;;`)
-		c.write(".env", releasedEnv+tc.setting)
+		c := newFakeInstallation(t, config+`"config --services") echo mysql ;;`)
+		c.write(".env", releasedEnv+tc.setting+"\n")
+		// Docker looks for the plugin of Compose below the real home.
+		plugins := cmp.Or(os.Getenv("DOCKER_CONFIG"), filepath.Join(os.Getenv("HOME"), ".docker"))
+		c.env = append(c.env, "HOME="+filepath.Join(c.dir, "home"), "DOCKER_CONFIG="+plugins)
 		_, err := c.make(tc.target)
 		must(t, err)
 		for dir, want := range map[string]fs.FileMode{tc.dir: 0o700, tc.dir + "/nodes": fs.ModeSetgid | 0o777} {
