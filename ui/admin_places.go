@@ -6,6 +6,8 @@ type Places struct {
 	Inputs
 	Places []Place
 	Days   string // for how many days the coordinates of check-ins are kept; "" until an administrator chooses
+	// IsPublic reports whether the server is on the internet, and so refuses a check-in without proof of its place.
+	IsPublic bool
 }
 
 // Place is one area of the school: a circle or a polygon.

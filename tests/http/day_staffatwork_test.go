@@ -140,7 +140,7 @@ func TestOwnDayNamesTheRollCall(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	school{s.outside(forMembers)}.openRoll(sariID, rollOfClass).all().save()
-	s.wantWords(sariID, "/agenda/own", "does not record you as present. I'm here")
+	s.wantWords(sariID, "/agenda/own", "does not record you as present. Check in at school. I'm here")
 
 	s.setClock(monday, "07:25")
 	s.openRoll(sariID, rollOfClass).save()

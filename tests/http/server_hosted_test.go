@@ -356,11 +356,30 @@ func TestProofIsNeededAsSoonAsTheServerIsPublic(t *testing.T) {
 	s.must(budiID, "POST /checkins", arrive)
 }
 
+func TestHomeWarnsWhileAPublicServerRefusesEveryPhone(t *testing.T) {
+	t.Parallel()
+	const warning = `data-warning="no_proof"`
+	for _, remedy := range []func(school){
+		func(s school) { s.gateScreen() },
+		func(s school) {
+			s.must(adminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
+		},
+	} {
+		s := newSchool(t)
+		wantNone(t, s.page(adminID, "/admin"), warning)
+		s.setHome(publicServer)
+		wantParts(t, s.page(adminID, "/admin"), warning, `href="/admin/places"`)
+		remedy(s)
+		wantNone(t, s.page(adminID, "/admin"), warning)
+	}
+}
+
 // wantProofOfOwnCheckIns checks the rules of a server that cannot distinguish school from home.
 func wantProofOfOwnCheckIns(t *testing.T, s school) {
 	t.Helper()
 	s.setClock(monday, "09:50")
 	s.wantWords(aniID, "/check-in", "You can check in only at school. Ask the admin")
+	s.wantWords(adminID, "/admin/places", "checks in only inside an area", "no proof of being at", "!still counts")
 	s.must(adminID, "POST /places", `{"name":"Sekolah","latitude":-6.2,"longitude":106.8,"radius_m":100}`)
 	at := func(latitude string) string {
 		return `{"type":"in","latitude":` + latitude + `,"longitude":106.8,"accuracy_m":10}`

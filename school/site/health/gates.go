@@ -2,6 +2,7 @@ package health
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -113,5 +115,32 @@ func (v *Verdict) addSilentGates(tx *store.ReadTx, heard activity.Heard, now att
 		slices.Sort(silent)
 		v.add("gate_silent", Warning, strings.Join(silent, ", "))
 	}
+	return nil
+}
+
+// addProof warns if a public server refuses every check-in on a person's own phone. Such a check-in needs a location in
+// the school's area, or the code of a gate screen.
+func (v *Verdict) addProof(tx *store.ReadTx) error {
+	way, err := home.Stored(tx)
+	if err != nil {
+		return err
+	}
+	hasCheckIns := settings.Gate.IsOn(tx) || settings.StaffAttendance.IsOn(tx)
+	if !way.IsDirect || !hasCheckIns || len(tx.Places()) > 0 {
+		return nil
+	}
+
+	for id := uint64(1); id < tx.Meta().NextToken; id++ {
+		token, err := tx.Token(id)
+		if errors.Is(err, store.ErrNotFound) {
+			continue
+		} else if err != nil {
+			return err
+		}
+		if token.Scope == attendance.GateScope && !token.Revoked {
+			return nil
+		}
+	}
+	v.add("no_proof", Warning)
 	return nil
 }

@@ -112,6 +112,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 			v.addRetention(tx, at),
 			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
 			v.addGateway(tx, at), v.addGates(tx, gates, at), v.addHome(tx), v.addRestore(tx), v.addPhotos(tx),
+			v.addProof(tx),
 		)
 	})
 	err = errors.Join(err, errWork)
@@ -132,7 +133,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 var (
 	// neverHosted lists the findings that never apply to a hosted school, which an operator runs on a shared machine.
 	// They concern settings that may come with the school's backup, but that hosting ignores.
-	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
+	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed", "no_proof"}
 	// ofTheSchool lists the findings that a hosted school fixes itself. The hosting operator fixes all others.
 	ofTheSchool = []string{
 		"copy", "gate_silent", "gateway", "held", "job_failed", "no_sheet", "queued", "restored", "set_aside", "sheet",
