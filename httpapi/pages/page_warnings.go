@@ -34,7 +34,7 @@ var remedies = map[string]string{
 	"port_lost": addressPath, "port_denied": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
 	"outside_port": fromHomePath, "old_authority": authorityPath, "restored": restoredPath,
-	"no_proof": placesPath,
+	"uncovered_host": addressPath, "no_proof": placesPath,
 	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath, "photos_full": photosHelp,
 	"machine_moved": tokensPath + "#machines",
 	"pc_stuck":      pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,

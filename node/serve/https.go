@@ -120,7 +120,7 @@ func (n *running) newAddress() (s domain.Service, err error) {
 		n.certs, err = https.New(https.Config{
 			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
 			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso, Proxy: proxy,
-			Guard: n.proc.Guard, Lookup: n.proc.Guard.Lookup,
+			Guard: n.proc.Guard, Lookup: n.proc.Guard.Lookup, ChecksHost: !n.isPC(),
 		})
 		if err != nil {
 			return s, fmt.Errorf("cannot create a certificate: %w", err)

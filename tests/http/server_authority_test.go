@@ -53,6 +53,15 @@ func TestCAWithTheKeyOfItsRootPromisesNothing(t *testing.T) {
 	}
 }
 
+func TestHostWithoutACertificateIsReportedWithTheWaysOut(t *testing.T) {
+	t.Parallel()
+	s, serve := newServingSchool(t)
+	served := managedNode
+	served.Uncovered = "absen.example"
+	serve(served)
+	s.wantWords(adminID, "/admin", "Browsers refuse absen.example", "a domain", "--tls-cert", "--trusted-proxies")
+}
+
 func TestPageWithoutAConnectionLeadsToANewCA(t *testing.T) {
 	t.Parallel()
 	s, _ := newServingSchool(t)

@@ -70,6 +70,13 @@ func LocalHosts(candidates []string) Hosts {
 	return local.withThisMachine()
 }
 
+// IsLocal reports whether a School may sign a name or an address.
+func IsLocal(host string) bool {
+	h, err := ParseHosts([]string{host})
+	isPublic := func(name string) bool { return name != "localhost" && isPublicName(name) }
+	return err == nil && !slices.ContainsFunc(h.Names, isPublic) && !slices.ContainsFunc(h.Addrs, isPublicAddr)
+}
+
 func isPublicName(name string) bool {
 	return !slices.ContainsFunc(localZones, func(zone string) bool { return strings.HasSuffix(name, "."+zone) })
 }

@@ -29,7 +29,7 @@ type Ports struct{ HTTP, HTTPS int }
 // Standard contains the default ports that browsers and CAs use.
 var Standard = Ports{HTTP: 80, HTTPS: 443}
 
-// Config configures a Manager. All fields except Proxy are required.
+// Config configures a Manager. All fields except Proxy and ChecksHost are required.
 type Config struct {
 	Items *items.System // named values in the replicated state, which store the CA and the domain's certificate
 	Log   *slog.Logger
@@ -39,6 +39,8 @@ type Config struct {
 	Proxy string // the URL of a reverse proxy in front of the node; see [domain.Served]
 	// Hosts returns the current names and addresses of this machine. The first is the one shown to users.
 	Hosts func() ([]string, error)
+	// ChecksHost makes the manager report if the school's CA cannot sign the first of Hosts, and there is no domain.
+	ChecksHost bool
 	// Members returns the hosts of the running nodes, and reports whether this node is the leader.
 	Members func() (hosts []string, leads bool)
 	// Guard restricts which CAs and DNS providers may be contacted.
@@ -182,7 +184,7 @@ func (m *Manager) maintain(ctx context.Context) error {
 // refresh loads the certificates to serve from this node's copy of the replicated state, so it needs no leader. If
 // loading one certificate fails, the previous one stays in use.
 func (m *Manager) refresh(ctx context.Context) error {
-	return m.publish(ctx, m.refreshOwn, m.refreshDomain)
+	return m.publish(ctx, m.refreshOwn, m.refreshDomain, m.checkHost)
 }
 
 // publish applies changes to a copy of the served state, and then makes that copy current.

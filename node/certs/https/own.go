@@ -183,6 +183,21 @@ func (m *Manager) refreshOwn(ctx context.Context, s *state) error {
 	return err
 }
 
+// checkHost reports the node's host if no device can trust the node there. The school's CA cannot sign a public name, a
+// public address or a bare host name, so installing the CA would not help.
+func (m *Manager) checkHost(_ context.Context, s *state) error {
+	var uncovered string
+	if m.ChecksHost && s.Origin() == "" && len(s.hosts) > 0 && !authority.IsLocal(s.hosts[0]) {
+		uncovered = s.hosts[0]
+	}
+	if uncovered != "" && uncovered != s.Uncovered {
+		m.Log.Error("the school's certificate authority cannot sign this host, so browsers refuse it: "+
+			"enter a domain on the page /admin/address, or set --tls-cert or --trusted-proxies", "host", uncovered)
+	}
+	s.Uncovered = uncovered
+	return nil
+}
+
 // readAuthority returns the school's CA and its version, or nil if this node's state has none yet.
 func (m *Manager) readAuthority(ctx context.Context) (*authority.School, uint64, error) {
 	var found storedAuthority

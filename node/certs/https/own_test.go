@@ -3,6 +3,8 @@ package https
 import (
 	"bytes"
 	"errors"
+	"log/slog"
+	"strings"
 	"testing"
 
 	"github.com/hadir-school/hadir/school/site/items"
@@ -51,4 +53,32 @@ func TestAddedKeyDoesNotRestoreAReplacedCA(t *testing.T) {
 		}
 		return nil
 	}))
+}
+
+func TestHostThatTheCACannotSignIsReportedUntilThereIsADomain(t *testing.T) {
+	for host, isLocal := range map[string]bool{
+		"absen.example": false, "absen": false, "203.0.113.7": false,
+		"absen.lan": true, "10.0.0.1": true, "localhost": true,
+	} {
+		s := newSchool(t)
+		m := s.node(host, t.TempDir())
+		var log bytes.Buffer
+		m.Log, m.ChecksHost = slog.New(slog.NewTextHandler(&log, nil)), true
+		s.step(m, m)
+
+		want, lines := host, 1
+		if isLocal {
+			want, lines = "", 0
+			s.wantTrusted(m, m.Served().Authority, host)
+		}
+		if got := m.Served().Uncovered; got != want || strings.Count(log.String(), "--tls-cert") != lines {
+			t.Errorf("%s: reports %q, and logs:\n%s", host, got, &log)
+		}
+
+		s.setDomain(name)
+		s.step(m)
+		if got := m.Served().Uncovered; got != "" {
+			t.Errorf("%s: reports %q with a domain", host, got)
+		}
+	}
 }

@@ -86,6 +86,8 @@ type Served struct {
 	Name        string // the CA's name in a phone's list of certificates
 	Version     uint64 // the version of the item that stores the CA
 	HasRootKey  bool   // the CA signs with its root key, which Android trusts for any site
+	// Uncovered is the host at which people reach the node, if it has no certificate for it; otherwise "".
+	Uncovered string
 
 	Domain    string // the name in the certificate from a public CA; "" without such a certificate
 	DomainURL string

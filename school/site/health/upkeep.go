@@ -106,12 +106,15 @@ func (v *Verdict) addRestore(tx *store.ReadTx) error {
 	return nil
 }
 
-// addCertificate adds the findings about TLS: an outdated certificate authority (CA), and a certificate that expires
-// soon, has expired, or could not be obtained.
+// addCertificate adds the findings about TLS: an outdated certificate authority (CA), a host that it cannot sign, and a
+// certificate that expires soon, has expired, or could not be obtained.
 func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
 	served := address.Served()
 	if served.HasRootKey { // The school's own CA is from release 0.3.0 or earlier.
 		v.add("old_authority", Warning)
+	}
+	if served.Uncovered != "" {
+		v.add("uncovered_host", Grave, served.Uncovered)
 	}
 
 	// The certificate comes from a file, or was ordered for the school's domain. Report the first that expires soon.
