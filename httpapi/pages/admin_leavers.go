@@ -116,7 +116,7 @@ func readEarlierLeavers(tx *access.Scope, d *ui.AdminHome) error {
 			continue
 		}
 		stays := ui.Choice{ID: l.ID, Name: tx.NameInSchool(l.ID, l.Name)}
-		stays.Picked = d.Values.Has(fmt.Sprint("pick.", l.ID))
+		stays.Picked = l.MayStay || d.Values.Has(fmt.Sprint("pick.", l.ID))
 		d.Leavers.People = append(d.Leavers.People, ui.EarlierLeaver{Choice: stays, LastDay: l.Last.Time()})
 	}
 	return nil

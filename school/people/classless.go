@@ -1,7 +1,6 @@
 package people
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -9,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// WithoutClass returns the active pupils who are in no class, by name. It omits graduates, the [EarlierLeavers], and
-// those who join a class on a later day. It returns nil if no class has any member. It checks no permissions.
+// WithoutClass returns the active pupils who are in no class, by name. It omits the [EarlierLeavers], and those who
+// join a class on a later day. It returns nil if no class has any member. It checks no permissions.
 func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
 	placed, err := placedUsers(tx)
 	if err != nil || placed == nil {
@@ -50,16 +49,12 @@ func placedUsers(tx *store.ReadTx) ([]bool, error) {
 		return nil, err
 	}
 
-	graduated, errGraduates := tx.GraduationDays()
 	leavers, err := EarlierLeavers(tx)
-	if err := cmp.Or(errGraduates, err); err != nil {
+	if err != nil {
 		return nil, err
 	}
-	for id := range graduated {
-		placed[id] = true
-	}
 	for _, l := range leavers {
-		placed[l.ID] = true
+		placed[l.ID] = placed[l.ID] || !l.MayStay
 	}
 	return placed, nil
 }

@@ -23,6 +23,9 @@ type Leaver struct {
 	attendance.User
 	Last       attendance.Day // the last day in a group
 	IsGraduate bool
+	// MayStay means that little points to a departure: the person has only stopped teaching a group, or was its only
+	// member.
+	MayStay bool
 }
 
 // EarlierLeavers returns the leavers by name. It returns nil once they are settled, and for a school that has never
@@ -58,7 +61,8 @@ func EarlierLeavers(tx *store.ReadTx) (all []Leaver, _ error) {
 }
 
 // leaverOf reports whether a user is a graduate without a later class, or all of the user's memberships end. graduated
-// is from GraduationDays. The deletion of a group is no departure, and the last administrator never leaves.
+// is from GraduationDays. It is no departure if a group is deleted, or most of its members leave it together. The last
+// administrator never leaves.
 func leaverOf(tx *store.ReadTx, u attendance.User, graduated attendance.Day) (_ Leaver, isLeaver bool, _ error) {
 	all, err := Memberships(tx, u.ID)
 	if err != nil {
@@ -69,24 +73,47 @@ func leaverOf(tx *store.ReadTx, u attendance.User, graduated attendance.Day) (_ 
 		return Leaver{User: u, Last: graduated - 1, IsGraduate: true}, true, nil
 	}
 
-	var last Membership
-	for _, m := range all {
-		if m.Until > last.Until {
-			last = m
-		}
-	}
+	last := lastMembership(all)
 	if last.Until == 0 || last.Until == attendance.Forever || last.Archived {
 		return Leaver{}, false, nil
 	}
 	// A school may enter the end of each school year at its start, for whole classes.
-	if last.Until > tx.DayAt(0) {
-		members, err := tx.PeopleDuring(last.ID, last.Until.Only())
-		if err != nil || len(members[store.Member]) == 0 {
-			return Leaver{}, false, err
-		}
+	others, staying, err := countStaying(tx, u.ID, last)
+	if err != nil || others > 0 && 2*staying <= others {
+		return Leaver{}, false, err
 	}
 	isLastAdmin, err := tx.LosesLastAdmin(u, attendance.User{ID: u.ID})
-	return Leaver{User: u, Last: last.Until - 1}, !isLastAdmin, err
+	return Leaver{User: u, Last: last.Until - 1, MayStay: others == 0 || last.As == TeacherRole}, !isLastAdmin, err
+}
+
+// lastMembership returns the membership that ends last, or zero. Of those that end together, it prefers a stay in a
+// class, and then any other time as a member.
+func lastMembership(all []Membership) (last Membership) {
+	for _, m := range all {
+		if m.Until > last.Until || m.Until == last.Until && (m.isStay() || last.As == TeacherRole) {
+			last = m
+		}
+	}
+	return last
+}
+
+// countStaying returns how many other members a group has on the last day of a user's membership, and how many of them
+// it still has on the next day.
+func countStaying(tx *store.ReadTx, user uint64, of Membership) (others, staying int, _ error) {
+	all, err := tx.MembershipsIn(of.ID)
+	if err != nil {
+		return 0, 0, err
+	}
+	for _, m := range all {
+		if m.User == user || m.Part != store.Member || !m.Days.Overlaps((of.Until - 1).Only()) {
+			continue
+		}
+		others++
+		if m.Days.Overlaps(of.Until.Only()) {
+			staying++
+		}
+	}
+	return others, staying, nil
 }
 
 // OtherLeavers returns the [EarlierLeavers] except the caller, who must keep the permission to settle them.

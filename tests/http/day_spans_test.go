@@ -170,7 +170,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	for user, want := range letters {
 		s.wantLetters(user, monday, want)
 	}
-	s.wantWords(adminID, "/admin", "Pupils without a class: 1", "Dewi", "!Citra")
+	s.wantWords(adminID, "/admin", "Pupils without a class: 2", "Dewi", "Citra") // No last day ends her account.
 
 	marks := `[{"user_id":5,"code":"absent"},{"user_id":7,"code":"present"}]`
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":`+marks+`}`)
@@ -180,7 +180,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.must(deviceID, "POST /checkins", `{"type":"in","user_id":5}`)
 	s.wantLetters(citraID, monday, "late 120 not_in_class")
 
-	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-30"}`)
+	s.must(adminID, "POST /groups/1/join", `{"users":[5,7],"since":"2026-11-30"}`)
 	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "classless.title", "without a class"))
 }
 
