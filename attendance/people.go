@@ -27,6 +27,19 @@ func (u User) IsActiveOn(day Day) bool {
 	return day <= u.LastDay
 }
 
+// PlannedLastDay returns the last day of the user, even while the account is deactivated by hand; 0 for none.
+func (u User) PlannedLastDay() Day { return cmp.Or(u.LastDay, u.HeldLastDay) }
+
+// withActive returns the user after an activation or a deactivation by hand. The last day is held in between.
+func (u User) withActive(isActive bool) User {
+	if isActive {
+		u.Active, u.LastDay, u.HeldLastDay = true, u.HeldLastDay, 0
+		return u
+	}
+	u.Active, u.LastDay, u.HeldLastDay = false, 0, u.LastDay
+	return u
+}
+
 // Outlasts reports whether b is a move that lasts beyond a pupil's last day, which is 0 for none. A move to a class
 // then cancels that last day.
 func (b Join) Outlasts(lastDay Day) bool {
@@ -51,7 +64,7 @@ type PutUser struct {
 	Identifiers  []Identifier // identifiers to set, sorted by kind; an empty value removes one
 	NonTeaching  *bool        // staff who enter no lessons; cleared for any role other than Teacher
 	Nickname     *string      // "" removes it
-	// LastDay plans the end of an active account, and 0 cancels that. A change of Active also cancels it.
+	// LastDay plans the end of an active account, and 0 cancels that.
 	LastDay *Day
 }
 
@@ -75,7 +88,7 @@ func (b PutUser) Apply(u User) User {
 	u.Role = cmp.Or(b.Role, u.Role)
 	u.Sex = cmp.Or(b.Sex, u.Sex)
 	if b.Active != nil && *b.Active != u.Active {
-		u.Active, u.LastDay = *b.Active, 0
+		u = u.withActive(*b.Active)
 	}
 	if b.LastDay != nil && u.Active {
 		u.LastDay = *b.LastDay

@@ -59,13 +59,17 @@ func DecodeParams(b []byte) (Params, error) { return decode(b, (*Params).canon) 
 //   - 5: version 4, for a user with NonTeaching. The version itself stores that flag.
 //   - 6: version 4, the nickname and NonTeaching.
 //   - 7: version 6 and the last day.
+//   - 8: version 6 and the held last day.
 //
 // In an event whose personal data was erased (c.erased), the appended fields may all be empty.
 func (u *User) canon(c codec) {
 	hasDetails := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	version := c.layout(hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "", u.LastDay != 0)
+	version := c.layout(
+		hasDetails(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "",
+		u.LastDay != 0, u.HeldLastDay != 0,
+	)
 	u.Erased = version == 3
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
@@ -90,6 +94,10 @@ func (u *User) canon(c codec) {
 		c.personalFields(&u.PrintedCard, &u.Nickname)
 		c.fields(&u.NonTeaching, (*int32)(&u.LastDay))
 		c.requireExtension(u.LastDay != 0)
+	case 8:
+		c.personalFields(&u.PrintedCard, &u.Nickname)
+		c.fields(&u.NonTeaching, (*int32)(&u.HeldLastDay))
+		c.requireExtension(u.HeldLastDay != 0)
 	}
 }
 

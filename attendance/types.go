@@ -192,6 +192,8 @@ type User struct {
 	// LastDay is the last day of an account that ends by itself; 0 for none. While it is set, it alone determines
 	// Active; see [User.IsActiveOn].
 	LastDay Day
+	// HeldLastDay replaces LastDay while the account is deactivated by hand. An activation up to that day restores it.
+	HeldLastDay Day
 
 	// These identifiers are stored as entered; "" for none. NIS, NISN and NIP are the numbers of pupils and employees,
 	// and Dapodik is the id in the national school database. See [IdentifierKind].

@@ -36,12 +36,16 @@ func (a *applier) settleAccount(id uint64) error {
 	return system.saveLastDay(old, old.LastDay)
 }
 
-// saveLastDay stores the last day of a user, or 0 for none, as a side effect of the command. The user must be active,
-// or have a last day.
+// saveLastDay stores the last day of a user, or 0 for none, as a side effect of the command. A user who was
+// deactivated by hand stays so, and the day is held.
 func (a *applier) saveLastDay(old attendance.User, day attendance.Day) error {
 	u := old
-	u.LastDay, u.UpdatedAt = day, a.Meta().Clock
-	u.Active = day == 0 || u.IsActiveOn(a.today())
+	u.UpdatedAt = a.Meta().Clock
+	if old.Active || old.LastDay != 0 {
+		u.LastDay, u.Active = day, day == 0 || day >= a.today()
+	} else {
+		u.HeldLastDay = day
+	}
 
 	typ := attendance.UserUpdated
 	if endsSessions(old, u, "") {
@@ -92,9 +96,12 @@ func (a *applier) eachPupil(users []uint64, f func(attendance.User) error) error
 	return nil
 }
 
+// hasLeft reports whether the last day of a user has ended the account.
+func hasLeft(u attendance.User) bool { return !u.Active && u.LastDay != 0 }
+
 // stayOn cancels the last day of a pupil if b moves her to a class for the time after it.
 func (a *applier) stayOn(u attendance.User, b attendance.Join) error {
-	if !u.Active || !b.Outlasts(u.LastDay) {
+	if hasLeft(u) || !b.Outlasts(u.PlannedLastDay()) {
 		return nil
 	}
 	g, err := a.Group(b.GroupID)
@@ -112,7 +119,7 @@ func (a *applier) graduate(u attendance.User, on attendance.Day) error {
 		return err
 	}
 	continues := func(m store.Membership) bool { return m.Days.Overlaps(on.Onwards()) }
-	if !u.Active || slices.ContainsFunc(classes, continues) {
+	if hasLeft(u) || !u.Active && on <= a.today() || slices.ContainsFunc(classes, continues) {
 		return nil
 	}
 	return a.saveLastDay(u, max(on, a.today())-1)
@@ -120,7 +127,7 @@ func (a *applier) graduate(u attendance.User, on attendance.Day) error {
 
 // undoGraduation cancels the last day that graduate has set for the day on. If it has passed, the pupil returns.
 func (a *applier) undoGraduation(u attendance.User, on attendance.Day) error {
-	if u.LastDay == 0 || u.LastDay < on-1 || u.LastDay >= max(on, a.today()) {
+	if last := u.PlannedLastDay(); last == 0 || last < on-1 || last >= max(on, a.today()) {
 		return nil
 	}
 	return a.saveLastDay(u, 0)

@@ -107,6 +107,51 @@ func TestClockSetBackRestoresAPlannedLastDay(t *testing.T) {
 	}
 }
 
+func TestActivationRestoresALastDayThatLiesAhead(t *testing.T) {
+	c := newGate(t)
+	last := c.localDay() + 5
+	for _, user := range []uint64{2, 3} {
+		c.done(lastDay(user, last))
+		c.done(attendance.DeactivateUser{UserID: user})
+	}
+
+	c.now += 5 * attendance.DayMillis
+	c.done(attendance.BeginDay{})
+	c.wantAccount(2, false, 0)
+	c.done(attendance.PutUser{UserID: 2, Active: new(true)})
+	c.wantAccount(2, true, last)
+
+	c.now += attendance.DayMillis
+	c.done(attendance.PutUser{UserID: 3, Active: new(true)})
+	c.wantAccount(2, false, last)
+	c.wantAccount(3, true, 0)
+}
+
+func TestLockedPupilsLastDayFollowsHerClass(t *testing.T) {
+	for name, cancel := range map[string]func(classes, attendance.Day){
+		"graduation": nil,
+		"undone":     func(c classes, _ attendance.Day) { c.done(attendance.UndoPromotion{From: 1}) },
+		"moved": func(c classes, on attendance.Day) {
+			c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, DayRange: on.Onwards()})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newClasses(t, attendance.Level)
+			on := c.today() + 9
+			c.done(attendance.DeactivateUser{UserID: 1})
+			c.done(attendance.Promote{From: 1, On: on})
+			want := on - 1
+			if cancel != nil {
+				cancel(c, on)
+				want = 0
+			}
+			c.wantAccount(1, false, 0)
+			c.done(attendance.PutUser{UserID: 1, Active: new(true)})
+			c.wantAccount(1, true, want)
+		})
+	}
+}
+
 func TestOneAdministratorHasNoLastDay(t *testing.T) {
 	c := newScripts(t)
 	later := c.localDay() + 100

@@ -76,7 +76,8 @@ func (a *applier) recordMembers(users []uint64, named bool) error {
 // recordAccount records the previous groups of a user who is being activated or deactivated, and belongs to any group.
 // old is the user before the change, and has the id 0 for a new user. A last day ends at midnight, and needs no record.
 func (a *applier) recordAccount(u, old attendance.User) error {
-	if a.level < attendance.ListsLevel || old.ID == 0 || u.Active == old.Active || u.LastDay != 0 {
+	byLastDay := u.LastDay != 0 && old.HeldLastDay == 0
+	if a.level < attendance.ListsLevel || old.ID == 0 || u.Active == old.Active || byLastDay {
 		return nil
 	}
 	groups, err := a.ListedGroups(u.ID, a.today())

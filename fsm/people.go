@@ -61,7 +61,11 @@ func (a *applier) putUser(b attendance.PutUser, typ attendance.EventType) (atten
 		}
 		old = u
 	}
-	u := b.Apply(old)
+	u := old
+	if u.HeldLastDay < a.today() { // An activation after that day is a return to the school.
+		u.HeldLastDay = 0
+	}
+	u = b.Apply(u)
 	u.UpdatedAt, u.Active = now, u.IsActiveOn(a.today())
 
 	// No other user may have the same email or identifier, an administrator must remain, and a pupil cannot teach.

@@ -37,7 +37,10 @@ func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	if u.LastDay != 0 && (u.LastDay != before.LastDay || e.Type == attendance.UserDeactivated) {
 		l.add(w.lang.Text("person.move.last_day", w.lang.Date(u.LastDay.Time())))
 	}
-	if u.LastDay == 0 && before.LastDay != 0 && u.Active && before.Active {
+	if u.HeldLastDay != 0 && u.HeldLastDay != before.PlannedLastDay() {
+		l.add(w.lang.Text("person.move.last_day", w.lang.Date(u.HeldLastDay.Time())))
+	}
+	if u.PlannedLastDay() == 0 && before.PlannedLastDay() != 0 && u.Active == before.Active {
 		l.add(w.lang.Text("field.last_day"))
 	}
 

@@ -91,12 +91,16 @@ func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 // depart stores a departure that has passed [CheckPast].
 func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
 	var joins []attendance.Join
+	var u attendance.User
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		isDeactivated = x.LastDay <= s.Today()
 		if err := s.Need(x.User); err != nil {
 			return err
 		}
 		if err := checkNotLastAdmin(s.ReadTx, x.User); err != nil {
+			return err
+		}
+		if u, err = s.User(x.User); err != nil {
 			return err
 		}
 		joins, err = x.joins(s)
@@ -119,6 +123,12 @@ func depart(ctx context.Context, c *access.Caller, key string, x Departure) (isD
 	// The groups come first, because callers who deactivate themselves can change nothing afterwards.
 	if err := joinAll(ctx, c, key, joins); err != nil {
 		return false, err
+	}
+	if u.Active && u.LastDay != 0 { // Otherwise a return would restore the day that this departure replaces.
+		cancel := attendance.PutUser{UserID: x.User, LastDay: new(attendance.Day)}
+		if _, err := c.Change(ctx, key+".plan", cancel); err != nil {
+			return false, partly(key, err)
+		}
 	}
 	err := DeactivateUser(ctx, c, key, x.User)
 	if err != nil && len(joins) > 0 {

@@ -90,6 +90,18 @@ func TestLastDayCanBeChangedAndCancelled(t *testing.T) {
 	s.wantWords(adminID, "/admin/people/3", "!"+texttest.English(t, "person.stays"), "!inactive")
 }
 
+func TestLastDayOutlastsALockButNotAnEarlierDeparture(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for day, want := range map[string]any{"": "2027-06-30", monday: nil} {
+		s.planLastDay(teacherID, "2027-06-30", http.StatusSeeOther)
+		s.planLastDay(teacherID, day, http.StatusSeeOther)
+		if u := s.must(adminID, "PATCH /users/2", `{"active":true}`); u.doc["last_day"] != want {
+			t.Errorf("after a deactivation with the day %q, the teacher is %s", day, u.body)
+		}
+	}
+}
+
 func TestLastDayThatLeavesNoAdministratorIsRefused(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
@@ -130,6 +142,24 @@ func TestHomeEndsEarlierLeaversWithOneButton(t *testing.T) {
 		t.Errorf("the leavers are %+v and %+v", ani, budi)
 	}
 	s.wantWords(adminID, "/admin", "Pupils without a class", "Dewi")
+}
+
+func TestHomeKeepsThoseWhoseSchoolYearOrHomeroomHasEnded(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.addPupil("Dewi", 1, "2026-11-01") // She is the only one without an end date.
+	ended := attendance.DayRange{Since: weekStart + 1, Until: weekStart + 1}
+	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{aniID, budiID}, DayRange: ended})
+	handover := attendance.DayRange{Since: weekStart + 9, Until: weekStart + 9}
+	s.node.setUp(t, attendance.Join{GroupID: 1, Users: []uint64{teacherID}, AsTeachers: true, DayRange: handover})
+	s.setLevel(attendance.MinLevel)
+	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
+	s.wantWords(adminID, "/admin", "1 leaver can still sign in")
+
+	s.travelTo("2026-11-25")
+	s.node.setUp(t, attendance.BeginDay{})
+	s.wantWords(adminID, "/admin", "1 leaver can still sign in", "Pupils without a class", "Ani", "Budi")
+	wantParts(t, s.page(adminID, "/admin"), `name="pick.2" value="on" checked`)
 }
 
 func TestImportSaysThatAMoveCancelsTheLastDay(t *testing.T) {
